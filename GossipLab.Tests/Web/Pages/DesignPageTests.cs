@@ -25,9 +25,9 @@ public sealed class DesignPageTests : MudContext
     }
 
     [Fact]
-    public void The_page_opens_with_two_data_centers_that_can_run()
+    public async Task The_page_opens_with_two_data_centers_that_can_run()
     {
-        var page = RenderPage();
+        var page = await RenderPageAsync();
 
         Assert.Equal(["Frankfurt", "Virginia"], NamesOfZones(page));
         Assert.Contains("45 ms", Find(page, TestIds.DesignPicture).TextContent, StringComparison.Ordinal);
@@ -37,7 +37,7 @@ public sealed class DesignPageTests : MudContext
     [Fact]
     public async Task Zones_are_added_renamed_enlarged_and_deleted_in_the_table()
     {
-        var page = RenderPage();
+        var page = await RenderPageAsync();
 
         await page.InvokeAsync(() => Find(page, TestIds.DesignAddZone).ClickAsync(new()));
         await Row(page, "zone-2").QuerySelectorAll("input")[0].ChangeAsync(new() { Value = "Tokyo" });
@@ -51,7 +51,7 @@ public sealed class DesignPageTests : MudContext
     [Fact]
     public async Task A_latency_below_zero_is_explained_and_not_used()
     {
-        var page = RenderPage();
+        var page = await RenderPageAsync();
         await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "links").ClickAsync(new()));
 
         await Row(page, "zones-0-1").QuerySelector("input")!.ChangeAsync(new() { Value = "-5" }); // The row has fields.
@@ -64,7 +64,7 @@ public sealed class DesignPageTests : MudContext
     [Fact]
     public async Task Selected_nodes_get_the_same_behavior()
     {
-        var page = RenderPage();
+        var page = await RenderPageAsync();
         await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "nodes").ClickAsync(new()));
         await Row(page, "node-3").QuerySelector("button")!.ClickAsync(new()); // Each row has a button.
         await Row(page, "node-4").QuerySelector("button")!.ClickAsync(new());
@@ -78,7 +78,7 @@ public sealed class DesignPageTests : MudContext
     [Fact]
     public async Task Arrows_lead_to_the_nodes_that_are_asked_to_join()
     {
-        var page = RenderPage();
+        var page = await RenderPageAsync();
         await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "network").ClickAsync(new()));
 
         await page.FindAll("select")[1].ChangeAsync(new() { Value = "FirstOfZone" });
@@ -89,7 +89,7 @@ public sealed class DesignPageTests : MudContext
     [Fact]
     public async Task Faults_are_planned_for_a_zone_by_its_name()
     {
-        var page = RenderPage();
+        var page = await RenderPageAsync();
         await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "faults").ClickAsync(new()));
 
         await page.Find("form select").ChangeAsync(new() { Value = "CutOff" });
@@ -104,7 +104,7 @@ public sealed class DesignPageTests : MudContext
     [Fact]
     public async Task The_drawn_cluster_opens_in_a_lab()
     {
-        var page = RenderPage();
+        var page = await RenderPageAsync();
 
         await page.InvokeAsync(() => Find(page, TestIds.DesignRun).ClickAsync(new()));
 
@@ -114,11 +114,11 @@ public sealed class DesignPageTests : MudContext
     }
 
     [Fact]
-    public void The_page_says_when_each_zone_knows_of_the_crash()
+    public async Task The_page_says_when_each_zone_knows_of_the_crash()
     {
-        var page = RenderPage();
+        var page = await RenderPageAsync();
 
-        page.WaitForAssertion(() => Assert.Matches(
+        await page.WaitForAssertionAsync(() => Assert.Matches(
             @"n2 crashes at 5 s\. Detected by all nodes\s+in Frankfurt after .* s, in Virginia after .* s\.",
             Find(page, TestIds.DesignForecast).TextContent));
     }
@@ -129,11 +129,11 @@ public sealed class DesignPageTests : MudContext
     private static IElement Row(IRenderedComponent<DesignPage> page, string item) =>
         Find(page, TestIds.DesignRowPrefix + item);
 
-    private IRenderedComponent<DesignPage> RenderPage()
+    private async Task<IRenderedComponent<DesignPage>> RenderPageAsync()
     {
         RenderPopovers();
         var page = Render<DesignPage>();
-        page.InvokeAsync(() => page.FindComponent<DesignCanvas>().Instance.ShowDiagram(isWide: false));
+        await page.InvokeAsync(() => page.FindComponent<DesignCanvas>().Instance.ShowDiagram(isWide: false));
         return page;
     }
 }
