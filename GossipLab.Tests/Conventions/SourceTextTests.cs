@@ -9,6 +9,8 @@ public sealed partial class SourceTextTests
 {
     private static readonly string[] Waits = ["Thread.Sleep", "Task.Delay", "WaitForTimeoutAsync"];
 
+    private static readonly string[] Dispatches = ["InvokeAsync", "Click", "Change", "Input", "Submit", "KeyDown"];
+
     private static readonly string[] RealPrograms =
     [
         "BrowserFixture", "LabServer", "NodeServers", "NodeProcess", "DashboardProcess", "SerfAgents", "RedisNodes",
@@ -30,6 +32,23 @@ public sealed partial class SourceTextTests
                     select $"{file.At(access)} {access}";
 
         Faults.AssertNone(waits);
+    }
+
+    /// <summary>
+    /// While another thread renders, bUnit only queues an event, and the test would read the page before it changes.
+    /// </summary>
+    [Fact]
+    public void Tests_of_components_await_their_events()
+    {
+        var unawaited = from file in SourceFile.Of("GossipLab.Tests")
+                        where file.Syntax.Usings.Any(one => $"{one.Name}" == "Bunit")
+                        from statement in file.Syntax.DescendantNodes().OfType<ExpressionStatementSyntax>()
+                        where statement.Expression
+                                is InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax called }
+                            && Dispatches.Any(called.Name.Identifier.Text.StartsWith)
+                        select $"{file.At(statement)} await the asynchronous method";
+
+        Faults.AssertNone(unawaited);
     }
 
     [Fact]

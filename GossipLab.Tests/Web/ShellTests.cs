@@ -35,24 +35,24 @@ public sealed class ShellTests : MudContext
     }
 
     [Fact]
-    public void The_menu_button_asks_for_the_menu()
+    public async Task The_menu_button_asks_for_the_menu()
     {
         var asked = 0;
         var bar = Render<AppBar>(parameters => parameters.Add(one => one.MenuOpened, () => asked++));
 
-        Find(bar, "menu").Click();
+        await Find(bar, "menu").ClickAsync();
 
         Assert.Equal(1, asked);
     }
 
     [Fact]
-    public void The_theme_button_calls_the_browser_module()
+    public async Task The_theme_button_calls_the_browser_module()
     {
         var module = JSInterop.SetupModule("./js/shell/theme.mjs");
         module.SetupVoid("toggle", "gossiplab-theme").SetVoidResult();
         var button = Render<ThemeToggle>();
 
-        Find(button, "theme-toggle").Click();
+        await Find(button, "theme-toggle").ClickAsync();
 
         Assert.Equal(["gossiplab-theme"], module.VerifyInvoke("toggle").Arguments);
     }

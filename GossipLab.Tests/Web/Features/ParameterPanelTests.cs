@@ -21,22 +21,22 @@ public sealed class ParameterPanelTests : MudContext
     }
 
     [Fact]
-    public void Changes_are_applied_to_the_run()
+    public async Task Changes_are_applied_to_the_run()
     {
         var panel = RenderPanel(epoch: 1);
 
-        Find(panel, "parameter-fan-out").Change("4");
-        Find(panel, "parameter-apply").Click();
+        await Find(panel, "parameter-fan-out").ChangeAsync("4");
+        await Find(panel, "parameter-apply").ClickAsync();
 
         Assert.Equal(4, _applied?.Node.Dissemination.FanOut);
     }
 
     [Fact]
-    public void An_invalid_number_is_explained_at_its_field_and_cannot_be_applied()
+    public async Task An_invalid_number_is_explained_at_its_field_and_cannot_be_applied()
     {
         var panel = RenderPanel(epoch: 1);
 
-        Find(panel, "parameter-fan-out").Change("40");
+        await Find(panel, "parameter-fan-out").ChangeAsync("40");
 
         Assert.Equal("Must be a whole number from 1 to 16.", Find(panel, "parameter-fault-fan-out").TextContent);
         Assert.Equal("true", Find(panel, "parameter-fan-out").GetAttribute("aria-invalid"));
@@ -44,32 +44,32 @@ public sealed class ParameterPanelTests : MudContext
     }
 
     [Fact]
-    public void Reset_restores_the_settings_of_the_run()
+    public async Task Reset_restores_the_settings_of_the_run()
     {
         var panel = RenderPanel(epoch: 1);
-        Find(panel, "parameter-fan-out").Change("40");
+        await Find(panel, "parameter-fan-out").ChangeAsync("40");
 
-        Find(panel, "parameter-reset").Click();
+        await Find(panel, "parameter-reset").ClickAsync();
 
         Assert.Equal("2", Find(panel, "parameter-fan-out").GetAttribute("value"));
     }
 
     [Fact]
-    public void Only_relevant_settings_are_shown()
+    public async Task Only_relevant_settings_are_shown()
     {
         var panel = RenderPanel(epoch: 1);
         Assert.Empty(panel.FindAll("[data-testid=parameter-probe-interval]"));
 
-        Find(panel, "parameter-membership").Change("swim");
+        await Find(panel, "parameter-membership").ChangeAsync("swim");
 
         Assert.Equal("1,000", Find(panel, "parameter-probe-interval").GetAttribute("value"));
     }
 
     [Fact]
-    public void A_new_run_resets_the_panel()
+    public async Task A_new_run_resets_the_panel()
     {
         var panel = RenderPanel(epoch: 1);
-        Find(panel, "parameter-fan-out").Change("4");
+        await Find(panel, "parameter-fan-out").ChangeAsync("4");
 
         panel.Render(parameters => parameters
             .Add(one => one.Epoch, 2).Add(one => one.Scenario, new Scenario { Nodes = 24 }));
@@ -79,13 +79,13 @@ public sealed class ParameterPanelTests : MudContext
     }
 
     [Fact]
-    public void A_number_of_nodes_that_the_server_refuses_cannot_be_chosen_and_its_limit_is_shown()
+    public async Task A_number_of_nodes_that_the_server_refuses_cannot_be_chosen_and_its_limit_is_shown()
     {
         Services.AddSingleton(new LabLimits { MaxNodesWithTables = 4_000 });
         var panel = RenderPanel(epoch: 1);
         Assert.False(Find(panel, "parameter-nodes-10000").HasAttribute("disabled"));
 
-        Find(panel, "parameter-membership").Change("swim");
+        await Find(panel, "parameter-membership").ChangeAsync("swim");
 
         Assert.True(Find(panel, "parameter-nodes-10000").HasAttribute("disabled"));
         Assert.False(Find(panel, "parameter-nodes-1000").HasAttribute("disabled"));

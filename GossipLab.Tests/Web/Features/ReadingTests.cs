@@ -147,12 +147,12 @@ public sealed class ReadingTests : MudContext
     }
 
     [Fact]
-    public void The_errors_of_a_link_are_shown_until_they_are_dismissed()
+    public async Task The_errors_of_a_link_are_shown_until_they_are_dismissed()
     {
         var notice = Render<LinkNotice>(parameters => parameters.Add(one => one.Errors, ["n is \"many\"."]));
         Assert.Contains("n is \"many\".", Find(notice, "link-faults").TextContent, StringComparison.Ordinal);
 
-        notice.Find("button").Click();
+        await notice.Find("button").ClickAsync();
 
         Assert.Empty(notice.FindAll("[data-testid=link-faults]"));
     }

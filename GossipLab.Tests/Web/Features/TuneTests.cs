@@ -31,11 +31,11 @@ public sealed class TuneTests : MudContext
     }
 
     [Fact]
-    public void The_initial_form_is_a_valid_search()
+    public async Task The_initial_form_is_a_valid_search()
     {
         var form = RenderForm();
 
-        form.Find("form").Submit();
+        await form.Find("form").SubmitAsync();
 
         Assert.Equal(150, _wanted!.Value.Plan.Cluster.Nodes);
         Assert.False(_wanted.Value.Plan.CanChange(nameof(MembershipOptions.IndirectChecks)));
@@ -43,12 +43,12 @@ public sealed class TuneTests : MudContext
     }
 
     [Fact]
-    public void An_invalid_configuration_is_reported_with_its_line_and_not_searched()
+    public async Task An_invalid_configuration_is_reported_with_its_line_and_not_searched()
     {
         var form = RenderForm();
 
-        Find(form, TestIds.TuneText).Input("gossip_lan {\n  probe_timout = \"2s\"\n}");
-        form.Find("form").Submit();
+        await Find(form, TestIds.TuneText).InputAsync("gossip_lan {\n  probe_timout = \"2s\"\n}");
+        await form.Find("form").SubmitAsync();
 
         var notes = Find(form, TestIds.TuneNotes).TextContent;
         Assert.Contains("line 2", notes, StringComparison.Ordinal);
@@ -71,12 +71,12 @@ public sealed class TuneTests : MudContext
     }
 
     [Fact]
-    public void A_preset_brings_its_text_and_its_pool()
+    public async Task A_preset_brings_its_text_and_its_pool()
     {
         var form = RenderForm();
 
-        Find(form, TestIds.TunePreset).Change("Consul, WAN");
-        form.Find("form").Submit();
+        await Find(form, TestIds.TunePreset).ChangeAsync("Consul, WAN");
+        await form.Find("form").SubmitAsync();
 
         Assert.Equal(TimeSpan.FromSeconds(5), _wanted!.Value.Plan.Options.ProbeInterval);
     }

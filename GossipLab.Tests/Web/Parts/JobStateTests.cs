@@ -37,12 +37,12 @@ public sealed class JobStateTests : MudContext
     }
 
     [Fact]
-    public void A_checkbox_keeps_a_job_running_when_its_page_is_closed()
+    public async Task A_checkbox_keeps_a_job_running_when_its_page_is_closed()
     {
         var job = Submit(_visitor.Id);
         var state = Render<JobState>(parameters => parameters.Add(state => state.Job, job));
 
-        Find(state, TestIds.JobKeep).Change(true);
+        await Find(state, TestIds.JobKeep).ChangeAsync(true);
 
         Assert.True(job.KeepsRunning);
     }
