@@ -45,7 +45,7 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);
         await visit.GoAsync("/diagnose");
 
-        await visit.Find("diagnose-text").FillAsync(await File.ReadAllTextAsync(
+        await visit.PasteAsync("diagnose-text", await File.ReadAllTextAsync(
             PathOf("halves-of-12"), TestContext.Current.CancellationToken));
         await visit.Find("diagnose-submit").ClickAsync();
 

@@ -52,6 +52,13 @@ internal sealed class Visit : IAsyncDisposable
     /// <summary>Finds an element by its test id.</summary>
     public ILocator Find(string testId) => Page.GetByTestId(testId);
 
+    /// <summary>
+    /// Replaces the text of a field at once. Playwright's own way blocks the page for seconds if the text has hundreds
+    /// of lines, and the server disconnects a page that is silent for 30 s.
+    /// </summary>
+    public Task PasteAsync(string testId, string text) => Find(testId).EvaluateAsync(
+        "(field, text) => { field.value = text; field.dispatchEvent(new Event('input', { bubbles: true })); }", text);
+
     /// <summary>Returns the computed value of a style property of an element.</summary>
     public Task<string> StyleAsync(string selector, string property) => Page.EvaluateAsync<string>(
         "([selector, property]) => getComputedStyle(document.querySelector(selector)).getPropertyValue(property)",
