@@ -29,6 +29,8 @@ public sealed class NamedNodeTests
     [InlineData("10.0.0.0/8, fd00::/8", "11.0.0.7", false)]
     [InlineData("0.0.0.0/0, ::/0", "11.0.0.7", true)]
     [InlineData("0.0.0.0/0, ::/0", "169.254.169.254", false)]
+    [InlineData("100.64.0.0/10", "100.100.100.200", false)]
+    [InlineData("fd00::/8", "fd20:ce::254", false)]
     [InlineData("0.0.0.0/0, ::/0", "fe80::1", false)]
     [InlineData("0.0.0.0/0, ::/0", "fd00:ec2::254", false)]
     public void Only_the_loopback_and_listed_networks_are_allowed(string networks, string address, bool isAllowed) =>

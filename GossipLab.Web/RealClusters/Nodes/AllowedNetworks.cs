@@ -10,9 +10,13 @@ namespace GossipLab.Web.RealClusters.Nodes;
 /// <param name="networks">Networks such as 10.0.0.0/8, separated by commas.</param>
 internal sealed class AllowedNetworks(string networks)
 {
-    // 169.254.169.254 and fd00:ec2::254 answer with the credentials of the machine.
+    // Metadata services answer with the credentials of the machine. Most are link-local; the others are those of
+    // Amazon and Google over IPv6, and that of Alibaba.
     private static readonly IPNetwork[] Forbidden =
-        [IPNetwork.Parse("169.254.0.0/16"), IPNetwork.Parse("fe80::/10"), IPNetwork.Parse("fd00:ec2::254/128")];
+    [
+        IPNetwork.Parse("169.254.0.0/16"), IPNetwork.Parse("fe80::/10"), IPNetwork.Parse("fd00:ec2::254/128"),
+        IPNetwork.Parse("fd20:ce::254/128"), IPNetwork.Parse("100.100.100.200/32"),
+    ];
 
     private readonly IPNetwork[] _networks = [.. Split(networks).Select(IPNetwork.Parse)];
 
