@@ -15,7 +15,7 @@ public sealed partial class LibrarySampleTests
     public async Task A_new_project_with_the_packages_joins_a_serf_cluster()
     {
         using var agents = await SerfAgents.StartAsync(
-            2, "-profile=local", "-log-level=debug", "-event-handler=user=cat");
+            3, "-profile=local", "-log-level=debug", "-event-handler=user=cat");
         var folder = Directory.CreateTempSubdirectory("gossiplab-library-");
         try
         {
@@ -23,11 +23,15 @@ public sealed partial class LibrarySampleTests
             await DotnetAsync(
                 "pack", Repository.PathOf("GossipLab.Membership"), "--no-build", "-c", Configuration, "-o",
                 Path.Combine(folder.FullName, "packages"));
-            await DotnetAsync("build", project);
+
+            // The usual cache would keep the packages of an earlier run, because they have the same version.
+            await DotnetAsync("build", project, $"-p:RestorePackagesPath={Path.Combine(folder.FullName, "cache")}");
 
             using var sample = await LoggedProcess.StartAsync(
                 "dotnet", [Path.Combine(project, "bin/Debug/net10.0/sample.dll"), agents.AddressOf(0)], "Joined n1 ");
             await agents.UntilLoggedAsync(1, "hello from .NET");
+            await agents.RunAsync(2, "leave");
+            await sample.UntilAsync("Left n2 ");
             agents.Kill(1);
             await sample.UntilAsync("Failed n1 ");
             Signals.RequestExit(sample.Id);
