@@ -57,7 +57,8 @@ internal sealed class WatchJsonWriter(TextWriter output, TimeProvider time) : IW
 
         if (update.Problem is not null || update.IsFirst)
         {
-            Write(new { type = "answer", at = time.GetUtcNow(), observer, problem = update.Problem });
+            var address = cluster.Member(update.Member).Address;
+            Write(new { type = "answer", at = time.GetUtcNow(), observer, address, problem = update.Problem });
         }
     }
 

@@ -56,7 +56,7 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
         }
         else if (update.IsFirst)
         {
-            Note($"{observer} answers");
+            Note($"{observer} answers at {cluster.Member(update.Member).Address}");
         }
     }
 

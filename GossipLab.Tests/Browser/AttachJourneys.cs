@@ -1,4 +1,5 @@
 using GossipLab.Tests.TestKit;
+using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
@@ -41,20 +42,82 @@ public sealed class AttachJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task A_Serf_cluster_is_watched_and_its_dead_member_is_shown()
+    public async Task Page_and_command_show_Serf_members_that_move_pause_and_crash()
     {
-        using var agents = await SerfAgents.StartAsync(3, "-profile=local");
-        await using var visit = await browser.VisitAsync();
-        await visit.GoAsync("/real");
+        using var agents = await SerfAgents.StartAsync(5, "-profile=local");
+        using var command = await LoggedProcess.StartCommandAsync(["watch", agents.AddressOf(0)], "last answer");
+        await using var visit = await WatchAsync("attach-memberlist", agents.AddressOf(0), members: 5);
 
-        await visit.Find("attach-address").FillAsync(agents.AddressOf(0));
-        await visit.Page.Keyboard.PressAsync("Enter");
-        await Expect(visit.Find("real")).ToHaveAttributeAsync("data-heard", "3");
-        agents.Kill(2);
+        await agents.MoveAsync(2, "-profile=local");
+        await Expect(Member(visit, agents.AddressOf(2))).ToContainTextAsync("4 alive");
+        await command.UntilAsync($"n2 answers at {agents.AddressOf(2)}");
+        agents.Pause(3);
+        await Expect(Member(visit, agents.AddressOf(3))).Not.ToContainTextAsync("4 alive");
+        await command.UntilAsync(": n3 alive -> ");
+        agents.Resume(3);
+        await Expect(Member(visit, agents.AddressOf(3))).ToContainTextAsync("4 alive");
+        await command.UntilAsync("n3 has incarnation");
+        agents.Kill(4);
 
-        await Expect(visit.Find("watched-members")).ToContainTextAsync("2 dead");
-        await Expect(visit.Find("watch-state")).ToContainTextAsync("1 of 3 members is down");
+        await Expect(Member(visit, agents.AddressOf(4))).ToContainTextAsync("dead");
+        await command.UntilAsync(": n4 alive -> ");
+        await Expect(visit.Find("watch-state")).ToContainTextAsync("1 of 5 members is down");
+        await Expect(visit.Find("matrix").Locator("tbody th").First).ToContainTextAsync("s ago");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task Page_and_command_show_Redis_nodes_that_move_pause_and_crash()
+    {
+        using var nodes = await RedisNodes.StartAsync(5);
+        using var command = await LoggedProcess.StartCommandAsync(
+            ["watch", nodes.AddressOf(0), "--redis"], "last answer");
+        await using var visit = await WatchAsync("attach-redis", nodes.AddressOf(0), members: 5);
+
+        await nodes.MoveAsync(2);
+        await Expect(Member(visit, nodes.AddressOf(2))).ToContainTextAsync("4 alive");
+        await command.UntilAsync($"answers at {nodes.AddressOf(2)}");
+        nodes.Pause(3);
+        await Expect(Member(visit, nodes.AddressOf(3))).ToContainTextAsync("4 dead");
+        await command.UntilAsync("-> dead");
+        nodes.Resume(3);
+        await Expect(Member(visit, nodes.AddressOf(3))).ToContainTextAsync("4 alive");
+        await command.UntilAsync("dead -> alive");
+        nodes.Kill(4);
+
+        await Expect(Member(visit, nodes.AddressOf(4))).ToContainTextAsync("4 dead");
+        await Expect(visit.Find("watch-state")).ToContainTextAsync("1 of 5 members is down");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task The_page_joins_a_Serf_cluster_after_a_warning_and_leaves_it()
+    {
+        using var agents = await SerfAgents.StartAsync(2);
+        await using var visit = await WatchAsync("attach-memberlist", agents.AddressOf(0), members: 2);
+
+        await visit.Find("watch-join").ClickAsync();
+        await visit.Find("watch-join-now").ClickAsync();
+        await agents.UntilLoggedAsync(0, "EventMemberJoin: gossiplab");
+        await visit.Find("watch-leave").ClickAsync();
+
+        await agents.UntilLoggedAsync(0, "EventMemberLeave: gossiplab");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    private static ILocator Member(Visit visit, string address) =>
+        visit.Find("watched-members").Locator("tr").Filter(new() { HasText = address });
+
+    private async Task<Visit> WatchAsync(string program, string address, int members)
+    {
+        var visit = await browser.VisitAsync();
+        await visit.GoAsync("/real");
+        await visit.Find(program).ClickAsync();
+        await Expect(visit.Find(program)).ToHaveAttributeAsync("aria-checked", "true");
+        await visit.Find("attach-address").FillAsync(address);
+        await visit.Page.Keyboard.PressAsync("Enter");
+        await Expect(visit.Find("real")).ToHaveAttributeAsync("data-heard", $"{members}");
+        return visit;
     }
 }

@@ -42,6 +42,10 @@ internal sealed class LoggedProcess : IDisposable
         }
     }
 
+    /// <summary>Starts the command <c>gossiplab</c> and waits until it prints a text.</summary>
+    public static Task<LoggedProcess> StartCommandAsync(string[] arguments, string ready) =>
+        StartAsync("dotnet", [Path.Combine(AppContext.BaseDirectory, "gossiplab.dll"), .. arguments], ready);
+
     /// <summary>Waits until the program has printed a text.</summary>
     public async Task UntilAsync(string text)
     {

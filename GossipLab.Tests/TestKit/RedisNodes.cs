@@ -29,7 +29,7 @@ internal sealed class RedisNodes : IDisposable
         {
             for (var index = 0; index < count; index++)
             {
-                await nodes.AddAsync(program, options);
+                nodes._nodes.Add(await nodes.LaunchAsync(program, index, options));
             }
 
             await nodes.JoinAsync();
@@ -52,8 +52,8 @@ internal sealed class RedisNodes : IDisposable
         await File.WriteAllTextAsync(file, pem, TestContext.Current.CancellationToken);
         try
         {
-            await nodes.AddAsync(program,
-                ["--tls-cert-file", file, "--tls-key-file", file, "--tls-ca-cert-file", file], "--tls-port");
+            nodes._nodes.Add(await nodes.LaunchAsync(program, 0,
+                ["--tls-cert-file", file, "--tls-key-file", file, "--tls-ca-cert-file", file], "--tls-port"));
             return nodes;
         }
         catch
@@ -68,6 +68,15 @@ internal sealed class RedisNodes : IDisposable
     /// <summary>Runs a command at a node.</summary>
     public Task RunAsync(int node, params string[] command) =>
         RunAsync(["-p", _nodes[node].Address.Split(':')[1], .. command]);
+
+    /// <summary>Kills a node, and starts it with its data at other ports.</summary>
+    public async Task MoveAsync(int node)
+    {
+        var old = _nodes[node].Process;
+        old.Kill();
+        _nodes[node] = await LaunchAsync(await Redis.FindOrSkipAsync(), node, []);
+        old.Dispose();
+    }
 
     public void Kill(int node) => _nodes[node].Process.Kill();
 
@@ -85,18 +94,19 @@ internal sealed class RedisNodes : IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private async Task AddAsync(string program, string[] options, string portOption = "--port")
+    private async Task<(LoggedProcess, string)> LaunchAsync(
+        string program, int node, string[] options, string portOption = "--port")
     {
         // Nodes talk to each other at a second port.
         var ports = ChildNode.Ports.Reserve(2);
-        var folder = Directory.CreateDirectory(Path.Combine(_folder, $"{_nodes.Count}")).FullName;
+        var folder = Directory.CreateDirectory(Path.Combine(_folder, $"{node}")).FullName;
         var process = await LoggedProcess.StartAsync(program,
         [
             .. portOption == "--port" ? Array.Empty<string>() : ["--port", "0"], portOption, $"{ports[0]}",
             "--cluster-port", $"{ports[1]}", "--bind", "127.0.0.1", "--dir", folder,
             "--cluster-enabled", "yes", "--cluster-node-timeout", NodeTimeoutMs, "--save", "", .. options,
         ], ready: "Ready to accept connections");
-        _nodes.Add((process, $"127.0.0.1:{ports[0]}"));
+        return (process, $"127.0.0.1:{ports[0]}");
     }
 
     private Task JoinAsync() =>

@@ -32,17 +32,7 @@ internal sealed class SerfAgents : IDisposable
     /// <summary>Starts one more agent and waits until all agents know each other.</summary>
     public async Task AddAsync(params string[] options)
     {
-        var ports = ChildNode.Ports.Reserve(2);
-        var (gossip, api) = ($"127.0.0.1:{ports[0]}", $"127.0.0.1:{ports[1]}");
-        string[] join = _agents.Count == 0 ? [] : [$"-join={_agents[0].Gossip}"];
-        string[] place = _data is null ? [$"-bind={gossip}", $"-rpc-addr={api}"] :
-        [
-            "-bind=127.0.0.1", $"-serf-lan-port={ports[0]}", $"-http-port={ports[1]}", "-dns-port=-1",
-            $"-data-dir={Path.Combine(_data, $"{_agents.Count}")}",
-        ];
-        var process = await LoggedProcess.StartAsync(_program,
-            ["agent", $"-node=n{_agents.Count}", .. place, .. join, .. options], ready: "agent running");
-        _agents.Add((process, gossip, api));
+        _agents.Add(await LaunchAsync(_agents.Count, options));
         foreach (var agent in _agents)
         {
             for (var member = 0; member < _agents.Count; member++)
@@ -50,6 +40,15 @@ internal sealed class SerfAgents : IDisposable
                 await agent.Process.UntilAsync($"EventMemberJoin: n{member} ");
             }
         }
+    }
+
+    /// <summary>Lets an agent other than the first one leave, and starts it under its name at other ports.</summary>
+    public async Task MoveAsync(int agent, params string[] options)
+    {
+        await RunAsync(agent, "leave");
+        var old = _agents[agent].Process;
+        _agents[agent] = await LaunchAsync(agent, options);
+        old.Dispose();
     }
 
     /// <summary>Returns the address at which an agent listens for other agents.</summary>
@@ -92,6 +91,21 @@ internal sealed class SerfAgents : IDisposable
         {
             Directory.Delete(_data, recursive: true);
         }
+    }
+
+    private async Task<(LoggedProcess, string, string)> LaunchAsync(int agent, string[] options)
+    {
+        var ports = ChildNode.Ports.Reserve(2);
+        var (gossip, api) = ($"127.0.0.1:{ports[0]}", $"127.0.0.1:{ports[1]}");
+        string[] join = agent == 0 ? [] : [$"-join={_agents[0].Gossip}"];
+        string[] place = _data is null ? [$"-bind={gossip}", $"-rpc-addr={api}"] :
+        [
+            "-bind=127.0.0.1", $"-serf-lan-port={ports[0]}", $"-http-port={ports[1]}", "-dns-port=-1",
+            $"-data-dir={Path.Combine(_data, $"{agent}")}",
+        ];
+        var process = await LoggedProcess.StartAsync(_program,
+            ["agent", $"-node=n{agent}", .. place, .. join, .. options], ready: "agent running");
+        return (process, gossip, api);
     }
 
     private static async Task<SerfAgents> StartAsync(SerfAgents agents, int count, string[] options)

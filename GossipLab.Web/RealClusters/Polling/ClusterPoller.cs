@@ -12,6 +12,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
 {
     private readonly long _startedAt = time.GetTimestamp();
     private readonly PollSchedule _schedule = new();
+    private readonly HashSet<int> _moved = []; // Members that have not answered at their new address yet.
     private volatile IReadOnlyList<PolledMember> _listed = [];
 
     /// <summary>The answers so far. It changes only while the next update is awaited.</summary>
@@ -87,6 +88,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
         var known = Cluster.Count;
         foreach (var moved in Cluster.Add(members))
         {
+            _moved.Add(moved);
             _schedule.AskSoon(moved, Now);
         }
 
@@ -148,7 +150,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
             return Fail(asked, $"{answer.Self} has its address") with { Found = Cluster.Count - known };
         }
 
-        var isFirst = !Cluster.IsCurrent(observer);
+        var isFirst = _moved.Remove(observer) || !Cluster.IsCurrent(observer);
         var before = Cluster.BeliefOf(observer, observer).Incarnation;
         var changes = Cluster.OnAnswered(observer, answer.Members, Now);
         var incarnation = Cluster.BeliefOf(observer, observer).Incarnation;
@@ -199,7 +201,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
 /// <param name="Changes">The beliefs that it changed since its last answer.</param>
 internal sealed record PollUpdate(int Member, IReadOnlyList<BeliefChange> Changes)
 {
-    /// <summary>Whether the member answered for the first time, or again after a failure.</summary>
+    /// <summary>Whether the member answered for the first time, at a new address, or after a failure.</summary>
     public bool IsFirst { get; init; }
 
     /// <summary>Why the member suspects others, as far as it tells.</summary>

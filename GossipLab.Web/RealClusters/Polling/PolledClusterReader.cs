@@ -51,6 +51,7 @@ internal sealed class PolledClusterReader(
 
         if (update.IsFirst)
         {
+            yield return new NodePlaced(node, Life: 0, cluster.Member(update.Member).Address, ProcessId: null);
             yield return new NodeAnswered(node, Life: 0);
             yield return new StreamOpened(node, Life: 0);
         }

@@ -91,6 +91,26 @@ public sealed class PolledClusterTests
     }
 
     [Fact]
+    public void A_name_is_listed_at_a_second_address_while_it_answers_at_the_first()
+    {
+        _cluster.OnAnswered(1, [Alive("n1")], At(1));
+
+        var others = _cluster.FindOtherAddresses([Alive("n0"), Alive("n1") with { Address = "10.0.0.2:7946" }]);
+
+        Assert.Equal([(1, "10.0.0.2:7946")], others);
+    }
+
+    [Fact]
+    public void A_member_behind_address_translation_keeps_the_address_that_was_entered()
+    {
+        _cluster.FixAddress(1, "192.0.2.1:7001");
+        _cluster.OnFailed(1, "no reply");
+
+        Assert.Empty(_cluster.Add([Alive("n1")]));
+        Assert.Equal("192.0.2.1:7001", _cluster.Member(1).Address);
+    }
+
+    [Fact]
     public void Members_beyond_the_limit_are_ignored()
     {
         _cluster.Add(Enumerable.Range(0, 5_000).Select(index => Alive($"other{index}")));
