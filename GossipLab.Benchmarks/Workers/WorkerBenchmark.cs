@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using System.Globalization;
+using System.Text.RegularExpressions;
 using GossipLab.Core.Experiments;
 
 namespace GossipLab.Benchmarks.Workers;
 
 /// <summary>Checks that processes which share a sweep give the results of one, also if some are killed.</summary>
-internal static class WorkerBenchmark
+internal static partial class WorkerBenchmark
 {
     private const int MaxProcesses = 4;
 
@@ -15,11 +16,11 @@ internal static class WorkerBenchmark
     /// </summary>
     /// <param name="address">The server that lists the processes; null to use this machine without one.</param>
     /// <param name="to">Receives a table.</param>
-    /// <returns>Whether all results are the same, byte for byte.</returns>
+    /// <returns>Whether every process completed runs, and all results are the same, byte for byte.</returns>
     public static async Task<bool> CompareAsync(string? address, TextWriter to)
     {
         await to.WriteLineAsync("| sweep | processes | results | processor time per run | of one process "
-            + "| worker memory | time |\n|---|--:|---|--:|--:|--:|--:|");
+            + "| worker memory | time | shares of the runs (%) |\n|---|--:|---|--:|--:|--:|--:|---|");
         return await CompareAsync("push, 1,000 nodes", SharedSweep.Push, [500, 2_000], address, to)
             & await CompareAsync("SWIM, 1,000 nodes", SharedSweep.Swim, [20, 100], address, to);
     }
@@ -94,33 +95,39 @@ internal static class WorkerBenchmark
         var (isSame, alone) = (true, 0.0);
         for (var processes = 1; processes <= MaxProcesses; processes++)
         {
-            var (startTime, _) = await MeasureAsync(shorter, processes);
+            var (startTime, _, _) = await MeasureAsync(shorter, processes);
             var watch = Stopwatch.StartNew();
-            var (time, memory) = await MeasureAsync(longer, processes);
+            var (time, memory, shares) = await MeasureAsync(longer, processes);
             var perRun = (time - startTime).TotalMilliseconds / runs;
             alone = processes == 1 ? perRun : alone;
             var isEqual = longer.ResultsOf($"{processes}") == longer.ResultsOf("1");
-            isSame &= isEqual;
+            isSame &= isEqual && shares.Count(share => share > 0) == processes;
             await to.WriteLineAsync(string.Create(CultureInfo.InvariantCulture,
                 $"| {name} | {processes} | {(isEqual ? "same" : "OTHER")} | {perRun:0.00} ms | {perRun / alone:0.00} | {
-                    memory / 1e6:0} MB | {watch.Elapsed.TotalSeconds:0.0} s |"));
+                    memory / 1e6:0} MB | {watch.Elapsed.TotalSeconds:0.0} s | {string.Join(", ", shares)} |"));
         }
 
         return isSame;
     }
 
-    // Returns the processor time of all processes, and the memory of the largest worker.
-    private static async Task<(TimeSpan Time, long MaxBytes)> MeasureAsync(SharedSweep sweep, int processes)
+    // Returns the processor time of all processes, the memory of the largest worker, and the shares of the runs.
+    private static async Task<(TimeSpan Time, long MaxBytes, int[] Shares)> MeasureAsync(
+        SharedSweep sweep, int processes)
     {
         var workers = Enumerable.Range(1, processes - 1).Select(_ => sweep.Help()).ToList();
         using var coordinator = sweep.Start($"{processes}", isAlone: processes == 1);
-        await coordinator.EndAsync();
+        var (_, _, notes) = await coordinator.EndAsync();
+        int[] shares = processes == 1 ? [100] : [.. Shares().Matches(notes).Select(share => int.Parse(share.Value))];
         foreach (var worker in workers)
         {
             await worker.KillAsync();
         }
 
         return (workers.Aggregate(coordinator.ProcessorTime, (sum, worker) => sum + worker.ProcessorTime),
-            workers.Select(worker => worker.MaxBytes).Append(processes == 1 ? coordinator.MaxBytes : 0).Max());
+            workers.Select(worker => worker.MaxBytes).Append(processes == 1 ? coordinator.MaxBytes : 0).Max(),
+            shares);
     }
+
+    [GeneratedRegex(@"\d+(?= % of the runs)")]
+    private static partial Regex Shares();
 }

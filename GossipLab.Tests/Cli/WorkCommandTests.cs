@@ -41,6 +41,21 @@ public sealed class WorkCommandTests : IDisposable
         await ShareSweepAsync($"redis:127.0.0.1:{port}", secretFile);
     }
 
+    [Fact]
+    public async Task A_worker_reports_that_Redis_came_back_empty()
+    {
+        var port = $"{ChildNode.FreePort()}";
+        using var redis = await LoggedProcess.StartAsync(await Redis.FindOrSkipAsync(),
+            ["--port", port, "--bind", "127.0.0.1", "--dir", _folder], ready: "Ready to accept connections");
+        using var worker = await LoggedProcess.StartCommandAsync(
+            ["work", "--farm", $"redis:127.0.0.1:{port}"], ready: "Joined the cluster");
+
+        await ExternalProcess.RunAsync(
+            new("redis-cli", ["-p", port, "FLUSHALL"]), Patience, TestContext.Current.CancellationToken);
+
+        await worker.UntilAsync("has lost the list of machines; joining again. Start Redis with --appendonly yes");
+    }
+
     [Theory]
     [InlineData("--farm is missing", "work")]
     [InlineData("--farm-secret-file", "work", "--farm", "redis:10.0.0.5:6379")]
