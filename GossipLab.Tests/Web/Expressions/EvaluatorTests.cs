@@ -9,7 +9,8 @@ namespace GossipLab.Tests.Web.Expressions;
 /// </summary>
 public sealed class EvaluatorTests
 {
-    private static readonly ExpressionLimits Roomy = new() { Time = TimeSpan.FromMinutes(1), Statements = 0 };
+    private static readonly ExpressionLimits Patient = new() { Time = TimeSpan.FromMinutes(1) };
+    private static readonly ExpressionLimits Roomy = Patient with { Statements = 0 };
 
     [Fact]
     public void Time_is_limited() => Assert.Equal("no result within 20 ms",
@@ -18,7 +19,7 @@ public sealed class EvaluatorTests
     [Fact]
     public void Statements_are_limited() =>
         Assert.Equal("the evaluation needs more than 64 statements", Refusal("for (let i = 0;;) i++;",
-            new ExpressionLimits()));
+            Patient));
 
     [Fact]
     public void Memory_is_limited() => Assert.Equal("the evaluation needs more than 2,000 kB",
@@ -35,12 +36,12 @@ public sealed class EvaluatorTests
     [InlineData("eval('1')")]
     [InlineData("new Function('return 1')()")]
     public void A_script_has_no_access_to_its_host(string script) =>
-        Assert.Equal("the expression cannot be evaluated", Refusal(script, new ExpressionLimits()));
+        Assert.Equal("the expression cannot be evaluated", Refusal(script, Patient));
 
     [Fact]
     public void An_evaluation_leaves_no_state_for_the_next()
     {
-        var evaluator = new Evaluator();
+        var evaluator = new Evaluator(Patient);
         var limited = Engine.PrepareScript("{ let a = 0; while (a < 20) a++; a }", strict: true);
 
         for (var time = 0; time < 20; time++)
