@@ -41,7 +41,8 @@ public sealed class CounterfactualSearch
         var removals = (graph?.Nodes ?? []).Select(node => node.Removal)
             .Concat((not?.Opportunities ?? []).Select(opportunity => opportunity.Removal)).OfType<RunChange>();
         var rules = (graph?.Nodes ?? []).OrderBy(node => node.Depth).Select(node => node.Rule).OfType<Rule>();
-        var settings = SettingChanges.Of(inquiry.Question, rules, inquiry.Scenario.Node);
+        var settings = SettingChanges.Of(
+            inquiry.Question, rules.Concat(ValueObstacles(inquiry)), inquiry.Scenario.Node);
         Candidates = _originalOutcome.Length == 0
             ? [] : Causes.ChangeCandidates.Of(inquiry.Scenario, removals, settings, MaxCandidates);
         _end = EndOfFollowUp(inquiry);
@@ -96,6 +97,27 @@ public sealed class CounterfactualSearch
         }
 
         return true;
+    }
+
+    // An explanation shows how a node got its value. These rules kept other values from it.
+    private static IEnumerable<Rule> ValueObstacles(Inquiry inquiry)
+    {
+        var (node, cluster) = (inquiry.Question.Node, inquiry.Cluster);
+        if (inquiry.Question.Kind is not (CauseQuestionKind.Value or CauseQuestionKind.NotInformed)
+            || node.Index >= cluster.NodeCount)
+        {
+            return [];
+        }
+
+        var held = cluster.Node(node).Store.Current.Generation;
+        var isBehind = held < cluster.Census.Newest;
+        var rules = inquiry.Record.Entries.Where(entry => entry.Kind == TraceKind.Reported && entry.What.Rule switch
+        {
+            Rule.SpreadStopped => isBehind,
+            Rule.ValueTieLost => entry.Stamp.Node == node && entry.What.Number == held.Number,
+            _ => false,
+        }).Select(entry => entry.What.Rule);
+        return isBehind ? rules.Append(Rule.SpreadStarted) : rules;
     }
 
     private RepeatedBeliefs? ReturnsOf(CauseQuestion question) =>

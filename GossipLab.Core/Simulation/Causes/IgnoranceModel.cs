@@ -26,13 +26,19 @@ internal static class IgnoranceModel
         var rounds = Rounds(inquiry, newest);
         var share = Math.Min(1.0, (double)options.FanOut / others) * (1 - inquiry.Cluster.Network.Loss.Value);
         var none = Math.Pow(1 - share, rounds);
+        var sent = FormattableString.Invariant(
+            $"informed nodes have sent it {rounds} times, each time to {options.FanOut} of {others}");
+        if (options.Stop != StopRule.Never)
+        {
+            return (none, $"{sent}; because of the stop rule, it may never arrive");
+        }
+
         var informed = inquiry.Cluster.Census.Informed;
         var perInterval = informed * Math.Log(1 - Math.Min(share, 0.999999));
         var wait = perInterval < 0 ? Math.Log(0.05) / perInterval * options.Interval.TotalSeconds : 0;
         var by = inquiry.At.Seconds + wait;
-        return (none, FormattableString.Invariant($"informed nodes have sent it {rounds} times, ")
-            + FormattableString.Invariant($"each time to {options.FanOut} of {others}; with {informed} informed, ")
-            + FormattableString.Invariant($"95 % of the uninformed nodes would know it by {by:0.0} s"));
+        return (none, FormattableString.Invariant(
+            $"{sent}; with {informed} informed, 95 % of the uninformed nodes would know it by {by:0.0} s"));
     }
 
     // Several messages sent by a node at the same time count as one round.

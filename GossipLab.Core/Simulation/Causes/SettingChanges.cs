@@ -3,6 +3,7 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Settings;
+using GossipLab.Core.Values;
 
 namespace GossipLab.Core.Simulation.Causes;
 
@@ -20,7 +21,7 @@ internal static class SettingChanges
     {
         if (question.Kind is CauseQuestionKind.Value or CauseQuestionKind.NotInformed)
         {
-            return OfSpread(node);
+            return rules.Distinct().SelectMany(rule => OfValue(rule, node)).DistinctBy(change => change.Text);
         }
 
         if (node.MembershipKind == MembershipKind.Static)
@@ -69,6 +70,33 @@ internal static class SettingChanges
             }
         }
     }
+
+    private static IEnumerable<RunChange> OfValue(Rule rule, GossipNodeOptions node) => rule switch
+    {
+        Rule.SpreadStarted or Rule.ValueAccepted or Rule.ValueCaughtUp => OfSpread(node),
+        Rule.SpreadStopped => OfStopRule(node),
+        Rule.ValueTieLost => OfTieBreak(node),
+        Rule.ValueTieWon or Rule.ValueSiblingKept => OfTieBreak(node).Concat(OfSpread(node)),
+        _ => [],
+    };
+
+    private static IEnumerable<RunChange> OfStopRule(GossipNodeOptions node)
+    {
+        var (options, twice) = (node.Dissemination, 2 * node.Dissemination.StopAfter);
+        yield return Spread("the stop rule had been \"never\"", node, options with { Stop = StopRule.Never });
+        yield return Spread(
+            $"StopAfter had been {CausePhrases.Number(twice)}", node, options with { StopAfter = twice });
+    }
+
+    // A counter is another kind of value, not another decision between two values.
+    private static IEnumerable<RunChange> OfTieBreak(GossipNodeOptions node) =>
+        from choice in ValueSettings.All.Single(setting => setting.Name == nameof(ValueOptions.TieBreak)).Choices
+        let rule = (TieBreak)choice.Value
+        where rule != node.Value.TieBreak && rule != TieBreak.Sum
+        select new RunChange($"if the tie-break had been \"{choice.Label}\"")
+        {
+            Node = node with { Value = node.Value with { TieBreak = rule } },
+        };
 
     private static IEnumerable<RunChange> OfSpread(GossipNodeOptions node)
     {

@@ -42,7 +42,8 @@ public sealed class Topic
 
     internal bool Holds(in NodeEvent what, NodeId node) => (_isValue, _subjects.Count > 0) switch
     {
-        (true, _) => what.Kind is NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored,
+        (true, _) => what.Kind is NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored
+            || what.Rule == Rule.SpreadStopped,
         (_, true) => _subjects.Contains(what.Subject)
             || (_subjects.Contains(node) && what.Kind != NodeEventKind.ValueIgnored),
         _ => true,

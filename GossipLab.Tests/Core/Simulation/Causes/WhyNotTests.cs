@@ -1,3 +1,4 @@
+using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
@@ -96,6 +97,44 @@ public sealed class WhyNotTests
 
         Assert.Equal("n7 has accepted the refutation: it lists n3 as alive.", answer.Text);
         Assert.InRange(answer.Opportunities.Count, 1, WhyNotAnswer.MaxOpportunities);
+    }
+
+    [Fact]
+    public void The_stop_rule_is_tried_for_a_node_that_it_left_uninformed()
+    {
+        var brief = ClusterRig.Calm(2, new DisseminationOptions { Stop = StopRule.AfterRounds, StopAfter = 1 }) with
+        {
+            Commands =
+            [
+                new(Instant.FromMilliseconds(100), new CreatePartition("p", [new NodeId(0)])),
+                new(Instant.FromMilliseconds(200), new SetValue(new NodeId(0), 7)),
+                new(Instant.FromMilliseconds(1_500), new RemovePartition("p")),
+            ],
+        };
+
+        var inquiry = Play(brief, CauseQuestion.OfNotInformed(new NodeId(1)), 5_000);
+
+        Assert.Equal(["if the stop rule had been \"never\"", "if StopAfter had been 2"],
+            TrySettings(inquiry).Where(result => result.Flips).Select(result => result.Change.Text));
+        Assert.EndsWith("because of the stop rule, it may never arrive", inquiry.ExplainNot()?.Model);
+    }
+
+    [Fact]
+    public void Only_the_tie_break_is_tried_for_a_writer_that_refused_another_value()
+    {
+        var inquiry = Play(Find("simultaneous-sets"), CauseQuestion.OfValue(new NodeId(0)), 30_000);
+
+        var results = TrySettings(inquiry);
+
+        Assert.All(results, result => Assert.StartsWith("if the tie-break had been", result.Change.Text));
+        Assert.Contains(results, result => result.Flips);
+    }
+
+    private static Counterfactual[] TrySettings(Inquiry inquiry)
+    {
+        var search = new CounterfactualSearch(inquiry, inquiry.Explain(), inquiry.ExplainNot());
+        search.Continue(() => true);
+        return [.. search.Results.Where(result => result.Change.Node is not null)];
     }
 
     private static Scenario Find(string name) => ScenarioLibrary.Find(name)!.Scenario; // It is in the library.
