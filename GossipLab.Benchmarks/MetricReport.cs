@@ -1,6 +1,8 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 using GossipLab.Cli;
+using GossipLab.Core.Dissemination;
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Membership;
@@ -80,11 +82,25 @@ public static class MetricReport
         var tune = Watch(scenario, lasts);
         return [.. Enum.GetValues<RunMetric>().Select(metric => new MetricRow(scenario.Name, metric,
         [
-            ("sweep", Finite(sweep.Read(metric))),
-            ("command line", metrics.GetProperty(SweepJson.NameOf(metric)) is { ValueKind: JsonValueKind.Number } number
-                ? number.GetDouble() : null),
+            ("sweep", InWholeRounds(view, metric, Finite(sweep.Read(metric)))),
+            ("command line", InWholeRounds(view, metric,
+                metrics.GetProperty(SweepJson.NameOf(metric)) is { ValueKind: JsonValueKind.Number } number
+                    ? number.GetDouble() : null)),
             .. InLab(view, metric), .. InLessons(lab, metric), .. InSearches(tune, metric, sweep),
         ]))];
+    }
+
+    // Sweeps report a time in gossip intervals; the lab and lessons report the round in which that time ends.
+    private static double? InWholeRounds(LabView view, RunMetric metric, double? figure)
+    {
+        if (figure is null || metric is not (RunMetric.RoundsToHalf or RunMetric.RoundsToMost or RunMetric.RoundsToAll))
+        {
+            return figure;
+        }
+
+        var options = view.Scenario.Node.Dissemination;
+        var took = TimeSpan.FromMicroseconds(Math.Round(options.Interval.TotalMicroseconds * figure.Value));
+        return new GossipRounds(options, view.SetAt).CountUntil(view.SetAt + took);
     }
 
     private static async Task<string> SimulateAsync(Scenario scenario, TimeSpan lasts)
@@ -118,7 +134,13 @@ public static class MetricReport
             RunMetric.FalseDeathsPerNodeHour => [("lab", view.FalseDeaths / nodeHours)],
             RunMetric.Refutations => [("lab", view.Refutations)],
             RunMetric.Disagreement => [("lab", view.Disagreement is [.., var last] ? last.Share : 0)],
-            _ => [],
+            RunMetric.RoundsToAll => [("lab", view.RoundsToInformed)],
+            RunMetric.BytesPerNodeSecond => [("lab", view.BytesPerNodeSecond)],
+            RunMetric.WastedShare =>
+                [("lab", (double)view.Counters.Wasted / Math.Max(1, view.Counters.Wasted + view.Counters.Useful))],
+            RunMetric.SecondsToHalf or RunMetric.SecondsToMost or RunMetric.RoundsToHalf or RunMetric.RoundsToMost
+                or RunMetric.SecondsToFirstDetection or RunMetric.SecondsToAllDetections => [], // Not shown.
+            _ => throw Unlisted(metric),
         };
     }
 
@@ -134,11 +156,16 @@ public static class MetricReport
             RunMetric.Residue => "generation / generation * (1 - share)",
             RunMetric.FalseSuspicionsPerNodeHour => "false_suspicions / nodes / now * 3600",
             RunMetric.FalseDeathsPerNodeHour => "false_deaths / nodes / now * 3600",
-            RunMetric.SecondsToFirstDetection when crash is not null =>
-                $"detection_time({crash.Node})",
+            RunMetric.SecondsToFirstDetection => crash is null ? null : $"detection_time({crash.Node})",
             RunMetric.Refutations => "refutations",
             RunMetric.Disagreement => "disagreement",
-            _ => null,
+            RunMetric.RoundsToHalf => "rounds_to(0.5)",
+            RunMetric.RoundsToMost => "rounds_to(0.99)",
+            RunMetric.RoundsToAll => "rounds_to(1)",
+            RunMetric.BytesPerNodeSecond => "bandwidth",
+            RunMetric.WastedShare => "wasted / max(1, wasted + useful)",
+            RunMetric.SecondsToAllDetections => null, // No function returns it.
+            _ => throw Unlisted(metric),
         };
         if (text is null)
         {
@@ -160,7 +187,7 @@ public static class MetricReport
         }
     }
 
-    private static TuningObserver? Watch(Scenario scenario, TimeSpan lasts)
+    private static TuningRun? Watch(Scenario scenario, TimeSpan lasts)
     {
         if (scenario.Node.MembershipKind == MembershipKind.Static)
         {
@@ -168,20 +195,26 @@ public static class MetricReport
         }
 
         var watch = new TuningObserver(new TuningCluster { Nodes = scenario.Nodes }, Instant.Zero);
-        new SimulatedCluster(scenario, watch).RunUntil(Instant.Zero + lasts);
-        return watch;
+        return TuningPlan.Measure(scenario, watch, lasts, () => false);
     }
 
     private static IEnumerable<(string Part, double? Value)> InSearches(
-        TuningObserver? watch, RunMetric metric, RunResult run) => watch is null ? [] : metric switch
+        TuningRun? watch, RunMetric metric, RunResult run) => watch is null ? [] : metric switch
         {
             RunMetric.FalseSuspicionsPerNodeHour =>
                 [("tune", watch.FalseSuspicions / run.Lasted.TotalHours / run.Nodes)],
             RunMetric.FalseDeathsPerNodeHour => [("tune", watch.FalseDeaths / run.Lasted.TotalHours / run.Nodes)],
             RunMetric.SecondsToFirstDetection => [("tune", watch.ToFirst?.TotalSeconds)],
             RunMetric.SecondsToAllDetections => [("tune", watch.ToAll?.TotalSeconds)],
-            _ => [],
+            RunMetric.BytesPerNodeSecond => [("tune", watch.BytesPerNodeSecond)],
+            RunMetric.SecondsToHalf or RunMetric.SecondsToMost or RunMetric.SecondsToAll or RunMetric.RoundsToHalf
+                or RunMetric.RoundsToMost or RunMetric.RoundsToAll or RunMetric.Messages or RunMetric.WastedShare
+                or RunMetric.Residue or RunMetric.Refutations or RunMetric.Disagreement => [], // Not shown.
+            _ => throw Unlisted(metric),
         };
+
+    private static UnreachableException Unlisted(RunMetric metric) =>
+        new($"Compare {metric}, or list it as not shown.");
 
     private static double? Finite(double figure) => double.IsFinite(figure) ? figure : null;
 

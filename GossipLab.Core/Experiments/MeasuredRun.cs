@@ -124,8 +124,7 @@ public sealed class MeasuredRun
             Nodes = Cluster.NodeCount,
             Messages = Cluster.Counters.Sent,
             Bytes = Cluster.Counters.Bytes,
-            BytesPerNodeSecond = end > Instant.Zero
-                ? SteadyTraffic.BytesPerNodeSecond(Cluster, end - Instant.Zero) : 0,
+            BytesPerNodeSecond = SteadyTraffic.BytesPerNodeSecond(Cluster, end - Instant.Zero),
             Wasted = Cluster.Counters.ValuesIgnored,
             Useful = Cluster.Counters.ValuesAccepted,
             Running = Cluster.Census.Running,

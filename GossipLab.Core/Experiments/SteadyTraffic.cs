@@ -10,13 +10,19 @@ namespace GossipLab.Core.Experiments;
 /// minutes apart and are the largest messages, so short runs do not measure their share reliably; they count with their
 /// average cost. All other traffic is measured.
 /// </summary>
-internal static class SteadyTraffic
+public static class SteadyTraffic
 {
-    /// <summary>Returns the bytes sent per node and second, without compression.</summary>
+    /// <summary>Returns the bytes sent per node and second, without compression; 0 at the start of a run.</summary>
     /// <param name="cluster">The cluster at the end of its run.</param>
-    /// <param name="lasted">Duration of the run; above 0.</param>
+    /// <param name="lasted">Duration of the run.</param>
     public static double BytesPerNodeSecond(SimulatedCluster cluster, TimeSpan lasted)
     {
+        ArgumentNullException.ThrowIfNull(cluster);
+        if (lasted <= TimeSpan.Zero)
+        {
+            return 0;
+        }
+
         var counters = cluster.Counters;
         var exchanged = counters.BytesOf(MessageKind.SyncRequest) + counters.BytesOf(MessageKind.SyncReply);
         return (counters.Bytes - exchanged) / lasted.TotalSeconds / cluster.NodeCount
@@ -29,7 +35,7 @@ internal static class SteadyTraffic
     /// <param name="options">Settings of the nodes.</param>
     /// <param name="nodes">Number of nodes in the cluster.</param>
     /// <returns>Bytes sent per node and second.</returns>
-    public static double ExchangedPerSecond(GossipNodeOptions options, int nodes)
+    internal static double ExchangedPerSecond(GossipNodeOptions options, int nodes)
     {
         var interval = options.Membership.SyncInterval;
         if (options.MembershipKind == MembershipKind.Static || interval == TimeSpan.Zero || nodes < 2)

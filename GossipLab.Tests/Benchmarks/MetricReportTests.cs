@@ -17,6 +17,8 @@ public sealed class MetricReportTests
         Assert.Equal(10, MetricReport.Runs.Count);
         Assert.All(Enum.GetValues<RunMetric>(),
             metric => Assert.Contains($"split | {metric} | sweep", $"{output}", StringComparison.Ordinal));
+        Assert.Matches(@"split \| BytesPerNodeSecond \| sweep .*, lab .*, lessons .*, tune ", $"{output}");
+        Assert.Matches(@"hello \| RoundsToAll \| sweep \d.*, lab .*, lessons ", $"{output}");
         Assert.Contains("split | Disagreement | sweep 0.667, command line 0.667, lab 0.667, lessons 0.667",
             $"{output}", StringComparison.Ordinal);
     }

@@ -1,4 +1,5 @@
 using GossipLab.Tests.TestKit;
+using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
@@ -26,6 +27,7 @@ public sealed class TuneJourneys(BrowserFixture browser)
         await Expect(visit.Find("tune-progress")).ToContainTextAsync("240 runs measured");
         await Expect(visit.Find("tune-snippet")).ToContainTextAsync("# ours");
         await Expect(visit.Find("tune-snippet")).Not.ToContainTextAsync("\"2s\"");
+        await Expect(visit.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("Compression is not included");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         await visit.Find("tune-answer").GetByText("Open the median run").ClickAsync();
 

@@ -1,3 +1,4 @@
+using GossipLab.Core.Dissemination;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -124,7 +125,7 @@ public sealed class RunObservations(
     public double RoundsTo(double share)
     {
         var (since, at) = SpreadTo(share);
-        return at.Microseconds / Interval - since.Microseconds / Interval;
+        return new GossipRounds(Cluster.Scenario.Node.Dissemination, since).CountUntil(at);
     }
 
     /// <summary>
@@ -148,7 +149,7 @@ public sealed class RunObservations(
             throw new ExpressionException("the number of rounds must be 0 or more, and a value must have been set");
         }
 
-        var end = new Instant((since.Microseconds / Interval + (long)rounds + 1) * Interval);
+        var end = new GossipRounds(Cluster.Scenario.Node.Dissemination, since).EndOf((long)rounds);
         return Cluster.Now >= end || Informed == Running ? chronicle.ReachedBefore(end)
             : throw new ExpressionException("the run has not reached this round yet");
     }

@@ -1,3 +1,5 @@
+using GossipLab.Core.Experiments;
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using static GossipLab.Web.Expressions.FunctionTable;
 
@@ -52,8 +54,11 @@ internal static class ValueFunctions
         new("messages_of", [OneOf("kind", Kinds)], ExpressionType.Number, "Number of messages sent of this kind.",
             (run, given) => new ExpressionValue(run.Cluster.Counters.SentOf(KindOf(given[0].Text)))),
         Count("bytes", "Number of bytes sent.", run => run.Cluster.Counters.Bytes),
+        Count("bandwidth", "Bytes per node and second, uncompressed; full exchanges count with their average cost.",
+            run => SteadyTraffic.BytesPerNodeSecond(run.Cluster, run.Cluster.Now - Instant.Zero)),
         Count("lost", "Number of messages lost.", run => run.Cluster.Counters.Lost),
-        Count("in_flight", "Number of messages in flight.", run => run.Cluster.Counters.InFlight),
+        Count("in_flight", "Number of messages in flight, or waiting at a paused or slow node.",
+            run => run.Cluster.Counters.InFlight),
         Count("useful", "Number of received values that were new to the receiver.",
             run => run.Cluster.Counters.ValuesAccepted),
         Count("wasted", "Number of received values that were not new to the receiver.",

@@ -106,7 +106,7 @@ public sealed class CaptionWriter
     private static string DescribeConvergence(LabRun run)
     {
         var options = run.Options.Node.Dissemination;
-        var rounds = run.Curve.Rounds(options.Interval, options.Phase == Core.Dissemination.TickPhase.LockStep);
+        var rounds = run.Curve.Rounds(options);
         var value = run.Cluster.Census.Values is [var only, ..] ? only.Value : 0;
         var (running, messages) = (run.Cluster.Census.Running, run.Curve.Messages);
         return FormattableString.Invariant(

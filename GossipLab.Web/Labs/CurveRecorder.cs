@@ -1,3 +1,4 @@
+using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
@@ -27,22 +28,9 @@ public sealed class CurveRecorder : IRewindable
     public long? Messages { get; private set; }
 
     /// <summary>Returns the number of rounds until all running nodes knew the newest value; null until then.</summary>
-    /// <param name="interval">Time between two ticks of a node.</param>
-    /// <param name="inLockStep">
-    /// Whether all nodes tick at the same time. Rounds are then counted by these common ticks.
-    /// </param>
-    public int? Rounds(TimeSpan interval, bool inLockStep)
-    {
-        if (InformedAt is not { } end)
-        {
-            return null;
-        }
-
-        var micros = interval.Ticks / TimeSpan.TicksPerMicrosecond;
-        return inLockStep
-            ? (int)(end.Microseconds / micros - _setAt.Microseconds / micros)
-            : (int)Math.Ceiling((end - _setAt) / interval);
-    }
+    /// <param name="options">The gossip settings of the nodes.</param>
+    public int? Rounds(DisseminationOptions options) =>
+        InformedAt is { } end ? (int)new GossipRounds(options, _setAt).CountUntil(end) : null;
 
     /// <inheritdoc/>
     public void OnStep(SimulatedCluster cluster)

@@ -81,6 +81,9 @@ public sealed record LabView : ClusterView
     /// <summary>The counters of messages and bytes.</summary>
     public CounterView Counters { get; init; } = new();
 
+    /// <summary>Bytes sent per node and second; push/pull exchanges count with their average cost.</summary>
+    public double BytesPerNodeSecond { get; init; }
+
     /// <inheritdoc cref="BeliefCensus.FalseSuspicions"/>
     public long FalseSuspicions { get; init; }
 

@@ -1,5 +1,6 @@
-using GossipLab.Core.Dissemination;
+using GossipLab.Core.Experiments;
 using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Clusters;
@@ -28,7 +29,6 @@ public sealed class LabViewBuilder
         // A long log is copied only if somebody reads it; most pages show something else while time runs.
         Log.Update(run.Log.Entries, run.Log.Forgotten, onlyIfRead: player.IsPlaying);
         var cluster = run.Cluster;
-        var options = run.Options.Node.Dissemination;
         var beliefs = run.Beliefs.Summarize();
         return AddSelection(run, new LabView
         {
@@ -55,6 +55,7 @@ public sealed class LabViewBuilder
             CaptionAt = captionWriter.At,
             CaptionNode = captionWriter.Node,
             Counters = CounterView.Of(cluster.Counters),
+            BytesPerNodeSecond = SteadyTraffic.BytesPerNodeSecond(cluster, cluster.Now - Instant.Zero),
             Beliefs = beliefs,
             Observers = cluster.Census.Running - (IsRunning(cluster, beliefs.MostBelievedDead) ? 1 : 0),
             FalseSuspicions = run.Beliefs.FalseSuspicions,
@@ -74,7 +75,7 @@ public sealed class LabViewBuilder
             Latency = cluster.Network.Latency,
             SetAt = run.Curve.SetAt,
             InformedAt = run.Curve.InformedAt,
-            RoundsToInformed = run.Curve.Rounds(options.Interval, options.Phase == TickPhase.LockStep),
+            RoundsToInformed = run.Curve.Rounds(run.Options.Node.Dissemination),
             MessagesToInformed = run.Curve.Messages,
             Rules = run.Rules.View(),
             RulesSkipReason = run.Rules.SkipReason,

@@ -8,13 +8,16 @@ internal static partial class UiText
         public const string Sent = "Sent";
         public const string Delivered = "Delivered";
         public const string Lost = "Lost";
-        public const string InFlight = "In flight";
+        public const string Pending = "Pending";
+        public const string PendingHint = "Messages in flight, or waiting at a paused or slow node";
         public const string Bytes = "Bytes";
         public const string Useful = "Useful";
         public const string Wasted = "Wasted";
         public const string WastedHint =
             "Received values that the receiver already held, as a share of all received values";
-        public const string PerNode = "Per node";
+        public const string PerNode = "Node bandwidth";
+        public const string PerNodeHint = "Bytes per node and second, uncompressed. Full state exchanges count with "
+            + "their average cost, also before the first one";
         public const string FalseSuspicions = "False suspicions";
         public const string FalseSuspicionsHint =
             "Number of times a running node was suspected; simultaneous suspicions of one node count once";
@@ -36,6 +39,7 @@ internal static partial class UiText
         public const string Kind = "Message";
         public const string Count = "Sent";
         public const string Size = "Bytes";
+        public const string SizeHint = "Uncompressed. A connection attempt that the network blocks has no bytes";
         public const string Nothing = "No message has been sent yet.";
 
         public static string PerSecond(string bytes) => $"{bytes}/s";

@@ -154,8 +154,12 @@ public sealed record TuningPlan
     {
         ArgumentNullException.ThrowIfNull(isCancelled);
         var watch = new TuningObserver(Cluster, Instant.Zero + CountingStart(options));
-        var cluster = new SimulatedCluster(ScenarioOf(options, run), watch);
-        var lasts = DurationOf(options);
+        return Measure(ScenarioOf(options, run), watch, DurationOf(options), isCancelled);
+    }
+
+    internal static TuningRun? Measure(Scenario scenario, TuningObserver watch, TimeSpan lasts, Func<bool> isCancelled)
+    {
+        var cluster = new SimulatedCluster(scenario, watch);
         var end = Instant.Zero + lasts;
         while (!cluster.RunUntil(end, EventsBetweenLooks))
         {

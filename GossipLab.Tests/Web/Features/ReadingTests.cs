@@ -98,6 +98,22 @@ public sealed class ReadingTests : MudContext
     }
 
     [Fact]
+    public async Task Traffic_counts_a_dead_node_once_and_includes_full_exchanges_before_the_first_one()
+    {
+        var crash = new Scenario
+        {
+            Nodes = 32, Node = GossipNodeOptions.Swim, Commands = [new(Instant.Zero, new KillNode(new NodeId(3)))],
+        };
+        await using var lab = await LabRig.OpenAtAsync(crash, Instant.FromMilliseconds(20_000));
+
+        var figures = TrafficFigures.Of(lab.View).ToDictionary(figure => figure.Name);
+
+        Assert.Equal(("1", "1"), (figures["Believed dead"].Text, figures["Not running"].Text));
+        Assert.Matches(@"^2\d\d.B/s$", figures["Node bandwidth"].Text); // About half of it are exchanges.
+        Assert.Contains("uncompressed", figures["Node bandwidth"].Hint, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_legend_lists_only_visible_elements()
     {
         var view = new LabView

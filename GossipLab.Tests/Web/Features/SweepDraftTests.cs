@@ -76,9 +76,9 @@ public sealed class SweepDraftTests
     {
         var picture = SweepPicture.Of(SweepRig.Finish(new SweepLedger(SweepRig.FanOuts(16, 20, 1, 2))));
 
-        var file = new SweepDrawing(picture, _ => null, null).Write("Rounds until all informed", "{}");
+        var file = new SweepDrawing(picture, _ => null, null).Write("Gossip intervals until all informed", "{}");
 
-        Assert.Contains(">Rounds until all informed</text>", file, StringComparison.Ordinal);
+        Assert.Contains(">Gossip intervals until all informed</text>", file, StringComparison.Ordinal);
         Assert.Contains("16 nodes, 20 runs per point", file, StringComparison.Ordinal);
         Assert.Contains(">p5 to p95</text>", file, StringComparison.Ordinal);
     }

@@ -19,9 +19,9 @@ internal static class TrafficFigures
             new(UiText.Traffic.Sent, Numbers.Of(counters.Sent)),
             new(UiText.Traffic.Delivered, Numbers.Of(counters.Delivered)),
             new(UiText.Traffic.Lost, Numbers.Of(counters.Lost)),
-            new(UiText.Traffic.InFlight, Numbers.Of(counters.InFlight)),
+            new(UiText.Traffic.Pending, Numbers.Of(counters.InFlight), UiText.Traffic.PendingHint),
             new(UiText.Traffic.Bytes, Numbers.Bytes(counters.Bytes)),
-            new(UiText.Traffic.PerNode, BytesPerNodeAndSecond(view)),
+            new(UiText.Traffic.PerNode, BytesPerNodeAndSecond(view), UiText.Traffic.PerNodeHint),
             new(UiText.Traffic.Useful, Numbers.Of(counters.Useful)),
             new(UiText.Traffic.Wasted, Numbers.Share(counters.Wasted, counters.Wasted + counters.Useful),
                 UiText.Traffic.WastedHint),
@@ -38,10 +38,6 @@ internal static class TrafficFigures
         ];
     }
 
-    private static string BytesPerNodeAndSecond(LabView view)
-    {
-        var nodeSeconds = view.Now.Seconds * view.Nodes;
-        return nodeSeconds <= 0
-            ? "–" : UiText.Traffic.PerSecond(Numbers.Bytes((long)Math.Round(view.Counters.Bytes / nodeSeconds)));
-    }
+    private static string BytesPerNodeAndSecond(LabView view) => view.Now.Seconds <= 0
+        ? "–" : UiText.Traffic.PerSecond(Numbers.Bytes((long)Math.Round(view.BytesPerNodeSecond)));
 }

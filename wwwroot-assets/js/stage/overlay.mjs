@@ -158,7 +158,7 @@ export function drawTag(ctx, picture, text, { x, y, isAsked }) {
 export function drawSampleChip(ctx, picture, oneIn) {
   if (oneIn < 1.5) return;
   const { palette, size } = picture;
-  const text = `1 of ${Math.round(oneIn)} messages drawn`;
+  const text = `1 in ${Math.round(oneIn)} messages drawn`;
   ctx.font = `500 11px ${palette.font}`;
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
