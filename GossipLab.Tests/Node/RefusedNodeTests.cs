@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
+using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Node.Running;
@@ -38,6 +39,28 @@ public sealed class RefusedNodeTests : IAsyncDisposable
         time.By = TimeSpan.Zero;
         await _servers.UntilAliveAsync(2);
         await _servers.UntilAsync(async () => (await ReasonsOfAsync(second)).Length == 0);
+    }
+
+    // With the WAN preset, the old address keeps the name for more than a minute.
+    [Fact]
+    public async Task A_node_that_restarts_on_another_port_says_why_it_waits_in_its_log_and_its_readiness()
+    {
+        var first = await _servers.StartAsync(NodeServers.Quick() with { Membership = MembershipPreset.Wan });
+        var (contact, port) = (first.Host.Options.Address, ChildNode.FreePort());
+        var old = await _servers.StartAsync(NodeServers.Quick("c") with { Join = [contact] });
+        var reason = $"n1 still knows c at {old.Host.Options.Address}; free in about ";
+        await _servers.UntilAliveAsync(2);
+        await _servers.CrashAsync(old);
+
+        using var again = await LoggedProcess.StartAsync("dotnet",
+        [
+            typeof(NodeSettings).Assembly.Location, "--name", "c", "--port", $"{port}", "--join", contact,
+            "--membership", "wan",
+        ], ready: reason);
+        using var answer = await _servers.Client.GetAsync(new Uri($"http://127.0.0.1:{port}/readyz"), Cancel);
+
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
+        Assert.Contains(reason, await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
     }
 
     [Fact]

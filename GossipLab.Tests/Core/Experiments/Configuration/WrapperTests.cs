@@ -222,11 +222,15 @@ public sealed class WrapperTests
     [InlineData(
         "loki -memberlist.gossip-nodes=3 -target=all",
         "loki -memberlist.gossip-nodes=5 -target=all")]
-    public void Loki_s_settings_are_written_where_they_stand(string text, string changed)
+    [InlineData(
+        "metrics_generator: {}\nmemberlist:\n  join_members: [a]\n",
+        "metrics_generator: {}\nmemberlist:\n  gossip_nodes: 5\n  join_members: [a]\n", GossipProgram.Tempo)]
+    public void Settings_of_dskit_are_written_where_they_stand(
+        string text, string changed, GossipProgram program = GossipProgram.Loki)
     {
         var read = GossipConfiguration.Read(text);
 
-        Assert.Equal(GossipProgram.Loki, read.Program);
+        Assert.Equal(program, read.Program);
         Assert.Equal(changed, read.Write(read.Options with { GossipNodes = 5 }));
     }
 
