@@ -66,6 +66,8 @@ internal static class DiagnoseCommand
             members = diagnosis.Log.Members.Select(member => member.Name),
             lines = diagnosis.Log.Lines,
             knownLines = diagnosis.Log.KnownLines,
+            unknownWarnings = diagnosis.Log.UnknownWarnings is { } unknown
+                ? new { text = unknown.Text, lines = unknown.Lines } : null,
             skippedEvents = diagnosis.Log.SkippedEvents,
         }, Indented) + "\n";
     }

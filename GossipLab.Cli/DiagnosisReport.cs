@@ -21,35 +21,47 @@ internal static class DiagnosisReport
             text.Append(Line($"  Next: {cause.Advice}"));
         }
 
+        if (log.UnknownWarnings is { } unknown)
+        {
+            Add(text.Append('\n'), "?", unknown);
+        }
+
         if (ReplayCheck.Run(diagnosis) is { } check)
         {
             text.Append(Line($"\nChecked by simulation: {check.Summary}"));
-            text.Append(Line($"  pings without an answer per minute: {check.Simulated.FailedPings:N0} simulated, "
-                + $"{check.Logged.FailedPings:N0} in the logs"));
-            text.Append(Line($"  suspicions per minute: {check.Simulated.Suspicions:N0} simulated, "
-                + $"{check.Logged.Suspicions:N0} in the logs"));
+            text.AppendJoin("", check.Figures.Select(figure => Line($"  {figure.Name}: {figure.Logged:N0} in the logs, "
+                + $"{figure.Simulated:N0} simulated{(figure.IsMatch ? "" : " (differs)")}")));
         }
 
         text.Append(Line($"\n{log.Lines:N0} lines, {log.KnownLines:N0} about the cluster, {log.Members.Count:N0} "
             + "members"));
+        AddMembers(text, diagnosis);
+        return text.ToString();
+    }
+
+    private static void AddMembers(StringBuilder text, ClusterDiagnosis diagnosis)
+    {
+        var log = diagnosis.Log;
         var table = new AccusationTable(log);
         var members = Enumerable.Range(0, log.Members.Count)
             .Where(member => table.MadeBy(member) != default || table.ReceivedBy(member) != default)
             .OrderByDescending(member => table.ReceivedBy(member).Suspicions).Take(MaxMembers).ToList();
         if (members.Count > 0)
         {
-            text.Append(Line($"\n{"member",-24} {"suspected",10} {"suspects",10} {"no answer",10} {"got none",10}"));
+            text.Append(Line($"\n{"member",-24} {"suspected",10} {"suspects",10} {"no answer",10} {"got none",10}"
+                + "  max refutations/min  longest gap (s)  confirmations  health score"));
         }
 
         foreach (var member in members)
         {
-            var (made, received) = (table.MadeBy(member), table.ReceivedBy(member));
+            var (made, received, own) = (table.MadeBy(member), table.ReceivedBy(member), diagnosis.Activities[member]);
             text.Append(Line($"{log.Members[member].Name,-24} {received.Suspicions,10:N0} {made.Suspicions,10:N0} "
-                + $"{received.FailedPings,10:N0} {made.FailedPings,10:N0}"));
+                + $"{received.FailedPings,10:N0} {made.FailedPings,10:N0} {Cell(own.RefutationsPerMinute),20} "
+                + $"{Cell(own.LongestGapSeconds),16} {Cell(own.Confirmations),14} {Cell(own.HealthScore),13}"));
         }
-
-        return text.ToString();
     }
+
+    private static string Cell(long? number) => number is null ? "-" : $"{number:N0}";
 
     private static void Add(StringBuilder text, string sign, LogEvidence evidence)
     {

@@ -26,6 +26,7 @@ public sealed record ClusterDiagnosis
     // A healthy cluster loses a ping now and then, and suspects members that leave.
     private const int HealthyFailedPings = 10;
     private const int HealthySuspicions = 2;
+    private const int HealthyWarnings = 10;
 
     // In the order of their evidence: each sees only the problems that those before it do not explain.
     private static readonly Func<LogFacts, Explanation?>[] Finders =
@@ -49,6 +50,9 @@ public sealed record ClusterDiagnosis
 
     /// <summary>Starts of processes that the logs knew before.</summary>
     public IReadOnlyList<LogEvent> Restarts { get; init; } = [];
+
+    /// <summary>Refutations, gaps and other figures, by index of the member; empty if there are no events.</summary>
+    public IReadOnlyList<MemberActivity> Activities { get; init; } = [];
 
     /// <summary>The result in a sentence.</summary>
     public string Summary => Verdict switch
@@ -80,19 +84,23 @@ public sealed record ClusterDiagnosis
         ArgumentNullException.ThrowIfNull(log);
         if (log.Events.Count == 0)
         {
-            return new ClusterDiagnosis { Log = log, Verdict = DiagnosisVerdict.NoLog };
+            var verdict = HasWarnings(log) && log.UntimedEvents == 0
+                ? DiagnosisVerdict.Unclear : DiagnosisVerdict.NoLog;
+            return new ClusterDiagnosis { Log = log, Verdict = verdict };
         }
 
         var facts = new LogFacts(log);
-        var causes = IsHealthy(facts) ? [] : FindCauses(facts);
+        var isHealthy = IsHealthy(facts);
+        var causes = isHealthy ? [] : FindCauses(facts);
         return new ClusterDiagnosis
         {
             Log = log,
-            Verdict = IsHealthy(new LogFacts(log)) ? DiagnosisVerdict.Healthy
+            Verdict = isHealthy && !HasWarnings(log) ? DiagnosisVerdict.Healthy
                 : causes.Count > 0 ? DiagnosisVerdict.Explained : DiagnosisVerdict.Unclear,
             Causes = causes,
             Outages = facts.Outages,
             Restarts = facts.Restarts,
+            Activities = MemberActivity.Of(log),
         };
     }
 
@@ -111,7 +119,11 @@ public sealed record ClusterDiagnosis
         return ranked is [{ Share: >= MinFirstShare }, ..] ? ranked : [];
     }
 
-    private static bool IsHealthy(LogFacts facts) => !facts.Problems.Any(found => found.Kind == LogEventKind.Failed)
+    private static bool HasWarnings(ClusterLog log) =>
+        log.UnknownWarnings is not null || log.KnownWarnings >= HealthyWarnings;
+
+    private static bool IsHealthy(LogFacts facts) => !facts.Problems.Any(found =>
+            found.Kind is LogEventKind.Failed or LogEventKind.KeyMismatch or LogEventKind.AddressConflict)
         && facts.Problems.Count(found => found.Kind is LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered)
             < HealthyFailedPings
         && facts.Problems.Count(found => found.Kind is not (LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered))

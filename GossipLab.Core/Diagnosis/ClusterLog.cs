@@ -18,6 +18,15 @@ public sealed record ClusterLog
     /// <summary>Number of lines with a known message.</summary>
     public long KnownLines { get; init; }
 
+    /// <summary>Number of warnings and errors of memberlist with a known message.</summary>
+    public int KnownWarnings { get; init; }
+
+    /// <summary>The warnings and errors of memberlist with an unknown message; null if there are none.</summary>
+    public LogEvidence? UnknownWarnings { get; init; }
+
+    /// <summary>The program that wrote the logs.</summary>
+    public LogProgram Program { get; init; } = LogProgram.Memberlist;
+
     /// <summary>Number of known messages that were skipped because a limit was reached.</summary>
     public long SkippedEvents { get; init; }
 

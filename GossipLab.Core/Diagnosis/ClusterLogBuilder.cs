@@ -37,8 +37,8 @@ internal sealed partial class ClusterLogBuilder
         }
 
         Learn(source, message, subject.Value);
-        _events.Add(new LogEvent(at, message.Kind, source.Index, subject.Value,
-            TextOf((message.Kind, source.Index, subject.Value), at, line)));
+        var text = TextOf((message.Kind, source.Index, subject.Value), at, line);
+        _events.Add(new LogEvent(at, message.Kind, source.Index, subject.Value, text) { Number = message.Number });
     }
 
     /// <summary>Returns the collected events with the members that wrote them.</summary>
@@ -46,6 +46,7 @@ internal sealed partial class ClusterLogBuilder
     {
         _names.Limit += sources.Count; // So that every author has a name.
         var authors = sources.Select(source => source.First <= source.Last ? _names.Add(NameOf(source)) : -1).ToArray();
+        NameRefusedAddresses();
         var places = Places(out var names);
         authors = [.. authors.Select(author => author < 0 ? -1 : places[author])];
         var events = from one in _events
@@ -66,6 +67,20 @@ internal sealed partial class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
+    }
+
+    // A member with a wrong key cannot join, so the logs may know only its address.
+    private void NameRefusedAddresses()
+    {
+        _names.Limit += _addresses.Names.Count;
+        for (var index = 0; index < _events.Count; index++)
+        {
+            if (_events[index] is { Kind: LogEventKind.KeyMismatch, Subject: < 0 } found
+                && _memberAt.GetValueOrDefault(~found.Subject, -1) < 0)
+            {
+                _events[index] = found with { Subject = _names.Add(_addresses.Names[~found.Subject]) };
+            }
+        }
     }
 
     // Returns the place of each known name in the list of members.

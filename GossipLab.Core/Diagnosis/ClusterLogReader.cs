@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace GossipLab.Core.Diagnosis;
 
 /// <summary>
@@ -18,10 +20,16 @@ public sealed class ClusterLogReader
     /// <summary>Maximum length of a line. The rest of a longer line is skipped.</summary>
     public const int MaxLine = 4_000;
 
+    // Lines with metrics have the time of their measurement, not that of their writing.
+    private static readonly SearchValues<string> Metrics =
+        SearchValues.Create(["][G] '", "][C] '", "][S] '", "][P] '"], StringComparison.Ordinal);
+
     private readonly char[] _line = new char[MaxLine];
     private readonly NameTable _sourceNames = new(MaxMembers);
     private readonly List<LogSource> _sources = [];
     private readonly ClusterLogBuilder _found = new();
+    private readonly LogWarnings _warnings = new();
+    private readonly ProgramMarks _marks = new();
     private int _length;
     private int _file = -1;
 
@@ -71,7 +79,14 @@ public sealed class ClusterLogReader
     public ClusterLog Finish()
     {
         EndLine();
-        return _found.Build(_sources) with { Lines = Lines, KnownLines = KnownLines };
+        return _found.Build(_sources) with
+        {
+            Lines = Lines,
+            KnownLines = KnownLines,
+            KnownWarnings = _warnings.KnownCount,
+            UnknownWarnings = _warnings.Unknown,
+            Program = _marks.Choose(),
+        };
     }
 
     private void Store(ReadOnlySpan<char> text)
@@ -109,12 +124,15 @@ public sealed class ClusterLogReader
         }
 
         var source = _sources[index];
-        if (LogTime.TryFind(line, out var time))
+        if (!line.ContainsAny(Metrics) && LogTime.TryFind(line, out var time))
         {
             source.Advance(time);
         }
 
-        if (LogPhrase.TryFind(line, out var message))
+        var isKnown = LogPhrase.TryFind(line, out var message);
+        _warnings.Add(line, isKnown);
+        _marks.Add(line, isKnown && message.Kind is LogEventKind.FailedPing or LogEventKind.Suspicion);
+        if (isKnown)
         {
             KnownLines++;
             _found.Add(source, message, line);

@@ -8,6 +8,9 @@ namespace GossipLab.Core.Diagnosis;
 /// <param name="Line">Index of the stored text of the line; -1 if the text was not stored.</param>
 public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Author, int Subject, int Line)
 {
+    /// <summary>The peer confirmations of a declared failure, or a health score; null if the line has none.</summary>
+    public byte? Number { get; init; }
+
     /// <summary>Whether the author had a problem with the subject.</summary>
     public bool IsComplaint => Kind is LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered
         or LogEventKind.Suspicion or LogEventKind.DeclaredFailed or LogEventKind.Failed;

@@ -50,4 +50,10 @@ public enum LogEventKind
 
     /// <summary>The author received messages faster than it could handle them, and dropped some.</summary>
     QueueFull,
+
+    /// <summary>The author had a TCP connection for a ping, but the time was over before it wrote the ping.</summary>
+    LateWrite,
+
+    /// <summary>The author's health score. Agents write it only with their metrics, after the signal USR1.</summary>
+    HealthScore,
 }

@@ -9,6 +9,9 @@ internal enum SubjectForm
     /// <summary>The address of the member is in the rest of the message.</summary>
     Address,
 
+    /// <summary>The address of the member follows the phrase.</summary>
+    Contact,
+
     /// <summary>The message is about the author itself.</summary>
     Author,
 }
@@ -24,6 +27,9 @@ internal readonly ref struct LogMessage
 
     /// <summary>Name or address of the member that the message is about; empty if it is the author.</summary>
     public ReadOnlySpan<char> Subject { get; init; }
+
+    /// <summary>The peer confirmations of a declared failure, or a health score; null if the line has none.</summary>
+    public byte? Number { get; init; }
 
     /// <summary>The text after the name.</summary>
     public ReadOnlySpan<char> Rest { get; init; }

@@ -33,6 +33,17 @@ internal static class LogName
         return default;
     }
 
+    /// <summary>Returns the address at the start of a text, without port.</summary>
+    public static ReadOnlySpan<char> WithoutPort(ReadOnlySpan<char> text)
+    {
+        if (text.StartsWith("["))
+        {
+            return text.IndexOf(']') is > 0 and var end ? text[1..end] : default;
+        }
+
+        return text.IndexOfAny(": \"") is >= 0 and var colon ? text[..colon] : text;
+    }
+
     /// <summary>Finds the author's own name in the text that an agent prints when it starts.</summary>
     public static ReadOnlySpan<char> FindOwn(ReadOnlySpan<char> line)
     {
@@ -82,15 +93,5 @@ internal static class LogName
         before = before[..Math.Max(0, before.LastIndexOf(' '))];
         return before[(before.LastIndexOf(' ') + 1)..] is { Length: <= MaxLength } host && !host.Contains(':')
             ? host : default;
-    }
-
-    private static ReadOnlySpan<char> WithoutPort(ReadOnlySpan<char> text)
-    {
-        if (text.StartsWith("["))
-        {
-            return text.IndexOf(']') is > 0 and var end ? text[1..end] : default;
-        }
-
-        return text.IndexOfAny(": \"") is >= 0 and var colon ? text[..colon] : text;
     }
 }

@@ -5,7 +5,7 @@ using GossipLab.Core.Simulation;
 
 namespace GossipLab.Core.Diagnosis;
 
-/// <summary>The likely cause as a simulated run, with the same number of members.</summary>
+/// <summary>The likely cause as a simulated run, with the same number of members and the same program.</summary>
 /// <param name="Scenario">The run: the fault starts after 10 s.</param>
 /// <param name="Nodes">The node that stands for each member, by index of the member; null if it was left out.</param>
 public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
@@ -42,7 +42,7 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
         {
             Name = "logs",
             Nodes = members.Length,
-            Node = GossipNodeOptions.Swim,
+            Node = GossipNodeOptions.Swim with { Membership = diagnosis.Log.Program.Options },
             Commands = commands,
         };
         return commands.Count > 0 && ScenarioValidator.Validate(scenario).Count == 0
@@ -62,6 +62,11 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
             [
                 .. nodes.Select(node => At(FaultAt, new KillNode(node))),
                 .. isRestarted ? nodes.Select(node => At(end, new RestartNode(node, KeepDisk: true))) : [],
+            ],
+            FaultKind.NameConflict =>
+            [
+                At(FaultAt, new KillNode(nodes[0])),
+                At(FaultAt, new RestartNode(nodes[0], KeepDisk: false) { NewAddress = true }),
             ],
             FaultKind.Partition =>
             [

@@ -36,17 +36,26 @@ internal static class MemberCauses
             return null;
         }
 
-        var member = refused.CountBy(found => found.Subject).MaxBy(one => one.Value).Key;
+        // Both sides report the mismatch. The member that differs from most others is named.
+        var pairs = refused.SelectMany(found => new[] { (found.Subject, found.Author), (found.Author, found.Subject) })
+            .Distinct().ToLookup(pair => pair.Item1, pair => pair.Item2);
+        var member = pairs.MaxBy(others => others.Count())!.Key; // There are messages.
+        var peers = pairs[member].ToHashSet();
         return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
         {
-            Title = $"{facts.NameOf(member)} has another encryption key or label than the members that refuse its "
-                + "messages.",
-            Advice = "Compare the keys (encrypt, keyring file) and labels of these members.",
+            Title = $"{facts.NameOf(member)} has another encryption key or label than "
+                + $"{facts.NamesOf([.. peers.Order()])}.",
+            Advice = "Compare the keys (encrypt, keyring file) and labels of these members; one side may have none. If "
+                + "an address is not a member's, another cluster or a port scanner sends to the gossip port.",
             For =
             [
-                facts.Cite($"{LogFacts.Count(refused.Count, "message")} could not be decrypted or had a wrong label.",
-                    found => found.Kind == LogEventKind.KeyMismatch),
+                facts.Cite("A wrong or missing key or label is reported in "
+                    + $"{LogFacts.Count(refused.Count(Concerns), "line")}.",
+                    found => found.Kind == LogEventKind.KeyMismatch && Concerns(found)),
             ],
-        }, found => found.Subject == member || found.Author == member);
+        }, Concerns);
+
+        bool Concerns(LogEvent found) =>
+            found.Subject == member || (found.Author == member && peers.Contains(found.Subject));
     }
 }

@@ -25,12 +25,19 @@ internal static class OverloadedMembers
             int[] members = [.. slow.Take(count).Order()];
             if (members.Sum(member => made[member] + received[member]) >= MinSuspicions && IsMost(facts, members))
             {
-                return Describe(facts, members, (made, received, silent));
+                return Describe(facts, members);
             }
         }
 
-        return null;
+        return IsOnlyAuthorLate(facts) ? Describe(facts, [facts.OnlyAuthor]) : null;
     }
+
+    // In a single log, accusations in both directions could also come from a bad connection. A late write cannot.
+    private static bool IsOnlyAuthorLate(LogFacts facts) => facts.OnlyAuthor >= 0
+        && facts.Log.Events.Any(found => found.Kind == LogEventKind.LateWrite)
+        && facts.Log.Events.Count(found => found.Kind == LogEventKind.Refutation) >= MinSuspicions
+        && facts.Problems.Where(found => found.Kind == LogEventKind.Suspicion)
+            .DistinctBy(found => found.Subject).Count() >= MinSuspicions;
 
     private static (int[] Made, int[] Received, int[] Silent) Count(LogFacts facts)
     {
@@ -62,45 +69,55 @@ internal static class OverloadedMembers
     private static bool Concerns(LogEvent found, int[] members) =>
         members.Contains(found.Subject) || members.Contains(found.Author);
 
-    private static Explanation Describe(
-        LogFacts facts, int[] members, (int[] Made, int[] Received, int[] Silent) counts)
+    private static Explanation Describe(LogFacts facts, int[] members)
     {
-        var made = members.Sum(member => counts.Made[member]);
-        var received = members.Sum(member => counts.Received[member]);
-        var silent = members.Sum(member => counts.Silent[member]);
         var (names, isOne) = (facts.NamesOf(members), members.Length == 1);
-        var subject = isOne ? $"{names} is overloaded: it" : $"{names} are overloaded: they";
+        var was = isOne ? "was" : "were";
+        var asAccuser = Observe(facts, times => $"As accuser: {names} suspected others {times}.",
+            found => FindAccusation(facts, found) is var (by, of) && members.Contains(by) && !members.Contains(of));
+        var asAccused = Observe(facts, times => $"As accused: {names} {was} suspected {times}.",
+            found => FindAccusation(facts, found) is var (by, of) && members.Contains(of) && by != of);
+        var (subject, s) = isOne ? ($"{names} is overloaded: it", "s") : ($"{names} are overloaded: they", "");
+        int[] missing = [.. members.Where(member => !facts.Log.Members[member].HasLog)];
         var cause = new LikelyCause(FaultKind.OverloadedMember, members)
         {
-            Title = made > received ? $"{subject} {(isOne ? "reads" : "read")} answers too late and "
-                + $"{(isOne ? "accuses" : "accuse")} healthy members."
-                : $"{subject} {(isOne ? "answers" : "answer")} too late.",
+            Title = (asAccuser, asAccused) switch
+            {
+                ([], _) => $"{subject} answer{s} too late and {(isOne ? "is" : "are")} accused by healthy members.",
+                (_, []) => $"{subject} read{s} answers too late and accuse{s} healthy members.",
+                _ => $"{subject} answer{s} too late, and also accuse{s} healthy members.",
+            },
             Advice = $"Look at the CPU of {names} and at its limits (cgroup quota, throttled time, steal time of the "
                 + "virtual machine). Give it more CPU or less work; longer timeouts only hide it.",
-            For =
-            [
-                facts.Cite($"{names} suspected others {LogFacts.Count(made, "time")} and {(isOne ? "was" : "were")} "
-                    + $"suspected {LogFacts.Count(received, "time")}. The others have hardly any problems without "
-                    + $"{(isOne ? "it" : "them")}.",
-                    found => found.Kind == LogEventKind.Suspicion && Concerns(found, members)),
-                facts.Cite($"{LogFacts.Count(silent, "time")} the machine accepted a connection, but the process did "
-                    + "not answer in time: the network works.",
-                    found => found.Kind == LogEventKind.ConnectionSilent && members.Contains(found.Subject)),
-                .. Refutations(facts, members),
-            ],
+            For = [.. asAccused, .. asAccuser, .. SignsOfDelay(facts, members)],
+            Against = members.Contains(facts.OnlyAuthor)
+                ? [new LogEvidence($"Only the log of {names} was read. Other members may have problems, too.", [])]
+                : missing.Length == 0 ? []
+                : [new LogEvidence($"The log of {facts.NamesOf(missing)} is missing: it may have accusations.", [])],
         };
         return new Explanation(cause, found => Concerns(found, members));
     }
 
-    private static IEnumerable<LogEvidence> Refutations(LogFacts facts, int[] members)
+    // If the log of the accuser is missing, the refutation of the accused one tells.
+    private static (int Accuser, int Accused)? FindAccusation(LogFacts facts, LogEvent found) => found.Kind switch
     {
-        var count = facts.Log.Events.Count(IsRefutation);
-        if (count > 0)
-        {
-            yield return facts.Cite(
-                $"{LogFacts.Count(count, "refutation")}: the process was running all the time.", IsRefutation);
-        }
+        LogEventKind.Suspicion => (found.Author, found.Subject),
+        LogEventKind.Refutation when !facts.Log.Members[found.Subject].HasLog => (found.Subject, found.Author),
+        _ => null,
+    };
 
-        bool IsRefutation(LogEvent found) => found.Kind == LogEventKind.Refutation && members.Contains(found.Author);
-    }
+    private static LogEvidence[] SignsOfDelay(LogFacts facts, int[] members) =>
+    [
+        .. Observe(facts, times => $"{times} the machine accepted a connection, but the process did not answer in "
+                + "time: the network works.",
+            found => found.Kind == LogEventKind.ConnectionSilent && members.Contains(found.Subject)),
+        .. Observe(facts, times => $"{times} the process had a connection, but was too late to write its ping.",
+            found => found.Kind == LogEventKind.LateWrite && members.Contains(found.Author)),
+        .. Observe(facts, times => $"{times} the process refuted a suspicion: it was running.",
+            found => found.Kind == LogEventKind.Refutation && members.Contains(found.Author)),
+    ];
+
+    private static LogEvidence[] Observe(LogFacts facts, Func<string, string> text, Func<LogEvent, bool> which) =>
+        facts.Log.Events.Count(which) is > 0 and var count
+            ? [facts.Cite(text(LogFacts.Count(count, "time")), which)] : [];
 }

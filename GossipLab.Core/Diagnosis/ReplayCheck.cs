@@ -5,29 +5,42 @@ using GossipLab.Core.Simulation;
 namespace GossipLab.Core.Diagnosis;
 
 /// <summary>
-/// Compares a replay with the logs: how often members got no answer to a ping and suspected others, while the fault
-/// lasted.
+/// Compares a replay with the logs while the fault lasted: the rate of failed pings and suspicions, their rhythm, and
+/// who accuses whom.
 /// </summary>
 /// <param name="Replay">The replayed run.</param>
-/// <param name="Logged">Problems per minute in the logs.</param>
-/// <param name="Simulated">Problems per minute in the run.</param>
-public sealed record ReplayCheck(LogReplay Replay, ProblemRate Logged, ProblemRate Simulated)
+/// <param name="Program">The program whose default settings the run has.</param>
+/// <param name="Figures">The compared figures.</param>
+public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnlyList<ReplayFigure> Figures)
 {
+    // A short fault causes few problems, so a single run can differ by chance.
+    private const int SeedCount = 5;
+
     private static readonly TimeSpan MaxDuration = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
 
     // Times for which an overloaded member may need for a message. The one that fits the logs best is used.
     private static readonly int[] Delays = [50, 100, 200, 300, 500, 750, 1_000, 1_500, 2_500, 4_000];
 
-    /// <summary>Whether the rates differ by less than a factor of two.</summary>
-    public bool IsMatch => Difference(Logged, Simulated) <= Math.Log(2);
+    /// <summary>Whether all figures match.</summary>
+    public bool IsMatch => Figures.All(figure => figure.IsMatch);
 
     /// <summary>The result in a sentence.</summary>
-    public string Summary => IsMatch
-        ? $"A simulated cluster of {Replay.Scenario.Nodes} members with this fault has about as many problems as the "
-            + "logs."
-        : $"A simulated cluster of {Replay.Scenario.Nodes} members with this fault does not have as many problems as "
-            + "the logs. The fault was of another strength, or there was a second one.";
+    public string Summary => $"{Replay.Scenario.Nodes} members were simulated with this fault and default settings "
+        + $"({Program.Name}). The closest of {RunCount} runs "
+        + (IsMatch ? "matches the logs in rate, rhythm and who accuses whom."
+            : $"differs from the logs in {string.Join(" and in ", Differences)}. {Reason}");
+
+    private FaultKind Kind { get; init; }
+
+    private int RunCount => Kind == FaultKind.OverloadedMember ? Delays.Length : SeedCount;
+
+    private string Reason => Kind == FaultKind.PacketLoss && Program.Options.UseStreamPing
+        ? "Simulated loss does not affect pings over TCP, so a real cluster has more suspicions."
+        : "The strength of the fault or the settings were different, or there was a second fault.";
+
+    private IEnumerable<string> Differences =>
+        Figures.Where(figure => !figure.IsMatch).Select(figure => figure.Aspect).Distinct();
 
     /// <summary>Estimated time that an overloaded member needs for a message; zero for other causes.</summary>
     public TimeSpan Delay { get; init; }
@@ -45,43 +58,37 @@ public sealed record ReplayCheck(LogReplay Replay, ProblemRate Logged, ProblemRa
 
         var duration = cause.To - cause.From;
         duration = duration < MinDuration ? MinDuration : duration > MaxDuration ? MaxDuration : duration;
-        var logged = ProblemRate.Of(diagnosis.Log, cause.From, cause.From + duration);
-        int[] delays = cause.Kind == FaultKind.OverloadedMember ? Delays : [0];
-        return delays.Select(delay => TimeSpan.FromMilliseconds(delay))
-            .Select(delay => LogReplay.Build(diagnosis, cause, delay) is { } replay
-                ? new ReplayCheck(replay, logged, Simulate(replay, diagnosis.Log, duration)) { Delay = delay } : null)
-            .OfType<ReplayCheck>().MinBy(check => Difference(logged, check.Simulated));
+        var logged = diagnosis.Log.Events.Where(found => found.At >= cause.From && found.At <= cause.From + duration)
+            .Select(found => found with { At = found.At - cause.From }).ToList();
+        var checks = cause.Kind == FaultKind.OverloadedMember
+            ? Delays.Select(delay => Try(TimeSpan.FromMilliseconds(delay), seed: 1))
+            : Enumerable.Range(1, SeedCount).Select(seed => Try(TimeSpan.Zero, seed));
+        return checks.OfType<ReplayCheck>().MinBy(check => check.Figures.Max(figure => figure.Difference));
+
+        ReplayCheck? Try(TimeSpan delay, int seed)
+        {
+            if (LogReplay.Build(diagnosis, cause, delay) is not { } replay)
+            {
+                return null;
+            }
+
+            replay = replay with { Scenario = replay.Scenario with { Seed = (ulong)seed } };
+            var simulated = new ProblemRecorder(replay, diagnosis.Log);
+            new SimulatedCluster(replay.Scenario, simulated).RunUntil(LogReplay.FaultAt + duration);
+            var figures = ReplayFigure.Compare(diagnosis, logged, simulated.Events, duration);
+            return new ReplayCheck(replay, diagnosis.Log.Program, [.. figures]) { Delay = delay, Kind = cause.Kind };
+        }
     }
 
     // Only members whose logs were read count, in the run as well.
-    private static ProblemRate Simulate(LogReplay replay, ClusterLog log, TimeSpan duration)
+    private sealed class ProblemRecorder(LogReplay replay, ClusterLog log) : IClusterObserver
     {
-        var isCounted = new bool[replay.Scenario.Nodes];
-        foreach (var (member, node) in replay.Nodes.Index())
-        {
-            if (node is { } index)
-            {
-                isCounted[index.Index] = log.Members[member].HasLog;
-            }
-        }
+        private readonly int[] _members =
+            [.. replay.Nodes.Index().Where(one => one.Item is not null).Select(one => one.Index)];
 
-        var counter = new ProblemCounter(isCounted);
-        new SimulatedCluster(replay.Scenario, counter).RunUntil(LogReplay.FaultAt + duration);
-        return new ProblemRate(counter.FailedPings / duration.TotalMinutes, counter.Suspicions / duration.TotalMinutes);
-    }
-
-    // The pings are compared if the logs have them. One problem per minute more or less makes no difference.
-    private static double Difference(ProblemRate left, ProblemRate right) => left.FailedPings > 0
-        ? Math.Abs(Math.Log((left.FailedPings + 1) / (right.FailedPings + 1)))
-        : Math.Abs(Math.Log((left.Suspicions + 1) / (right.Suspicions + 1)));
-
-    private sealed class ProblemCounter(bool[] isCounted) : IClusterObserver
-    {
         public bool UsesEventNumbers => false;
 
-        public int FailedPings { get; private set; }
-
-        public int Suspicions { get; private set; }
+        public List<LogEvent> Events { get; } = [];
 
         public void OnCommand(in TraceStamp stamp, ClusterCommand command)
         {
@@ -89,30 +96,13 @@ public sealed record ReplayCheck(LogReplay Replay, ProblemRate Logged, ProblemRa
 
         public void OnReported(in TraceStamp stamp, in NodeEvent what)
         {
-            if (what.Kind == NodeEventKind.Probe && isCounted[stamp.Node.Index])
+            if (what is { Kind: NodeEventKind.Probe, Rule: Rule.ProbeIndirect or Rule.ProbeFailed }
+                && log.Members[_members[stamp.Node.Index]].HasLog)
             {
-                FailedPings += what.Rule == Rule.ProbeIndirect ? 1 : 0;
-                Suspicions += what.Rule == Rule.ProbeFailed ? 1 : 0;
+                var kind = what.Rule == Rule.ProbeFailed ? LogEventKind.Suspicion : LogEventKind.FailedPing;
+                Events.Add(new LogEvent(
+                    stamp.At - LogReplay.FaultAt, kind, _members[stamp.Node.Index], _members[what.Subject.Index], -1));
             }
         }
-    }
-}
-
-/// <summary>Problems that members had with others, per minute.</summary>
-/// <param name="FailedPings">Pings without an answer in time; 0 if the logs do not have level DEBUG.</param>
-/// <param name="Suspicions">Suspicions because nobody got an answer.</param>
-public sealed record ProblemRate(double FailedPings, double Suspicions)
-{
-    /// <summary>Returns the rates in a part of a log.</summary>
-    internal static ProblemRate Of(ClusterLog log, TimeSpan from, TimeSpan to)
-    {
-        var (pings, suspicions) = (0, 0);
-        foreach (var found in log.Events.Where(found => found.At >= from && found.At <= to))
-        {
-            pings += found.Kind == LogEventKind.FailedPing ? 1 : 0;
-            suspicions += found.Kind == LogEventKind.Suspicion ? 1 : 0;
-        }
-
-        return new ProblemRate(pings / (to - from).TotalMinutes, suspicions / (to - from).TotalMinutes);
     }
 }

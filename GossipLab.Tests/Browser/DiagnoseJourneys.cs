@@ -18,10 +18,13 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
 
         await Expect(visit.Find("diagnose-answer")).ToContainTextAsync("n4 is overloaded");
         await Expect(visit.Find("diagnose-check")).ToHaveAttributeAsync("data-match", "yes");
+        await Expect(visit.Find("diagnose-timeline").Locator(".refutation").First).ToBeVisibleAsync();
+        await Expect(visit.Find("diagnose-timeline").Locator(".gap").First).ToBeVisibleAsync();
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         await visit.Find("diagnose-tune").ClickAsync();
         await Expect(visit.Page.GetByLabel("Nodes", new() { Exact = true })).ToHaveValueAsync("8");
         await Expect(visit.Page.GetByLabel("Overloaded nodes", new() { Exact = true })).ToHaveValueAsync("1");
+        await Expect(visit.Find("tune-preset")).ToHaveValueAsync("Serf agent");
         Faults.AssertNone(visit.Errors);
     }
 

@@ -23,7 +23,8 @@ internal sealed class Layers
         ["Membership"],
         ["Nodes"],
         ["Simulation", "Hosting"],
-        ["Experiments", "Diagnosis"]);
+        ["Experiments"],
+        ["Diagnosis"]);
 
     public static Layers OfNode { get; } = new("GossipLab.Node",
         ["Json"],

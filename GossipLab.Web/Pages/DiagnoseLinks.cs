@@ -41,14 +41,13 @@ internal static class DiagnoseLinks
         {
             [TuneForm.NodesKey] = Text(result.Diagnosis.Log.Members.Count),
             [TuneForm.SlowKey] = Text(isSlow ? cause.Members.Count : 0),
+            [TuneForm.LossKey] = Text(Math.Round(
+                100 * result.Diagnosis.Causes.Max(one => one.Members.Count == 0 ? one.Loss : 0))),
+            [TuneForm.PresetKey] = result.Diagnosis.Log.Program.Name,
         };
         if (isSlow && result.Check is { Delay: var delay })
         {
             values[TuneForm.SlowByKey] = Text(delay.TotalMilliseconds);
-        }
-        else if (!isSlow)
-        {
-            values[TuneForm.LossKey] = Text(Math.Round(100 * cause.Loss));
         }
 
         return QueryHelpers.AddQueryString(PageRoutes.Tune, values);

@@ -36,25 +36,37 @@ internal static partial class UiText
         public const string Matrix = "Who accused whom";
         public const string MatrixCorner = "accuser ↓, accused →";
         public const string Timeline = "Timeline";
-        public const string TimelineLead = "Each line is a member, as the others saw it.";
+        public const string TimelineLead =
+            "Each line is a member. A gap in its log matters if others suspect it then: healthy members write little.";
+
         public const string Members = "Members";
         public const string Member = "Member";
         public const string Received = "Was suspected";
         public const string Made = "Suspected others";
         public const string Unanswered = "Pings it did not answer";
         public const string GotNone = "Pings it got no answer to";
+        public const string Refutations = "Max refutations per minute";
+        public const string LongestGap = "Longest gap in its log (s)";
+        public const string Confirmations = "Max peer confirmations";
+        public const string HealthScore = "Max health score";
+        public const string MembersKey =
+            "Peer confirmations: further members that suspected it when it was declared failed. Health score: 0 is "
+            + "healthy; an agent writes it to its log only after the signal USR1.";
+
         public const string HasLog = "Log";
         public const string Present = "read";
         public const string Missing = "missing";
         public const string Suspected = "suspected";
         public const string Failed = "listed as failed";
         public const string Restarted = "restart";
+        public const string Refuted = "refutation";
+        public const string Gap = "gap in its log (10 s or more)";
         public const string Checked = "Checked by simulation";
-        public const string PerMinute = "Per minute";
+        public const string Figure = "Figure";
         public const string InLogs = "Logs";
         public const string InSimulation = "Simulation";
-        public const string FailedPings = "Pings without an answer in time";
-        public const string Suspicions = "Suspicions";
+        public const string Differs = "differs";
+        public const string UnknownWarnings = "Other warnings";
         public const string Replay = "Replay in the lab";
         public const string Tune = "Find settings";
         public const string NothingChosen = "Choose a log file, or paste log lines.";

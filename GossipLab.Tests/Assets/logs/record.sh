@@ -28,7 +28,7 @@ add_host() {
 options() {
   local n=$1 address=$2 json=$(( $1 % 2 == 0 ))
   case $(program "$case") in
-    serf) echo "-node=n$n -bind=$address" ;;
+    serf) echo "-node=n$n -bind=$address ${key:+-encrypt=$(printf %16s "$key" | base64)}" ;;
     consul) echo "-node=n$n -bind=$address -data-dir=$logs/data$n -log-json=$json" \
       "$([ "$n" = 1 ] && echo "-server -bootstrap-expect=1")" ;;
     nomad) echo "-node=n$n -bind=$address -data-dir=$logs/data$n -log-json=$json -server -bootstrap-expect=$members" ;;
@@ -94,6 +94,8 @@ declare -A faults=(
   [packet-loss]='for n in $(seq 8); do drop $n numgen random mod 100 "<" 35; done; sleep 90'
   [mass-restart]='signal=KILL stop 3 4 5 6 7 8; sleep 12; for n in 3 4 5 6 7 8; do start $n; done; sleep 40'
   [new-address]='signal=KILL stop 3; ip -n $case-n3 address add 10.77.0.33/24 dev eth0; start 3 10.77.0.33; sleep 50'
+  [key-wrong]='signal=KILL stop 3; sleep 1; key=other start 3; sleep 20'
+  [key-missing]='members=9; add_host 9; key= start 9; sleep 10'
   [starved-member]='limit_cpu 4 1000 1000000; sleep 90; free_cpu 4; sleep 10'
   [overloaded-by-events]='limit_cpu 3 3000 1000000; for n in $(seq 700); do
     in_member 1 serf event -coalesce=false "deploy-$n" > /dev/null; sleep 0.1; done'
@@ -119,7 +121,8 @@ declare -A faults=(
 
 record() {
   case=$1 logs=$(mktemp -d) members=$(size "$1")
-  pid=()
+  pid=() key=
+  [[ $case != key-* ]] || key=common
   trap clean EXIT
   ip netns add "$case-lan"
   ip -n "$case-lan" link add switch type bridge

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GossipLab.Core.Diagnosis;
 using GossipLab.Tests.TestKit;
 
@@ -5,6 +6,65 @@ namespace GossipLab.Tests.Core.Diagnosis;
 
 public sealed class ClusterDiagnosisTests
 {
+    private const string Join = "2026/12/24 12:00:00 [INFO] serf: EventMemberJoin: n1 10.0.0.1\n";
+
+    [Theory]
+    [InlineData("key-missing", "n1", "10.77.0.19 has another encryption key or label than n1.")]
+    [InlineData("key-missing", "n9", "n9 has another encryption key or label than 10.77.0.11 and 10.77.0.12.")]
+    [InlineData("key-wrong", "n1", "n3 has another encryption key or label than n1.")]
+    public void The_log_of_either_side_shows_a_key_mismatch(string log, string member, string summary) =>
+        Assert.Equal(summary, Diagnose(LogOf(log, member)).Summary);
+
+    [Theory]
+    [InlineData("2026/12/24 12:05:06 [ERR] memberlist: Too many pending push/pull requests")]
+    [InlineData("2026/12/24 12:05:06 [ERR] memberlist: Push/Pull with n2 failed: EOF")]
+    [InlineData("ts=2026-12-24T12:05:06Z caller=memberlist_logger.go:74 level=warn msg=\"Got ping for unexpected\"")]
+    [InlineData("""{"@level":"warn","@message":"memberlist: Rejected node n2","@timestamp":"2026-12-24T12:05:06Z"}""")]
+    public void An_unknown_warning_is_shown_and_is_not_healthy(string line)
+    {
+        var diagnosis = Diagnose(Join + string.Join('\n', Enumerable.Repeat(line, 4)));
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.Equal([line, line, line], diagnosis.Log.UnknownWarnings?.Lines);
+    }
+
+    [Fact]
+    public void A_log_full_of_refutations_is_not_healthy()
+    {
+        var lines = Enumerable.Repeat(
+            "2026/12/24 12:05:06 [WARN] memberlist: Refuting a suspect message (from: n2)\n", 20);
+
+        Assert.Equal(DiagnosisVerdict.Unclear, Diagnose(string.Concat(lines)).Verdict);
+    }
+
+    // The health score is from Serf 0.8.2 after the signal USR1.
+    [Fact]
+    public void Refutations_gaps_confirmations_and_health_scores_are_extracted()
+    {
+        var activities = Diagnose("""
+            ==> n1 <==
+            2026/12/24 12:05:00 [WARN] memberlist: Refuting a suspect message (from: n2)
+            2026/12/24 12:05:50 [WARN] memberlist: Refuting a suspect message (from: n2)
+            2026/12/24 12:06:10 [WARN] memberlist: Refuting a suspect message (from: n2)
+            [2026-12-24 12:05:10 +0000 UTC][G] 'serf-agent.memberlist.health.score': 5.000
+            2026/12/24 12:06:15 [INFO] memberlist: Marking n2 as failed, suspect timeout reached (3 peer confirmations)
+            """).Activities;
+
+        Assert.Equal([(2, 50, null, 5), (null, null, 3, null)], activities.Select(one =>
+            (one.RefutationsPerMinute, one.LongestGapSeconds, one.Confirmations, one.HealthScore)));
+    }
+
+    [Theory]
+    [InlineData("no line", "n4 is overloaded: it answers too late, and also accuses healthy members.")]
+    [InlineData("Suspect n4", "n4 is overloaded: it reads answers too late and accuses healthy members.")]
+    [InlineData("Suspect n[^4]", "n4 is overloaded: it answers too late and is accused by healthy members.")]
+    public void An_overloaded_member_is_named_as_accuser_or_as_accused(string removed, string summary) =>
+        Assert.Equal(summary, Diagnose(Regex.Replace(Read("starved-member"), removed, "")).Summary);
+
+    [Fact]
+    public void The_log_of_the_overloaded_member_alone_tells_by_a_late_write() => Assert.StartsWith(
+        "n4 is overloaded", Diagnose(LogOf("starved-member", "n4")).Summary, StringComparison.Ordinal);
+
     [Fact]
     public void The_log_of_one_other_member_shows_an_overloaded_one()
     {
@@ -15,9 +75,9 @@ public sealed class ClusterDiagnosisTests
     }
 
     [Fact]
-    public void The_log_of_the_overloaded_member_alone_does_not_tell()
+    public void The_log_of_the_overloaded_member_alone_does_not_tell_without_a_late_write()
     {
-        var diagnosis = Diagnose(LogOf("starved-member", "n4"));
+        var diagnosis = Diagnose(LogOf("starved-member", "n4").Replace("write", "read", StringComparison.Ordinal));
 
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
         Assert.EndsWith("Add the log of n7 from the same time.", diagnosis.Summary, StringComparison.Ordinal);
@@ -69,11 +129,34 @@ public sealed class ClusterDiagnosisTests
     [InlineData("udp-blocked-member")]
     [InlineData("one-link")]
     [InlineData("starved-member")]
-    public void The_simulated_fault_has_as_many_problems_as_the_real_one(string log)
+    [InlineData("new-address")]
+    [InlineData("nomad-isolated")]
+    public void The_simulated_fault_matches_the_real_one(string log)
     {
         var check = ReplayCheck.Run(Diagnose(Read(log)));
 
-        Assert.True(check?.IsMatch, $"{check}");
+        Assert.True(check?.IsMatch, string.Join('\n', check?.Figures ?? []));
+    }
+
+    [Fact]
+    public void The_same_rate_with_another_accused_member_is_no_match()
+    {
+        var real = Diagnose(Read("udp-blocked-member"));
+
+        var check = ReplayCheck.Run(real with { Causes = [real.Causes[0] with { Members = [0] }] });
+
+        Assert.Contains("differs from the logs in who accuses whom.", check?.Summary, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_same_rate_in_one_burst_is_no_match()
+    {
+        var real = Diagnose(Read("udp-blocked-member"));
+        var burst = real.Log.Events.Select(found => found with { At = real.Causes[0].From });
+
+        var check = ReplayCheck.Run(real with { Log = real.Log with { Events = [.. burst] } });
+
+        Assert.Contains("differs from the logs in rhythm.", check?.Summary, StringComparison.Ordinal);
     }
 
     [Fact]

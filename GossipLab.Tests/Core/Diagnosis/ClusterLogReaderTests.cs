@@ -3,7 +3,7 @@ using GossipLab.Core.Diagnosis;
 
 namespace GossipLab.Tests.Core.Diagnosis;
 
-/// <summary>The messages are those of memberlist 0.1 to 0.5 (state.go, net.go) and Serf 0.8 to 0.10
+/// <summary>The messages are those of memberlist 0.1 to 0.6 (state.go, net.go) and Serf 0.8 to 0.10
 /// (serf.go).</summary>
 public sealed class ClusterLogReaderTests
 {
@@ -72,6 +72,16 @@ public sealed class ClusterLogReaderTests
     [InlineData("Push/Pull with n2 failed: dial tcp 10.0.0.2:7946: i/o timeout", LogEventKind.ConnectionTimeout)]
     [InlineData("Decrypt packet failed: No installed keys could decrypt the message from=10.0.0.2:7946",
         LogEventKind.KeyMismatch)]
+    [InlineData("failed to receive: Encryption is configured but remote state is not encrypted from=10.0.0.2:44246",
+        LogEventKind.KeyMismatch)]
+    [InlineData("failed to receive: remote state is encrypted and encryption is not configured from=10.0.0.2:44246",
+        LogEventKind.KeyMismatch)]
+    [InlineData("Failed to join 10.0.0.2: No installed keys could decrypt the message", LogEventKind.KeyMismatch)]
+    [InlineData("Push/Pull with n2 failed: no installed keys could decrypt the message", LogEventKind.KeyMismatch)]
+    [InlineData("discarding stream with unacceptable label \"a\": from=10.0.0.2:44246", LogEventKind.KeyMismatch)]
+    [InlineData("Was able to reach n2 via TCP but not UDP, network may be misconfigured", LogEventKind.OnlyTcpAnswered)]
+    [InlineData("Failed fallback TCP ping: timeout 1s: write tcp 10.0.0.1:46288->10.0.0.2:7946: i/o timeout",
+        LogEventKind.LateWrite)]
     public void Messages_are_recognized(string message, LogEventKind kind)
     {
         var log = Read("n1",
@@ -80,6 +90,17 @@ public sealed class ClusterLogReaderTests
         Assert.Equal(kind, log.Events[^1].Kind);
         Assert.Equal("n2", log.Members[log.Events[^1].Subject].Name);
     }
+
+    [Theory]
+    [InlineData("memberlist, LAN", "", "")]
+    [InlineData("Consul, LAN", "nomad: serf: EventMemberJoin: n1.global", "agent.client.memberlist.lan: ")]
+    [InlineData("Consul, WAN", "agent.server.serf.lan: serf: EventMemberJoin: n1", "agent.server.memberlist.wan: ")]
+    [InlineData("Serf agent, WAN", "Profile: wan\nagent: Serf agent starting", "")]
+    [InlineData("Loki, Mimir or Cortex", "", "caller=memberlist_logger.go:74 ")]
+    [InlineData("Tempo", "msg=\"Starting Tempo\"", "caller=memberlist_logger.go:74 ")]
+    [InlineData("Alertmanager", "", "component=cluster ")]
+    public void The_program_is_the_one_that_reports_the_problems(string program, string start, string prefix) =>
+        Assert.Equal(program, Read("n1", start, prefix + Suspicion("n2")).Program.Name);
 
     [Fact]
     public void The_author_is_the_member_that_an_agent_lists_first()

@@ -1,4 +1,5 @@
 using Bunit;
+using GossipLab.Core.Diagnosis;
 using GossipLab.Core.Experiments.Configuration;
 using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Membership;
@@ -24,10 +25,38 @@ public sealed class TuneTests : MudContext
             var read = GossipConfiguration.Read(preset.Text, preset.Pool);
 
             Assert.True(read.IsValid, preset.Name);
-            Assert.DoesNotContain(read.Notes, note => note.Kind == ConfigurationNoteKind.Warning);
+            Assert.Equal(read.Program == GossipProgram.Nomad ? 1 : 0, // Its settings cannot be changed.
+                read.Notes.Count(note => note.Kind == ConfigurationNoteKind.Warning));
         }
 
         Assert.Equal(3, TunePreset.All.Count(preset => preset.Name.StartsWith("memberlist", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void Every_program_that_logs_can_name_has_a_preset_with_the_settings_of_its_replay() =>
+        Assert.All(LogProgram.All, program =>
+        {
+            var preset = Assert.Single(TunePreset.All, one => one.Name == program.Name);
+            Assert.Equal(program.Options, GossipConfiguration.Read(preset.Text, preset.Pool).Options);
+        });
+
+    [Fact]
+    public void The_answer_names_the_settings_tried_the_runs_needed_and_the_range_that_does_not_help()
+    {
+        var draft = new TuneDraft
+        {
+            Text = "gossip_lan {\n  probe_interval = \"1s\"\n  probe_timeout = \"1s\"\n}",
+            Nodes = 4,
+            SlowByMs = 10_000,
+        };
+        var picture = TuningPicture.Of(TuningRig.Finish(draft.Plan(draft.Configuration, out _)!));
+
+        var text = Render<TuneAnswer>(parameters => parameters.Add(it => it.Picture, picture)
+            .Add(it => it.Snippet, "").Add(it => it.LinkOf, (_, run) => $"/{run}")).Markup;
+
+        Assert.Matches("2[0-9] settings tried: probe interval 250ms to 2s, probe timeout 125ms to 1s", text);
+        Assert.Matches("To confirm at most 1 false death per day, 2,157 runs without any are needed", text);
+        Assert.Matches("No timeout helps the overloaded nodes: with probe interval 250ms to 2s, ", text);
     }
 
     [Fact]

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Diagnose;
 
-/// <summary>One line per member: when others suspected it or listed it as failed, and when it restarted.</summary>
+/// <summary>One line per member: suspicions, failures, restarts, refutations and the gaps in its log.</summary>
 public sealed partial class OutageTimeline
 {
     private const int MaxMembers = 40;
@@ -44,15 +44,20 @@ public sealed partial class OutageTimeline
             .. outages.Take(MaxBars).Select(outage =>
                 BarOf(outage.IsFailed ? "failed" : "suspected", outage.IsFailed ? 0 : 8, outage.From, outage.End)),
             .. restarts.Take(MaxBars).Select(at => BarOf("restart", 0, at, at)),
+            .. Diagnosis.Activities[member].Gaps.Take(MaxBars)
+                .Select(gap => BarOf("gap", 9, gap.From, gap.To) with { Height = 2 }),
+            .. Diagnosis.Activities[member].Refutations.Take(MaxBars)
+                .Select(at => BarOf("refutation", 0, at, at) with { Height = 8 }),
         ]);
 
     private Bar BarOf(string kind, int top, TimeSpan from, TimeSpan to) => new(
-        kind, Math.Clamp((from - _start) / _duration, 0, 1) * Width,
-        Math.Max(4, Math.Min(1, (to - from) / _duration) * Width), top, UiText.Diagnose.Period(from, to));
+        kind, PlaceOf(from), Math.Max(4, PlaceOf(to) - PlaceOf(from)), top, 20 - top, UiText.Diagnose.Period(from, to));
+
+    private double PlaceOf(TimeSpan time) => Math.Clamp((time - _start) / _duration, 0, 1) * Width;
 
     private string TimeOf(double share) => UiText.Diagnose.TimeOfDay(_start + share * _duration);
 
     private sealed record Row(int Member, string Text, IReadOnlyList<Bar> Bars);
 
-    private sealed record Bar(string Class, double From, double Width, int Top, string Text);
+    private sealed record Bar(string Class, double From, double Width, int Top, int Height, string Text);
 }

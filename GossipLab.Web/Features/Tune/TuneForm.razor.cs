@@ -11,14 +11,16 @@ namespace GossipLab.Web.Features.Tune;
 /// <summary>The form for a settings search: a configuration, a cluster and limits.</summary>
 public sealed partial class TuneForm
 {
-    /// <summary>Query keys with which a link fills in the cluster.</summary>
-    public const string NodesKey = "nodes", LossKey = "loss", SlowKey = "slow", SlowByKey = "slow-by";
+    /// <summary>Query keys with which a link fills in the cluster and the configuration.</summary>
+    public const string NodesKey = "nodes", LossKey = "loss", SlowKey = "slow", SlowByKey = "slow-by",
+        PresetKey = "preset";
 
     private const int MaxEdited = 65_536; // A key press sends the whole text, see Program.cs.
 
     private readonly TuneDraft _draft = new();
     private GossipConfiguration _configuration = null!; // Read before the first render.
     private TuningSearch? _taken;
+    private TunePreset? _preset;
     private string? _error;
 
     /// <summary>Raised when a valid search is submitted.</summary>
@@ -45,8 +47,12 @@ public sealed partial class TuneForm
     [SupplyParameterFromQuery(Name = SlowByKey)]
     private string? SlowByMs { get; set; }
 
+    [SupplyParameterFromQuery(Name = PresetKey)]
+    private string? Preset { get; set; }
+
     protected override void OnInitialized()
     {
+        Choose(Preset);
         _draft.Nodes = (int)Number(Nodes, _draft.Nodes);
         _draft.LossPercent = Number(LossPercent, _draft.LossPercent);
         _draft.SlowNodes = (int)Number(SlowNodes, _draft.SlowNodes);
@@ -69,11 +75,11 @@ public sealed partial class TuneForm
     private static double Number(string? text, double usual) => double.TryParse(
         text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) ? number : usual;
 
-    private void Choose(ChangeEventArgs change)
+    private void Choose(string? name)
     {
-        if (TunePreset.All.FirstOrDefault(preset => preset.Name == change.Value as string) is { } chosen)
+        if (TunePreset.All.FirstOrDefault(preset => preset.Name == name) is { } chosen)
         {
-            (_draft.Text, _draft.Pool) = (chosen.Text, chosen.Pool);
+            (_preset, _draft.Text, _draft.Pool) = (chosen, chosen.Text, chosen.Pool);
             ParseConfiguration();
         }
     }

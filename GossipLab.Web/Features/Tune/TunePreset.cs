@@ -33,18 +33,29 @@ public sealed record TunePreset(string Name, string Text, GossipPool Pool = Goss
               suspicion_mult  = 6
             }
             """, GossipPool.Wan),
-        new("Serf agent", """
-            {
-              "node_name": "web-1",
-              "profile": "lan"
+        new("Nomad", """
+            server {
+              enabled = true
             }
             """),
+        new("Serf agent", Serf("lan")),
+        new("Serf agent, WAN", Serf("wan")),
+        new("Serf agent, local", Serf("local")),
         new("Loki, Mimir or Cortex", """
             memberlist:
               gossip_interval: 200ms
               gossip_nodes: 3
               pull_push_interval: 30s
               retransmit_factor: 4
+            """),
+        new("Tempo", """
+            storage:
+              trace:
+                backend: local
+            memberlist:
+              gossip_interval: 1s
+              gossip_nodes: 2
+              retransmit_factor: 2
             """),
         new("Alertmanager", """
             alertmanager --cluster.gossip-interval=200ms --cluster.pushpull-interval=1m \
@@ -54,6 +65,13 @@ public sealed record TunePreset(string Name, string Text, GossipPool Pool = Goss
         new("memberlist, WAN", Memberlist(("500000000", 4), ("5000000000", "3000000000"), 4, (3, 6))),
         new("memberlist, local", Memberlist(("100000000", 3), ("1000000000", "200000000"), 2, (1, 3))),
     ];
+
+    private static string Serf(string profile) => $$"""
+        {
+          "node_name": "web-1",
+          "profile": "{{profile}}"
+        }
+        """;
 
     private static string Memberlist(
         (string Interval, int Nodes) gossip, (string Interval, string Timeout) probe, int retransmit,
