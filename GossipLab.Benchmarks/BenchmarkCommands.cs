@@ -18,8 +18,8 @@ internal static class BenchmarkCommands
     {
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
-            Engine(), Stage(), Pictures(), Models(), Metrics(), Papers(), Logs(), Nodes(), Watch(), Workers(),
-            Trust(),
+            Engine(), Stage(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
+            Workers(), Trust(),
         };
         return root.Parse(words).InvokeAsync();
     }
@@ -129,8 +129,18 @@ internal static class BenchmarkCommands
     private static Command Logs()
     {
         var command = new Command("logs", "Diagnoses recorded logs of real agents and compares the result with the "
-            + "true cause. Exits with code 1 if more than one is wrong.");
-        command.SetAction(_ => RecordedLog.Print(Console.Out) ? 0 : 1);
+            + "true cause. Then measures time and memory for large logs, except with --quick. Exits with code 1 if "
+            + "more than one cause is wrong or a limit is exceeded.") { Quick };
+        command.SetAction(async (given, _) => RecordedLog.Print(Console.Out)
+            && (given.GetValue(Quick) || await LargeLogBenchmark.RunAsync(Console.Out)) ? 0 : 1);
+        return command;
+    }
+
+    private static Command Tune()
+    {
+        var command = new Command("tune", "Measures the default search of /tune: 150 members, 2 threads. Exits with "
+            + "code 1 if the first answer takes more than 5 s or the search more than 20 s.");
+        command.SetAction(async (_, _) => await TuneBenchmark.RunAsync(Console.Out) ? 0 : 1);
         return command;
     }
 

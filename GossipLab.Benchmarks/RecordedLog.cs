@@ -36,7 +36,7 @@ public sealed record RecordedLog(string Name, string Expected)
     public static bool Print(TextWriter output)
     {
         var (faults, named, isHealthyClean) = (0, 0, true);
-        output.WriteLine("log | true cause | named first | explains");
+        output.WriteLine("log | true cause | named first | explains | program | replay");
         foreach (var log in All())
         {
             var diagnosis = log.Diagnose();
@@ -46,10 +46,15 @@ public sealed record RecordedLog(string Name, string Expected)
             (faults, named) = log.Expected == "none" ? (faults, named) : (faults + 1, named + (isRight ? 1 : 0));
             isHealthyClean &= isRight || log.Expected != "none";
             output.WriteLine(string.Create(CultureInfo.InvariantCulture,
-                $"{log.Name} | {log.Expected} | {(isRight ? "" : "WRONG ")}{answer} | {share:0 %}"));
+                $"{log.Name} | {log.Expected} | {(isRight ? "" : "WRONG ")}{answer} | {share:0 %} | ")
+                + $"{diagnosis.Log.Program.Name} | {Describe(ReplayCheck.Run(diagnosis))}");
         }
 
         output.WriteLine($"{named} of {faults} true causes are named first.");
         return isHealthyClean && named >= faults - 1;
     }
+
+    private static string Describe(ReplayCheck? check) => check is null ? "none" : check.IsMatch ? "matches"
+        : string.Join("; ", check.Figures.Where(figure => !figure.IsMatch)
+            .Select(figure => $"{figure.Name} {figure.Logged:0} logged, {figure.Simulated:0} simulated"));
 }

@@ -18,6 +18,9 @@ public sealed record TuningPicture(TuningPlan Plan, IReadOnlyList<CandidateResul
     /// <summary>The current round; 1 for the first.</summary>
     public int Round { get; private init; }
 
+    /// <summary>Whether a running search has enough results for a first answer.</summary>
+    public bool HasAnswer => Round > 1 || Ranked.Count > 1;
+
     /// <summary>The best candidate; null before the first run.</summary>
     public CandidateResult? Best => Ranked.Count > 0 ? Ranked[0] : null;
 
