@@ -42,6 +42,21 @@ public sealed class LessonJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task The_GC_pause_is_found_by_name_from_the_lesson_and_in_the_scenario_menu()
+    {
+        await using var visit = await browser.VisitAsync(new() { Width = 1440, Height = 900 });
+        await visit.GoAsync("/learn/refutation/1");
+        var menu = visit.Find("scenario-menu").GetByRole(AriaRole.Button);
+
+        await visit.Page.GetByRole(AriaRole.Link, new() { Name = "GC pause" }).ClickAsync();
+        await Expect(menu).ToHaveTextAsync("False death after a GC pause");
+        await menu.ClickAsync();
+
+        await Expect(visit.Find("scenario-stall-false-death")).ToContainTextAsync("GC pause");
+        Assert.Equal(0, await menu.GetByText("GC pause").EvaluateAsync<int>("it => it.scrollWidth - it.clientWidth"));
+    }
+
+    [Fact]
     public async Task One_truth_is_predicted_and_two_are_found()
     {
         await using var visit = await browser.VisitAsync();

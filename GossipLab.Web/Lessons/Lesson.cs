@@ -35,6 +35,9 @@ public sealed record Lesson
     /// <summary>The summary to remember.</summary>
     public required string Takeaway { get; init; }
 
+    /// <summary>A built-in scenario that the lesson links to; null for none.</summary>
+    public LibraryScenario? RelatedScenario { get; init; }
+
     /// <summary>The steps of the lesson.</summary>
     public required IReadOnlyList<LessonStep> Steps { get; init; }
 }

@@ -18,6 +18,9 @@ public sealed record LessonClaim(Phrase Sentences, Phrase When)
     /// </summary>
     public ScenarioChange? Change { get; init; }
 
+    /// <summary>The end of the run in which the condition is evaluated; null for the end of the step.</summary>
+    public Expression? Until { get; init; }
+
     /// <summary>Whether the condition is evaluated at the start of the step instead of at the end of the run.</summary>
     public bool IsAboutStart { get; init; }
 

@@ -3,12 +3,12 @@ using GossipLab.Web.Expressions;
 
 namespace GossipLab.Web.Lessons;
 
-/// <content>Reads claims. Each one covers sentences of its step.</content>
+/// <content>Reads claims. Each one covers sentences of its step or of the takeaway.</content>
 internal sealed partial class LessonReader
 {
     private List<LessonClaim> ReadClaims(YamlPart step, Scenario scenario)
     {
-        var claims = ReadClaims(step, within: null, TextsOf(step), scenario);
+        var claims = ReadClaims(step, within: null, [.. TextsOf(step), _takeaway], scenario);
         foreach (var item in step["try"]?.List ?? [])
         {
             claims.AddRange(ReadClaims(item, item["change"], [item["explain"]?.Text ?? ""], scenario));
@@ -23,7 +23,7 @@ internal sealed partial class LessonReader
         var claims = new List<LessonClaim>();
         foreach (var item in part["claims"] is null ? [] : ReadList(part, "claims"))
         {
-            if (!HasOnlyKeys(item, "says", "when", "change", "at", "percent"))
+            if (!HasOnlyKeys(item, "says", "when", "change", "at", "until", "percent"))
             {
                 continue;
             }
@@ -45,6 +45,7 @@ internal sealed partial class LessonReader
             {
                 Line = item.Line,
                 Change = ReadClaimChange(item, within, scenario),
+                Until = item["until"] is null ? null : ReadExpression(item, "until", ExpressionType.Truth),
                 IsAboutStart = item["at"] is not null,
                 Share = item["percent"] is null ? 1 : ReadInteger(item, "percent", 1, 100) / 100,
             });

@@ -22,6 +22,7 @@ internal sealed partial class LessonReader
 
     private readonly List<LessonError> _errors = [];
     private int _line = 1; // The line of the current step.
+    private string _takeaway = "";
 
     /// <summary>Parses a file. An invalid file is rejected as a whole.</summary>
     /// <returns>The errors, sorted by line; empty for a valid lesson.</returns>
@@ -46,7 +47,8 @@ internal sealed partial class LessonReader
 
     private Lesson? ReadLesson(YamlPart root)
     {
-        if (!HasOnlyKeys(root, "slug", "number", "title", "goal", "minutes", "scenario", "from", "steps", "takeaway"))
+        if (!HasOnlyKeys(root, "slug", "number", "title", "goal", "minutes", "scenario", "from", "steps", "takeaway",
+            "see"))
         {
             return null;
         }
@@ -65,6 +67,7 @@ internal sealed partial class LessonReader
             AddError(root["steps"] ?? root, $"steps: a lesson must have 1 to {MaxSteps}");
         }
 
+        _takeaway = ReadText(root, "takeaway");
         var from = root["from"] is null ? null : ReadExpression(root, "from", ExpressionType.Truth);
         foreach (var item in items.Take(MaxSteps))
         {
@@ -82,9 +85,21 @@ internal sealed partial class LessonReader
             Title = ReadText(root, "title"),
             Goal = ReadText(root, "goal"),
             Minutes = (int)ReadInteger(root, "minutes", 1, 60),
-            Takeaway = ReadText(root, "takeaway"),
+            Takeaway = _takeaway,
+            RelatedScenario = root["see"] is { } see ? ReadLibraryScenario(see) : null,
             Steps = steps,
         };
+    }
+
+    private LibraryScenario? ReadLibraryScenario(YamlPart name)
+    {
+        var found = ScenarioLibrary.Find(name.Text ?? "");
+        if (found is null)
+        {
+            AddError(name, $"see must be one of {string.Join(", ", ScenarioLibrary.All.Select(entry => entry.Name))}");
+        }
+
+        return found;
     }
 
     private LessonStep? ReadStep(YamlPart part, YamlPart shared)

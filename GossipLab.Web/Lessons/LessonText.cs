@@ -22,6 +22,7 @@ internal static class LessonText
     public const string Next = "Next step";
     public const string NextLesson = "Next lesson";
     public const string Then = "Next:";
+    public const string InLab = "In the lab:";
     public const string KeyPoint = "Key point:";
     public const string Outcome = "Your answer and the result";
     public const string You = "You";

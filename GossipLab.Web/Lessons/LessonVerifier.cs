@@ -30,7 +30,18 @@ public static class LessonVerifier
             }
         }
 
-        return [.. lesson.Steps.SelectMany(FindUnclaimed).Concat(tallies.SelectMany(tally => tally.FindErrors(seeds)))];
+        return
+        [
+            .. FindUnclaimedInTakeaway(lesson), .. lesson.Steps.SelectMany(FindUnclaimed),
+            .. tallies.SelectMany(tally => tally.FindErrors(seeds)),
+        ];
+    }
+
+    private static IEnumerable<LessonError> FindUnclaimedInTakeaway(Lesson lesson)
+    {
+        var quoted = lesson.Steps.SelectMany(step => step.Claims).Select(claim => claim.Sentences.Source).ToList();
+        return ClaimedText.FindUnclaimed(lesson.Takeaway, quoted)
+            .Select(sentence => new LessonError(1, $"takeaway: no claim covers \"{sentence}\""));
     }
 
     /// <summary>Finds sentences in explanations that no claim covers.</summary>
@@ -60,7 +71,8 @@ public static class LessonVerifier
             foreach (var (claim, tally) in _claims)
             {
                 var own = claim.IsAboutStart ? runs.PlayToStart(step, scenario) : run;
-                var asked = claim.Change is { } change ? runs.Play(step, change.ApplyTo(scenario)) : own;
+                var asked = claim is { Change: null, Until: null } ? own : runs.Play(
+                    step with { Until = claim.Until ?? step.Until }, claim.Change?.ApplyTo(scenario) ?? scenario);
                 tally.Record(index, Prefixed(place, ErrorOf(claim, own, asked)));
             }
         }
@@ -80,6 +92,11 @@ public static class LessonVerifier
 
         private static string? ErrorOf(LessonClaim claim, LessonRun own, LessonRun asked)
         {
+            if (claim.Until is { } until && !asked.IsReached)
+            {
+                return $"\"{until.Text}\" does not become true";
+            }
+
             try
             {
                 return claim.IsTrue(own, asked) ? null
@@ -130,7 +147,8 @@ internal sealed class SeedTally(int line, double share = 1)
 /// <summary>Runs that are shared by several steps, options and claims. Equal runs are played only once.</summary>
 internal sealed class SharedRuns
 {
-    private readonly Evaluator _evaluator = new();
+    // A busy machine must not make a claim fail.
+    private readonly Evaluator _evaluator = new(new ExpressionLimits { Time = TimeSpan.FromMinutes(1) });
     private readonly Dictionary<string, LessonRun> _runs = new(StringComparer.Ordinal);
 
     /// <summary>Plays the run of a step, possibly with another scenario but the same end condition.</summary>

@@ -62,6 +62,9 @@ internal static class PageRoutes
     public static string PresentLesson(string slug, int index) =>
         FormattableString.Invariant($"{Present}?lesson={slug}&step={index + 1}");
 
+    /// <summary>Returns the path that opens a built-in scenario in a lab.</summary>
+    public static string Scenario(string name) => $"{Lab}?s={name}";
+
     /// <summary>Returns the path of a term in the glossary.</summary>
     public static string Term(string anchor) => $"{Glossary}#{anchor}";
 

@@ -22,7 +22,7 @@ public sealed class LessonQuestionTests
         attempt.Band = new LessonBand([.. Enumerable.Range(42, 40).Select(other => new LessonAnswer(other))], 40);
 
         Assert.Equal(mark, attempt.Verdict.Mark);
-        Assert.Equal("69 messages", attempt.AnswerText);
+        Assert.Equal("69 of 100", attempt.AnswerText);
         Assert.Equal("43 to 79 in 90 % of runs", attempt.BandText);
     }
 
@@ -39,6 +39,16 @@ public sealed class LessonQuestionTests
         var attempt = Answered(slug, step, new LessonAnswer(prediction));
 
         Assert.Equal((mark, text), (attempt.Verdict.Mark, attempt.PredictionText));
+    }
+
+    [Fact]
+    public void A_range_that_contains_all_runs_says_so()
+    {
+        var attempt = Answered("rumour", 2, null);
+
+        attempt.Band = new LessonBand([.. Enumerable.Range(0, 40).Select(run => new LessonAnswer(4 + run % 2))], 40);
+
+        Assert.Equal("4 to 5 in all 40 runs", attempt.BandText);
     }
 
     [Fact]

@@ -35,10 +35,11 @@ public sealed class LessonVerifierTests
               - { says: "Only {informed} knows", when: informed == 1, at: start }
               - { says: "All {informed} know", when: informed == 8 }
               - { says: A larger cluster ... ends, when: "rounds_to(1) > {rounds_to(1)}", change: { nodes: 500 } }
+              - { says: It was small, when: informed == 3, until: now >= 1.5 }
         """;
 
     [Fact]
-    public void Claims_can_refer_to_the_end_the_start_and_a_changed_run() =>
+    public void Claims_can_refer_to_the_end_the_start_another_moment_and_a_changed_run() =>
         Assert.Empty(ErrorsOf(Claimed));
 
     [Theory]
@@ -49,6 +50,9 @@ public sealed class LessonVerifierTests
         + "rounds_to(1) < {rounds_to(1)} (wrong with 2 of 2 seeds)")]
     [InlineData("It ends.", "It stops.", "line 25: no text here contains \"A larger cluster ... ends\"")]
     [InlineData("It ends.", "It ends. So it is.", "line 16: step 1: no claim covers \"So it is.\"")]
+    [InlineData("It was small.", "It was small. So it is.", "line 1: takeaway: no claim covers \"So it is.\"")]
+    [InlineData("now >= 1.5", "informed == 9",
+        "line 26: step 1, seed 3: \"informed == 9\" does not become true (wrong with 2 of 2 seeds)")]
     public void A_false_sentence_is_reported_with_step_and_seed(string right, string wrong, string error) =>
         Assert.Equal([error], ErrorsOf(Claimed.Replace(right, wrong, StringComparison.Ordinal)));
 

@@ -8,11 +8,11 @@ namespace GossipLab.Tests.Web.Lessons;
 
 /// <summary>
 /// Plays every built-in lesson with several seeds, so that no text contradicts the engine. "gossiplab lesson claims"
-/// plays them with all 51 seeds.
+/// plays them with all 51 seeds, as .ci/run does.
 /// </summary>
 public sealed partial class LibraryLessonTests
 {
-    private const int Seeds = 3;
+    private const int Seeds = 2;
     private static readonly LessonCatalog Shelf = new();
 
     public static TheoryData<string> Slugs => [.. Shelf.All.Select(lesson => lesson.Slug)];

@@ -4,8 +4,7 @@ title: A rumor with fan-out 2
 goal: A rumor grows exponentially at first, and takes long to reach the last few nodes.
 minutes: 8
 takeaway: >-
-  All nodes know the value after about log N rounds. Half of that time, and many of the messages, are spent on the last
-  few nodes.
+  All nodes know the value after about log N rounds. Most of the messages are sent when most nodes know it already.
 scenario:
   name: rumour
   seed: 7
@@ -84,7 +83,7 @@ steps:
       tolerance: "1"
       unit: rounds
       models:
-        - text: That would be doubling without any redundant message.
+        - text: That would be doubling in every round.
           when: log2(nodes)
         - text: That would be the case if only n0 sent the value, each time to new nodes.
           when: ceil((nodes - 1) / fanout)
@@ -96,6 +95,10 @@ steps:
     claims:
       - says: Half of the nodes knew ... happens to select them
         when: rounds_to(1) > rounds_to(0.5) && informed_after(rounds_to(1) - 1) >= nodes / 2
+      - says: three times as many nodes ... the more messages are redundant
+        when: informed_after(1) == 3 && wasted / (wasted + useful) < {wasted / (wasted + useful)}
+        until: now >= 2.5 * interval
+        percent: 95
     try:
       - { text: fan-out 1, change: { dissemination: { fanOut: 1 } } }
       - { text: fan-out 3, change: { dissemination: { fanOut: 3 } } }
@@ -134,7 +137,7 @@ steps:
       text: Of 100 messages that arrive, how many are redundant?
       answer: rounded(100 * wasted / (wasted + useful))
       tolerance: "10"
-      unit: messages
+      unit: of 100
       models:
         - text: Senders do select the same node or informed nodes, and more often as more nodes are informed.
           when: wasted - wasted
@@ -221,6 +224,12 @@ steps:
         when: rounds_to(1) < {rounds_to(1)} && rounds_to(1) >= {rounds_to(1)} - 6
         change: { nodes: 16 }
         percent: 95
+      - says: after about log N rounds
+        when: abs(rounds_to(1) - log2(nodes)) <= 2
+        percent: 95
+      - says: Most of the messages are sent
+        when: 2 * value_messages < {value_messages}
+        until: share > 0.5
     try:
       - { text: fan-out 1, change: { dissemination: { fanOut: 1 } } }
       - { text: fan-out 4, change: { dissemination: { fanOut: 4 } } }

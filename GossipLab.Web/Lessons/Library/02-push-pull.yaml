@@ -5,7 +5,7 @@ goal: The direction of transfer decides how fast the last nodes are informed, an
 minutes: 9
 takeaway: >-
   Push is fast while few nodes are informed, pull is fast once many nodes are informed. Push-pull does both and costs
-  more messages.
+  more messages than push.
 scenario:
   name: push-pull
   seed: 5
@@ -60,7 +60,7 @@ steps:
       tolerance: "1"
       unit: rounds
       models:
-        - text: Pull is slow at first, because few nodes ask the only informed node.
+        - text: Pull is slow only at first, while few nodes ask an informed node.
           when: nodes
     explain: >-
       Half of the nodes knew after {rounds_to(0.5)} rounds, and only {rounds_to(1) - rounds_to(0.5)} more were needed.
@@ -72,6 +72,10 @@ steps:
         percent: 85
       - says: the uninformed share is squared in each round
         when: rounds_to(1) - rounds_to(0.9) <= 3
+      - says: Push is fast while few ... many nodes are informed
+        when: informed_after(1) == 2 && rounds_to(1) - rounds_to(0.5) >= {rounds_to(1) - rounds_to(0.5)}
+        change: { dissemination: { mode: push } }
+        percent: 90
   - title: The curve of pull
     text: >-
       The same run once more, as a curve. In a round of pull every uninformed node asks one other node. What happens
@@ -179,6 +183,9 @@ steps:
         when: rounds_to(1) > {rounds_to(1)}
         change: { dissemination: { mode: pull } }
         percent: 90
+      - says: Push-pull does both
+        when: rounds_to(1) > {rounds_to(1)} && value_messages < {value_messages}
+        change: { dissemination: { mode: push } }
   - title: Pull without updates
     text: >-
       Pull again, for ten rounds, but no value is set. All {nodes} nodes hold the same old value.

@@ -4,8 +4,8 @@ title: Message loss and stop rules
 goal: Redundancy compensates for loss; a node that stops sending too early leaves others uninformed.
 minutes: 10
 takeaway: >-
-  Sending without end compensates for any loss, but the traffic never stops. A stop rule needs a margin that grows with
-  log N, and a second mechanism for the nodes it misses.
+  Sending without end compensates even for heavy loss, but the traffic never stops. A stop rule needs a margin that
+  grows with log N, and a second mechanism for the nodes it misses.
 scenario:
   name: loss-and-stopping
   seed: 3
@@ -30,7 +30,7 @@ steps:
       tolerance: "1"
       unit: rounds
       models:
-        - text: Twice the loss is not twice the time; many of the lost messages would have been redundant anyway.
+        - text: It usually takes less time, because every informed node sends again in every round.
           when: 3 * log2(nodes)
     explain: >-
       {rounds_to(1)} rounds, with {lost} messages lost. A lost message costs only a little time: every informed node
@@ -44,6 +44,9 @@ steps:
         when: rounds_to(1) < {rounds_to(1)} && 3 * rounds_to(1) > {rounds_to(1)}
         change: { network: { loss: 0 } }
         percent: 95
+      - says: It usually takes less time
+        when: rounds_to(1) < 3 * log2(nodes)
+        percent: 90
     try:
       - { text: no loss, change: { network: { loss: 0 } } }
       - { text: 20 % loss, change: { network: { loss: 0.2 } } }
@@ -80,6 +83,8 @@ steps:
         percent: 90
       - says: all {informed} nodes know the value in the end ... sooner or later
         when: informed == nodes
+      - says: Sending without end compensates
+        when: informed == nodes && count('Spread.Stopped') == 0
   - title: One round of sending
     text: >-
       Now {nodes} nodes without loss, and a stop rule: each node sends the value in {stop_after} round after it received
@@ -111,6 +116,9 @@ steps:
       - says: about 80 % of a large cluster
         when: abs(1 - exp(-2 * 0.797) - 0.797) < 0.001 && abs(informed / nodes - 0.797) < 0.15
         percent: 90
+      - says: only if informed nodes continued to send
+        when: informed == nodes
+        change: { dissemination: { stop: never } }
     try:
       - { text: two rounds, change: { dissemination: { stopAfter: 2 } } }
       - { text: three rounds, change: { dissemination: { stopAfter: 3 } } }
@@ -152,6 +160,10 @@ steps:
         when: informed == nodes
         change: { dissemination: { stopAfter: 5 } }
         percent: 95
+      - says: A stop rule needs a margin
+        when: nodes - informed > {nodes - informed}
+        change: { nodes: 512 }
+        percent: 90
   - title: What memberlist does
     text: >-
       memberlist, the library inside Consul and many other programs, sends each update a limited number of times: 4 ×

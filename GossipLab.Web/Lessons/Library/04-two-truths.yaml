@@ -44,6 +44,8 @@ steps:
         when: holders(5) > 0 && holders(7) > 0 && holders(5) + holders(7) == nodes && generation == 1
       - says: times a node received the other value ... was broken
         when: count('Value.Tie.Lost') > 0 && !holds('equal-generation-equal-value')
+      - says: Without a total order or a merge
+        when: distinct_values == 2 && generation == 1
     try:
       - text: a third client, 9 at n12
         change:
@@ -192,6 +194,9 @@ steps:
       - says: Only a node that keeps both
         when: holders(5) == nodes && holders(7) == nodes
         change: { value: { tieBreak: keep-both } }
+      - says: Last writer wins means
+        when: count('Value.Set') == 2 && holders(5) == 0
+        change: { value: { tieBreak: highest-writer } }
     try:
       - text: show keeping both
         change: { value: { tieBreak: keep-both } }
@@ -239,6 +244,10 @@ steps:
         when: rounds_to(1) < {rounds_to(1)} && wasted < {wasted}
         change: { dissemination: { peers: uniform } }
         percent: 90
+      - says: about what two different peers take
+        when: abs(rounds_to(1) - log2(nodes)) <= 1
+        change: { dissemination: { peers: uniform } }
+        percent: 85
     try:
       - text: as the text says
         change: { dissemination: { peers: uniform } }

@@ -1,11 +1,11 @@
 slug: why-swim
 number: 5
 title: Why SWIM and not heartbeats
-goal: Nodes can share the work of failure detection, with a load per node that does not depend on the cluster size.
+goal: Nodes can share the work of failure detection, with the same number of pings per node in any cluster.
 minutes: 8
 takeaway: >-
-  With heartbeats to all, traffic grows with the square of N. SWIM shares the work of detection, and sends updates about
-  failures with messages that are sent anyway.
+  With heartbeats to all, traffic grows with the square of N. SWIM shares the work of detection, and spreads its results
+  as gossip.
 scenario:
   name: why-swim
   seed: 9
@@ -63,10 +63,13 @@ steps:
       - says: Twice the nodes ... not a thousand
         when: abs({messages} / messages - 4) < 0.4
         change: { nodes: 32 }
+      - says: With heartbeats to all
+        when: abs({messages} / messages - 16) < 2
+        change: { nodes: 16 }
   - title: One probe per node
     text: >-
       Now SWIM: in every period of {probe_interval} second each node pings one other node, which answers. While all
-      nodes are healthy, that is all.
+      nodes are healthy, that is all, except for a rare exchange of the full state.
     change: { membership: { kind: swim, preset: lan } }
     show: { panel: traffic }
     until: now >= 20.5
@@ -91,6 +94,8 @@ steps:
       - says: With twice as many nodes
         when: abs(messages / {messages} - 2) < 0.2
         change: { nodes: 64 }
+      - says: While all nodes are healthy
+        when: messages == messages_of('ping') + messages_of('ack')
     try:
       - { text: 64 nodes, change: { nodes: 64 } }
       - { text: 128 nodes, change: { nodes: 128 } }
@@ -205,6 +210,8 @@ steps:
         when: >-
           count_about('Swim.Dead.Accepted', n3) + count_about('Swim.Suspicion.Timeout', n3) == running &&
           count_about('Swim.Dead.Accepted', n3) >= nodes / 4
+      - says: SWIM shares the work
+        when: count_about('Swim.Probe.Failed', n3) < running && count_about('Swim.Dead.Accepted', n3) > 0
   - title: The last node
     text: >-
       The same crash. One node declares n3 dead first; then the update has to reach the other {nodes - 2} nodes, which

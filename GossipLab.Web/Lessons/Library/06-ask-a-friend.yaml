@@ -4,7 +4,7 @@ title: Indirect probes
 goal: Distinguish a dead node from a bad link to it.
 minutes: 9
 takeaway: >-
-  Helpers make it unlikely that independent losses hide an answer. They do not help against failures that occur
+  Helpers make it unlikely that independent losses hide an answer. They help little against failures that occur
   together, because these affect every path at the same time.
 scenario:
   name: ask-a-friend
@@ -52,6 +52,9 @@ steps:
           abs(count('Swim.Probe.Failed') / now - nodes * (1 - pow(1 - loss, 2))) < 0.3 * nodes * (1 - pow(1 - loss, 2))
       - says: The accused nodes refuted
         when: refutations > 0
+      - says: nearly twice as high
+        when: count('Swim.Probe.Failed') > 1.5 * nodes * now / probe_interval * loss
+        percent: 95
     try:
       - { text: 1 % loss, change: { network: { loss: 0.01 } } }
       - { text: 10 % loss, change: { network: { loss: 0.1 } } }
@@ -87,6 +90,9 @@ steps:
       - says: the less often all of them fail at once
         when: count('Swim.Probe.Failed') > {count('Swim.Probe.Failed')}
         change: { membership: { indirectChecks: 1 } }
+      - says: Helpers make it unlikely
+        when: count('Swim.Probe.Failed') > 10 * {count('Swim.Probe.Failed')}
+        change: { membership: { indirectChecks: 0 } }
     try:
       - { text: one helper, change: { membership: { indirectChecks: 1 } } }
       - { text: two helpers, change: { membership: { indirectChecks: 2 } } }
@@ -188,6 +194,9 @@ steps:
       - says: although no message was lost
         when: lost == 0 && running == nodes && count('Swim.Probe.Failed') > nodes / 2
       - says: Helpers are useful only if ... is such a component
+        when: count('Swim.Probe.Failed') < 2 * {count('Swim.Probe.Failed')}
+        change: { membership: { indirectChecks: 0 } }
+      - says: They help little against
         when: count('Swim.Probe.Failed') < 2 * {count('Swim.Probe.Failed')}
         change: { membership: { indirectChecks: 0 } }
     try:

@@ -5,7 +5,8 @@ goal: A suspicion gives a node time to answer, and only the node itself can refu
 minutes: 10
 takeaway: >-
   Incarnations order the statements about a node. A healthy node can refute a suspicion because it can raise its own
-  incarnation. To see a case in which this fails, open the scenario "False death after a GC pause" in the lab.
+  incarnation. After a long pause, such as a GC pause, the refutation comes too late to prevent a false death.
+see: stall-false-death
 scenario:
   name: refutation
   seed: 17
@@ -66,8 +67,8 @@ steps:
         - text: These nodes suspected n3. But a suspicion leaves time to answer.
           when: nodes - 1
     explain: >-
-      {count_about('Swim.Suspect.Accepted', n3)} nodes suspected n3, and {false_deaths} believed it dead. They waited
-      {suspicion_time(nodes)} s or more, longer than the pause: n3 resumed in time to refute it.
+      {count_about('Swim.Suspect.Accepted', n3)} nodes suspected n3, and {false_deaths} believed it dead. A suspicion
+      lasts {suspicion_time(nodes)} s or more, longer than the pause: n3 resumed in time to refute it.
     claims:
       - says: and {false_deaths} believed it dead ... in time to refute it
         when: false_deaths == 0 && suspicion_time(nodes) > 2.5
@@ -122,6 +123,8 @@ steps:
       - says: its refutation needed the next higher incarnation
         when: incarnation(n3) > incarnation(n4)
         percent: 80
+      - says: Incarnations order the statements ... its own incarnation
+        when: strength('alive', 2) > strength('suspect', 1) && suspecting(n3) == 0 && false_deaths == 0
   - title: A long pause
     text: >-
       Now n3 pauses for 20 seconds. That is longer than most suspicions last in a cluster of {nodes} nodes.
@@ -132,7 +135,7 @@ steps:
     at_most: 60
     ask:
       kind: number
-      text: How many nodes believe n3 dead when it resumes?
+      text: How many nodes believe n3 dead one second before it resumes?
       answer: burying(n3)
       tolerance: "1"
       unit: nodes
@@ -179,6 +182,8 @@ steps:
     claims:
       - says: Suspected at ... even "dead"
         when: first_at('Swim.Self.Refuted', n3) >= 24 && burying(n3) == 0 && incarnation(n3) > incarnation(n4)
+      - says: After a long pause
+        when: first_at('Swim.Self.Refuted', n3) > broken_at('a-live-node-is-not-believed-dead')
   - title: Incarnations raised by others
     text: >-
       n3 is overloaded for 20 seconds: it answers, but late. Now there is a new rule that seems helpful. A node that

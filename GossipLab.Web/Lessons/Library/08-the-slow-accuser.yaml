@@ -59,8 +59,7 @@ steps:
         - text: No node died. But n7 declares what it believes.
           when: nodes - running
         - text: >-
-            That is the number of accusations. But some refutations arrived in time, and some suspicions have not ended
-            yet.
+            That is the number of accusations. But the latest suspicions have not ended yet.
           when: count_at('Swim.Probe.Failed', n7)
     explain: >-
       n7 declared {count_at('Swim.Suspicion.Timeout', n7)} deaths, and every one is wrong. The accused nodes have to
@@ -73,6 +72,8 @@ steps:
         when: refutations >= 5
       - says: n7 also answers others too late ... the whole cluster
         when: count_about('Swim.Suspect.Accepted', n7) >= 5
+      - says: the latest suspicions have not ended
+        when: count_at('Swim.Suspicion.Timeout', n7) < count_at('Swim.Probe.Failed', n7) && suspicions > 0
   - title: The health score
     text: >-
       Now with Lifeguard, which lets a node rate its own reliability. Each ping without an answer raises n7's health
@@ -129,6 +130,9 @@ steps:
       - says: "n7 declared {count_at('Swim.Suspicion.Timeout', n7)} ... long enough for every refutation"
         when: count_at('Swim.Suspicion.Timeout', n7) == 0
         percent: 90
+      - says: should doubt itself first ... healthy nodes dead
+        when: count_at('Swim.Suspicion.Timeout', n7) > 4 * {count_at('Swim.Suspicion.Timeout', n7)}
+        change: { membership: { healthAwareProbe: false, dynamicSuspicion: false, buddySystem: false } }
     try:
       - text: health score only
         change: { membership: { dynamicSuspicion: false, buddySystem: false } }

@@ -41,8 +41,8 @@ steps:
         percent: 90
   - title: Two writes
     text: >-
-      The network is partitioned. Now one client writes 7 at n3 and another writes 9 at n12. Half a minute later the
-      partition ends. Each node keeps its own value when it receives another one of the same generation.
+      The network is partitioned. Now one client writes 7 at n3 and another writes 9 at n12. At 40 seconds the partition
+      ends. Each node keeps its own value when it receives another one of the same generation.
     change:
       value: { tieBreak: keep-mine }
       commands:
@@ -78,8 +78,9 @@ steps:
             when: holders(9) == nodes && holders(7) == 0
   - title: A short partition
     text: >-
-      A partition of 20 seconds, from 10 to 30 seconds. By its end each side has declared the other dead. As in Serf,
-      every node tries to reconnect to a member that it believes dead every {reconnect_interval} seconds.
+      A partition of 20 seconds, from 10 to 30 seconds. By its end each side has declared all or most of the other side
+      dead. As in Serf, every node tries to reconnect to a member that it believes dead every {reconnect_interval}
+      seconds.
     change:
       commands:
         - { atMs: 10000, do: create-partition, name: p1, side: ["0-7"] }
@@ -103,10 +104,9 @@ steps:
       with it. The accused nodes refuted, {refutations} times in total, and the refutations spread as gossip. Without
       the reconnect attempts most runs stay split.
     claims:
-      - says: each side has declared the other dead
-        when: live_members(n0) == nodes / 2 && live_members(n15) == nodes / 2
-        change: { commands: [ { atMs: 10000, do: create-partition, name: p1, side: ["0-7"] } ] }
-        percent: 50
+      - says: By its end each side has declared
+        when: deaths > 0.75 * nodes * nodes / 2
+        until: now >= 29.99
       - says: Without the reconnect attempts most runs stay split
         when: false_beliefs > 0.4
         change: { membership: { reconnectIntervalMs: 0 } }
@@ -118,7 +118,7 @@ steps:
   - title: A long partition
     text: >-
       Now the partition lasts for a minute, and two mechanisms are off: full state exchanges with other nodes, and
-      reconnect attempts to members believed dead. A node sends only to members it believes alive.
+      reconnect attempts to members believed dead. A node gossips to a dead member for only 30 more seconds.
     change:
       membership: { syncIntervalMs: 0, reconnectIntervalMs: 0 }
       commands:
@@ -143,6 +143,8 @@ steps:
         when: >-
           live_members(n0) == nodes / 2 && live_members(n15) == nodes / 2 && running == nodes && belief(n0, n15) !=
           'dead' && belief(n15, n0) != 'dead'
+      - says: Gossip forgets dead members
+        when: belief(n0, n15) == 'unknown' && count('Swim.Member.Reaped') == nodes * nodes / 2
     try:
       - text: with full exchanges
         change: { membership: { syncIntervalMs: 30000 } }
@@ -176,13 +178,16 @@ steps:
             enough.
           when: reconnect_interval
     explain: >-
-      After {now - 70} s. One successful attempt led to a full state exchange, and gossip did the rest.
+      After {now - 70} s. One successful attempt led to a full state exchange, and gossip is spreading the result.
     claims:
       - says: One successful attempt led to a full state exchange
         when: false_beliefs > 0.4
         change: { membership: { reconnectIntervalMs: 0 } }
       - says: After {now - 70} s.
         when: now - 70 < 60
+      - says: A split heals when nodes try
+        when: "{false_beliefs} < 0.1 && false_beliefs > 0.4"
+        change: { membership: { reconnectIntervalMs: 0 } }
     try:
       - { text: try every 5 s, change: { membership: { reconnectIntervalMs: 5000 } } }
   - title: After the time limit
@@ -211,6 +216,10 @@ steps:
     claims:
       - says: n0 counts {live_members(n0)} ... joins them again
         when: live_members(n0) == nodes / 2 && belief(n0, n15) != 'alive' && belief(n0, n15) != 'dead'
+      - says: These attempts have a time limit
+        when: "{live_members(n0)} < nodes && live_members(n0) == nodes"
+        change: { membership: { reconnectTimeoutMs: 3600000 } }
+        until: now > 85 && live_members(n0) == nodes
   - title: Half of the nodes are informed
     text: >-
       Finally only the value, in a cluster of {nodes} nodes. During a partition 7 was set at n3, and its half knows it.
@@ -233,15 +242,15 @@ steps:
       tolerance: "1"
       unit: rounds
       models:
-        - text: That is the number for one informed node. Here half of the nodes send at once.
+        - text: That is about the number for one informed node. Here half of the nodes send at once.
           when: log2(nodes)
     explain: >-
-      {rounds_to(1) - 40 / interval} rounds. With half of the nodes informed, most of the others are informed in the
-      next round; only the last few take longer.
+      {rounds_to(1) - 40 / interval} rounds after the end of the partition. With half of the nodes informed, most of the
+      others are informed in the next round; only the last few take longer.
     claims:
       - says: its half knows it
         when: informed == nodes / 2
         at: start
-      - says: "{rounds_to(1) - 40 / interval} rounds. ... take longer"
+      - says: "{rounds_to(1) - 40 / interval} rounds ... take longer"
         when: informed_after(41) - nodes / 2 >= nodes / 4
         percent: 90

@@ -4,8 +4,8 @@ title: Churn and lost disks
 goal: Views of the members are never fully up to date.
 minutes: 10
 takeaway: >-
-  While nodes come and go, views can differ, and most wrong beliefs are changes that no node has detected yet. Identity,
-  incarnation and the removal of members must be designed together.
+  While nodes come and go, views can differ, and most wrong beliefs are changes that no node has detected yet. A node
+  that returns needs a higher incarnation than the one with which it died.
 scenario:
   name: churn
   seed: 37
@@ -68,8 +68,8 @@ steps:
           when: 100 * (nodes - running) / nodes
     explain: >-
       {100 * false_beliefs} of 100. {nodes - running} nodes are down. The node that crashed six seconds ago is suspected
-      by nearly all, the one that crashed one second ago by none. Views agree about the past, but they are always behind the
-      present.
+      by nearly all, the one that crashed one second ago by none. Views agree about the past, but they are always behind
+      the present.
     claims:
       - says: "{nodes - running} nodes are down"
         when: nodes - running == 2 && false_beliefs > 0 && false_beliefs < 0.2
@@ -104,6 +104,9 @@ steps:
     claims:
       - says: "{incarnation(n3)}. ... still believe it dead"
         when: incarnation(n3) > incarnation(n4) && burying(n3) == 0 && count_at('Swim.Self.Refuted', n3) > 1
+      - says: A node that returns needs
+        when: burying(n3) == running && incarnation(n3) < {incarnation(n3)}
+        until: now >= 85
   - title: A surviving disk
     text: >-
       The same events, but the disk survives. It holds n3's incarnation, and n3 announces the next one when it restarts.
@@ -232,6 +235,9 @@ steps:
       - says: Only a faster detector helps
         when: false_beliefs < {false_beliefs}
         change: { membership: { probeIntervalMs: 250, probeTimeoutMs: 125 } }
+        percent: 90
+      - says: While nodes come and go
+        when: suspecting(n18) == 0 && running > false_beliefs * running * (nodes - 1) / 2
         percent: 90
     try:
       - text: ping four times as often

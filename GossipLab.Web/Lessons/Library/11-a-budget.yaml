@@ -97,17 +97,28 @@ steps:
         - text: That is the number of rounds, but there are two rounds per second.
           when: rounds_to(1)
     explain: >-
-      {time_to(1)} s and {value_messages} messages, about the same as with a fan-out of 4 every second. Both also send
-      twice as much when nothing is new. There is no free way to be faster.
+      {time_to(1)} s, about the same as with a fan-out of 4 every second. When nothing is
+      new, both send twice as much as a fan-out of 2 every second. There is no free way to be faster.
     claims:
       - says: about the same as with a fan-out of 4
         when: abs(time_to(1) - {time_to(1)}) <= 2
         change: { dissemination: { fanOut: 4, intervalMs: 1000 } }
         percent: 90
-      - says: Both also send twice as much ... faster
+      - says: There is no free way to be faster
         when: time_to(1) > {time_to(1)}
         change: { dissemination: { intervalMs: 1000 } }
         percent: 95
+      - says: both send twice as much
+        when: abs(value_messages / nodes / now / 4 - 1) < 0.2
+        until: now >= 40
+      - says: both send twice as much
+        when: abs(value_messages / nodes / now / 4 - 1) < 0.2
+        change: { dissemination: { fanOut: 4, intervalMs: 1000 } }
+        until: now >= 40
+      - says: both send twice as much
+        when: abs(value_messages / nodes / now / 2 - 1) < 0.2
+        change: { dissemination: { intervalMs: 1000 } }
+        until: now >= 40
   - title: The cost of failure detection
     text: >-
       Now the failure detector: memberlist's LAN settings, {nodes} nodes, no failures. Each node pings one other node
@@ -117,24 +128,32 @@ steps:
     at_most: 60
     ask:
       kind: number
-      text: How many bytes does each node send per second?
+      text: How many bytes of pings and answers does each node send per second?
       answer: bytes / nodes / now
       tolerance: 0.3 * bytes / nodes / now
       unit: bytes
       models:
-        - text: That is the total of all nodes. With SWIM the cost per node does not grow with the cluster.
+        - text: That is the total of all nodes.
           when: bytes / now
     explain: >-
-      {bytes / nodes / now} bytes per node and second, in {messages / nodes / now} messages. This part is the same in a
-      cluster of thousands. Full state exchanges come on top: from time to time a node sends its full state to another
-      node, and its size grows with the number of nodes.
+      Pings and answers take {bytes / nodes / now} bytes per node and second, in {messages / nodes / now} messages. This
+      part is about the same with 4,000 nodes. Full state exchanges come on top: from time to time a node sends its full
+      state to another node, and its size grows with the number of nodes. With them, a node's bandwidth is {bandwidth}
+      bytes per second here, and more than 2,000 with 4,000 nodes, without compression.
     claims:
-      - says: "{bytes / nodes / now} bytes per node ... cluster of thousands"
+      - says: Pings and answers take
+        when: messages == messages_of('ping') + messages_of('ack')
+      - says: This part is about the same with 4,000 nodes
         when: abs(bytes / nodes / now - {bytes / nodes / now}) < 0.2 * {bytes / nodes / now}
-        change: { nodes: 128 }
+        change: { nodes: 4000 }
+        until: now >= 1
       - says: Full state exchanges come on top
         when: bytes / nodes / now > 1.2 * {bytes / nodes / now}
         change: { membership: { syncIntervalMs: 10000 } }
+      - says: With them, a node's bandwidth
+        when: bandwidth > 2000 && {bandwidth} > {bytes / nodes / now}
+        change: { nodes: 4000 }
+        until: now >= 1
     try:
       - { text: 128 nodes, change: { nodes: 128 } }
   - title: Faster detection
@@ -155,14 +174,15 @@ steps:
       models:
         - text: That is only the suspicion. Before it starts, a ping of n9 must fail.
           when: suspicion_time(2)
-        - text: That is the time with the default interval. All times of the detector depend on it.
+        - text: That is the suspicion with the default interval. All times of the detector depend on it.
           when: 2 * suspicion_time(2)
     explain: >-
-      {detection_time(n9)} s. The cost is twice the pings, and half the time for a node that only pauses. False alarms
-      are the third cost.
+      {detection_time(n9)} s, and nearly all runs are within the limit. The cost is twice the pings, and half the time
+      for a node that only pauses. False alarms are the third cost.
     claims:
-      - says: "{detection_time(n9)} s."
-        when: detection_time(n9) <= 7
+      - says: nearly all runs are within the limit
+        when: detection_time(n9) <= 6
+        percent: 95
       - says: The cost is twice the pings
         when: >-
           detection_time(n9) > {detection_time(n9)} && suspicion_time(2) > 1.9 * {suspicion_time(2)} &&
@@ -173,11 +193,14 @@ steps:
         when: false_deaths > 0
         change: { commands: [ { atMs: 5000, do: pause-node, node: 9, durationMs: 6000 } ] }
         percent: 80
+      - says: Measure the slowest runs
+        when: detection_time(n9) > suspicion_time(2) + 3 * probe_interval
+        percent: 5
   - title: Three limits
     text: >-
-      Three limits: a crash is detected within 6 seconds, no node sends more than 400 bytes per second, and no running
-      node is declared dead. The network loses {rounded(100 * loss)} of 100 messages, and n9 crashes at 5 seconds. Four
-      teams chose settings for it.
+      Three limits: a crash is detected within 6 seconds, the bandwidth per node is at most 500 bytes per second, and
+      no running node is declared dead. The network loses {rounded(100 * loss)} of 100 messages, and n9 crashes at 5
+      seconds. Four teams chose settings for it.
     change:
       nodes: 32
       membership: { kind: swim, preset: lan, probeIntervalMs: 500, probeTimeoutMs: 250 }
@@ -192,10 +215,10 @@ steps:
       text: Which settings stay within all limits?
       options:
         - text: one ping per second, with suspicion
-          when: false_deaths == 0 && detection_time(n9) <= 6 && bytes / nodes / now <= 400
+          when: false_deaths == 0 && detection_time(n9) <= 6 && bandwidth <= 500
           change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
         - text: one ping per second, with one helper and without suspicion
-          when: false_deaths == 0 && detection_time(n9) <= 6 && bytes / nodes / now <= 400
+          when: false_deaths == 0 && detection_time(n9) <= 6 && bandwidth <= 500
           change:
             membership:
               probeIntervalMs: 1000
@@ -204,22 +227,22 @@ steps:
               indirectChecks: 1
               useStreamPing: false
         - text: two pings per second, with suspicion
-          when: false_deaths == 0 && detection_time(n9) <= 6 && bytes / nodes / now <= 400
+          when: false_deaths == 0 && detection_time(n9) <= 6 && bandwidth <= 500
           change: { membership: { probeIntervalMs: 500, probeTimeoutMs: 250 } }
         - text: five pings per second, with suspicion
-          when: false_deaths == 0 && detection_time(n9) <= 6 && bytes / nodes / now <= 400
+          when: false_deaths == 0 && detection_time(n9) <= 6 && bandwidth <= 500
           change: { membership: { probeIntervalMs: 200, probeTimeoutMs: 100 } }
     explain: >-
-      With two pings per second it is {detection_time(n9)} s, {bytes / nodes / now} bytes, {false_deaths} false deaths.
+      With two pings per second it is {detection_time(n9)} s, {bandwidth} bytes, {false_deaths} false deaths.
       One is too slow, five cost too much, and without suspicion running nodes are declared dead.
     claims:
       - says: With two pings per second it is
-        when: detection_time(n9) <= 6 && false_deaths == 0
+        when: detection_time(n9) <= 6 && false_deaths == 0 && bandwidth <= 500
       - says: One is too slow
         when: detection_time(n9) > 6
         change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
       - says: five cost too much
-        when: bytes / nodes / now > 250
+        when: bandwidth > 500
         change: { membership: { probeIntervalMs: 200, probeTimeoutMs: 100 } }
       - says: running nodes are declared dead
         when: false_deaths > 0
@@ -230,19 +253,22 @@ steps:
             useSuspicion: false
             indirectChecks: 1
             useStreamPing: false
+      - says: There is no best setting
+        when: detection_time(n9) < {detection_time(n9)} && bandwidth > {bandwidth}
+        change: { membership: { probeIntervalMs: 200, probeTimeoutMs: 100 } }
     try:
       - text: show one ping
         change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
         explain: >-
-          {detection_time(n9)} s, {bytes / nodes / now} bytes per second, {false_deaths} false deaths: cheap, but slow.
+          {detection_time(n9)} s, {bandwidth} bytes per second, {false_deaths} false deaths: cheap, but slow.
         claims:
           - says: cheap, but slow
-            when: detection_time(n9) > {detection_time(n9)} && bytes / nodes / now < {bytes / nodes / now}
+            when: detection_time(n9) > {detection_time(n9)} && bandwidth < {bandwidth}
       - text: show five pings
         change: { membership: { probeIntervalMs: 200, probeTimeoutMs: 100 } }
         explain: >-
-          {detection_time(n9)} s, {bytes / nodes / now} bytes per second, {false_deaths} false deaths: fast, but
+          {detection_time(n9)} s, {bandwidth} bytes per second, {false_deaths} false deaths: fast, but
           expensive.
         claims:
           - says: fast, but expensive
-            when: detection_time(n9) < {detection_time(n9)} && bytes / nodes / now > {bytes / nodes / now}
+            when: detection_time(n9) < {detection_time(n9)} && bandwidth > {bandwidth}

@@ -68,6 +68,9 @@ steps:
     claims:
       - says: The client at n2 is refused ... have a majority
         when: count('Value.Quorum.Missed') == 1 && count('Value.Set') == 1 && holders(9) == 5 && holders(7) == 0
+      - says: Exclusivity, order and bounds
+        when: "{count('Value.Set')} == 1 && count('Value.Set') == 2"
+        change: { value: { needsMajority: false } }
     try:
       - text: without the rule
         change: { value: { needsMajority: false } }
@@ -134,6 +137,8 @@ steps:
     claims:
       - says: All {holders(0)} nodes read ... what happened
         when: value(n0) == 0 && holders(0) == nodes && count('Value.Set') == 2
+      - says: Gossip gives eventual
+        when: holders(0) == nodes
   - title: A mergeable counter
     text: >-
       Now each node stores the changes of every writer and adds them up: a mergeable counter (PN-counter). The same two

@@ -4,7 +4,8 @@ title: Who may talk to whom
 goal: The graph of neighbors decides how fast a value spreads, more than the number of neighbors.
 minutes: 9
 takeaway: >-
-  Gossip is fast where paths are short. A few random links shorten all paths; many links between near nodes do not.
+  Gossip is fast where paths are short. A few random links shorten all paths; the same number of links between near
+  nodes does not.
 scenario:
   name: neighbors
   seed: 3
@@ -71,8 +72,8 @@ steps:
         - { text: random, when: rounds_to(1), change: { overlay: { kind: random-regular } } }
         - { text: complete, when: rounds_to(1), change: { overlay: { kind: complete } } }
     explain: >-
-      The random graph is nearly as fast as the complete one, with 4 neighbors instead of {nodes - 1}. The grid has as
-      many neighbors per node, but its corners are 14 steps apart, and it took {rounds_to(1)} rounds.
+      The random graph is nearly as fast as the complete one, with 4 neighbors instead of {nodes - 1}. Most nodes of the
+      grid have as many neighbors, but its corners are 14 steps apart, and it took {rounds_to(1)} rounds.
     claims:
       - says: The random graph is nearly as fast
         when: rounds_to(1) < 0.85 * {rounds_to(1)}
@@ -97,7 +98,7 @@ steps:
       options:
         - text: Nearly nothing, because four in five links still lead to near nodes.
           when: rounds_to(1) > 32
-        - text: The value needs about half of the time, because it jumps to other parts of the ring.
+        - text: The value needs much less time, because it jumps to other parts of the ring.
           when: rounds_to(1) <= 32
     explain: >-
       {rounds_to(1)} rounds, much less than without shortcuts. Each shortcut starts a new informed part, which grows at
@@ -107,8 +108,18 @@ steps:
         when: rounds_to(1) > 1.3 * {rounds_to(1)}
         change: { overlay: { rewire: 0 } }
         percent: 95
+      - says: Gossip is fast where ... near nodes does not
+        when: rounds_to(1) > 1.3 * {rounds_to(1)}
+        change: { overlay: { rewire: 0 } }
+        percent: 95
     try:
-      - { text: no shortcuts, change: { overlay: { rewire: 0 } } }
+      - text: no shortcuts
+        change: { overlay: { rewire: 0 } }
+        explain: >-
+          {rounds_to(1)} rounds: the value moves along the ring, by at most two nodes per round in each direction.
+        claims:
+          - says: the value moves along the ring
+            when: rounds_to(1) >= nodes / 4 && informed_after(5) <= 21
       - { text: all links random, change: { overlay: { rewire: 1 } } }
   - title: Sixteen times as many nodes
     text: >-

@@ -34,9 +34,11 @@ public sealed class NumberQuestion : LessonQuestion
     {
         ArgumentNullException.ThrowIfNull(attempt);
         var band = attempt.Band;
-        return band.Answers.All(answer => answer == band.Answers[0])
-            ? LessonText.InAll(Phrase.FormatNumber(band.Range.Low), band.Answers.Count)
-            : LessonText.BandOf(Phrase.FormatNumber(band.Range.Low), Phrase.FormatNumber(band.Range.High));
+        var (low, _, high) = band.Range;
+        var (from, to) = (Phrase.FormatNumber(low), Phrase.FormatNumber(high));
+        return band.Answers.All(answer => answer.Value >= low && answer.Value <= high)
+            ? LessonText.InAll(from == to ? from : $"{from} to {to}", band.Answers.Count)
+            : LessonText.BandOf(from, to);
     }
 
     private protected override LessonAnswer Compute(LessonRun run) => new(run.Answer(_answer).Number);
