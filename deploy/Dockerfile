@@ -12,6 +12,7 @@ WORKDIR /source
 # What is restored changes seldom; a change of code alone does not fetch packages again.
 COPY Directory.Build.props Directory.Packages.props global.json ./
 COPY GossipLab.Core/GossipLab.Core.csproj GossipLab.Core/
+COPY GossipLab.Membership/GossipLab.Membership.csproj GossipLab.Membership/
 COPY GossipLab.Node/GossipLab.Node.csproj GossipLab.Node/
 COPY GossipLab.Workers/GossipLab.Workers.csproj GossipLab.Workers/
 COPY GossipLab.Web/GossipLab.Web.csproj GossipLab.Web/StaticAssets.targets GossipLab.Web/

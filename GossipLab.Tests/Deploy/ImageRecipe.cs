@@ -27,10 +27,9 @@ internal sealed partial class ImageRecipe
         return new ImageRecipe(found);
     }
 
-    /// <summary>Returns the arguments of all RUN commands of a stage that call a program.</summary>
-    public IEnumerable<string> Runs(string stage, string program) => All(stage, "RUN")
-        .Where(run => run.StartsWith(program + " ", StringComparison.Ordinal))
-        .Select(run => run[(program.Length + 1)..]);
+    /// <summary>Returns the instructions of a stage, in their order.</summary>
+    public IEnumerable<(string Word, string Arguments)> Steps(string stage) =>
+        _stages[stage].Select(one => (one.Word, one.Rest));
 
     /// <summary>Returns the environment variables of a stage.</summary>
     public Dictionary<string, string> Variables(string stage) => All(stage, "ENV")

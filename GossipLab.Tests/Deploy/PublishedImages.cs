@@ -22,11 +22,17 @@ public sealed class PublishedImages : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         var source = PathOf("source");
-        Copy(new DirectoryInfo(Repository.Root), source, Ignored());
-        foreach (var command in Recipe.Runs("build", "dotnet"))
+        foreach (var (word, arguments) in Recipe.Steps("build"))
         {
-            var (code, said) = await RunAsync("dotnet", command.Replace("/app/", PathOf("app/")), source);
-            Assert.True(code == 0, $"dotnet {command}\n{said}");
+            if (word == "COPY" && arguments.Split(' ') is [.. var paths, var folder])
+            {
+                Array.ForEach(paths, path => Copy(Repository.PathOf(path), Path.Join(source, folder)));
+            }
+            else if (word == "RUN" && arguments.Split(' ', 2) is ["dotnet", var command])
+            {
+                var (code, said) = await RunAsync("dotnet", command.Replace("/app/", PathOf("app/")), source);
+                Assert.True(code == 0, $"dotnet {command}\n{said}");
+            }
         }
     }
 
@@ -48,6 +54,18 @@ public sealed class PublishedImages : IAsyncLifetime
     private static HashSet<string> Ignored() => Repository.Read("deploy", "Dockerfile.dockerignore")
         .ReplaceLineEndings("\n").Split('\n').Where(line => line.Length > 0 && line[0] != '#').ToHashSet();
 
+    private static void Copy(string path, string to)
+    {
+        if (File.Exists(path))
+        {
+            File.Copy(path, Path.Join(Directory.CreateDirectory(to).FullName, Path.GetFileName(path)));
+        }
+        else
+        {
+            Copy(new DirectoryInfo(path), to, Ignored());
+        }
+    }
+
     private static void Copy(DirectoryInfo from, string to, HashSet<string> ignored, bool isTop = true)
     {
         Directory.CreateDirectory(to);
@@ -60,7 +78,7 @@ public sealed class PublishedImages : IAsyncLifetime
                     Copy(folder, Path.Join(to, folder.Name), ignored, isTop: false);
                     break;
                 case FileInfo file:
-                    file.CopyTo(Path.Join(to, file.Name));
+                    file.CopyTo(Path.Join(to, file.Name), overwrite: true);
                     break;
             }
         }
