@@ -47,7 +47,7 @@ public sealed class OverlaySpreadTests
     /// <summary>
     /// Fountoulakis and Panagiotou 2013 (Rumor Spreading on Random Regular Graphs and Expanders), theorem 1: the number
     /// of rounds is C ln n (1 + o(1)) with C = 1 / ln(2 (1 - 1/d)) - 1 / (d ln(1 - 1/d)). Sixteen times as many nodes
-    /// therefore take 16 ln C more rounds.
+    /// therefore take C ln 16 more rounds.
     /// </summary>
     [Theory]
     [InlineData(4, 3.335)]
@@ -56,7 +56,7 @@ public sealed class OverlaySpreadTests
     {
         var options = new OverlayOptions { Kind = OverlayKind.RandomRegular, Degree = degree };
 
-        var (few, many) = (Measure(options, 128), Measure(options, 2_048, runs: 80));
+        var (few, many) = (Measure(options, 128), Measure(options, 2_048));
 
         Assert.InRange((many.Mean - few.Mean) / Math.Log(16), 0.9 * factor, 1.1 * factor);
         Assert.InRange(many.Max, Math.Log2(2_048), 2 * factor * Math.Log(2_048));
@@ -94,10 +94,10 @@ public sealed class OverlaySpreadTests
         return distance + surprise + Math.Sqrt(surprise * surprise + 2 * distance * surprise);
     }
 
-    private static Sample Measure(OverlayOptions overlay, int nodes, int runs = 200)
+    private static Sample Measure(OverlayOptions overlay, int nodes)
     {
         var rounds = new Sample();
-        for (ulong seed = 1; seed <= (ulong)runs; seed++)
+        for (ulong seed = 1; seed <= 200; seed++)
         {
             var cluster = new SimulatedCluster(ClusterRig.Calm(nodes, new DisseminationOptions { FanOut = 1 }) with
             {
