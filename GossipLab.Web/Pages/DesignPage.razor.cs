@@ -2,7 +2,6 @@ using GossipLab.Core.Simulation;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Labs;
-using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
@@ -39,8 +38,6 @@ public sealed partial class DesignPage : IAsyncDisposable
     [Inject]
     private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
-    private bool HasLink => new Uri(Navigation.Uri).Query.Length > 1;
-
     public async ValueTask DisposeAsync()
     {
         _editor.Changed -= Refresh;
@@ -50,14 +47,14 @@ public sealed partial class DesignPage : IAsyncDisposable
     protected override void OnInitialized()
     {
         _store = new DrawingStore(Js);
-        Edit(HasLink ? FromLink() : TopologyTemplate.All[0].Scenario);
+        Edit(new Uri(Navigation.Uri).Query.Length > 1 ? FromLink() : TopologyTemplate.All[0].Scenario);
     }
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         if (firstRender)
         {
-            if (!HasLink && await _store.ReadAsync() is { } stored)
+            if (await _store.ReadAsync() is { } stored)
             {
                 _editor.Changed -= Refresh;
                 Edit(stored);
@@ -65,11 +62,6 @@ public sealed partial class DesignPage : IAsyncDisposable
 
             _isReady = true;
             StateHasChanged();
-        }
-        else if (!ReferenceEquals(_kept, _editor.Scenario))
-        {
-            _kept = _editor.Scenario;
-            await _store.SaveAsync(_kept);
         }
     }
 
@@ -89,6 +81,12 @@ public sealed partial class DesignPage : IAsyncDisposable
 
     private void Refresh(object? sender, EventArgs change)
     {
+        if (!ReferenceEquals(_kept, _editor.Scenario))
+        {
+            _kept = _editor.Scenario;
+            _ = _store.SaveAsync(_kept); // Before the render, so that the browser has stored what it shows.
+        }
+
         _refusal = null;
         InvokeAsync(StateHasChanged);
     }
@@ -137,12 +135,9 @@ public sealed partial class DesignPage : IAsyncDisposable
         await _problems.FocusAsync();
     }
 
-    private Task SaveAsync() =>
-        Js.SaveAsync($"{_editor.Scenario.Name}.gossiplab.json", ScenarioJson.Write(_editor.Scenario));
-
     private async Task OpenAsync()
     {
-        if (await OpenFileDialog.OpenAsync(Dialogs, UiText.Design.OpenFileText) is { } scenario)
+        if (await OpenFileDialog.OpenAsync(Dialogs, UiText.Design.OpenFileText, isDrawing: true) is { } scenario)
         {
             _editor.Apply(scenario, []);
         }

@@ -26,10 +26,6 @@ public sealed partial class DesignBar
     [Parameter]
     public EventCallback ContinueWanted { get; set; }
 
-    /// <summary>Raised when the visitor wants to save the scenario as a file.</summary>
-    [Parameter]
-    public EventCallback SaveWanted { get; set; }
-
     /// <summary>Raised when the visitor wants to open a scenario file.</summary>
     [Parameter]
     public EventCallback OpenWanted { get; set; }
@@ -41,6 +37,9 @@ public sealed partial class DesignBar
     private IDialogService Dialogs { get; set; } = null!; // Set by dependency injection.
 
     private string Drawing => new TopologyPicture(Editor.Scenario).WriteFile(UiText.Design.Picture);
+
+    private Task SaveAsync() =>
+        Js.SaveAsync($"{Editor.Scenario.Name}.gossiplab.json", ScenarioJson.Write(Editor.Scenario));
 
     private Task SaveSvgAsync() => Js.SaveAsync($"{Editor.Scenario.Name}.svg", Drawing, "image/svg+xml");
 

@@ -11,24 +11,43 @@ internal sealed class DrawingStore(IJSRuntime js) : IAsyncDisposable
 {
     private IJSObjectReference? _module;
 
-    /// <summary>Returns the stored scenario; null if there is none or if it cannot be read.</summary>
+    /// <summary>
+    /// Returns the stored scenario; null if there is none, if it cannot be read, or if the address names another one.
+    /// </summary>
     public async Task<Scenario?> ReadAsync()
     {
-        var module = await ModuleAsync();
-        await using var kept = await module.InvokeAsync<IJSStreamReference>("read", BrowserKeys.Drawing);
-        if (kept is not { Length: > 0 and <= ScenarioJson.MaxBytes })
+        try
+        {
+            var module = await ModuleAsync();
+            await using var kept = await module.InvokeAsync<IJSStreamReference>("read", BrowserKeys.Drawing);
+            if (kept is not { Length: > 0 and <= ScenarioJson.MaxBytes })
+            {
+                return null;
+            }
+
+            await using var stream = await kept.OpenReadStreamAsync(ScenarioJson.MaxBytes);
+            using var reader = new StreamReader(stream, Encoding.UTF8);
+            return ScenarioJson.FindDrawing(await reader.ReadToEndAsync());
+        }
+        catch (Exception error) when (BrowserObjects.IsPageClosed(error))
         {
             return null;
         }
-
-        await using var stream = await kept.OpenReadStreamAsync(ScenarioJson.MaxBytes);
-        using var reader = new StreamReader(stream, Encoding.UTF8);
-        return ScenarioJson.FindDrawing(await reader.ReadToEndAsync());
     }
 
     /// <summary>Stores a scenario in place of the last one.</summary>
-    public async Task SaveAsync(Scenario scenario) =>
-        await (await ModuleAsync()).InvokeVoidAsync("keep", BrowserKeys.Drawing, ScenarioJson.Write(scenario));
+    public async Task SaveAsync(Scenario scenario)
+    {
+        try
+        {
+            var module = await ModuleAsync();
+            await module.InvokeVoidAsync("keep", BrowserKeys.Drawing, ScenarioJson.Write(scenario), PageRoutes.Design);
+        }
+        catch (Exception error) when (BrowserObjects.IsPageClosed(error))
+        {
+            // The visitor has not seen this version.
+        }
+    }
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => BrowserObjects.ReleaseAsync(_module);

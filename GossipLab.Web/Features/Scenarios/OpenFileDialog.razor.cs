@@ -16,16 +16,25 @@ public sealed partial class OpenFileDialog
     [Parameter]
     public string Text { get; set; } = UiText.Scenarios.OpenText;
 
+    /// <summary>Whether to accept an unfinished drawing, whose nodes cannot reach each other yet.</summary>
+    [Parameter]
+    public bool IsDrawing { get; set; }
+
     [CascadingParameter]
     private IMudDialogInstance Dialog { get; set; } = null!; // A dialog is always shown by its provider.
 
     /// <summary>Shows the dialog and returns the scenario of the file; null if the visitor canceled.</summary>
     /// <param name="dialogs">The service that shows dialogs.</param>
     /// <param name="text">Explains which file to choose and what happens to it.</param>
-    public static async Task<Scenario?> OpenAsync(IDialogService dialogs, string text)
+    /// <param name="isDrawing">Whether to accept an unfinished drawing.</param>
+    public static async Task<Scenario?> OpenAsync(IDialogService dialogs, string text, bool isDrawing = false)
     {
         ArgumentNullException.ThrowIfNull(dialogs);
-        var parameters = new DialogParameters<OpenFileDialog> { { dialog => dialog.Text, text } };
+        var parameters = new DialogParameters<OpenFileDialog>
+        {
+            { dialog => dialog.Text, text },
+            { dialog => dialog.IsDrawing, isDrawing },
+        };
         var dialog = await dialogs.ShowAsync<OpenFileDialog>(UiText.Scenarios.Import, parameters);
         return await dialog.Result is { Canceled: false, Data: Scenario scenario } ? scenario : null;
     }
@@ -40,7 +49,9 @@ public sealed partial class OpenFileDialog
 
         await using var stream = chosen.File.OpenReadStream(ScenarioJson.MaxBytes);
         using var reader = new StreamReader(stream, Encoding.UTF8);
-        if (ScenarioJson.TryRead(await reader.ReadToEndAsync(), out var scenario, out _errors))
+        var text = await reader.ReadToEndAsync();
+        var scenario = IsDrawing ? ScenarioJson.FindDrawing(text) : null;
+        if (scenario is not null || ScenarioJson.TryRead(text, out scenario, out _errors))
         {
             Dialog.Close(DialogResult.Ok(scenario));
         }
