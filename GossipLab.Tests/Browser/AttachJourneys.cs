@@ -44,11 +44,11 @@ public sealed class AttachJourneys(BrowserFixture browser)
     [Fact]
     public async Task Page_and_command_show_Serf_members_that_move_pause_and_crash()
     {
-        using var agents = await SerfAgents.StartAsync(5, "-profile=local");
+        using var agents = await SerfAgents.StartAsync(5, "-profile=local", "-tag=dc=Oslo");
         using var command = await LoggedProcess.StartCommandAsync(["watch", agents.AddressOf(0)], "last answer");
         await using var visit = await WatchAsync("attach-memberlist", agents.AddressOf(0), members: 5);
 
-        await agents.MoveAsync(2, "-profile=local");
+        await agents.MoveAsync(2, "-profile=local", "-tag=dc=Oslo");
         await Expect(Member(visit, agents.AddressOf(2))).ToContainTextAsync("4 alive");
         await command.UntilAsync($"n2 answers at {agents.AddressOf(2)}");
         agents.Pause(3);
@@ -64,6 +64,9 @@ public sealed class AttachJourneys(BrowserFixture browser)
         await Expect(visit.Find("watch-state")).ToContainTextAsync("1 of 5 members is down");
         await Expect(visit.Find("matrix").Locator("tbody th").First).ToContainTextAsync("s ago");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
+        await visit.Find("watch-design").ClickAsync();
+        await Expect(visit.Find("design-canvas")).ToContainTextAsync("Oslo");
+        await Expect(visit.Find("design-row-zone-0").GetByLabel("Nodes")).ToHaveValueAsync("5");
         Faults.AssertNone(visit.Errors);
     }
 

@@ -54,6 +54,9 @@ public sealed record ClusterNode(NodeId Id)
     /// <summary>The host and port at which the node listens.</summary>
     public string? Address { get; init; }
 
+    /// <summary>The data center or rack of the node; null if it is unknown.</summary>
+    public string? Zone { get; init; }
+
     /// <summary>The process id; null for nodes without a process of their own.</summary>
     public int? ProcessId { get; init; }
 

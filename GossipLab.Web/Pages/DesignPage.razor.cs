@@ -23,6 +23,9 @@ public sealed partial class DesignPage : IAsyncDisposable
     private string? _refusal;
     private bool _isReady; // Until then, another drawing would appear for a moment.
 
+    [SupplyParameterFromQuery(Name = "c")]
+    private string? ClusterId { get; set; }
+
     [Inject]
     private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
 
@@ -76,7 +79,8 @@ public sealed partial class DesignPage : IAsyncDisposable
     {
         var link = LabLinkReader.Read(new Uri(Navigation.Uri));
         _labId = link.LabId;
-        return Labs.Find(_labId)?.View.InitialScenario ?? link.Scenario;
+        return Clusters.Find(ClusterId) is { } real && MemberList.Of(real.View) is { Count: > 0 } members
+            ? members.ToScenario() : Labs.Find(_labId)?.View.InitialScenario ?? link.Scenario;
     }
 
     private void Refresh(object? sender, EventArgs change)

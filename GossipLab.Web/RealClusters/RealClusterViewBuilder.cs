@@ -85,6 +85,7 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options)
             Suspecting = others.Suspect,
             BelievingDead = others.Dead,
             Others = others,
+            Zone = cluster.Health.FindZone(node.Id),
             Believed = cluster.Lens is { } lens ? cluster.Beliefs.Of(lens, node.Id) : null,
         };
     }

@@ -30,6 +30,9 @@ internal static class PageRoutes
     /// <summary>Returns the path that opens the cluster of a lab in the topology editor.</summary>
     public static string DesignOf(string labId) => $"{Design}?lab={labId}";
 
+    /// <summary>Returns the path that opens the members of a real cluster in the topology editor.</summary>
+    public static string DesignOfReal(string clusterId) => $"{Design}?c={clusterId}";
+
     /// <summary>Returns the path of the printable sheet of a lesson.</summary>
     public static string Sheet(string slug) => $"{Learn}/{slug}/sheet";
 

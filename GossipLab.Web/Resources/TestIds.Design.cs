@@ -34,5 +34,6 @@ internal static partial class TestIds
     public const string DesignRowPrefix = "design-row-";
     public const string DesignOpenPage = "design-open-page";
     public const string EditTopology = "edit-topology";
+    public const string WatchDesign = "watch-design";
     public const string HomeDesign = "home-design";
 }

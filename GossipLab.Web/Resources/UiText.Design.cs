@@ -43,6 +43,9 @@ internal static partial class UiText
         public const string NoMembers = "Paste at least one line with a member.";
         public const string TooManyMembers = "A cluster can have at most 20,000 members.";
         public const string OtherZones = "Other zones";
+        public const string UnknownZone = "Unknown zone";
+        public const string Import = "Draw this cluster";
+        public const string ImportHint = "Open a copy with these members and zones in the topology editor";
         public const string SaveSvg = "Save as SVG";
         public const string SavePng = "Save as PNG";
         public const string Canvas = "Drawing of the cluster. The arrow keys move the selected items.";

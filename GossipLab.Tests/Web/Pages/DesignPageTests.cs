@@ -4,6 +4,8 @@ using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Pages;
+using GossipLab.Web.RealClusters;
+using GossipLab.Web.RealClusters.Nodes;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
@@ -22,6 +24,9 @@ public sealed class DesignPageTests : MudContext
         Services.AddSingleton<RunScheduler>();
         Services.AddSingleton<VisitorRuns>();
         Services.AddSingleton<LabDirectory>();
+        Services.AddSingleton(new RealClusterLimits());
+        Services.AddSingleton<NodeStarter>();
+        Services.AddSingleton<RealClusterDirectory>();
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using GossipLab.Core.Simulation;
+using GossipLab.Web.Clusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
@@ -33,14 +34,15 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
 
         var rows = lines[0].IndexOfAny([',', ';', '\t']) >= 0 && !lines[0].Contains('=', StringComparison.Ordinal)
             ? ReadSeparated(lines) : ReadAligned(lines);
-        var (zones, names) = (new List<MemberZone>(), new List<string>());
-        foreach (var group in rows.GroupBy(row => row.Zone))
-        {
-            zones.Add(new MemberZone(NameOf(group.Key), group.Count(), group.Max(row => row.LatencyMs)));
-            names.AddRange(group.Select(row => row.Name));
-        }
+        return Group(rows);
+    }
 
-        return new MemberList(Limit(zones)) { Names = names };
+    /// <summary>Returns the members of a running cluster, without those that have left.</summary>
+    public static MemberList Of(ClusterView view)
+    {
+        var unknown = view.NodeRows.Any(node => node.Zone is not null) ? UiText.Design.UnknownZone : "";
+        return Group(view.NodeRows.Where(node => node.IsObserved || node.Others is not { Left: > 0 })
+            .Select(node => new Member(view.Names.FullOf(node.Id), node.Zone ?? unknown, LatencyMs: 0)));
     }
 
     /// <summary>Returns a scenario with these zones, connected by their latencies.</summary>
@@ -52,6 +54,18 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
             [.. Zones.Select(zone => (zone.Name, zone.Members))],
             (from, to) => (int)(Zones[from].LatencyMs + Zones[to].LatencyMs)),
     });
+
+    private static MemberList Group(IEnumerable<Member> rows)
+    {
+        var (zones, names) = (new List<MemberZone>(), new List<string>());
+        foreach (var group in rows.GroupBy(row => row.Zone))
+        {
+            zones.Add(new MemberZone(NameOf(group.Key), group.Count(), group.Max(row => row.LatencyMs)));
+            names.AddRange(group.Select(row => row.Name));
+        }
+
+        return new MemberList(Limit(zones)) { Names = names };
+    }
 
     // Without valid and unique names, the nodes have only numbers.
     private IReadOnlyList<string> NodeNames()

@@ -45,4 +45,7 @@ internal sealed record PolledMember(string Name, string Address, MemberState Sta
 
     /// <summary>The version of the program, or else of its protocol; null if the list contains neither.</summary>
     public string? Version { get; init; }
+
+    /// <summary>The data center or rack that the member's tags name; null if they name none.</summary>
+    public string? Zone { get; init; }
 }

@@ -71,6 +71,7 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
                 listed.Incarnation)
             {
                 Version = hasBuilds ? BuildOf(listed) : ProtocolOf(listed),
+                Zone = ZoneOf(listed),
             };
             members.Add(member);
 
@@ -91,6 +92,11 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
     }
 
     private static bool IsOfNomad(ListedMember member) => SerfTags.Read(member.Meta).Contains(("role", "nomad"));
+
+    // The order of tags differs between members, so they are sorted.
+    private static string? ZoneOf(ListedMember member) => SerfTags.Read(member.Meta)
+        .Where(tag => tag.Name is "dc" or "datacenter" or "zone" or "region" or "rack")
+        .OrderBy(tag => tag.Name, StringComparer.Ordinal).Select(tag => PollText.Clean(tag.Value)).FirstOrDefault();
 
     // Consul announces its version as "1.17.2:7f3c2e1d", the part after the colon is the commit. Nomad has no colon.
     private static string? BuildOf(ListedMember member) => SerfTags.Read(member.Meta)

@@ -77,6 +77,7 @@ internal sealed class PolledClusterReader(
         ])
     {
         Version = cluster.Member(update.Member).Version,
+        Zone = cluster.Member(update.Member).Zone,
         OtherAddresses = [.. update.OtherAddresses.Select(one => (new NodeId(one.Member), one.Address))],
     };
 

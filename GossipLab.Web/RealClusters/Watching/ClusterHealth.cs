@@ -33,6 +33,9 @@ public sealed class ClusterHealth
         _reports[node.Index] = report;
     }
 
+    /// <summary>Returns the zone that a member reported last, or null.</summary>
+    public string? FindZone(NodeId node) => _reports.GetValueOrDefault(node.Index)?.Zone;
+
     /// <summary>Returns the state of the present moment.</summary>
     /// <param name="now">The present moment.</param>
     /// <param name="isObserved">Returns whether a member answers. Reports of the others are out of date.</param>

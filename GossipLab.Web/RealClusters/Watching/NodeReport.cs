@@ -13,6 +13,9 @@ public sealed record NodeReport(
     /// <summary>The version of the node's program or protocol; null if it is unknown.</summary>
     public string? Version { get; init; }
 
+    /// <summary>The data center or rack of the node; null if it is unknown.</summary>
+    public string? Zone { get; init; }
+
     /// <summary>Members that the node lists as alive at another address than the one at which they answer.</summary>
     public IReadOnlyList<(NodeId Member, string Address)> OtherAddresses { get; init; } = [];
 }
