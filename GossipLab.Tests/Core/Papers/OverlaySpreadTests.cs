@@ -56,10 +56,10 @@ public sealed class OverlaySpreadTests
     {
         var options = new OverlayOptions { Kind = OverlayKind.RandomRegular, Degree = degree };
 
-        var (few, many) = (Measure(options, 128), Measure(options, 2_048));
+        var (few, many) = (Measure(options, 64), Measure(options, 1_024));
 
         Assert.InRange((many.Mean - few.Mean) / Math.Log(16), 0.9 * factor, 1.1 * factor);
-        Assert.InRange(many.Max, Math.Log2(2_048), 2 * factor * Math.Log(2_048));
+        Assert.InRange(many.Max, Math.Log2(1_024), 2 * factor * Math.Log(1_024));
     }
 
     /// <summary>
