@@ -14,8 +14,7 @@ public sealed partial class CauseLayoutTests
     [Fact]
     public void No_line_runs_behind_a_box_in_any_scenario_of_the_library()
     {
-        var plots = ScenarioLibrary.All.Where(entry => entry.Scenario.Nodes <= 64)
-            .SelectMany(entry => Answers(entry.Scenario))
+        var plots = ScenarioLibrary.All.SelectMany(entry => Answers(entry.Scenario))
             .Select(graph => CausePlot.Of(graph, isWhole: true)).ToList();
 
         Assert.InRange(plots.Sum(plot => plot.Edges.Count), 50, int.MaxValue); // Guards against an empty test.
@@ -28,9 +27,18 @@ public sealed partial class CauseLayoutTests
         var observer = new NodeId(scenario.Nodes - 1);
         CauseQuestion[] questions = [CauseQuestion.OfValue(observer), CauseQuestion.OfBelief(observer, new NodeId(0)),
             CauseQuestion.OfBelief(observer, new NodeId(3))];
+        int[] moments = [6, 11, 20];
+        if (scenario.Nodes > 64)
+        {
+            // Each answer is a run of its own, so a large cluster gets one question.
+            (questions, moments) = scenario.Commands.FirstOrDefault(timed => timed.Command is KillNode) is { } kill
+                ? ([CauseQuestion.OfBelief(observer, CommandValidator.NodeOf(kill.Command))], moments[^1..])
+                : (questions[..1], moments[..1]);
+        }
+
         foreach (var question in questions)
         {
-            foreach (var seconds in new[] { 6, 11, 20 })
+            foreach (var seconds in moments)
             {
                 var inquiry = new Inquiry(scenario, question, Instant.FromMilliseconds(seconds * 1_000));
                 inquiry.Play(static () => true);
