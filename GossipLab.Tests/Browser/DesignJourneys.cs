@@ -1,5 +1,11 @@
-using System.Text.RegularExpressions;
+using System.Text.Json;
+using GossipLab.Cli;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.Features.Design;
+using GossipLab.Web.Features.Scenarios;
+using GossipLab.Web.Labs;
+using GossipLab.Web.Parts;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -7,34 +13,58 @@ namespace GossipLab.Tests.Browser;
 
 /// <summary>Drawing a cluster and running it: by mouse, by keyboard and on a phone.</summary>
 [RealTime]
-public sealed partial class DesignJourneys(BrowserFixture browser)
+public sealed class DesignJourneys(BrowserFixture browser)
 {
     [Fact]
-    public async Task Three_zones_are_drawn_and_connected_by_mouse_and_run()
+    public async Task Three_zones_are_drawn_from_empty_and_detect_a_crash_when_the_command_line_does()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/design");
         await Expect(visit.Find("design-canvas")).ToHaveAttributeAsync("data-mode", "diagram");
+        await visit.Find("design-templates").ClickAsync();
+        await visit.Find("design-template-my-cluster").ClickAsync();
+        await Expect(visit.Page.Locator(".diagram-node")).ToHaveCountAsync(2);
 
-        await visit.Page.GetByRole(AriaRole.Toolbar).GetByText("Add zone").ClickAsync();
-        await DragAsync(visit, visit.Page.Locator("[data-node-id=zone-2] .connect"), ZoneAt(visit, 0));
-        await Expect(visit.Find("design-row-zones-0-2")).ToContainTextAsync("Frankfurt – Zone 3");
-        await DragAsync(visit, visit.Page.Locator("[data-node-id=node-0]"), ZoneAt(visit, 2));
-        await Expect(visit.Find("design-row-node-13")).ToContainTextAsync("n13");
+        await visit.Find("design-row-zone-0").GetByLabel("Nodes").FillAsync("4");
+        await visit.Page.Keyboard.PressAsync("Enter");
+        await Expect(Shape(visit, "node-3")).ToBeVisibleAsync();
+        foreach (var (zone, across) in new[] { (1, 0.16f), (2, 0.84f) })
+        {
+            await DragAsync(visit, visit.Find("design-palette").GetByText("Zone"), visit.Find("design-canvas"), across);
+            await DragAsync(visit, visit.Page.Locator($"[data-node-id=zone-{zone}] .connect"), Shape(visit, "zone-0"));
+            await visit.Find($"design-row-zones-0-{zone}").GetByLabel("Latency (ms)").FillAsync($"{zone}20");
+            await visit.Page.Keyboard.PressAsync("Enter");
+            await Expect(visit.Find("design-canvas")).ToContainTextAsync($"{zone}20 ms");
+        }
+
+        await Shape(visit, "zone-2").DblClickAsync(new() { Position = new() { X = 120, Y = 15 } });
+        await Expect(visit.Page.GetByLabel("New name")).ToBeFocusedAsync();
+        await visit.Page.Keyboard.PressAsync("Delete");
+        await visit.Page.Keyboard.TypeAsync("Far\n");
+        await Expect(visit.Find("design-canvas")).ToContainTextAsync("Far");
+        await DragAsync(visit, visit.Find("design-palette").GetByText("Crash"), Shape(visit, "node-1"));
+        await Expect(visit.Find("design-forecast")).ToContainTextAsync("n1 crashes at 5 s");
         Faults.AssertNone(await Axe.FindBarriersAsync(visit));
+        await visit.Find("design-files").ClickAsync();
+        var saved = await visit.Page.RunAndWaitForDownloadAsync(() => visit.Find("design-save").ClickAsync());
 
+        var known = await SimulateAsync(await saved.PathAsync(), zone: 2);
+        await Expect(visit.Find("design-forecast")).ToContainTextAsync($"in Far after {TimeText.Of(known)}");
         await visit.Find("design-run").ClickAsync();
-
-        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-nodes", "14");
-        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-informed", Informed());
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-nodes", "12");
         Faults.AssertNone(visit.Errors);
     }
 
     [Fact]
-    public async Task A_cluster_is_changed_by_keyboard_and_survives_a_reload()
+    public async Task A_lab_is_changed_by_keyboard_survives_a_reload_and_is_left_without_a_log_entry()
     {
-        await using var visit = await browser.VisitAsync();
-        await visit.GoAsync("/design");
+        using var log = new CircuitLog();
+        await using var server = new LabServer(log.AddTo);
+        await using var visit = await browser.VisitAsync(server.Address);
+        var lab = server.Services.GetRequiredService<LabDirectory>().Open(
+            TopologyTemplate.All[0].Scenario, new LabLink { Scenario = new(), IsManual = true }.Start,
+            TestVisitors.Teacher());
+        await visit.GoAsync($"/design?lab={lab.Id}");
         await Expect(visit.Find("design-canvas")).ToHaveAttributeAsync("data-mode", "diagram");
 
         await visit.Find("design-add-zone").FocusAsync();
@@ -52,6 +82,9 @@ public sealed partial class DesignJourneys(BrowserFixture browser)
 
         await Expect(visit.Find("design-canvas")).ToContainTextAsync("Tokyo");
         Faults.AssertNone(visit.Errors);
+        await Expect(visit.Find("design-continue")).ToBeVisibleAsync();
+        await visit.Page.CloseAsync();
+        Faults.AssertNone(await log.ReadAsync());
     }
 
     [Fact]
@@ -94,13 +127,14 @@ public sealed partial class DesignJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task A_dragged_node_costs_less_than_2_KB_per_move_and_a_free_mouse_nothing()
+    public async Task The_first_picture_costs_less_than_200_KB_a_move_2_KB_and_a_free_mouse_nothing()
     {
         const int moves = 50;
         await using var visit = await browser.VisitAsync();
         var traffic = new Traffic(visit.Page);
         await visit.GoAsync("/design");
         await Expect(visit.Find("design-canvas")).ToHaveAttributeAsync("data-mode", "diagram");
+        var opened = traffic.Bytes;
         await visit.Find("design-equal-zones").Locator("summary").ClickAsync();
         await visit.Find("design-equal-zones").GetByRole(AriaRole.Button).ClickAsync();
         await visit.Find("design-tab-network").ClickAsync();
@@ -118,23 +152,30 @@ public sealed partial class DesignJourneys(BrowserFixture browser)
         await visit.Page.Mouse.UpAsync();
         await Expect(visit.Find("design-undo")).ToBeEnabledAsync();
 
+        Assert.InRange(before - opened, 10_000, 200_000);
         Assert.InRange(free, 0, 100); // The connection is checked from time to time.
         Assert.InRange((traffic.Bytes - before) / moves, 1, 2_000);
     }
 
-    private static ILocator ZoneAt(Visit visit, int zone) =>
-        visit.Page.Locator($"[data-node-id=zone-{zone}] > rect");
+    private static ILocator Shape(Visit visit, string item) => visit.Page.Locator($"[data-node-id={item}]");
 
-    private static async Task DragAsync(Visit visit, ILocator what, ILocator where)
+    private static async Task DragAsync(Visit visit, ILocator what, ILocator where, float across = 0.5f)
     {
         await what.HoverAsync();
         await visit.Page.Mouse.DownAsync();
         var box = await where.BoundingBoxAsync();
-        var (x, y) = (box!.X + box.Width / 2, box.Y + 12); // The zone is visible.
-        await visit.Page.Mouse.MoveAsync(x, y, new() { Steps = 5 });
+        var (x, y) = (box!.X + box.Width * across, box.Y + box.Height / 5); // The target is visible.
+        await visit.Page.Mouse.MoveAsync(x, y, new() { Steps = 3 });
         await visit.Page.Mouse.UpAsync();
     }
 
-    [GeneratedRegex("^([2-9]|1\\d)$")]
-    private static partial Regex Informed();
+    // Returns the time after which a zone knows of the crash, according to the command line.
+    private static async Task<TimeSpan> SimulateAsync(string file, int zone)
+    {
+        await using var output = new StringWriter();
+        await CommandLine.RunAsync(["simulate", file, "--until", "60000"], new Terminal(output, TextWriter.Null),
+            TestContext.Current.CancellationToken);
+        var zones = JsonDocument.Parse($"{output}").RootElement.GetProperty("firstCrash").GetProperty("zones");
+        return TimeSpan.FromMilliseconds(zones[zone].GetProperty("knownAfterMs").GetDouble());
+    }
 }

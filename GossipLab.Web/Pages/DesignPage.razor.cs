@@ -6,7 +6,6 @@ using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
-using MudBlazor;
 
 namespace GossipLab.Web.Pages;
 
@@ -34,9 +33,6 @@ public sealed partial class DesignPage : IAsyncDisposable
 
     [Inject]
     private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IDialogService Dialogs { get; set; } = null!; // Set by dependency injection.
 
     [Inject]
     private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
@@ -134,6 +130,7 @@ public sealed partial class DesignPage : IAsyncDisposable
 
     private async Task ShowProblemsAsync()
     {
+        _refusal ??= UiText.Design.CannotRun;
         StateHasChanged();
         await Task.Yield(); // The list of problems has to be on the page before it gets the focus.
         await _problems.FocusAsync();

@@ -5,6 +5,7 @@ internal static partial class TestIds
     public const string Design = "design";
     public const string DesignCanvas = "design-canvas";
     public const string DesignPicture = "design-picture";
+    public const string DesignPalette = "design-palette";
     public const string DesignForecast = "design-forecast";
     public const string DesignRun = "design-run";
     public const string DesignContinue = "design-continue";
@@ -28,6 +29,7 @@ internal static partial class TestIds
     public const string DesignAddZone = "design-add-zone";
     public const string DesignEqualZones = "design-equal-zones";
     public const string DesignAddNode = "design-add-node";
+    public const string DesignNodeFields = "design-node-fields";
     public const string DesignAddLink = "design-add-link";
     public const string DesignAddFault = "design-add-fault";
     public const string DesignPartition = "design-partition";

@@ -1,4 +1,3 @@
-using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
 
@@ -48,10 +47,10 @@ internal static partial class UiText
         public const string ImportHint = "Open a copy with these members and zones in the topology editor";
         public const string SaveSvg = "Save as SVG";
         public const string SavePng = "Save as PNG";
-        public const string Canvas = "Drawing of the cluster. The arrow keys move the selected items.";
+        public const string Canvas = "Drawing of the cluster. The arrow keys move the selected items, F2 renames.";
         public const string Picture = "Zones, nodes and links of the cluster";
         public const string CanvasHint =
-            "Drag zones and nodes. Drag a plus sign to connect. Double-click to edit. Shift and drag selects several.";
+            "Drag from the palette. Drag a plus sign to connect. Double-click renames. Shift and drag selects several.";
         public const string NotConnected = "A link connects two nodes or two zones.";
         public const string ShowProblem = "Show";
         public const string Panel = "Tables";
@@ -78,6 +77,7 @@ internal static partial class UiText
             "More than 256 nodes are drawn as zones. Change their number in the table of zones.";
         public const string Several = "A change applies to all selected nodes.";
         public const string LinkLabel = "Link";
+        public const string Edge = "Neighbors in the overlay";
         public const string Latency = "Latency (ms)";
         public const string Loss = "Loss (%)";
         public const string BothWays = "Both ways";
@@ -111,7 +111,6 @@ internal static partial class UiText
 
         public const string Asks = "Asks to join";
         public const string AsksNobody = "waits";
-        public const string NodeName = "Name";
         public const string Continue = "Continue the run";
         public const string ContinueHint = "Opens a branch of the open run, in which the cluster changes from now on.";
         public const string ContinueName = "drawing changed";
@@ -159,10 +158,28 @@ internal static partial class UiText
         public const string CutOffMark = "cut off";
         public const string SetMark = "set";
         public const string LeaveMark = "leaves";
+        public const string InvalidMark = "invalid input";
+        public const string ContactMark = "check contact";
+        public const string PathMark = "no path";
+        public const string ContactAdvice = "Change \"Asks to join\" in the table of nodes.";
+        public const string PathAdvice = "Add a link between them.";
+        public const string CannotRun = "The cluster cannot run yet. Correct this first:";
+
+        public const string Palette = "Palette";
+        public const string CrashTool = "Crash";
+        public const string SlowTool = "Slow";
+        public const string PauseTool = "Pauses";
+        public const string ZoneToolHint = "Drag onto the canvas, or press, to add a zone with four nodes";
+        public const string NodeToolHint = "Drag into a zone, or press, to add a node";
+        public const string CrashToolHint = "Drag onto a node or a zone: it crashes after 5 s";
+        public const string SlowToolHint = "Drag onto a node or a zone: it takes 500 ms per message";
+        public const string PauseToolHint = "Drag onto a node or a zone: it pauses for 2 s every 10 s";
+        public const string NoTarget = "Drag this onto a node or a zone, or select one first.";
+        public const string NewName = "New name";
 
         public static string ZoneName(int number) => $"Zone {number}";
 
-        public static string Crash(NodeId node, string time) => $"{node} crashes at {time}. Detected by all nodes";
+        public static string Crash(string node, string time) => $"{node} crashes at {time}. Detected by all nodes";
 
         public static string KnownIn(string zone, string span) => $"in {zone} after {span}";
 
@@ -177,7 +194,7 @@ internal static partial class UiText
         public static string MoreLinks(int count) =>
             FormattableString.Invariant($"{count:N0} more links are not listed.");
 
-        public static string NoEnd(string text) => $"There is no node or zone \"{text}\".";
+        public static string NoEnd(string text) => $"There is no node or zone \"{text}\". Correct or clear the field.";
 
         public static string Range(string label, string min, string max) => $"{label} must be {min} to {max}.";
 

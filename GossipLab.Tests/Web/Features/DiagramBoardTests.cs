@@ -87,6 +87,19 @@ public sealed class DiagramBoardTests : IDisposable
         Assert.Equal(before, Find("zone-0").Position);
     }
 
+    [Fact]
+    public void Two_hundred_nodes_are_drawn_dragged_and_connected()
+    {
+        _editor.Apply(TopologyTemplate.Even(nodes: 200, zones: 2, latencyMs: 0));
+
+        Drag("node-0", Find("zone-1").Position.X, 0);
+        Connect("node-0", "node-199");
+
+        Assert.Equal(200 + 2, _board.Diagram.Nodes.Count);
+        Assert.Equal([99, 101], _editor.Scenario.Network.ZoneSizes);
+        Assert.Single(_editor.Scenario.Network.Links);
+    }
+
     private DiagramItem Find(string id) => _board.Diagram.Nodes.OfType<DiagramItem>().Single(item => item.Id == id);
 
     private void Drag(string id, double right, double down)

@@ -1,5 +1,6 @@
 using AngleSharp.Dom;
 using Bunit;
+using GossipLab.Core.Simulation;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Labs;
@@ -9,6 +10,7 @@ using GossipLab.Web.RealClusters.Nodes;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GossipLab.Tests.Web.Pages;
@@ -54,16 +56,75 @@ public sealed class DesignPageTests : MudContext
     }
 
     [Fact]
-    public async Task A_latency_below_zero_is_explained_and_not_used()
+    public async Task A_latency_below_zero_is_marked_and_prevents_a_run_until_it_is_corrected()
     {
         var page = await RenderPageAsync();
         await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "links").ClickAsync(new()));
 
         await Row(page, "zones-0-1").QuerySelector("input")!.ChangeAsync(new() { Value = "-5" }); // The row has fields.
 
-        var explanation = Row(page, "zones-0-1").QuerySelector("[role=alert]");
-        Assert.Equal("Latency (ms) must be 0 to 60,000.", explanation?.TextContent);
-        Assert.Contains("45 ms", Find(page, TestIds.DesignPicture).TextContent, StringComparison.Ordinal);
+        await AssertRefusedAsync(page, "Latency (ms) must be 0 to 60,000.", mark: "45 ms: invalid input");
+        await page.InvokeAsync(() => page.Find("td input").ChangeAsync(new() { Value = "45" }));
+        Assert.Empty(page.FindAll("[role=alert]"));
+    }
+
+    [Fact]
+    public async Task A_link_to_a_missing_node_is_marked_and_prevents_a_run_until_its_table_is_left()
+    {
+        var page = await RenderPageAsync();
+        await PressAsync(page, TestIds.DesignTabPrefix + "links");
+
+        await page.InvokeAsync(() => page.FindAll("form input")[0].ChangeAsync(new() { Value = "n1" }));
+        await page.InvokeAsync(() => page.FindAll("form input")[1].ChangeAsync(new() { Value = "n99" }));
+        await page.InvokeAsync(() => page.Find("form").SubmitAsync());
+
+        await AssertRefusedAsync(page, "There is no node or zone \"n99\". Correct", mark: "invalid input");
+        await PressAsync(page, TestIds.DesignTabPrefix + "zones");
+        Assert.Empty(page.FindAll("[role=alert]"));
+    }
+
+    [Theory]
+    [InlineData(1, "FirstOfZone", "n10 has no contact, and no node asks it", "check contact")]
+    [InlineData(0, "Edges", "no path leads from n0 to n10. Add a link between them.", "no path")]
+    public async Task A_node_that_nobody_reaches_is_marked_and_prevents_a_run(
+        int field, string choice, string text, string mark)
+    {
+        var page = await RenderPageAsync();
+        await PressAsync(page, TestIds.DesignTabPrefix + "network");
+        await page.InvokeAsync(() => page.FindAll("select")[field].ChangeAsync(new() { Value = choice }));
+
+        await PressAsync(page, TestIds.DesignTabPrefix + "nodes");
+        await PressAsync(page, TestIds.DesignAddNode);
+
+        await AssertRefusedAsync(page, text, mark);
+    }
+
+    [Fact]
+    public async Task An_edge_of_the_overlay_is_deleted_in_the_table()
+    {
+        var page = await RenderPageAsync();
+        await PressAsync(page, TestIds.DesignTabPrefix + "network");
+        await page.InvokeAsync(() => page.Find("select").ChangeAsync(new() { Value = "Edges" }));
+        await PressAsync(page, TestIds.DesignTabPrefix + "links");
+
+        await page.InvokeAsync(() => page.Find("[aria-label='Delete n0 – n1']").ClickAsync(new()));
+
+        Assert.Equal(9, page.FindAll("[data-testid^=design-row-edge]").Count);
+    }
+
+    [Fact]
+    public async Task The_file_of_an_unfinished_drawing_can_be_opened()
+    {
+        var file = ScenarioJson.Write(TopologyTemplate.All[0].Scenario.WithContacts([1], [new(0)]));
+        var dialogs = Render<MudBlazor.MudDialogProvider>();
+        var page = await RenderPageAsync();
+        var opening = page.InvokeAsync(() => page.FindComponent<DesignBar>().Instance.OpenWanted.InvokeAsync());
+        await dialogs.WaitForElementAsync("input[type=file]");
+
+        dialogs.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromText(file));
+        await opening.WaitAsync(Patience.Max, Xunit.TestContext.Current.CancellationToken);
+
+        Assert.Contains("n2 has no contact", Find(page, TestIds.DesignProblems).TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -74,7 +135,8 @@ public sealed class DesignPageTests : MudContext
         await Row(page, "node-3").QuerySelector("button")!.ClickAsync(new()); // Each row has a button.
         await Row(page, "node-4").QuerySelector("button")!.ClickAsync(new());
 
-        await Row(page, "node-4").QuerySelectorAll("select")[1].ChangeAsync(new() { Value = "Slow" });
+        await page.InvokeAsync(() =>
+            Find(page, TestIds.DesignNodeFields).QuerySelectorAll("select")[1].ChangeAsync(new() { Value = "Slow" }));
 
         var texts = Find(page, TestIds.DesignPicture).QuerySelectorAll("text");
         Assert.Equal(2, texts.Count(text => text.TextContent == "slow"));
@@ -133,6 +195,22 @@ public sealed class DesignPageTests : MudContext
 
     private static IElement Row(IRenderedComponent<DesignPage> page, string item) =>
         Find(page, TestIds.DesignRowPrefix + item);
+
+    private static Task PressAsync(IRenderedComponent<DesignPage> page, string testId) =>
+        page.InvokeAsync(() => Find(page, testId).ClickAsync(new()));
+
+    private async Task AssertRefusedAsync(IRenderedComponent<DesignPage> page, string text, string mark)
+    {
+        await PressAsync(page, TestIds.DesignRun);
+
+        var (problems, picture) = (Find(page, TestIds.DesignProblems), Find(page, TestIds.DesignPicture));
+        Assert.Equal(0, Services.GetRequiredService<LabDirectory>().Count);
+        Assert.Contains("cannot run yet", problems.TextContent, StringComparison.Ordinal);
+        Assert.Contains(text, problems.TextContent, StringComparison.Ordinal);
+        Assert.Contains(text, page.Find("[role=tabpanel]").TextContent, StringComparison.Ordinal);
+        Assert.Contains(mark, picture.TextContent, StringComparison.Ordinal);
+        Assert.NotNull(picture.QuerySelector("[stroke='var(--error)']"));
+    }
 
     private async Task<IRenderedComponent<DesignPage>> RenderPageAsync()
     {

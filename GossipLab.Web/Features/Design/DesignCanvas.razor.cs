@@ -1,3 +1,4 @@
+using GossipLab.Core.Simulation.Topology;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
@@ -12,13 +13,11 @@ namespace GossipLab.Web.Features.Design;
 /// </summary>
 public sealed partial class DesignCanvas : IAsyncDisposable
 {
-    private DotNetObjectReference<DesignCanvas>? _self;
-    private IJSObjectReference? _module;
-    private IJSObjectReference? _view;
+    private readonly BrowserObject _view = new("./js/design/canvas.mjs");
     private ElementReference _stage;
     private DiagramBoard? _board;
     private bool? _isWide; // Null until the browser tells.
-    private bool _isGone;
+    private TopologyItem? _renamed;
 
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
@@ -45,54 +44,76 @@ public sealed partial class DesignCanvas : IAsyncDisposable
 
         _isWide = isWide;
         _board?.Dispose();
-        _board = isWide ? new DiagramBoard(Editor) { Rejected = Reject } : null;
+        _board = isWide ? new DiagramBoard(Editor) { Rejected = () => Tell(UiText.Design.NotConnected) } : null;
         StateHasChanged();
     }
 
-    /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
+    /// <summary>Opens a field for the name of the selected zone or node.</summary>
+    [JSInvokable]
+    public void BeginRename()
     {
-        _isGone = true;
-        _board?.Dispose();
-        await StopAsync();
-        await BrowserObjects.ReleaseAsync(_module);
-        _self?.Dispose();
+        _renamed = Editor.Selected.ToList() is [{ IsLink: false } item] ? item : null;
+        StateHasChanged();
     }
 
-    /// <inheritdoc/>
-    protected override async Task OnAfterRenderAsync(bool firstRender)
+    /// <summary>Applies a tool of the palette at a point, in pixels from the corner of the canvas.</summary>
+    [JSInvokable]
+    public void Drop(string name, double x, double y)
     {
-        if (!firstRender)
+        if (_board is null || PaletteTool.All.FirstOrDefault(one => one.Name == name) is not { } tool)
         {
             return;
         }
 
-        _self = DotNetObjectReference.Create(this);
-        _module = await Js.InvokeAsync<IJSObjectReference>("import", "./js/design/canvas.mjs");
-        if (!_isGone)
+        var (pan, zoom) = (_board.Diagram.Pan, _board.Diagram.Zoom);
+        var point = new DrawnNode(Coordinate((x - pan.X) / zoom), Coordinate((y - pan.Y) / zoom));
+        if (tool.AddAt is { } add)
         {
-            var chords = EditorKey.All.Select(key => key.Chord);
-            _view = await _module.InvokeAsync<IJSObjectReference>("open", _stage, chords, _self);
+            _board.ApplyDrag(add(Editor.Scenario, point));
+            return;
         }
 
-        if (_isGone)
-        {
-            await StopAsync(); // The visitor left the page while the browser prepared the canvas.
-        }
+        Editor.Select(_board.FindAt(point) is { } item ? [item] : []);
+        Apply(tool);
     }
 
-    private void Reject() => Snackbar.Add(UiText.Design.NotConnected, Severity.Info);
+    /// <inheritdoc/>
+    public ValueTask DisposeAsync()
+    {
+        _board?.Dispose();
+        return _view.DisposeAsync();
+    }
+
+    /// <inheritdoc/>
+    protected override Task OnAfterRenderAsync(bool firstRender) => firstRender
+        ? _view.CreateAsync(Js, "open", _stage, EditorKey.All.Select(key => key.Chord), _view.ReferenceTo(this))
+        : Task.CompletedTask;
+
+    private static int Coordinate(double value) =>
+        (int)Math.Clamp(value, -DrawnLayout.MaxCoordinate, DrawnLayout.MaxCoordinate);
+
+    private void Apply(PaletteTool tool)
+    {
+        if (tool.AddAt is null && Editor.SelectedNodes.Count == 0)
+        {
+            Tell(UiText.Design.NoTarget);
+            return;
+        }
+
+        tool.Apply(Editor);
+    }
+
+    private void Tell(string? refusal)
+    {
+        if (refusal is not null)
+        {
+            Snackbar.Add(refusal, Severity.Info);
+        }
+    }
 
     // The package does not notice when a button is released outside of the canvas.
     private void Release(PointerEventArgs pointer) => _board?.Diagram.TriggerPointerUp(null, new DiagramPointer(
         pointer.ClientX, pointer.ClientY, pointer.Button, pointer.Buttons, pointer.CtrlKey, pointer.ShiftKey,
         pointer.AltKey, pointer.PointerId, pointer.Width, pointer.Height, pointer.Pressure, pointer.TiltX,
         pointer.TiltY, pointer.PointerType, pointer.IsPrimary));
-
-    private async Task StopAsync()
-    {
-        var view = _view;
-        _view = null;
-        await BrowserObjects.StopAsync(view);
-    }
 }

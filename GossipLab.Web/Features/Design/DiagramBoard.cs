@@ -27,6 +27,7 @@ internal sealed class DiagramBoard : IDisposable
     private int _linkNumber;
     private bool _isDragging;
     private Scenario? _shown;
+    private IReadOnlyList<TopologyProblem>? _marked;
     private TopologyPicture _picture = null!; // Set by the first call of Show.
 
     /// <summary>Creates the diagram of an editor.</summary>
@@ -89,21 +90,36 @@ internal sealed class DiagramBoard : IDisposable
             container.Height / 2 - (container.Height / 2 - Diagram.Pan.Y) * change);
     }
 
+    /// <summary>Returns the place of a zone or node in the drawing; null if it is not drawn.</summary>
+    public DrawnZone? FindArea(TopologyItem item) => _items.GetValueOrDefault(item)?.Area;
+
+    /// <summary>Returns the node at a point of the drawing, or else the zone, or null.</summary>
+    public TopologyItem? FindAt(DrawnNode point) =>
+        _picture.Boxes.FindLast(box => TopologyLayout.Contains(box.Area, point))?.Item;
+
+    /// <summary>Applies a change by the pointer. The picture stays where the visitor works on it.</summary>
+    public void ApplyDrag(TopologyChange change)
+    {
+        _isDragging = true;
+        _editor.Apply(change);
+        _isDragging = false;
+    }
+
     private void OnChanged(object? sender, EventArgs change) => Show();
 
     // Draws the current version of the scenario and its selection.
     private void Show()
     {
         var before = _shown is null ? default : _picture.Bounds;
-        if (!ReferenceEquals(_shown, _editor.Scenario))
+        if (!ReferenceEquals(_shown, _editor.Scenario) || !ReferenceEquals(_marked, _editor.Problems))
         {
-            (_shown, _picture) = (_editor.Scenario, new TopologyPicture(_editor.Scenario));
+            (_shown, _marked) = (_editor.Scenario, _editor.Problems);
+            _picture = new TopologyPicture(_shown, _marked);
         }
 
-        var wrong = _editor.Problems.SelectMany(problem => problem.Items).ToHashSet();
         var selected = _editor.Selected.ToHashSet();
         ItemLook LookOf(TopologyItem item) => (selected.Contains(item) ? ItemLook.Selected : ItemLook.None)
-            | (wrong.Contains(item) ? ItemLook.Wrong : ItemLook.None);
+            | _picture.LookOf(item);
 
         Diagram.SuspendRefresh = true;
         try
@@ -255,14 +271,6 @@ internal sealed class DiagramBoard : IDisposable
         }
 
         ApplyDrag(_editor.Scenario.Move(_editor.Selected, moved));
-    }
-
-    // The picture stays where the visitor works on it.
-    private void ApplyDrag(TopologyChange change)
-    {
-        _isDragging = true;
-        _editor.Apply(change);
-        _isDragging = false;
     }
 
     private static DrawnNode PlaceOf(DiagramItem model) => model.Item.Kind == TopologyItemKind.Zone

@@ -35,13 +35,19 @@ internal sealed class DrawingStore(IJSRuntime js) : IAsyncDisposable
         }
     }
 
-    /// <summary>Stores a scenario in place of the last one.</summary>
+    /// <summary>Stores a scenario in place of the last one, unless it could not be read again.</summary>
     public async Task SaveAsync(Scenario scenario)
     {
+        var file = ScenarioJson.Write(scenario);
+        if (ScenarioJson.FindDrawing(file) is null)
+        {
+            return;
+        }
+
         try
         {
             var module = await ModuleAsync();
-            await module.InvokeVoidAsync("keep", BrowserKeys.Drawing, ScenarioJson.Write(scenario), PageRoutes.Design);
+            await module.InvokeVoidAsync("keep", BrowserKeys.Drawing, file, PageRoutes.Design);
         }
         catch (Exception error) when (BrowserObjects.IsPageClosed(error))
         {

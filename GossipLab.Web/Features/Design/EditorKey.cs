@@ -22,7 +22,7 @@ internal sealed record EditorKey(string Chord, Action<TopologyEditor> Action)
         new("Ctrl+v", editor => editor.Paste()),
         new("Ctrl+a", editor => editor.Select([.. Enumerable.Range(0, editor.Scenario.Network.Zones)
             .Select(TopologyItem.Zone)])),
-        new("Escape", editor => editor.Select([])),
+        new("Escape", Cancel),
         new("ArrowLeft", editor => Nudge(editor, -Step, 0)),
         new("ArrowRight", editor => Nudge(editor, Step, 0)),
         new("ArrowUp", editor => Nudge(editor, 0, -Step)),
@@ -31,6 +31,12 @@ internal sealed record EditorKey(string Chord, Action<TopologyEditor> Action)
 
     /// <summary>Returns the shortcut of a key, or null.</summary>
     public static EditorKey? Find(string chord) => All.FirstOrDefault(key => key.Chord == chord);
+
+    private static void Cancel(TopologyEditor editor)
+    {
+        editor.IsPartitioning = false;
+        editor.Select([]);
+    }
 
     private static void Nudge(TopologyEditor editor, int right, int down)
     {

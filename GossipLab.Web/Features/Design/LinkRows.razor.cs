@@ -1,3 +1,4 @@
+using GossipLab.Core.Dissemination;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Resources;
@@ -6,7 +7,7 @@ using Microsoft.AspNetCore.Components;
 namespace GossipLab.Web.Features.Design;
 
 /// <summary>The table of links between zones and between nodes.</summary>
-public sealed partial class LinkRows
+public sealed partial class LinkRows : IDisposable
 {
     private const int MaxRows = 200;
 
@@ -19,6 +20,13 @@ public sealed partial class LinkRows
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
     public TopologyEditor Editor { get; set; } = null!; // Required parameter.
+
+    private IReadOnlyList<OverlayEdge> Edges => Editor.Scenario.Overlay.Edges;
+
+    private int HiddenCount => Math.Max(0, _links.Count - MaxRows) + Math.Max(0, Edges.Count - MaxRows);
+
+    /// <inheritdoc/>
+    public void Dispose() => ClearError();
 
     /// <inheritdoc/>
     protected override void OnParametersSet() => _links = TopologyLinks.Of(Editor.Scenario);
@@ -49,11 +57,24 @@ public sealed partial class LinkRows
 
     private void Add()
     {
-        _error = Find(_from, out var from) ?? Find(_to, out var to) ?? Connect(from, to);
+        var (fromError, toError) = (Find(_from, out var from), Find(_to, out var to));
+        ClearError();
+        var isFilled = !string.IsNullOrWhiteSpace(_from) && !string.IsNullOrWhiteSpace(_to);
+        _error = isFilled ? fromError ?? toError ?? Connect(from, to) : UiText.Design.NotConnected;
         if (_error is null)
         {
             (_from, _to) = ("", "");
         }
+        else if (isFilled)
+        {
+            Editor.Report(this, new(_error, fromError is null ? [from] : toError is null ? [to] : []));
+        }
+    }
+
+    private void ClearError()
+    {
+        _error = null;
+        Editor.Report(this, null);
     }
 
     private string? Connect(TopologyItem from, TopologyItem to)

@@ -25,20 +25,25 @@ public sealed partial class NodeRows
 
     /// <inheritdoc/>
     protected override void OnParametersSet() =>
-        (_roles, _contacts) = (NodeRoles.Of(Editor.Scenario), Contacts.Of(Editor.Scenario));
+        (_roles, _contacts, _error) = (NodeRoles.Of(Editor.Scenario), Contacts.Of(Editor.Scenario), null);
 
     private void Toggle(TopologyItem item) => Editor.Select(Editor.Selected.Contains(item)
         ? [.. Editor.Selected.Where(other => other != item)]
         : [.. Editor.Selected.Where(other => other.Kind == TopologyItemKind.Node), item]);
 
+    private int Columns => HasContacts ? 4 : 3;
+
     private bool HasContacts => _contacts.Count > 0;
+
+    private static string TextOf(NodeRole role) =>
+        role == NodeRole.Normal ? "" : role == NodeRole.Slow ? UiText.Design.Slow : UiText.Design.Paused;
 
     // A node without contacts waits until another one asks it.
     private string ContactsOf(int node) => _contacts.Contains(node)
         ? string.Join(", ", _contacts[node].Select(Editor.Scenario.NameOf)) : UiText.Design.AsksNobody;
 
     private void Rename(int node, ChangeEventArgs change) =>
-        Editor.Apply(Editor.Scenario.WithNodeName(node, (change.Value as string ?? "").Trim()));
+        _error = Editor.Rename(TopologyItem.Node(node), change.Value as string ?? "");
 
     private void SetContacts(ChangeEventArgs change)
     {

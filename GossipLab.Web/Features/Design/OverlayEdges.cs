@@ -60,12 +60,13 @@ internal static class OverlayEdges
             : new(scenario with { Overlay = scenario.Overlay with { Edges = [.. edges, edge] } }, [item]);
     }
 
-    /// <summary>Removes the edge between two nodes.</summary>
+    /// <summary>Removes the edge between two nodes. A generated overlay becomes a drawn one.</summary>
     public static Scenario Remove(Scenario scenario, TopologyItem item) => scenario with
     {
-        Overlay = scenario.Overlay with
+        Overlay = new OverlayOptions
         {
-            Edges = [.. scenario.Overlay.Edges.Where(edge => !IsAt(edge, item))],
+            Kind = OverlayKind.Edges,
+            Edges = [.. Of(scenario).Where(edge => !IsAt(edge, item))],
         },
     };
 

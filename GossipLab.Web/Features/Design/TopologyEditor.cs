@@ -1,6 +1,7 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -11,10 +12,10 @@ namespace GossipLab.Web.Features.Design;
 public sealed class TopologyEditor
 {
     private const int MaxVersions = 200;
-    private const int NodesOfNewZone = 4;
 
     private readonly List<Scenario> _versions = [];
-    private IReadOnlyCollection<TopologyItem> _copied = [];
+    private readonly Dictionary<object, TopologyProblem> _invalidFields = [];
+    private TopologyChange? _copied;
     private int _current;
     private IReadOnlyList<TopologyProblem> _problems = [];
     private Scenario? _checked;
@@ -70,7 +71,7 @@ public sealed class TopologyEditor
         {
             if (!ReferenceEquals(_checked, Scenario))
             {
-                (_checked, _problems) = (Scenario, TopologyProblem.Of(Scenario));
+                (_checked, _problems) = (Scenario, [.. _invalidFields.Values, .. TopologyProblem.Of(Scenario)]);
             }
 
             return _problems;
@@ -80,6 +81,40 @@ public sealed class TopologyEditor
     /// <summary>Returns what is wrong with an item, or null.</summary>
     public string? FindProblem(TopologyItem item) =>
         Problems.FirstOrDefault(problem => problem.Items.Contains(item))?.Text;
+
+    /// <summary>Reports input that a field shows and the scenario does not contain. It prevents a run.</summary>
+    /// <param name="field">The component with the input.</param>
+    /// <param name="problem">What is wrong; null if the input was corrected or is no longer shown.</param>
+    public void Report(object field, TopologyProblem? problem)
+    {
+        if (problem is not null)
+        {
+            _invalidFields[field] = problem;
+        }
+        else if (!_invalidFields.Remove(field))
+        {
+            return;
+        }
+
+        _checked = null;
+        Changed?.Invoke(this, EventArgs.Empty);
+    }
+
+    /// <summary>Renames a zone or node. An invalid name is refused, because its file could not be read again.</summary>
+    /// <returns>Null, or what is wrong with the name.</returns>
+    public string? Rename(TopologyItem item, string name)
+    {
+        var renamed = !Exists(item) ? Scenario
+            : item.Kind == TopologyItemKind.Zone ? Scenario.WithZoneName(item.Index, name.Trim())
+            : Scenario.WithNodeName(item.Index, name.Trim());
+        if (ScenarioValidator.Validate(renamed).Except(ScenarioValidator.Validate(Scenario)).ToList() is [var error])
+        {
+            return UiSentence.Of(error.Problem);
+        }
+
+        Apply(renamed);
+        return null;
+    }
 
     /// <summary>Replaces the scenario by a new version.</summary>
     /// <param name="scenario">The new version; nothing happens if it is the current one.</param>
@@ -120,7 +155,7 @@ public sealed class TopologyEditor
     public void Redo() => GoTo(_current + 1);
 
     /// <summary>Adds a zone with four nodes and selects it.</summary>
-    public void AddZone() => Apply(Scenario.AddZone(NodesOfNewZone));
+    public void AddZone() => Apply(Scenario.AddZone(TopologyEdits.NodesOfNewZone));
 
     /// <summary>Adds a node to the selected zone and selects it.</summary>
     public void AddNode() => Apply(Scenario.AddNodes(SelectedZone, 1));
@@ -129,13 +164,13 @@ public sealed class TopologyEditor
     public void DeleteSelected() => Apply(Scenario.Without(Selected), []);
 
     /// <summary>Adds copies of the selected zones and nodes.</summary>
-    public void DuplicateSelected() => Apply(Scenario.Duplicate(Selected));
+    public void DuplicateSelected() => Apply(Scenario.Paste(new(Scenario, Selected)));
 
     /// <summary>Remembers the selected zones and nodes for <see cref="Paste"/>.</summary>
-    public void Copy() => _copied = Selected;
+    public void Copy() => _copied = new(Scenario, Selected);
 
     /// <summary>Adds copies of the remembered zones and nodes.</summary>
-    public void Paste() => Apply(Scenario.Duplicate([.. _copied.Where(Exists)]));
+    public void Paste() => Apply(Scenario.Paste(_copied ?? new(Scenario, [])));
 
     // A file can have more zones than nodes, and the editor has no empty zones.
     private static Scenario Prepare(Scenario scenario) => scenario.Nodes < scenario.Network.Zones

@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Topology;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
@@ -13,6 +14,9 @@ internal static class TopologyEdits
     /// <summary>Maximum length of the name of a zone or a node.</summary>
     public const int MaxNameLength = 40;
 
+    /// <summary>Number of nodes in a zone that the visitor adds.</summary>
+    public const int NodesOfNewZone = 4;
+
     /// <summary>Returns the nodes of a zone.</summary>
     public static IReadOnlyList<NodeId> NodesOf(this Scenario scenario, int zone) =>
         [.. scenario.FirstNodes().Where(node => scenario.Network.ZoneOf(node.Index, scenario.Nodes) == zone)];
@@ -22,6 +26,43 @@ internal static class TopologyEdits
     {
         var draft = new TopologyDraft(scenario);
         return draft.ToChange([AddZone(draft, nodes)], []);
+    }
+
+    /// <summary>Adds a zone around a point and selects it. The other zones stay in their places.</summary>
+    public static TopologyChange AddZoneAt(this Scenario scenario, int nodes, DrawnNode center)
+    {
+        var draft = new TopologyDraft(scenario);
+        if (draft.Zones.Count == NetworkOptions.MaxZones || draft.NodeCount + nodes > MaxNodes)
+        {
+            return new(scenario, []);
+        }
+
+        var zone = new ZoneDraft(null, FreeName(draft));
+        zone.Nodes.AddRange(Enumerable.Range(0, nodes).Select(_ => new NodeDraft(null)));
+        TopologyLayout.PlaceNew(draft, zone, center);
+        draft.Zones.Add(zone);
+        return draft.ToChange([zone], []);
+    }
+
+    /// <summary>Adds a node at a point and selects it. Outside of all zones, it gets a new zone.</summary>
+    public static TopologyChange AddNodeAt(this Scenario scenario, DrawnNode point)
+    {
+        var draft = new TopologyDraft(scenario);
+        if (draft.Zones.FindLast(one => TopologyLayout.Contains(one.Area, point)) is not { } zone)
+        {
+            return scenario.AddZoneAt(1, point);
+        }
+
+        if (draft.NodeCount >= TopologyDraft.MaxDrawnNodes)
+        {
+            return draft.ToChange([], AddNodes(draft, zone, 1));
+        }
+
+        var node = new NodeDraft(null) { Point = TopologyLayout.SnapNode(point) };
+        zone.Nodes.Add(node);
+        TopologyLayout.PlaceBeside(zone, node);
+        TopologyLayout.Grow(zone, isDrawn: true);
+        return draft.ToChange([], [node]);
     }
 
     /// <summary>Adds nodes to a zone and selects them.</summary>
@@ -92,26 +133,43 @@ internal static class TopologyEdits
         return draft.NodeCount == 0 ? scenario : items.All(item => item.IsLink) ? kept : draft.ToScenario();
     }
 
-    /// <summary>Adds as many new zones and nodes as are selected, and selects them.</summary>
-    public static TopologyChange Duplicate(this Scenario scenario, IReadOnlyCollection<TopologyItem> items)
+    /// <summary>Adds copies of zones and nodes with their behavior, and selects them.</summary>
+    /// <param name="scenario">The scenario that gets the copies.</param>
+    /// <param name="copied">The originals, in the version from which they were copied.</param>
+    public static TopologyChange Paste(this Scenario scenario, TopologyChange copied)
     {
-        var draft = new TopologyDraft(scenario);
-        var selected = draft.Find(items);
+        var (draft, source) = (new TopologyDraft(scenario), new TopologyDraft(copied.Scenario));
+        var selected = source.Find(copied.Selected);
         List<ZoneDraft> zones = [];
-        List<NodeDraft> nodes = [];
-        foreach (var (index, zone) in draft.Zones.Index().ToList())
+        List<(NodeDraft Copy, NodeDraft Original)> pairs = [];
+        foreach (var (index, zone) in source.Zones.Index())
         {
-            if (items.Contains(TopologyItem.Zone(index)))
+            if (copied.Selected.Contains(TopologyItem.Zone(index)))
             {
                 zones.Add(AddZone(draft, zone.Nodes.Count));
+                pairs.AddRange(zones[^1].Nodes.Zip(zone.Nodes));
             }
-            else
+            else if (zone.Nodes.FindAll(selected.Contains) is { Count: > 0 } originals)
             {
-                nodes.AddRange(AddNodes(draft, zone, zone.Nodes.Count(selected.Contains)));
+                var target = draft.Zones.Find(one => one.Name == zone.Name) ?? draft.Zones[^1];
+                pairs.AddRange(AddNodes(draft, target, originals.Count).Zip(originals));
             }
         }
 
-        return zones.Count + nodes.Count > 0 ? draft.ToChange(zones, nodes) : new(scenario, items);
+        if (pairs.Count == 0)
+        {
+            return new(scenario, []);
+        }
+
+        var known = NodeRoles.Of(copied.Scenario);
+        var roles = pairs.ToDictionary(pair => pair.Copy, pair => known.GetValueOrDefault(pair.Original.Source ?? -1));
+        var change = draft.ToChange(zones, roles.Keys.Except(zones.SelectMany(zone => zone.Nodes)));
+        return change with
+        {
+            Scenario = draft.Nodes.Index().GroupBy(node => roles.GetValueOrDefault(node.Item), node => node.Index)
+                .Where(role => role.Key != NodeRole.Normal)
+                .Aggregate(change.Scenario, (changed, role) => changed.WithRole([.. role], role.Key)),
+        };
     }
 
     /// <summary>Places all zones and nodes anew, without overlaps.</summary>

@@ -94,6 +94,34 @@ internal static class TopologyLayout
         Grow(zone, isDrawn: true);
     }
 
+    /// <summary>Places a new zone around a point, or to the right of the zones that it would cover.</summary>
+    public static void PlaceNew(TopologyDraft draft, ZoneDraft zone, DrawnNode center)
+    {
+        ArrangeNodes(zone);
+        MoveTo(zone, Snap(center.X - zone.Area.Width / 2), Snap(center.Y - zone.Area.Height / 2));
+        while (draft.Zones.Find(other => Overlap(zone.Area, other.Area)) is { } covered)
+        {
+            MoveTo(zone, covered.Area.X + covered.Area.Width + Side, zone.Area.Y);
+        }
+    }
+
+    /// <summary>Puts nodes on a line through their middle. Nodes that would cover each other move along it.</summary>
+    public static void Align(IReadOnlyCollection<NodeDraft> nodes, bool isHorizontal)
+    {
+        var middle = (int)nodes.Average(node => isHorizontal ? node.Point.Y : node.Point.X);
+        var free = int.MinValue;
+        foreach (var node in nodes.OrderBy(node => isHorizontal ? node.Point.X : node.Point.Y))
+        {
+            var along = Math.Max(free, isHorizontal ? node.Point.X : node.Point.Y);
+            node.Point = isHorizontal ? new(along, middle) : new(middle, along);
+            free = along + (isHorizontal ? ColumnWidth : RowHeight);
+        }
+    }
+
+    /// <summary>Returns a center near a point with which the corner of a node is on the grid.</summary>
+    public static DrawnNode SnapNode(DrawnNode point) =>
+        new(Snap(point.X - NodeWidth / 2) + NodeWidth / 2, Snap(point.Y - NodeHeight / 2) + NodeHeight / 2);
+
     /// <summary>Moves a node to a free place if it covers another one.</summary>
     public static void PlaceBeside(ZoneDraft zone, NodeDraft node)
     {

@@ -50,16 +50,16 @@ internal static class TopologyMoves
     public static TopologyChange Align(
         this Scenario scenario, IReadOnlyCollection<TopologyItem> selected, bool isHorizontal)
     {
-        var places = PlacesOf(scenario, [.. selected.Where(item => item.Kind == TopologyItemKind.Node)]);
-        if (places.Count < 2)
+        var draft = new TopologyDraft(scenario);
+        var nodes = draft.Find(selected);
+        if (nodes.Count < 2)
         {
             return new(scenario, selected);
         }
 
-        var middle = new DrawnNode(
-            (int)places.Values.Average(place => place.X), (int)places.Values.Average(place => place.Y));
-        return scenario.Move(selected, places.ToDictionary(pair => pair.Key, pair =>
-            isHorizontal ? pair.Value with { Y = middle.Y } : pair.Value with { X = middle.X }));
+        TopologyLayout.Align(nodes, isHorizontal);
+        draft.Zones.ForEach(zone => TopologyLayout.Grow(zone, draft.IsDrawn));
+        return new(draft.ToScenario(), selected);
     }
 
     private static void Drop(TopologyDraft draft, NodeDraft node)

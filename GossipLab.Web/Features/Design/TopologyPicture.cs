@@ -21,16 +21,20 @@ internal sealed class TopologyPicture
     ];
 
     private readonly Dictionary<TopologyItem, DrawnZone> _boxes = [];
+    private readonly Dictionary<TopologyItem, string> _wrong;
 
-    /// <summary>Reads what is drawn for a scenario.</summary>
-    public TopologyPicture(Scenario scenario)
+    /// <summary>Reads what is drawn for a scenario, and marks the items that have problems.</summary>
+    public TopologyPicture(Scenario scenario, params IReadOnlyList<TopologyProblem> problems)
     {
+        _wrong = problems.SelectMany(problem => problem.Items, (problem, item) => (item, problem.Mark))
+            .DistinctBy(marked => marked.item).ToDictionary();
         var draft = new TopologyDraft(scenario);
         var marks = NodeMarks.Of(scenario);
         foreach (var (index, zone) in draft.Zones.Index())
         {
+            var title = WithMark(TopologyItem.Zone(index), zone.Name);
             Add(TopologyItem.Zone(index), zone.Area, look => TopologyShapes.Zone(
-                zone.Name, zone.Area, draft.IsDrawn ? null : UiText.Design.NodeCount(zone.Nodes.Count), look));
+                title, zone.Area, draft.IsDrawn ? null : UiText.Design.NodeCount(zone.Nodes.Count), look));
         }
 
         var (edges, links) = (draft.IsDrawn ? OverlayEdges.Of(scenario) : [], TopologyLinks.Of(scenario));
@@ -50,13 +54,14 @@ internal sealed class TopologyPicture
 
         foreach (var link in links.Where(link => draft.IsDrawn || link.Item.Kind == TopologyItemKind.ZoneLink))
         {
-            Links.Add(new(link.Item, LabelOf(link), !link.BothWays));
+            Links.Add(new(link.Item, WithMark(link.Item, LabelOf(link)), !link.BothWays));
         }
 
         foreach (var (index, node) in draft.IsDrawn ? draft.Nodes.Index() : [])
         {
+            var mark = _wrong.GetValueOrDefault(TopologyItem.Node(index)) ?? marks.GetValueOrDefault(index);
             Add(TopologyItem.Node(index), TopologyShapes.BoxOf(node.Point),
-                look => TopologyShapes.Node(scenario.NameOf(new NodeId(index)), marks.GetValueOrDefault(index), look));
+                look => TopologyShapes.Node(scenario.NameOf(new NodeId(index)), mark, look));
         }
     }
 
@@ -78,6 +83,9 @@ internal sealed class TopologyPicture
         }
     }
 
+    /// <summary>Returns how an item is highlighted while it is not selected.</summary>
+    public ItemLook LookOf(TopologyItem item) => _wrong.ContainsKey(item) ? ItemLook.Wrong : ItemLook.None;
+
     /// <summary>Returns the picture as an SVG element with the colors of the page.</summary>
     /// <param name="title">The title for screen readers.</param>
     public string Write(string title)
@@ -96,7 +104,7 @@ internal sealed class TopologyPicture
         foreach (var line in Links)
         {
             text.Append(TopologyShapes.Link(
-                _boxes[line.Item.Source], _boxes[line.Item.Target], line, ItemLook.None));
+                _boxes[line.Item.Source], _boxes[line.Item.Target], line, LookOf(line.Item)));
         }
 
         foreach (var node in Boxes.Where(box => box.Item.Kind == TopologyItemKind.Node))
@@ -111,13 +119,16 @@ internal sealed class TopologyPicture
     public string WriteFile(string title) => LightColors.Aggregate(
         Write(title), (text, color) => text.Replace($"var({color.Token})", color.Color, StringComparison.Ordinal));
 
-    private static void Append(StringBuilder text, DrawnBox box) => text.Append(CultureInfo.InvariantCulture,
-        $"<g transform=\"translate({box.Area.X} {box.Area.Y})\">{box.Draw(ItemLook.None)}</g>");
+    private void Append(StringBuilder text, DrawnBox box) => text.Append(CultureInfo.InvariantCulture,
+        $"<g transform=\"translate({box.Area.X} {box.Area.Y})\">{box.Draw(LookOf(box.Item))}</g>");
 
     private static bool IsNode(Scenario scenario, int node) => node >= 0 && node < scenario.Nodes;
 
     private static string LabelOf(TopologyLink link) => link.Loss.IsZero
         ? TimeText.Of(link.Latency) : $"{TimeText.Of(link.Latency)}, {link.Loss}";
+
+    private string WithMark(TopologyItem item, string text) =>
+        _wrong.TryGetValue(item, out var mark) ? $"{text}: {mark}" : text;
 
     private void Add(TopologyItem item, DrawnZone area, Func<ItemLook, string> draw)
     {

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -10,10 +11,24 @@ namespace GossipLab.Web.Features.Design;
 /// <param name="Items">The zones, nodes and links that the error is about.</param>
 public sealed partial record TopologyProblem(string Text, IReadOnlyCollection<TopologyItem> Items)
 {
+    /// <summary>The words at the items on the canvas.</summary>
+    public string Mark { get; init; } = UiText.Design.InvalidMark;
+
     /// <summary>Returns the errors of a scenario; none if it can run.</summary>
     public static IReadOnlyList<TopologyProblem> Of(Scenario scenario) =>
-        [.. ScenarioValidator.Validate(scenario).Select(error => new TopologyProblem(
-            UiSentence.Of(error.Problem), [.. LinkAt(scenario, error.Path), .. NodesIn(scenario, error.Problem)]))];
+        [.. ScenarioValidator.Validate(scenario).Select(error => Of(scenario, error))];
+
+    private static TopologyProblem Of(Scenario scenario, ScenarioError error)
+    {
+        var text = UiSentence.Of(error.Problem);
+        TopologyItem[] items = [.. LinkAt(scenario, error.Path), .. NodesIn(scenario, error.Problem)];
+        return error.Path switch
+        {
+            "$.contacts" => new($"{text} {UiText.Design.ContactAdvice}", items) { Mark = UiText.Design.ContactMark },
+            "$.overlay.edges" => new($"{text} {UiText.Design.PathAdvice}", items) { Mark = UiText.Design.PathMark },
+            _ => new(text, items),
+        };
+    }
 
     // The core names nodes in its messages, for example "n5 and n6 have no contact".
     private static IEnumerable<TopologyItem> NodesIn(Scenario scenario, string problem) =>

@@ -1,5 +1,6 @@
 // Prepares the canvas of the topology editor. Z.Blazor.Diagrams leaves some things to the page; they are handled here.
 import { listen } from "./keys.mjs";
+import { dragTool } from "./palette.mjs";
 
 const diagramScript = "_content/Z.Blazor.Diagrams/script.min.js";
 const wide = matchMedia("(min-width: 1024px)");
@@ -56,25 +57,68 @@ function edit() {
   field?.select?.();
 }
 
+/** Scrolls the table to an item that was selected on the canvas. Returns a function that ends it. */
+function followSelection(stage) {
+  let shown;
+  const observer = new MutationObserver(() => {
+    const row = [...document.querySelectorAll("tr.chosen")].at(-1);
+    if (row !== shown && wide.matches && !row?.closest("table").contains(document.activeElement)) {
+      row?.scrollIntoView({ block: "nearest" });
+    }
+    shown = row;
+  });
+  const panel = stage.closest(".design")?.querySelector(".panel");
+  if (panel) observer.observe(panel, { subtree: true, childList: true, attributeFilter: ["class"] });
+  return () => observer.disconnect();
+}
+
+/** Handles the palette, and the field that renames an item. Returns a function that ends it. */
+function handleTools(stage, component) {
+  const call = (...values) => component.invokeMethodAsync(...values).catch(() => {});
+  const end = new AbortController();
+  const on = (target, name, handle) => target.addEventListener(name, handle, { signal: end.signal });
+  let oldName = "";
+
+  on(document, "pointerdown", (press) => dragTool(press, stage, (...place) => call("Drop", ...place)));
+  on(stage, "dblclick", (event) => {
+    const target = document.elementFromPoint(event.clientX, event.clientY); // A selected shape is a new element.
+    if (target?.closest(".diagram-node")) call("BeginRename");
+    if (target?.closest(".diagram-link")) edit();
+  });
+  on(stage, "focusin", ({ target }) => {
+    oldName = target.value;
+    target.select?.();
+  });
+  on(stage, "keydown", (event) => {
+    if (event.key === "F2") call("BeginRename");
+    if (!event.target.matches("input") || event.isComposing || !["Enter", "Escape"].includes(event.key)) return;
+    if (event.key === "Escape") event.target.value = oldName;
+    event.preventDefault();
+    stage.focus();
+  });
+  return () => end.abort();
+}
+
 /**
  * Shows the diagram on a wide screen, and handles pointer and keys.
  * @param {HTMLElement} stage contains the canvas
  * @param {string[]} chords the keys of the shortcuts
- * @param {object} component implements ShowDiagram(isWide) and KeyPressed(chord)
+ * @param {object} component implements ShowDiagram(isWide), KeyPressed(chord), BeginRename() and Drop(tool, x, y)
  */
 export async function open(stage, chords, component) {
+  if (!stage) return { dispose() {} }; // The visitor has left the page.
   const show = async () => {
     if (wide.matches) await loadScript();
     await component.invokeMethodAsync("ShowDiagram", wide.matches).catch(() => {});
   };
-  const ends = [correctPointer(stage), listen(chords, component, stage)];
-  stage.addEventListener("dblclick", edit);
+  const ends = [
+    correctPointer(stage), listen(chords, component, stage), handleTools(stage, component), followSelection(stage),
+  ];
   wide.addEventListener("change", show);
   await show();
   return {
     dispose() {
       wide.removeEventListener("change", show);
-      stage.removeEventListener("dblclick", edit);
       for (const end of ends) end();
     },
   };

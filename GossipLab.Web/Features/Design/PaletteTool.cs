@@ -1,0 +1,36 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Topology;
+using GossipLab.Web.Resources;
+using Outlined = MudBlazor.Icons.Material.Outlined;
+
+namespace GossipLab.Web.Features.Design;
+
+/// <summary>An entry of the palette. It is dragged onto the canvas, or pressed.</summary>
+/// <param name="Name">The label.</param>
+/// <param name="Hint">What the tool does.</param>
+/// <param name="Icon">The icon as SVG.</param>
+/// <param name="Apply">Applies the tool to the selection.</param>
+/// <param name="AddAt">Adds an item at a point; null for a tool that changes existing nodes.</param>
+internal sealed record PaletteTool(
+    string Name, string Hint, string Icon, Action<TopologyEditor> Apply,
+    Func<Scenario, DrawnNode, TopologyChange>? AddAt = null)
+{
+    /// <summary>All tools.</summary>
+    public static IReadOnlyList<PaletteTool> All { get; } =
+    [
+        new(UiText.Design.ZoneLabel, UiText.Design.ZoneToolHint, Outlined.AddBox, editor => editor.AddZone(),
+            (scenario, point) => scenario.AddZoneAt(TopologyEdits.NodesOfNewZone, point)),
+        new(UiText.Design.NodeLabel, UiText.Design.NodeToolHint, Outlined.AddCircleOutline, editor => editor.AddNode(),
+            TopologyEdits.AddNodeAt),
+        new(UiText.Design.CrashTool, UiText.Design.CrashToolHint, Outlined.HighlightOff, Crash),
+        new(UiText.Design.SlowTool, UiText.Design.SlowToolHint, Outlined.HourglassEmpty, Giving(NodeRole.Slow)),
+        new(UiText.Design.PauseTool, UiText.Design.PauseToolHint, Outlined.PauseCircle, Giving(NodeRole.Paused)),
+    ];
+
+    private static void Crash(TopologyEditor editor) => editor.Apply(
+        new FaultPlan(PlannedFault.Kill, editor.SelectedNodes, Instant.FromMilliseconds(5_000)).AddTo(editor.Scenario));
+
+    private static Action<TopologyEditor> Giving(NodeRole role) => editor =>
+        editor.Apply(editor.Scenario.WithRole([.. editor.SelectedNodes.Select(node => node.Index)], role));
+}
