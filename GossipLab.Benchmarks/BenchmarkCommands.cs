@@ -18,7 +18,7 @@ internal static class BenchmarkCommands
     {
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
-            Engine(), Stage(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
+            Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
             Workers(), Trust(),
         };
         return root.Parse(words).InvokeAsync();
@@ -82,6 +82,15 @@ internal static class BenchmarkCommands
         var command = new Command("stage", "Measures the browser time and network traffic of a lab. Needs a Chromium "
             + "(CHROMIUM_PATH).") { address };
         command.SetAction((given, _) => StageBenchmark.RunAsync(given.GetRequiredValue(address)));
+        return command;
+    }
+
+    private static Command Design()
+    {
+        var address = Address();
+        var command = new Command("design", "Measures the first picture and a dragged node in the topology editor. "
+            + "Needs a Chromium (CHROMIUM_PATH). Exits with code 1 above the limits.") { address };
+        command.SetAction((given, _) => DesignBenchmark.RunAsync(given.GetRequiredValue(address)));
         return command;
     }
 

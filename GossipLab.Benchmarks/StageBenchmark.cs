@@ -80,7 +80,8 @@ internal static class StageBenchmark
         Print(address.PathAndQuery, frames, task, Interlocked.Read(ref bytes));
     }
 
-    private static async Task<double> TaskSecondsAsync(ICDPSession session)
+    /// <summary>Returns the time that the main thread has spent in tasks.</summary>
+    internal static async Task<double> TaskSecondsAsync(ICDPSession session)
     {
         var answer = await session.SendAsync("Performance.getMetrics");
         foreach (var metric in answer!.Value.GetProperty("metrics").EnumerateArray()) // Never null.
