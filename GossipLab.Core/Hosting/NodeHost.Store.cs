@@ -24,6 +24,7 @@ public sealed partial class NodeHost
     private Instant _triedAt;
     private long _usedGeneration;
     private bool _isTold;
+    private bool _isAnswered;
     private Instant _askAgainAt;
     private uint _nextAsked;
     private volatile NamedValue? _published;
@@ -67,8 +68,12 @@ public sealed partial class NodeHost
 
         // A value that is out of bounds was not accepted. An initial value does not replace the lost state.
         var told = message.Value.Generation;
-        _isTold |= message.CarriesValue && told <= _node.Store.Current.Generation
+        var isTold = message.CarriesValue && told <= _node.Store.Current.Generation
             && (_status != OwnValueStatus.Lost || told > Generation.Zero);
+        _isTold |= isTold;
+
+        // Only an answer shows what a member holds now. Other messages may have waited in its queue during the restart.
+        _isAnswered |= isTold && message.Kind == MessageKind.PullReply && _askAgainAt > Instant.Zero;
     }
 
     // A change is published only after it is saved. A change that cannot be saved is undone.
@@ -80,12 +85,17 @@ public sealed partial class NodeHost
         }
 
         _isKept = !MustKeep() || TryKeep();
-        if ((_isTold && _isKept) || (_status == OwnValueStatus.Unconfirmed && HasWaited))
+        if (_status == OwnValueStatus.Lost && _isTold && _isKept)
+        {
+            _status = OwnValueStatus.Unconfirmed;
+        }
+
+        if (_status == OwnValueStatus.Unconfirmed && ((_isAnswered && _isKept) || HasWaited))
         {
             _status = OwnValueStatus.Known;
         }
 
-        _isTold = false;
+        (_isTold, _isAnswered) = (false, false);
         Publish();
         AskMembers();
         if (_waitingSets.Count > 0 && CanDecideSets)

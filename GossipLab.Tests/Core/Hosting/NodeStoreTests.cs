@@ -151,6 +151,23 @@ public sealed class NodeStoreTests : IAsyncDisposable
         Assert.Equal(new SetOutcome(SetResult.Set, new NamedValue(8, 201, "n1")), outcome);
     }
 
+    // A message can wait in the send queue of a member while its receiver restarts.
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task A_push_from_before_the_restart_does_not_confirm_an_old_value(int lostStates)
+    {
+        using var current = new MemoryStore(new PersistedState(7, 900, "n1", 1));
+        using var backup = new MemoryStore(new PersistedState(5, 100, "n1", 1)) { LostStates = lostStates };
+        var restored = _rig.Start(HostRig.Options(1) with { MaxCatchUp = Patience.Max }, backup);
+        await restored.OfferAsync(5, 100, "n0", Cancel);
+
+        var set = restored.SetAsync(8, cancel: Cancel);
+        _rig.Start(HostRig.Options(0), current);
+
+        Assert.Equal(new SetOutcome(SetResult.Set, new NamedValue(8, 901, "n1")), await set);
+    }
+
     [Fact]
     public async Task A_node_whose_contacts_do_not_answer_accepts_writes_after_a_timeout()
     {
