@@ -14,6 +14,7 @@ using GossipLab.Web.Sweeps;
 using GossipLab.Web.Tuning;
 using GossipLab.Web.Visitors;
 using GossipLab.Web.Resources;
+using Microsoft.AspNetCore.Components.Server.Circuits;
 using MudBlazor.Services;
 
 const int MaxMessageBytes = 256 * 1024; // For a text field with 65,536 characters.
@@ -38,6 +39,7 @@ builder.Services.AddRazorComponents().AddInteractiveServerComponents(circuits =>
     // A call that a disconnected browser never answered would end the circuit before the browser can return to it.
     circuits.JSInteropDefaultCallTimeout = circuits.DisconnectedCircuitRetentionPeriod + TimeSpan.FromMinutes(1);
 }).AddHubOptions(hub => hub.MaximumReceiveMessageSize = MaxMessageBytes);
+builder.Services.AddScoped<CircuitHandler, OrderedCircuit>();
 builder.Services.AddSignalR().AddMessagePackProtocol();
 builder.Services.AddMudServices();
 builder.Services.AddScoped<ContentSecurity>();
