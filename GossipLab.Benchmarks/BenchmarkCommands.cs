@@ -164,6 +164,7 @@ internal static class BenchmarkCommands
             ("four", "Basic scenarios with four nodes."),
             ("crash", "Kills and restarts nodes during writes."),
             ("flood", "Sends random requests to a node."),
+            ("footprint", "Measures memory, processor time at rest and start time in a cluster of 10."),
             ("throughput", "Measures requests per second. Also writes docs/BENCHMARKS.md."),
         })
         {

@@ -18,6 +18,10 @@ public sealed class ChildNode : IDisposable
 
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(10);
 
+    // The variable names a published executable, so that tests and benchmarks can also run on it.
+    private static readonly string[] Program = Environment.GetEnvironmentVariable("NODE_EXECUTABLE") is [_, ..] path
+        ? [path] : ["dotnet", typeof(NodeSettings).Assembly.Location];
+
     private readonly HttpClient _client;
     private readonly string[] _flags;
     private Process? _process;
@@ -54,18 +58,17 @@ public sealed class ChildNode : IDisposable
     public void Start()
     {
         _process?.Dispose();
-        var program = typeof(NodeSettings).Assembly.Location;
         var port = Port.ToString(CultureInfo.InvariantCulture);
-        string[] words = [program, "--name", Name, "--port", port, "--log", "off", "--end-with-input", .. _flags];
+        string[] words = [.. Program, "--name", Name, "--port", port, "--log", "off", "--end-with-input", .. _flags];
 
         // A write beyond the limit must fail instead of ending the process, and the runtime must not write code to
         // files.
         var start = CanLimitFiles
-            ? new ProcessStartInfo("sh", ["-c", "trap '' XFSZ; exec dotnet \"$@\"", "sh", .. words])
+            ? new ProcessStartInfo("sh", ["-c", "trap '' XFSZ; exec \"$@\"", "sh", .. words])
             {
                 Environment = { ["DOTNET_EnableWriteXorExecute"] = "0" },
             }
-            : new ProcessStartInfo("dotnet", words);
+            : new ProcessStartInfo(words[0], words[1..]);
         start.RedirectStandardInput = true;
         _process = Process.Start(start);
     }

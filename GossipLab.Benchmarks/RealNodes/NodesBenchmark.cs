@@ -19,6 +19,7 @@ internal static class NodesBenchmark
             "four" => await FourAsync(),
             "crash" => await CrashAsync(count ?? DefaultCycles, random),
             "flood" => await FloodAsync(count ?? Requests, random),
+            "footprint" => await FootprintAsync(),
             _ => await ThroughputAsync(),
         };
     }
@@ -77,6 +78,36 @@ internal static class NodesBenchmark
 
         await Task.Delay(TimeSpan.FromSeconds(10));
         await Console.Out.WriteLineAsync(Invariant($"  memory 10 s later: {MegabytesOf(cluster.Nodes[0])} MB"));
+    }
+
+    private static async Task<int> FootprintAsync()
+    {
+        const int Nodes = 10;
+        var rest = TimeSpan.FromSeconds(30);
+        using var cluster = new ChildCluster();
+        await cluster.StartAsync(Nodes);
+        await Task.Delay(rest); // Frequent code is compiled again.
+        var before = cluster.Nodes.Sum(ProcessorSecondsOf);
+        await Task.Delay(rest);
+        var load = (cluster.Nodes.Sum(ProcessorSecondsOf) - before) / Nodes / rest.TotalSeconds;
+        var (memory, starts) = (cluster.Nodes.Average(MegabytesOf), new List<long>());
+        foreach (var node in cluster.Nodes)
+        {
+            node.Kill();
+            var watch = Stopwatch.StartNew();
+            await node.StartAndWaitAsync();
+            starts.Add(watch.ElapsedMilliseconds);
+        }
+
+        await Console.Out.WriteLineAsync(Invariant($"one of {Nodes} nodes: {memory:0} MB, at rest {
+            load:0.00 %} of a core, answers {starts.Order().ElementAt(Nodes / 2)} ms after its start"));
+        return 0;
+    }
+
+    private static double ProcessorSecondsOf(ChildNode node)
+    {
+        using var process = Process.GetProcessById(node.ProcessId);
+        return process.TotalProcessorTime.TotalSeconds;
     }
 
     private static long MegabytesOf(ChildNode node)
