@@ -13,6 +13,7 @@ public sealed partial class NodeHost
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
     private readonly Queue<Action> _waitingSets = new();
+    private readonly HashSet<NodeId> _answered = [];
     private StoreLoadResult _found = new(null);
     private OwnValueStatus _status;
 
@@ -24,9 +25,10 @@ public sealed partial class NodeHost
     private Instant _triedAt;
     private long _usedGeneration;
     private bool _isTold;
-    private bool _isAnswered;
+    private Instant _waitsSince;
     private Instant _askAgainAt;
     private uint _nextAsked;
+    private int _othersWhenAsked;
     private volatile NamedValue? _published;
 
     /// <summary>Whether the node knows the current value.</summary>
@@ -73,7 +75,11 @@ public sealed partial class NodeHost
         _isTold |= isTold;
 
         // Only an answer shows what a member holds now. Other messages may have waited in its queue during the restart.
-        _isAnswered |= isTold && message.Kind == MessageKind.PullReply && _askAgainAt > Instant.Zero;
+        if (isTold && message.Kind == MessageKind.PullReply && _askAgainAt > Instant.Zero
+            && _answered.Count < MaxAskedMembers)
+        {
+            _answered.Add(from);
+        }
     }
 
     // A change is published only after it is saved. A change that cannot be saved is undone.
@@ -85,17 +91,22 @@ public sealed partial class NodeHost
         }
 
         _isKept = !MustKeep() || TryKeep();
-        if (_status == OwnValueStatus.Lost && _isTold && _isKept)
+        if (!_isKept)
         {
-            _status = OwnValueStatus.Unconfirmed;
+            _answered.Clear(); // Their value was undone.
         }
 
-        if (_status == OwnValueStatus.Unconfirmed && ((_isAnswered && _isKept) || HasWaited))
+        if (_status == OwnValueStatus.Lost && _isTold && _isKept)
+        {
+            (_status, _waitsSince) = (OwnValueStatus.Unconfirmed, Now);
+        }
+
+        if (_status == OwnValueStatus.Unconfirmed && (HasWaited || HaveMembersAnswered()))
         {
             _status = OwnValueStatus.Known;
         }
 
-        (_isTold, _isAnswered) = (false, false);
+        _isTold = false;
         Publish();
         AskMembers();
         if (_waitingSets.Count > 0 && CanDecideSets)
@@ -104,9 +115,26 @@ public sealed partial class NodeHost
         }
     }
 
-    private bool HasWaited => Now >= Instant.Zero + _options.MaxCatchUp;
+    private bool HasWaited => Now >= _waitsSince + _options.MaxCatchUp;
 
     private bool CanDecideSets => _status == OwnValueStatus.Known || HasWaited;
+
+    // One answer is not enough: it may come from a member that has just started, too.
+    private bool HaveMembersAnswered()
+    {
+        var roster = _node.Roster;
+        for (var place = 0; place < roster.PlaceCount; place++)
+        {
+            if (roster.IsLive(roster[place]) && OwesAnswer(roster[place]))
+            {
+                return _answered.Count == MaxAskedMembers;
+            }
+        }
+
+        return _answered.Count > 0 && _node.Swim is not { IsVerifying: true };
+    }
+
+    private bool OwesAnswer(NodeId member) => member != AddressBook.Self && !_answered.Contains(member);
 
     // Each lost state may contain writes by this node that no other node has received yet.
     private void EndLoss()
@@ -183,16 +211,19 @@ public sealed partial class NodeHost
 
     private void AskMembers()
     {
-        if (_status == OwnValueStatus.Known || Now < _askAgainAt)
+        // The first members are asked as soon as they are known.
+        var roster = _node.Roster;
+        var others = Math.Min(roster.Count - 1, MaxAskedMembers);
+        if (_status == OwnValueStatus.Known || (Now < _askAgainAt && others == _othersWhenAsked))
         {
             return;
         }
 
-        var roster = _node.Roster;
+        _othersWhenAsked = others;
         for (var (place, asked) = (0, 0); place < roster.PlaceCount && asked < MaxAskedMembers; place++)
         {
             var member = roster[(int)(_nextAsked++ % (uint)roster.PlaceCount)];
-            if (member.IsValid && member != AddressBook.Self)
+            if (member.IsValid && OwesAnswer(member))
             {
                 _outbox.Add((member, Message.Pull()));
                 _askAgainAt = Now + RetryInterval;

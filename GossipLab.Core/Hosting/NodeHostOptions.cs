@@ -35,7 +35,7 @@ public sealed record NodeHostOptions
     public int MaxMembers { get; init; } = Wire.WireCodec.MaxUpdates;
 
     /// <summary>
-    /// Maximum time after the start for which a node with contacts delays writes until a member has sent it the current
+    /// Maximum time after the start for which a node with contacts delays writes until the members have told it their
     /// value. Default 10 s; after this time, the node accepts writes without it. With 0, writes never wait: a write
     /// right after the start can then be lost, because its generation is already used up.
     /// </summary>

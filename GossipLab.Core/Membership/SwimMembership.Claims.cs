@@ -8,6 +8,9 @@ namespace GossipLab.Core.Membership;
 /// </content>
 public sealed partial class SwimMembership
 {
+    /// <summary>Whether the node has heard of members whose first answer it still waits for.</summary>
+    public bool IsVerifying => _optional is { UnverifiedMembers.IsEmpty: false };
+
     /// <summary>
     /// Returns the address of a member, as announced by itself or by others; the default value if it is unknown.
     /// </summary>

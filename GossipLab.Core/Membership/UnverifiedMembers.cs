@@ -12,6 +12,9 @@ internal struct UnverifiedMembers
     private List<UnverifiedMember>? _all;
     private int _pinged;
 
+    /// <summary>Whether no member waits for verification.</summary>
+    public readonly bool IsEmpty => _all is not { Count: > 0 };
+
     /// <summary>Stores an update about an unverified member.</summary>
     /// <param name="alive">The update.</param>
     /// <param name="limit">Maximum number of unverified members; updates about further members are dropped.</param>

@@ -168,7 +168,7 @@ public sealed class NodeServer : IAsyncDisposable
             ? $"{report.StoreDamage}. The lost lines may have contained a newer value, so this node does not serve it "
                 + "until it receives one from another member" : null);
         readiness.Add(report => report is { IsCatchingUp: true, IsJoining: false }
-            ? "this node has not received the current value from another member yet" : null);
+            ? "this node has asked the other members for the current value and waits for their answers" : null);
         readiness.Add(report => report.StoreFault is { } error
             ? $"the value cannot be written to disk: {error}. Writes are rejected until it works; retrying every second"
             : null);

@@ -169,6 +169,41 @@ public sealed class NodeStoreTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_write_after_a_restart_waits_for_the_slower_member_that_has_the_newer_value()
+    {
+        using var current = new MemoryStore(new PersistedState(7, 900, "n1", 1));
+        using var resume = new ManualResetEventSlim();
+        var slow = _rig.Start(Silent(1) with { Contacts = [] }, current);
+        var first = _rig.Start(Silent(0) with { Contacts = [HostRig.AddressOf(1)], MaxCatchUp = TimeSpan.Zero });
+        await _rig.UntilAsync([first], "n1", MemberState.Alive);
+        slow.EventReported += what => _ = what.Kind == NodeEventKind.ValueChanged && resume.Wait(Patience.Max);
+        var busy = slow.SetAsync(7, cancel: Cancel);
+        await first.SetAsync(5, cancel: Cancel);
+
+        var restarted = _rig.Start(Silent(2));
+        var set = restarted.SetAsync(8, cancel: Cancel);
+        await _rig.UntilAsync(() => Task.FromResult(restarted.Value?.Generation > 0));
+        await restarted.ReportAsync(Cancel);
+        resume.Set();
+
+        Assert.Equal((901, 902), ((await busy).Value.Generation, (await set).Value.Generation));
+
+        // The nodes answer requests, but do not spread the value or suspect each other during the test.
+        static NodeHostOptions Silent(int index) => HostRig.Options(index) with
+        {
+            MaxCatchUp = Patience.Max,
+            Node = HostRig.Quick with
+            {
+                Dissemination = new() { Interval = TimeSpan.FromHours(1) },
+                Membership = HostRig.Quick.Membership with
+                {
+                    ProbeInterval = Patience.Max, ProbeTimeout = Patience.Max / 2,
+                },
+            },
+        };
+    }
+
+    [Fact]
     public async Task A_node_whose_contacts_do_not_answer_accepts_writes_after_a_timeout()
     {
         var alone = _rig.Start(HostRig.Options(1) with { MaxCatchUp = TimeSpan.FromMilliseconds(100) });
