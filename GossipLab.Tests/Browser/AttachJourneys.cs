@@ -81,12 +81,13 @@ public sealed class AttachJourneys(BrowserFixture browser)
         await nodes.MoveAsync(2);
         await Expect(Member(visit, nodes.AddressOf(2))).ToContainTextAsync("4 alive");
         await command.UntilAsync($"answers at {nodes.AddressOf(2)}");
+        var paused = await Member(visit, nodes.AddressOf(3)).GetByRole(AriaRole.Button).GetAttributeAsync("title");
         nodes.Pause(3);
         await Expect(Member(visit, nodes.AddressOf(3))).ToContainTextAsync("4 dead");
-        await command.UntilAsync("-> dead");
+        await command.UntilAsync($"{paused} alive -> ");
         nodes.Resume(3);
         await Expect(Member(visit, nodes.AddressOf(3))).ToContainTextAsync("4 alive");
-        await command.UntilAsync("dead -> alive");
+        await command.UntilAsync($"{paused} dead -> alive");
         nodes.Kill(4);
 
         await Expect(Member(visit, nodes.AddressOf(4))).ToContainTextAsync("4 dead");

@@ -124,12 +124,10 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
         }
     }
 
-    private Task DelayAsync(CancellationToken cancel)
-    {
-        var wait = _schedule.NextAt == Instant.Max ? Timeout.InfiniteTimeSpan : _schedule.NextAt - Now;
-        return wait <= TimeSpan.Zero && wait != Timeout.InfiniteTimeSpan
-            ? Task.CompletedTask : Task.Delay(wait, time, cancel);
-    }
+    // At least 1 ms: a shorter delay would end at once, and one of -1 ms never.
+    private Task DelayAsync(CancellationToken cancel) => Task.Delay(
+        _schedule.NextAt == Instant.Max ? Timeout.InfiniteTimeSpan
+            : TimeSpan.FromMilliseconds(Math.Max(0, (_schedule.NextAt - Now).TotalMilliseconds) + 1), time, cancel);
 
     private async Task AskAsync(int member, ChannelWriter<(int, PollAnswer)> answers, CancellationToken cancel) =>
         await answers.WriteAsync((member, await query.AskAsync(Cluster.Member(member).Address, cancel)), cancel);
