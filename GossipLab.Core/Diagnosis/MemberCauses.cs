@@ -41,6 +41,7 @@ internal static class MemberCauses
             .Distinct().ToLookup(pair => pair.Item1, pair => pair.Item2);
         var member = pairs.MaxBy(others => others.Count())!.Key; // There are messages.
         var peers = pairs[member].ToHashSet();
+        var isRefused = refused.Exists(found => found.Subject == member);
         return new Explanation(new LikelyCause(FaultKind.KeyMismatch, [member])
         {
             Title = $"{facts.NameOf(member)} has another encryption key or label than "
@@ -55,7 +56,8 @@ internal static class MemberCauses
             ],
         }, Concerns);
 
-        bool Concerns(LogEvent found) =>
-            found.Subject == member || (found.Author == member && peers.Contains(found.Subject));
+        // Other problems of a member that only received such packets have another cause.
+        bool Concerns(LogEvent found) => (found.Subject == member && (isRefused || peers.Contains(found.Author)))
+            || (found.Author == member && peers.Contains(found.Subject));
     }
 }

@@ -18,4 +18,17 @@ public sealed class RecordedLogTests
         Assert.Equal(expected, RecordedLog.NameOf(diagnosis));
         Assert.All(diagnosis.Causes, cause => Assert.Contains(cause.For, evidence => evidence.Lines.Count > 0));
     }
+
+    [Fact]
+    public void Packets_of_other_clusters_do_not_hide_the_cause_at_their_receiver()
+    {
+        const string Stray = "2026/12/24 13:06:40 [ERR] memberlist: Decrypt packet failed: No installed keys could "
+            + "decrypt the message from=192.0.2.";
+        var reader = new ClusterLogReader();
+
+        reader.Append(File.ReadAllText(Path.Combine(RecordedLog.Folder, "starved-member.log"))
+            .Replace("==> n4 <==", $"==> n4 <==\n{Stray}1:7946\n{Stray}2:7946", StringComparison.Ordinal));
+
+        Assert.Equal("OverloadedMember n4", RecordedLog.NameOf(ClusterDiagnosis.Of(reader.Finish())));
+    }
 }
