@@ -78,7 +78,10 @@ public sealed class DesignJourneys(BrowserFixture browser)
         await visit.Page.Keyboard.TypeAsync("Tokyo");
         await visit.Page.Keyboard.PressAsync("Tab");
         await Expect(visit.Find("design-canvas")).ToContainTextAsync("Tokyo");
-        await visit.ReloadAsync();
+        await visit.GoAsync("/design");
+        await visit.Find("design-add-zone").ClickAsync();
+        await Expect(visit.Find("design-canvas")).ToContainTextAsync("Zone 3");
+        await visit.GoAsync($"/design?lab={lab.Id}");
 
         await Expect(visit.Find("design-canvas")).ToContainTextAsync("Tokyo");
         Faults.AssertNone(visit.Errors);

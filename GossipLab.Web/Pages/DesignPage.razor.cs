@@ -45,8 +45,9 @@ public sealed partial class DesignPage : IAsyncDisposable
 
     protected override void OnInitialized()
     {
-        _store = new DrawingStore(Js);
-        Edit(new Uri(Navigation.Uri).Query.Length > 1 ? FromLink() : TopologyTemplate.All[0].Scenario);
+        var query = new Uri(Navigation.Uri).Query;
+        _store = new DrawingStore(Js, query);
+        Edit(query.Length > 1 ? FromLink() : TopologyTemplate.All[0].Scenario);
     }
 
     protected override async Task OnAfterRenderAsync(bool firstRender)

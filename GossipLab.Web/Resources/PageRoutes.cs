@@ -28,7 +28,9 @@ internal static class PageRoutes
     public static string Watch(string watchId) => $"/watch/{watchId}";
 
     /// <summary>Returns the path that opens the cluster of a lab in the topology editor.</summary>
-    public static string DesignOf(string labId) => $"{Design}?lab={labId}";
+    /// <param name="labId">The id of the lab.</param>
+    /// <param name="run">The number of its run. The browser keeps the edits of each run apart.</param>
+    public static string DesignOf(string labId, int run) => $"{Design}?lab={labId}&run={run}";
 
     /// <summary>Returns the path that opens the members of a real cluster in the topology editor.</summary>
     public static string DesignOfReal(string clusterId) => $"{Design}?c={clusterId}";

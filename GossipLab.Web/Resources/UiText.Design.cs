@@ -133,6 +133,7 @@ internal static partial class UiText
         public const string EndBeforeStart = "End must be later than the start and at most 86,400 s.";
         public const string CutOffAll = "At least one node must remain outside of the partition.";
         public const string TooManyLinks = "At most 1,000 links can be slow. Choose fewer nodes.";
+        public const string TooManyCommands = "A run can have at most 10,000 commands. Choose fewer nodes.";
         public const string SameEnds = "A slow link needs different nodes at both ends.";
 
         public const string TwoCenters = "Two data centers";

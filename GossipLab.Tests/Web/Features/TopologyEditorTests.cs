@@ -7,6 +7,21 @@ public sealed class TopologyEditorTests
 {
     private readonly TopologyEditor _editor = new(TopologyTemplate.Even(nodes: 6, zones: 2, latencyMs: 40).Arrange());
 
+    [Theory]
+    [InlineData(6, 6)]
+    [InlineData(12_000, 0)]
+    public void A_node_crashes_once_and_the_number_of_commands_is_limited(int nodes, int crashes)
+    {
+        var editor = new TopologyEditor(TopologyTemplate.Even(nodes, zones: 2, latencyMs: 40) with { Commands = [] });
+        var crash = PaletteTool.All.Single(tool => tool.Name == "Crash");
+        editor.Select(TopologyItem.Zone(0), TopologyItem.Zone(1));
+
+        crash.Apply(editor);
+        crash.Apply(editor);
+
+        Assert.Equal(crashes, editor.Scenario.Commands.Count);
+    }
+
     [Fact]
     public void Copied_nodes_are_pasted_into_their_zones_also_after_their_numbers_changed()
     {

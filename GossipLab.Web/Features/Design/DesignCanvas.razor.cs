@@ -100,7 +100,7 @@ public sealed partial class DesignCanvas : IAsyncDisposable
             return;
         }
 
-        tool.Apply(Editor);
+        Tell(tool.Apply(Editor));
     }
 
     private void Tell(string? refusal)

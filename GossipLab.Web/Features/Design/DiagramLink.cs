@@ -19,14 +19,20 @@ public sealed class DiagramLink(int number, DiagramItem source, Anchor target)
     internal ItemLook Look { get; set; } = ItemLook.Selected;
 
     /// <summary>The link as SVG.</summary>
-    public string Markup
+    public string Markup => TopologyShapes.Link(From, To, Line, Look);
+
+    /// <summary>The path of a link that is only a line, without label, arrow or highlight; otherwise null.</summary>
+    public string? PlainPath =>
+        Line is { Label: null, IsOneWay: false } && Look == ItemLook.None ? TopologyShapes.Path(From, To) : null;
+
+    private DrawnZone From => ((DiagramItem)Source.Model!).Area; // Links start at items.
+
+    private DrawnZone To
     {
         get
         {
-            var from = ((DiagramItem)Source.Model!).Area; // Links start at items.
             var end = Target.GetPlainPosition() ?? Source.GetPlainPosition()!; // An item has a position.
-            var to = Target.Model is DiagramItem item ? item.Area : new DrawnZone((int)end.X, (int)end.Y, 0, 0);
-            return TopologyShapes.Link(from, to, Line, Look);
+            return Target.Model is DiagramItem item ? item.Area : new DrawnZone((int)end.X, (int)end.Y, 0, 0);
         }
     }
 }

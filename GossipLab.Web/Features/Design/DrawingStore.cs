@@ -7,19 +7,18 @@ namespace GossipLab.Web.Features.Design;
 
 /// <summary>Keeps the last drawing in the visitor's browser.</summary>
 /// <param name="js">The JavaScript runtime of the browser.</param>
-internal sealed class DrawingStore(IJSRuntime js) : IAsyncDisposable
+/// <param name="query">The query of the link that named the cluster; empty for the visitor's own drawing.</param>
+internal sealed class DrawingStore(IJSRuntime js, string query) : IAsyncDisposable
 {
     private IJSObjectReference? _module;
 
-    /// <summary>
-    /// Returns the stored scenario; null if there is none, if it cannot be read, or if the address names another one.
-    /// </summary>
+    /// <summary>Returns the stored scenario; null if there is none, or if it cannot be read.</summary>
     public async Task<Scenario?> ReadAsync()
     {
         try
         {
             var module = await ModuleAsync();
-            await using var kept = await module.InvokeAsync<IJSStreamReference>("read", BrowserKeys.Drawing);
+            await using var kept = await module.InvokeAsync<IJSStreamReference>("read", BrowserKeys.Drawing, query);
             if (kept is not { Length: > 0 and <= ScenarioJson.MaxBytes })
             {
                 return null;
@@ -47,7 +46,7 @@ internal sealed class DrawingStore(IJSRuntime js) : IAsyncDisposable
         try
         {
             var module = await ModuleAsync();
-            await module.InvokeVoidAsync("keep", BrowserKeys.Drawing, file, PageRoutes.Design);
+            await module.InvokeVoidAsync("keep", BrowserKeys.Drawing, query, file);
         }
         catch (Exception error) when (BrowserObjects.IsPageClosed(error))
         {

@@ -53,6 +53,7 @@ public sealed record FaultPlan(PlannedFault Kind, IReadOnlyList<NodeId> Nodes, I
         Kind == PlannedFault.CutOff && Nodes.Count >= scenario.Nodes ? UiText.Design.CutOffAll
         : Kind == PlannedFault.SlowLink && Nodes.Count * (long)Others.Count > MaxLinks ? UiText.Design.TooManyLinks
         : Kind == PlannedFault.SlowLink && !Links(Latency).Any() ? UiText.Design.SameEnds
+        : AddTo(scenario).Commands.Count > Scenario.MaxCommands ? UiText.Design.TooManyCommands
         : null;
 
     /// <summary>Returns the scenario with the commands of this plan.</summary>
@@ -62,9 +63,10 @@ public sealed record FaultPlan(PlannedFault Kind, IReadOnlyList<NodeId> Nodes, I
             .First(name => !scenario.Commands.Any(timed => timed.Command is CreatePartition old && old.Name == name));
         var begin = Begin(name).Select(command => new TimedCommand(At, command));
         var end = Until is { } until ? End(name).Select(command => new TimedCommand(until, command)) : [];
+        var added = begin.Concat(end).Except(scenario.Commands);
         return scenario with
         {
-            Commands = [.. scenario.Commands.Concat(begin).Concat(end).OrderBy(timed => timed.At)],
+            Commands = [.. scenario.Commands.Concat(added).OrderBy(timed => timed.At)],
         };
     }
 

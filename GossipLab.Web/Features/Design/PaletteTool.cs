@@ -10,27 +10,42 @@ namespace GossipLab.Web.Features.Design;
 /// <param name="Name">The label.</param>
 /// <param name="Hint">What the tool does.</param>
 /// <param name="Icon">The icon as SVG.</param>
-/// <param name="Apply">Applies the tool to the selection.</param>
+/// <param name="Apply">Applies the tool to the selection. Returns null, or why that is not possible.</param>
 /// <param name="AddAt">Adds an item at a point; null for a tool that changes existing nodes.</param>
 internal sealed record PaletteTool(
-    string Name, string Hint, string Icon, Action<TopologyEditor> Apply,
+    string Name, string Hint, string Icon, Func<TopologyEditor, string?> Apply,
     Func<Scenario, DrawnNode, TopologyChange>? AddAt = null)
 {
     /// <summary>All tools.</summary>
     public static IReadOnlyList<PaletteTool> All { get; } =
     [
-        new(UiText.Design.ZoneLabel, UiText.Design.ZoneToolHint, Outlined.AddBox, editor => editor.AddZone(),
+        new(UiText.Design.ZoneLabel, UiText.Design.ZoneToolHint, Outlined.AddBox, Always(editor => editor.AddZone()),
             (scenario, point) => scenario.AddZoneAt(TopologyEdits.NodesOfNewZone, point)),
-        new(UiText.Design.NodeLabel, UiText.Design.NodeToolHint, Outlined.AddCircleOutline, editor => editor.AddNode(),
-            TopologyEdits.AddNodeAt),
+        new(UiText.Design.NodeLabel, UiText.Design.NodeToolHint, Outlined.AddCircleOutline,
+            Always(editor => editor.AddNode()), TopologyEdits.AddNodeAt),
         new(UiText.Design.CrashTool, UiText.Design.CrashToolHint, Outlined.HighlightOff, Crash),
         new(UiText.Design.SlowTool, UiText.Design.SlowToolHint, Outlined.HourglassEmpty, Giving(NodeRole.Slow)),
         new(UiText.Design.PauseTool, UiText.Design.PauseToolHint, Outlined.PauseCircle, Giving(NodeRole.Paused)),
     ];
 
-    private static void Crash(TopologyEditor editor) => editor.Apply(
-        new FaultPlan(PlannedFault.Kill, editor.SelectedNodes, Instant.FromMilliseconds(5_000)).AddTo(editor.Scenario));
+    private static string? Crash(TopologyEditor editor)
+    {
+        var plan = new FaultPlan(PlannedFault.Kill, editor.SelectedNodes, Instant.FromMilliseconds(5_000));
+        var error = plan.FindError(editor.Scenario);
+        if (error is null)
+        {
+            editor.Apply(plan.AddTo(editor.Scenario));
+        }
 
-    private static Action<TopologyEditor> Giving(NodeRole role) => editor =>
-        editor.Apply(editor.Scenario.WithRole([.. editor.SelectedNodes.Select(node => node.Index)], role));
+        return error;
+    }
+
+    private static Func<TopologyEditor, string?> Giving(NodeRole role) => Always(editor =>
+        editor.Apply(editor.Scenario.WithRole([.. editor.SelectedNodes.Select(node => node.Index)], role)));
+
+    private static Func<TopologyEditor, string?> Always(Action<TopologyEditor> apply) => editor =>
+    {
+        apply(editor);
+        return null;
+    };
 }

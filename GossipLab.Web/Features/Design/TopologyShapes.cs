@@ -71,7 +71,7 @@ internal static class TopologyShapes
             end = (end.X - y * OneWayShift, end.Y + x * OneWayShift);
         }
 
-        var path = Svg($"M{start.X:0} {start.Y:0}L{end.X:0} {end.Y:0}");
+        var path = Path(start, end);
         if (line.Label is null)
         {
             return line.IsOneWay
@@ -86,6 +86,9 @@ internal static class TopologyShapes
             + $"{Outline(look, "--text-secondary", 2)}/>"
             + LinkLabel((start.X + end.X) / 2, (start.Y + end.Y) / 2, line.Label);
     }
+
+    /// <summary>Returns the path of a straight line between two boxes.</summary>
+    public static string Path(DrawnZone from, DrawnZone to) => Path(Border(from, Center(to)), Border(to, Center(from)));
 
     /// <summary>Returns the box of a node around its center.</summary>
     public static DrawnZone BoxOf(DrawnNode point) => new(
@@ -120,6 +123,9 @@ internal static class TopologyShapes
         var dashes = look.HasFlag(ItemLook.Wrong) ? " stroke-dasharray=\"6 3\"" : "";
         return $"stroke=\"var({color})\" stroke-width=\"{(look == ItemLook.None ? width : width + 1)}\"{dashes}";
     }
+
+    private static string Path((double X, double Y) start, (double X, double Y) end) =>
+        Svg($"M{start.X:0} {start.Y:0}L{end.X:0} {end.Y:0}");
 
     private static string Arrow((double X, double Y) end, double x, double y)
     {

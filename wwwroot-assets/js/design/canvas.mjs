@@ -80,8 +80,9 @@ function handleTools(stage, component) {
   let oldName = "";
 
   on(document, "pointerdown", (press) => dragTool(press, stage, (...place) => call("Drop", ...place)));
-  on(stage, "dblclick", (event) => {
-    const target = document.elementFromPoint(event.clientX, event.clientY); // A selected shape is a new element.
+  // There is no "dblclick" if the shape is selected, and so replaced, while the button is down.
+  on(stage, "mouseup", ({ target, detail, button }) => {
+    if (detail !== 2 || button !== 0) return;
     if (target?.closest(".diagram-node")) call("BeginRename");
     if (target?.closest(".diagram-link")) edit();
   });

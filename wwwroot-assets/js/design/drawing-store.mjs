@@ -1,20 +1,18 @@
 // Keeps the current drawing in the browser, so that a reload or a lost connection does not lose it.
 
 const nothing = "null"; // A stream has at least one byte.
-const edited = "edited"; // Marks an address whose cluster was changed. The stored drawing replaces that cluster.
 
-function isUnchangedLink(address) {
-  return address.search !== "" && !address.searchParams.has(edited);
-}
+// Changes to the cluster of a link belong to that link and this tab. They do not replace the visitor's own drawing.
+const storageOf = (query) => query === "" ? localStorage : sessionStorage;
 
 /**
- * Returns the stored scenario file; JSON's null if there is none, or if the address names another cluster. It is
- * returned as bytes, because a stream has no size limit, unlike a message.
+ * Returns the stored scenario file; JSON's null if there is none. It is returned as bytes, because a stream has no size
+ * limit, unlike a message.
  */
-export function read(key) {
+export function read(key, query) {
   let text = nothing;
   try {
-    if (!isUnchangedLink(new URL(location.href))) text = localStorage.getItem(key) || nothing;
+    text = storageOf(query).getItem(key + query) || nothing;
   } catch {
     // Storage is unavailable.
   }
@@ -22,14 +20,9 @@ export function read(key) {
 }
 
 /** Stores a scenario file, so that a reload of the editor's page shows it. */
-export function keep(key, text, page) {
+export function keep(key, query, text) {
   try {
-    localStorage.setItem(key, text);
-    const address = new URL(location.href);
-    if (address.pathname === page && isUnchangedLink(address)) {
-      address.searchParams.set(edited, "1");
-      history.replaceState(history.state, "", address);
-    }
+    storageOf(query).setItem(key + query, text);
   } catch {
     // Storage is full or unavailable. The drawing lasts until the page is left.
   }

@@ -78,7 +78,10 @@ function onKey(event) {
   backdrop?.click();
 }
 
-new MutationObserver(update).observe(document.body, { childList: true, subtree: true, attributeFilter: ["class"] });
+// Drawings change often and contain no overlays.
+new MutationObserver((changes) => {
+  if (changes.some(({ target }) => !(target instanceof SVGElement))) update();
+}).observe(document.body, { childList: true, subtree: true, attributeFilter: ["class"] });
 document.addEventListener("keydown", onKey);
 document.addEventListener("focusin", ({ target }) => {
   if (early !== null) early = target;
