@@ -79,13 +79,9 @@ public sealed class ViewSubscribers
                 return;
             }
 
-            if (Interlocked.CompareExchange(ref _state, Drawing, Idle) == Idle)
+            if (Interlocked.Exchange(ref _state, Outdated) == Idle)
             {
                 _ = Task.Run(DrawAsync);
-            }
-            else
-            {
-                Interlocked.CompareExchange(ref _state, Outdated, Drawing);
             }
         }
 

@@ -25,6 +25,6 @@ internal static partial class EarliestEnd
         until.Text.Contains("now", StringComparison.Ordinal) || until.Text.Contains("round", StringComparison.Ordinal);
 
     // Only numbers and the interval are allowed: a value that changes during the run is not a bound.
-    [GeneratedRegex(@"^\s*now\s*>=?(?<end>(?:[\d\s.*+/-]|interval)+)(?:&&|$)", RegexOptions.ExplicitCapture, 100)]
+    [GeneratedRegex(@"^\s*now\s*>=?(?<end>(?:[\d\s.*+/-]|interval)+)(?:&&|$)", RegexOptions.ExplicitCapture)]
     private static partial Regex TimeFirst();
 }

@@ -9,7 +9,7 @@ internal static class TermFinder
     private static readonly Regex Words = new(
         @"(?<![\w.-])(?:" + string.Join('|', Glossary.All.SelectMany(term => term.Forms.Append(term.Word))
             .OrderByDescending(word => word.Length).Select(Regex.Escape)) + @")(?![\w-]|\.\w)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1));
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 
     /// <summary>
     /// Splits a text into pieces. A piece that is a glossary term carries the term; each term is marked once.
