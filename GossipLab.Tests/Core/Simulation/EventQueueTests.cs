@@ -32,7 +32,7 @@ public sealed class EventQueueTests
             var first = queue.Take();
             foreach (var late in events[(events.Length / 2)..])
             {
-                queue.Add(late with { Due = late.Due + TimeSpan.FromMicroseconds(20) });
+                queue.Add(late with { Due = late.Due + TimeSpan.FromMicroseconds(21) });
             }
 
             var taken = TakeAll(queue);

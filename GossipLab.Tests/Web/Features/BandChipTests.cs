@@ -26,7 +26,8 @@ public sealed class BandChipTests : MudContext
 
         curve.WaitForAssertion(
             () => Assert.Equal("p5–p95 of 20 runs", Find(curve, "curve-band-word").TextContent.Trim()), Patience.Max);
-        Assert.StartsWith("M0 100H", curve.Find(".band-area").GetAttribute("d"), StringComparison.Ordinal);
+        curve.WaitForAssertion(() =>
+            Assert.StartsWith("M0 100H", curve.Find(".band-area").GetAttribute("d"), StringComparison.Ordinal));
         Assert.Empty(curve.FindAll("[data-testid=percentile]"));
         Assert.Contains("band of 20 runs", curve.Find("[role=status]").TextContent, StringComparison.Ordinal);
         var now = service.Band!.At(lab.View.Now);

@@ -1,5 +1,6 @@
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Lessons;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Web.Lessons;
 
@@ -12,7 +13,7 @@ public sealed class ImportedLessonsTests
     [Fact]
     public void A_valid_file_becomes_a_lesson_with_its_own_address()
     {
-        var imported = new ImportedLessons(TimeProvider.System);
+        var imported = new ImportedLessons(new FakeTimeProvider());
 
         Faults.AssertNone(imported.Import(Example, out var lesson).Select(error => error.ToString()));
         imported.Import(Example, out var again);
@@ -32,7 +33,7 @@ public sealed class ImportedLessonsTests
     public void An_invalid_file_is_rejected_with_the_line_of_its_error(
         string sound, string wrong, int line, string reason)
     {
-        var imported = new ImportedLessons(TimeProvider.System);
+        var imported = new ImportedLessons(new FakeTimeProvider());
 
         var errors = imported.Import(Example.Replace(sound, wrong, StringComparison.Ordinal), out var lesson);
 
@@ -54,7 +55,7 @@ public sealed class ImportedLessonsTests
     [Fact]
     public void A_file_of_ten_megabytes_is_rejected_without_parsing()
     {
-        var errors = new ImportedLessons(TimeProvider.System).Import(new string('a', 10_000_000), out var lesson);
+        var errors = new ImportedLessons(new FakeTimeProvider()).Import(new string('a', 10_000_000), out var lesson);
 
         Assert.Null(lesson);
         Assert.Contains("at most 200,000 characters", Assert.Single(errors).Reason);
@@ -64,7 +65,7 @@ public sealed class ImportedLessonsTests
     [Fact]
     public void The_oldest_imported_lesson_is_removed_at_the_limit()
     {
-        var imported = new ImportedLessons(TimeProvider.System);
+        var imported = new ImportedLessons(new FakeTimeProvider());
         imported.Import(Example, out var first);
 
         for (var index = 0; index < ImportedLessons.MaxLessons; index++)

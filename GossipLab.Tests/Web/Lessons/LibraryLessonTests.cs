@@ -3,6 +3,7 @@ using GossipLab.Tests.TestKit;
 using GossipLab.Tests.Web.Scheduling;
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Lessons;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Web.Lessons;
 
@@ -41,7 +42,7 @@ public sealed partial class LibraryLessonTests
     [Fact]
     public void Every_step_ends_and_has_an_answer() => Faults.AssertNone(
         from lesson in Shelf.All
-        from fault in LessonTestRun.Play(lesson, TimeProvider.System)
+        from fault in LessonTestRun.Play(lesson, new FakeTimeProvider())
         select $"{lesson.Slug}: {fault}");
 
     [Theory]

@@ -17,8 +17,8 @@ internal sealed class SchedulerRig : IDisposable
     {
         var settings = new ConfigurationBuilder()
             .AddInMemoryCollection([new KeyValuePair<string, string?>("sweeps", "memory")]).Build();
-        Scheduler = new RunScheduler(
-            new RunLimits { MaxParallel = threads }, TimeProvider.System, NullLogger<RunScheduler>.Instance);
+        var limits = new RunLimits { MaxParallel = threads, StopAfter = TimeSpan.FromHours(1) };
+        Scheduler = new RunScheduler(limits, TimeProvider.System, NullLogger<RunScheduler>.Instance);
         Sweeps = new SweepService(settings, Scheduler, TimeProvider.System, NullLogger<SweepService>.Instance);
         Searches = new TuningService(Scheduler, TimeProvider.System);
         Runs = new VisitorRuns(Scheduler, TestVisitors.Teacher(), TimeProvider.System);

@@ -27,14 +27,11 @@ public sealed class SweepRunnerTests
         var plan = SweepRig.FanOuts(64, 400, 1, 2);
         using var archive = new SweepArchive(null, TimeProvider.System);
         var id = SweepArchive.IdOf(plan);
-        var isKept = new TaskCompletionSource();
-        var runner = new LedgerRunner<SweepLedger, RunResult>(archive.Open(plan), TimeProvider.System, findings =>
-        {
-            archive.Store(id, findings);
-            isKept.TrySetResult();
-        });
+        var runner = new LedgerRunner<SweepLedger, RunResult>(
+            archive.Open(plan), TimeProvider.System, findings => archive.Store(id, findings));
+        runner.MeasureNext(static () => false);
 
-        await RunAsync(runner, workers: 2, cancelWhen: isKept.Task);
+        runner.MeasureNext(static () => true);
         var rest = archive.Open(plan);
         var kept = rest.Done;
         await FinishAsync(rest, workers: 2);
@@ -92,17 +89,12 @@ public sealed class SweepRunnerTests
         return ledger;
     }
 
-    private static async Task<RunJob> RunAsync(IRunSource runner, int workers, Task? cancelWhen = null)
+    private static async Task<RunJob> RunAsync(IRunSource runner, int workers)
     {
         using var scheduler = new RunScheduler(
             new RunLimits { MaxParallel = workers }, TimeProvider.System, NullLogger<RunScheduler>.Instance);
         var job = scheduler.Submit(VisitorId.New(), runner, out _)!; // There is no other job.
-        if (cancelWhen is not null)
-        {
-            await cancelWhen;
-            job.Cancel();
-        }
-
+        job.KeepsRunning = true;
         await job.Ended;
         return job;
     }

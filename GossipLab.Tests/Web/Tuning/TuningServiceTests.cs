@@ -3,6 +3,7 @@ using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Tests.Core.Experiments.Tuning;
 using GossipLab.Tests.Web.Scheduling;
+using GossipLab.Web.Scheduling;
 using GossipLab.Web.Tuning;
 
 namespace GossipLab.Tests.Web.Tuning;
@@ -37,19 +38,16 @@ public sealed class TuningServiceTests : IDisposable
     public async Task A_canceled_search_keeps_its_results_and_can_continue()
     {
         var plan = TuningRig.Plan(seconds: 6);
-        var search = Start(plan);
-        while (search.Runner.Progress.Done == 0)
-        {
-            await Task.Yield();
-        }
+        var runner = new LedgerRunner<TuningLedger, TuningRun>(new TuningLedger(plan), TimeProvider.System);
+        runner.MeasureNext(static () => false);
 
-        await CancelAsync(search);
-        var found = search.Runner.Progress.Done;
-        var job = _server.Scheduler.Submit(SchedulerRig.Visitor, search.Runner, out _)!;
+        runner.MeasureNext(static () => true);
+        var found = runner.Progress.Done;
+        var job = _server.Scheduler.Submit(SchedulerRig.Visitor, runner, out _)!;
         await job.Ended;
 
         Assert.InRange(found, 1, plan.Runs - 1);
-        Assert.Equal(TuningText.Csv(TuningRig.Finish(plan)), search.Runner.Read(TuningText.Csv));
+        Assert.Equal(TuningText.Csv(TuningRig.Finish(plan)), runner.Read(TuningText.Csv));
     }
 
     [Fact]

@@ -64,6 +64,7 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
 
         (_cluster.Members, _cluster.IsOwnerThere) = ([Contact], false);
         _time.Advance(TimeSpan.FromSeconds(2));
+        _host.Receive("10.0.0.1:7946", []); // Wakes the host if it set its timer while the clock jumped.
         await _merged.Task;
 
         await _host.WaitForJoinAsync(cancel);
