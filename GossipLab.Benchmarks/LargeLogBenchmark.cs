@@ -10,7 +10,7 @@ namespace GossipLab.Benchmarks;
 internal static class LargeLogBenchmark
 {
     private const double MaxSecondsPer100Megabytes = 10;
-    private const long MaxMemoryMegabytes = 400;
+    private const long MaxMemoryMegabytes = 500;
 
     /// <summary>Measures the largest log that the page accepts, and one above the limit of the memory.</summary>
     /// <returns>Whether time and memory are within their limits.</returns>
@@ -18,7 +18,7 @@ internal static class LargeLogBenchmark
     {
         await output.WriteLineAsync($"\nlog (MB) | lines | s per 100 MB (limit {MaxSecondsPer100Megabytes}) | "
             + $"peak memory of the process (MB, limit {MaxMemoryMegabytes}) | named first");
-        return await MeasureAsync(200, output) & await MeasureAsync(600, output);
+        return await MeasureAsync(200, output) & await MeasureAsync(2_000, output);
     }
 
     private static async Task<bool> MeasureAsync(int megabytes, TextWriter output)

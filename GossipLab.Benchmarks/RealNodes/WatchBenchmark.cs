@@ -108,7 +108,7 @@ internal static class WatchBenchmark
               }
               return observers.map(observer => times[observer]);
             }
-            """, observers.Select(agent => agent.Name).Prepend(victim.Name).ToArray());
+            """, observers.Select(agent => agent.Name).Prepend(victim.Name).ToArray()).WaitAsync(WarmUp);
         foreach (var (index, agent) in observers.Index())
         {
             var logged = agent.LinesSince(killedAt).First(line => line.Text.Contains("EventMemberFailed")).At;

@@ -73,6 +73,18 @@ internal sealed class SharedSweep : IDisposable
         return archive.List().Sum(sweep => sweep.Runs);
     }
 
+    /// <summary>Waits until a share of the runs is stored or the sweep has ended, and returns their number.</summary>
+    public async Task<int> UntilStoredAsync(string kept, double share, Task end)
+    {
+        var runs = 0;
+        while (runs < share * Plan.Points * Plan.Seeds && await Task.WhenAny(end, Task.Delay(100)) != end)
+        {
+            runs = File.Exists(PathOf($"{kept}-wal")) ? RunsIn(kept) : 0;
+        }
+
+        return runs;
+    }
+
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     private string PathOf(string name) => Path.Combine(_folder, name);

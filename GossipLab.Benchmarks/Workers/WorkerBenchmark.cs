@@ -10,9 +10,11 @@ internal static partial class WorkerBenchmark
 {
     private const int MaxProcesses = 4;
 
+    private static readonly SweepAxis FanOuts = new("FanOut", [.. Enumerable.Range(1, 16)]);
+
     /// <summary>
-    /// Compares the results, processor time and memory of 1 to 4 processes. The processor time is that of further runs
-    /// in a longer sweep, without the start of the processes.
+    /// Compares the results, processor time and memory of 1 to 4 processes. The processor time is that of the last part
+    /// of a sweep: until then, the processes start and compile their code.
     /// </summary>
     /// <param name="address">The server that lists the processes; null to use this machine without one.</param>
     /// <param name="to">Receives a table.</param>
@@ -21,8 +23,8 @@ internal static partial class WorkerBenchmark
     {
         await to.WriteLineAsync("| sweep | processes | results | processor time per run | of one process "
             + "| worker memory | time | shares of the runs (%) |\n|---|--:|---|--:|--:|--:|--:|---|");
-        return await CompareAsync("push, 1,000 nodes", SharedSweep.Push, [500, 2_000], address, to)
-            & await CompareAsync("SWIM, 1,000 nodes", SharedSweep.Swim, [20, 100], address, to);
+        return await CompareAsync("push, 1,000 nodes", SharedSweep.Push(2_000) with { X = FanOuts }, address, to)
+            & await CompareAsync("SWIM, 1,000 nodes", SharedSweep.Swim(900), address, to);
     }
 
     /// <summary>Kills a random process of a sweep again and again, and restarts it.</summary>
@@ -87,20 +89,16 @@ internal static partial class WorkerBenchmark
     }
 #pragma warning restore CA2000
 
-    private static async Task<bool> CompareAsync(
-        string name, Func<int, SweepPlan> plan, int[] seeds, string? address, TextWriter to)
+    private static async Task<bool> CompareAsync(string name, SweepPlan plan, string? address, TextWriter to)
     {
-        using SharedSweep shorter = new(plan(seeds[0]), address), longer = new(plan(seeds[1]), address);
-        var runs = longer.Plan.Points * (seeds[1] - seeds[0]);
+        using var sweep = new SharedSweep(plan, address);
         var (isSame, alone) = (true, 0.0);
         for (var processes = 1; processes <= MaxProcesses; processes++)
         {
-            var (startTime, _, _) = await MeasureAsync(shorter, processes);
             var watch = Stopwatch.StartNew();
-            var (time, memory, shares) = await MeasureAsync(longer, processes);
-            var perRun = (time - startTime).TotalMilliseconds / runs;
+            var (perRun, memory, shares) = await MeasureAsync(sweep, processes);
             alone = processes == 1 ? perRun : alone;
-            var isEqual = longer.ResultsOf($"{processes}") == longer.ResultsOf("1");
+            var isEqual = sweep.ResultsOf($"{processes}") == sweep.ResultsOf("1");
             isSame &= isEqual && shares.Count(share => share > 0) == processes;
             await to.WriteLineAsync(string.Create(CultureInfo.InvariantCulture,
                 $"| {name} | {processes} | {(isEqual ? "same" : "OTHER")} | {perRun:0.00} ms | {perRun / alone:0.00} | {
@@ -111,19 +109,23 @@ internal static partial class WorkerBenchmark
     }
 
     // Returns the processor time of all processes, the memory of the largest worker, and the shares of the runs.
-    private static async Task<(TimeSpan Time, long MaxBytes, int[] Shares)> MeasureAsync(
+    private static async Task<(double MsPerRun, long MaxBytes, int[] Shares)> MeasureAsync(
         SharedSweep sweep, int processes)
     {
         var workers = Enumerable.Range(1, processes - 1).Select(_ => sweep.Help()).ToList();
         using var coordinator = sweep.Start($"{processes}", isAlone: processes == 1);
-        var (_, _, notes) = await coordinator.EndAsync();
+        var end = coordinator.EndAsync();
+        double UsedMs() => workers.Append(coordinator).Sum(process => process.ProcessorTime.TotalMilliseconds);
+        var (runsBefore, usedBefore) = (await sweep.UntilStoredAsync($"{processes}", 0.6, end), UsedMs());
+        var (runs, used) = (await sweep.UntilStoredAsync($"{processes}", 0.95, end), UsedMs());
+        var (_, _, notes) = await end;
         int[] shares = processes == 1 ? [100] : [.. Shares().Matches(notes).Select(share => int.Parse(share.Value))];
         foreach (var worker in workers)
         {
             await worker.KillAsync();
         }
 
-        return (workers.Aggregate(coordinator.ProcessorTime, (sum, worker) => sum + worker.ProcessorTime),
+        return ((used - usedBefore) / (runs - runsBefore),
             workers.Select(worker => worker.MaxBytes).Append(processes == 1 ? coordinator.MaxBytes : 0).Max(),
             shares);
     }
