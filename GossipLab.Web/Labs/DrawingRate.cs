@@ -36,7 +36,10 @@ public sealed class DrawingRate(TimeProvider time)
     public double Load => Volatile.Read(ref _load);
 
     /// <summary>Time between two frames.</summary>
-    public TimeSpan FrameInterval => Between(MinFrameInterval, MaxFrameInterval);
+    public TimeSpan FrameInterval => IsAnimated ? Between(MinFrameInterval, MaxFrameInterval) : MaxFrameInterval;
+
+    /// <summary>Whether frames show motion. Default true; otherwise the lowest frame rate is enough.</summary>
+    public bool IsAnimated { get; init; } = true;
 
     /// <summary>Time between two views for the panels.</summary>
     public TimeSpan ViewInterval => Between(MinViewInterval, MaxViewInterval);

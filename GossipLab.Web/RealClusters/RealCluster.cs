@@ -57,7 +57,8 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
         _spread = new BaselineService(host.Runs, options.Owner);
         _death = new BaselineService(host.Runs, options.Owner);
         _view = _views.Build(_observed, _caption, _spread, _death);
-        _pump = new LabPump(_ => Tick(), static () => true, host.Rate, _time, host.Logger);
+        var rate = options.Watched is { HasValues: false } ? host.ListRate : host.Rate;
+        _pump = new LabPump(_ => Tick(), static () => true, rate, _time, host.Logger);
     }
 
     /// <summary>The id of the cluster in links.</summary>

@@ -15,4 +15,7 @@ public sealed record RealClusterHost(
 {
     /// <summary>The frame rate of the clusters.</summary>
     public DrawingRate Rate { get; } = new(Time);
+
+    /// <summary>The frame rate of clusters that report only their member lists.</summary>
+    public DrawingRate ListRate { get; } = new(Time) { IsAnimated = false };
 }

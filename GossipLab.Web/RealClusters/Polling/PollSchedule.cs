@@ -11,8 +11,11 @@ internal sealed class PollSchedule
     /// <summary>Time between two questions to one member, if the total rate allows it.</summary>
     public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>Time between two questions to any members: 25 questions per second.</summary>
-    public static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(40);
+    /// <summary>
+    /// Time between two questions to any members. An answer costs an agent about 1 ms of processor time, so this is the
+    /// lowest rate at which the answers of 50 members stay younger than 3 s.
+    /// </summary>
+    public static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(54);
 
     /// <summary>Longest pause after failures.</summary>
     public static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(15);

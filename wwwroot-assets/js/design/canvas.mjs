@@ -28,9 +28,10 @@ function correctPointer(stage) {
     window.dispatchEvent(new Event("scroll"));
     if (event.target.hasPointerCapture?.(event.pointerId)) event.target.releasePointerCapture(event.pointerId);
   };
-  // Without a pressed button, the server does not need to know where the mouse is.
+  // Without a pressed button, the server does not need to know where the mouse is, and never what it is over.
   const filter = (event) => {
-    if (event.buttons === 0 && event.target instanceof Node && stage.contains(event.target)) {
+    const isUnused = event.buttons === 0 || event.type.startsWith("mouse");
+    if (isUnused && event.target instanceof Node && stage.contains(event.target)) {
       event.stopImmediatePropagation();
     }
   };

@@ -8,7 +8,7 @@ public sealed class PollScheduleTests
     private readonly PollSchedule _schedule = new();
 
     [Fact]
-    public void At_most_25_questions_a_second_are_asked_however_many_members_there_are()
+    public void At_most_19_questions_a_second_are_asked_however_many_members_there_are()
     {
         AddMembers(1_000);
         var asked = 0;
@@ -18,11 +18,11 @@ public sealed class PollScheduleTests
             asked += _schedule.TryTake(now, out _) ? 1 : 0;
         }
 
-        Assert.Equal(250, asked);
+        Assert.Equal(186, asked);
     }
 
     [Fact]
-    public void Fifty_members_are_all_asked_every_two_seconds()
+    public void Fifty_members_are_all_asked_within_three_seconds()
     {
         AddMembers(50);
         var lastAsked = new Instant[50];
@@ -38,7 +38,7 @@ public sealed class PollScheduleTests
             }
         }
 
-        Assert.Equal(2, longest.TotalSeconds, tolerance: 0.1);
+        Assert.Equal(2.7, longest.TotalSeconds, tolerance: 0.1);
     }
 
     [Fact]
@@ -71,7 +71,7 @@ public sealed class PollScheduleTests
         _schedule.AskSoon(0, At(100));
 
         Assert.Equal([1, 2, 4, 8, 15, 15], pauses);
-        Assert.True(_schedule.NextAt <= At(15_040));
+        Assert.True(_schedule.NextAt <= At(15_054));
     }
 
     private static Instant At(double milliseconds) => Instant.FromMilliseconds(milliseconds);
