@@ -1,4 +1,3 @@
-using System.Threading;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -8,12 +7,8 @@ namespace GossipLab.Core.Hosting;
 /// <content>The state on the disk, and whether the node may serve the value that it loaded from there.</content>
 public sealed partial class NodeHost
 {
-    private const int MaxAskedMembers = 16;
-
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
 
-    private readonly Queue<Action> _waitingSets = new();
-    private readonly HashSet<NodeId> _answered = [];
     private StoreLoadResult _found = new(null);
     private OwnValueStatus _status;
 
@@ -25,10 +20,6 @@ public sealed partial class NodeHost
     private Instant _triedAt;
     private long _usedGeneration;
     private bool _isTold;
-    private Instant _waitsSince;
-    private Instant _askAgainAt;
-    private uint _nextAsked;
-    private int _othersWhenAsked;
     private volatile NamedValue? _published;
 
     /// <summary>Whether the node knows the current value.</summary>
@@ -115,27 +106,6 @@ public sealed partial class NodeHost
         }
     }
 
-    private bool HasWaited => Now >= _waitsSince + _options.MaxCatchUp;
-
-    private bool CanDecideSets => _status == OwnValueStatus.Known || HasWaited;
-
-    // One answer is not enough: it may come from a member that has just started, too.
-    private bool HaveMembersAnswered()
-    {
-        var roster = _node.Roster;
-        for (var place = 0; place < roster.PlaceCount; place++)
-        {
-            if (roster.IsLive(roster[place]) && OwesAnswer(roster[place]))
-            {
-                return _answered.Count == MaxAskedMembers;
-            }
-        }
-
-        return _answered.Count > 0 && _node.Swim is not { IsVerifying: true };
-    }
-
-    private bool OwesAnswer(NodeId member) => member != AddressBook.Self && !_answered.Contains(member);
-
     // Each lost state may contain writes by this node that no other node has received yet.
     private void EndLoss()
     {
@@ -207,50 +177,6 @@ public sealed partial class NodeHost
         {
             _published = Named(value);
         }
-    }
-
-    private void AskMembers()
-    {
-        // The first members are asked as soon as they are known.
-        var roster = _node.Roster;
-        var others = Math.Min(roster.Count - 1, MaxAskedMembers);
-        if (_status == OwnValueStatus.Known || (Now < _askAgainAt && others == _othersWhenAsked))
-        {
-            return;
-        }
-
-        _othersWhenAsked = others;
-        for (var (place, asked) = (0, 0); place < roster.PlaceCount && asked < MaxAskedMembers; place++)
-        {
-            var member = roster[(int)(_nextAsked++ % (uint)roster.PlaceCount)];
-            if (member.IsValid && OwesAnswer(member))
-            {
-                _outbox.Add((member, Message.Pull()));
-                _askAgainAt = Now + RetryInterval;
-                asked++;
-            }
-        }
-    }
-
-    private bool TryTakeInput([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out Action? input) =>
-        (CanDecideSets && _waitingSets.TryDequeue(out input)) || _inputs.Reader.TryRead(out input);
-
-    private void WhenCaughtUp(Action set, CancellationToken cancel)
-    {
-        if (CanDecideSets || _waitingSets.Count == MaxWaiting)
-        {
-            set();
-            return;
-        }
-
-        _waitingSets.Enqueue(() =>
-        {
-            // If the caller canceled, the value must not be set later.
-            if (!cancel.IsCancellationRequested)
-            {
-                set();
-            }
-        });
     }
 
     private SetOutcome Set(long value, long? expected)
