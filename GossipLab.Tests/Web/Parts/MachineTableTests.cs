@@ -4,6 +4,7 @@ using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Web.Parts;
 
@@ -47,6 +48,22 @@ public sealed class MachineTableTests : MudContext
 
         Assert.Equal(["Machine 1", "Machine 2"], table.FindAll("tbody th").Select(name => name.TextContent));
         Assert.DoesNotContain("lab-7", table.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_machine_appears_on_an_open_page_while_no_sweep_runs()
+    {
+        var time = new FakeTimeProvider();
+        using var lost = new CancellationTokenSource();
+        Services.AddSingleton<TimeProvider>(time).AddSingleton(Server.Scheduler);
+        var table = Render<LiveMachineTable>();
+
+        _ = Server.Scheduler.UseAsync(
+            new Machine("lab-7", 1, time), (_, _, _) => Task.FromResult<IReadOnlyList<string>?>(null), lost.Token);
+        time.Advance(TimeSpan.FromSeconds(2));
+
+        await table.WaitForAssertionAsync(() => Assert.Contains("lab-7", table.Markup, StringComparison.Ordinal));
+        await lost.CancelAsync();
     }
 
     [Fact]
