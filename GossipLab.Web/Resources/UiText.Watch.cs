@@ -18,7 +18,7 @@ internal static partial class UiText
         public const string SuspectedBy = "suspected by";
         public const string DeadTo = "dead to";
         public const string AliveTo = "alive to";
-        public const string BeforeWatching = "since before watching began";
+        public const string BeforeWatching = "first problem before watching began";
         public const string Replay = "Replay in the lab";
         public const string ReplayHint =
             "A simulated run of this size, in which the same nodes stop and return at the same times as in the last "
@@ -85,7 +85,7 @@ internal static partial class UiText
             ? string.Create(CultureInfo.InvariantCulture, $"{belief} all {observers:N0} others")
             : string.Create(CultureInfo.InvariantCulture, $"{belief} {believers:N0} of {observers:N0} others");
 
-        public static string For(string time) => $"for {time}";
+        public static string Began(string time) => $"first problem {time} ago";
 
         public static string Detection(string time, string from, string to) =>
             $"{time} after its last answer; simulated: {from} to {to}";

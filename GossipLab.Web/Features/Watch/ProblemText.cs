@@ -26,7 +26,7 @@ internal static class ProblemText
     public static string LevelOf(RealClusterView view) => view.ObservedNodes == 0 ? "unknown"
         : Count(view, ObservedBelief.Dead) > 0 ? "down" : view.Problems.Count > 0 ? "warning" : "well";
 
-    /// <summary>Returns who believes what about a member, and since when.</summary>
+    /// <summary>Returns who believes what about a member, and when its problems began.</summary>
     public static string Of(MemberProblem problem, Instant now)
     {
         var belief = problem.Belief switch
@@ -36,9 +36,9 @@ internal static class ProblemText
             _ => UiText.Watch.AliveTo,
         };
         var since = problem.Since is { } start
-            ? UiText.Watch.For(TimeText.Of(TimeSpan.FromSeconds(Math.Max(1, (long)(now - start).TotalSeconds))))
+            ? UiText.Watch.Began(TimeText.Of(TimeSpan.FromSeconds(Math.Max(1, (long)(now - start).TotalSeconds))))
             : UiText.Watch.BeforeWatching;
-        return $"{UiText.Watch.Believers(belief, problem.Believers, problem.Observers)} {since}";
+        return $"{UiText.Watch.Believers(belief, problem.Believers, problem.Observers)}; {since}";
     }
 
     /// <summary>

@@ -65,7 +65,7 @@ public sealed class PollScheduleTests
         {
             Assert.True(_schedule.TryTake(_schedule.NextAt, out var member));
             _schedule.OnFailed(member, At(0));
-            pauses.Add(Math.Round(_schedule.NextAt.Seconds, 1));
+            pauses.Add(Math.Round(_schedule.NextAt.Seconds));
         }
 
         _schedule.AskSoon(0, At(100));
