@@ -105,8 +105,11 @@ public sealed record LabView : ClusterView
     /// <summary>The timeline of the current branch, and the list of branches.</summary>
     public TimelineView Timeline { get; init; } = new();
 
-    /// <summary>The messages in flight, while paused; earliest arrival first.</summary>
+    /// <summary>Up to 40 messages in flight, while paused; earliest arrival first.</summary>
     public IReadOnlyList<FlightView> InFlight { get; init; } = [];
+
+    /// <summary>Number of all messages in flight, while paused.</summary>
+    public int InFlightCount { get; init; }
 
     /// <summary>The moment when the newest value was set; the start of the run if none was.</summary>
     public Instant SetAt { get; init; }

@@ -30,7 +30,7 @@ public sealed class LabViewBuilder
         Log.Update(run.Log.Entries, run.Log.Forgotten, onlyIfRead: player.IsPlaying);
         var cluster = run.Cluster;
         var beliefs = run.Beliefs.Summarize();
-        return AddSelection(run, new LabView
+        var view = AddSelection(run, new LabView
         {
             Epoch = epoch,
             Now = cluster.Now,
@@ -67,7 +67,6 @@ public sealed class LabViewBuilder
             Curve = run.Curve.Points(cluster.Now, MaxCurvePoints),
             Disagreement = run.Disagreement.Points(cluster.Now, MaxCurvePoints),
             Timeline = TimelineView.Of(run),
-            InFlight = player.IsPlaying || player.IsSeeking ? [] : InFlight(cluster),
             Partitions = [.. cluster.Network.Partitions.Select(partition => new PartitionView(
                 partition.Name, [.. partition.Side.Order().Select(index => new NodeId(index))]))],
             LinksChanged = cluster.Network.Links.Count + cluster.Network.NodeLoss.Count,
@@ -83,6 +82,7 @@ public sealed class LabViewBuilder
             Scenario = cluster.Scenario,
             InitialScenario = run.Options,
         });
+        return player.IsPlaying || player.IsSeeking ? view : AddFlights(cluster, view);
     }
 
     private LabView AddSelection(LabRun run, LabView view)
@@ -151,7 +151,7 @@ public sealed class LabViewBuilder
         return rows;
     }
 
-    private static List<FlightView> InFlight(SimulatedCluster cluster)
+    private static LabView AddFlights(SimulatedCluster cluster, LabView view)
     {
         var flights = new List<FlightView>();
         foreach (var (flight, message) in cluster.InFlight())
@@ -161,7 +161,7 @@ public sealed class LabViewBuilder
 
         flights.Sort((left, right) => left.Flight.DueAt != right.Flight.DueAt
             ? left.Flight.DueAt.CompareTo(right.Flight.DueAt) : left.Flight.Id.CompareTo(right.Flight.Id));
-        return flights.Count <= MaxFlights ? flights : flights.GetRange(0, MaxFlights);
+        return view with { InFlight = [.. flights.Take(MaxFlights)], InFlightCount = flights.Count };
     }
 
     private static FlightView? FindFlight(LabRun run, long id)

@@ -62,7 +62,7 @@ public sealed partial class LabScreen : IDisposable
     [
         new(RightTab.Messages, UiText.Screen.Messages, TestIds.TabPrefix + "messages")
         {
-            Count = _view.Status == LabStatus.Live ? null : _view.InFlight.Count,
+            Count = _view.Status == LabStatus.Live ? null : _view.InFlightCount,
         },
         new(RightTab.Rules, UiText.Rules.Title, TestIds.TabPrefix + "rules")
         {

@@ -101,6 +101,8 @@ internal static partial class UiText
 
         public static string ByStart(string node) => $"the start of {node}";
 
+        public static string Listed(int listed, string all) => $"These are the next {listed} of {all} messages.";
+
         public static string Way(string from, string to) => $"{from} → {to}";
     }
 }

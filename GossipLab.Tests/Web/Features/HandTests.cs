@@ -16,6 +16,21 @@ namespace GossipLab.Tests.Web.Features;
 public sealed class HandTests : MudContext
 {
     [Fact]
+    public async Task A_long_list_of_messages_says_how_many_are_in_flight()
+    {
+        await using var lab = LabRig.Open(LabRig.Rumour(nodes: 200));
+        while (lab.View.InFlight.Count < 40 || lab.View.Counters.InFlight <= 40)
+        {
+            await lab.StepAsync(StepKind.Event);
+        }
+
+        var panel = Render<MessagesPanel>(parameters => parameters
+            .Add(one => one.Lab, lab).Add(one => one.View, lab.View).Add(one => one.Commands, CommandsOf(lab)));
+
+        Assert.Contains($"next 40 of {lab.View.Counters.InFlight} messages", panel.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_selected_message_can_be_dropped()
     {
         await using var lab = LabRig.Open();
