@@ -5,7 +5,7 @@ using GossipLab.Web.RealClusters.Nodes;
 
 namespace GossipLab.Tests.Membership;
 
-/// <summary>The example in docs/LIBRARY.md, with the packages that it packs.</summary>
+/// <summary>The example in README.md and docs/LIBRARY.md, with the packages that it packs.</summary>
 [RealTime]
 public sealed partial class LibrarySampleTests
 {
@@ -53,6 +53,7 @@ public sealed partial class LibrarySampleTests
         var project = Directory.CreateDirectory(Path.Combine(folder, "sample")).FullName;
         File.WriteAllText(Path.Combine(project, "sample.csproj"), CodeIn(document, "xml"));
         File.WriteAllText(Path.Combine(project, "Program.cs"), CodeIn(document, "csharp"));
+        Assert.Equal(CodeIn(document, "csharp"), CodeIn(Repository.Read("README.md"), "csharp"));
         return project;
     }
 
