@@ -7,6 +7,8 @@ namespace GossipLab.Core.Hosting.Memberlist;
 /// <content>Serf's messages. Other programs do not get them.</content>
 public sealed partial class MemberlistHost
 {
+    private const int MaxToldDirectly = 64;
+
     private bool _hasSerfTick;
     private bool _isLeaving;
 
@@ -123,12 +125,28 @@ public sealed partial class MemberlistHost
         _isLeaving = true;
         if (IsSerf)
         {
-            _serf.Leave();
+            TellDirectly(_serf.Leave());
             ScheduleSerfTick();
         }
         else
         {
             RunTurn((in turn) => _swim.Leave(turn));
+        }
+    }
+
+    // In a small cluster, gossip ends after one round. A member that it missed could hear of the death first, and
+    // report a failure.
+    private void TellDirectly(UserMessage message)
+    {
+        var roster = _swim.Roster;
+        var members = Enumerable.Range(0, roster.PlaceCount).Select(place => roster[place])
+            .Where(member => member != AddressBook.Self && roster.IsLive(member));
+        foreach (var member in members.Take(MaxToldDirectly))
+        {
+            if (AddressOf(member) is { } address)
+            {
+                _transport.Send(address, [message]);
+            }
         }
     }
 }

@@ -43,8 +43,8 @@ internal sealed class SerfMember(string self)
     /// <summary>Announces that the node joined the cluster.</summary>
     public void Join() => Announce(new SerfJoin(_time.Time, self));
 
-    /// <summary>Announces that the node leaves the cluster.</summary>
-    public void Leave() => _leave = Announce(new SerfLeave(_time.Next(), self, IsPruned: false));
+    /// <summary>Announces that the node leaves the cluster, and returns the announcement.</summary>
+    public UserMessage Leave() => _leave = Announce(new SerfLeave(_time.Next(), self, IsPruned: false));
 
     /// <summary>Whether the node announced its leave often enough.</summary>
     public bool IsLeaveSpread => _leave is not null && !Queue.Contains(_leave);
