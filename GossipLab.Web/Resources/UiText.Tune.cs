@@ -97,7 +97,8 @@ internal static partial class UiText
             + "encryption. Compression is not included: memberlist has it on by default, and it shortens full "
             + "exchanges to about a ninth. Full exchanges count with their average cost, because a run is often "
             + "shorter than the time between two of them. \"95 %\" is a confidence level: of 20 such statements about "
-            + "other clusters one may be wrong. Rates too low for the number of runs are not extrapolated.";
+            + "other clusters one may be wrong. Rates too low for the number of runs are not extrapolated. "
+            + "Simulated loss spares pings over TCP, so at high loss a real cluster has more false suspicions.";
 
         public const string SoFar = "So far:";
         public const string OpenMedian = "Open the median run, just before its crash";
