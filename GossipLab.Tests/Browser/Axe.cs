@@ -17,7 +17,11 @@ internal static class Axe
     /// <summary>Returns the serious and critical violations on the current page, each as a sentence.</summary>
     public static async Task<IReadOnlyList<string>> FindBarriersAsync(Visit visit)
     {
-        await visit.Page.EvaluateAsync(await File.ReadAllTextAsync(AxeCore));
+        if (!await visit.Page.EvaluateAsync<bool>("() => 'axe' in window"))
+        {
+            await visit.Page.EvaluateAsync(await File.ReadAllTextAsync(AxeCore));
+        }
+
         var found = await visit.Page.EvaluateAsync<JsonElement>(RunAndCondense);
         return [.. found.EnumerateArray().Select(one => one.GetString() ?? "")];
     }

@@ -55,20 +55,22 @@ internal static class FocusRings
     private const string Compare = """
         async ({ before, after, group }) => {
           const read = async png => {
-            const bytes = Uint8Array.from(atob(png), letter => letter.charCodeAt(0));
+            const text = atob(png), bytes = new Uint8Array(text.length);
+            for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
             const image = await createImageBitmap(new Blob([bytes]));
             const context = new OffscreenCanvas(image.width, image.height).getContext("2d");
             context.drawImage(image, 0, 0);
             return context.getImageData(0, 0, image.width, image.height);
           };
-          const [from, to] = [await read(before), await read(after)];
+          const [from, to] = [window.unfocused ??= await read(before), await read(after)];
+          const [old, now] = [from.data, to.data];
+          const differs = at => Math.abs(old[at] - now[at]) > 70;
           return groups[group].filter(({ left, top, right, bottom }) => {
             let changed = 0;
             for (let y = Math.max(0, Math.round(top)); y < Math.min(bottom, from.height); y++) {
               for (let x = Math.max(0, Math.round(left)); x < Math.min(right, from.width); x++) {
                 const at = 4 * (y * from.width + x);
-                const difference = [0, 1, 2].map(part => Math.abs(from.data[at + part] - to.data[at + part]));
-                if (Math.max(...difference) > 70) changed++;
+                if (differs(at) || differs(at + 1) || differs(at + 2)) changed++;
               }
             }
             return changed < 2 * (right - left + bottom - top - 20);

@@ -7,6 +7,25 @@ namespace GossipLab.Tests.Browser;
 /// <summary>A visitor with one page. Records all errors that a visitor should never see.</summary>
 internal sealed class Visit : IAsyncDisposable
 {
+    // Without a graphics card, a running lab takes 0.4 cores at 60 frames per second. Pages get 8, as on a slow device.
+    private const string SlowFrames = """
+        {
+          const request = requestAnimationFrame, waiting = new Map();
+          let last = 0, nextAt = 0, isPlanned = false;
+          const draw = now => {
+            [isPlanned, nextAt] = [false, now + 125];
+            for (const [id, callback] of [...waiting]) if (waiting.delete(id)) callback(now);
+          };
+          window.cancelAnimationFrame = id => waiting.delete(id);
+          window.requestAnimationFrame = callback => {
+            if (!isPlanned) setTimeout(() => request(draw), nextAt - performance.now());
+            isPlanned = true;
+            waiting.set(++last, callback);
+            return last;
+          };
+        }
+        """;
+
     private readonly IBrowserContext _context;
     private readonly Uri _server;
     private readonly ConcurrentQueue<string> _errors = new();
@@ -30,6 +49,7 @@ internal sealed class Visit : IAsyncDisposable
     public static async Task<Visit> BeginAsync(IBrowser browser, Uri server, VisitOptions options)
     {
         var context = await browser.NewContextAsync(options.ToContext());
+        await context.AddInitScriptAsync(SlowFrames);
         return new Visit(context, await context.NewPageAsync(), server);
     }
 

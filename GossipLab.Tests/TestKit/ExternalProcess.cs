@@ -31,6 +31,18 @@ internal static class ExternalProcess
         }
     }
 
+    /// <summary>
+    /// Makes all .NET programs that the tests start spend less time in the JIT compiler. They live for seconds, so only
+    /// their most frequent methods are worth optimizing.
+    /// </summary>
+    public static void StartFaster()
+    {
+        Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
+        Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "4000"); // hexadecimal
+        Environment.SetEnvironmentVariable("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0");
+    }
+
     /// <summary>Removes the environment variables that a test run sets for its own tools.</summary>
     public static ProcessStartInfo WithoutTestVariables(ProcessStartInfo start)
     {

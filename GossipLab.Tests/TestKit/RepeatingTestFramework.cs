@@ -25,6 +25,7 @@ public sealed class RepeatingTestFramework(string? configFile) : XunitTestFramew
         public override async ValueTask RunTestCases(IReadOnlyCollection<IXunitTestCase> testCases, IMessageSink sink,
             ITestFrameworkExecutionOptions options, CancellationToken cancellationToken)
         {
+            ExternalProcess.StartFaster();
             var attempts = new SecondAttempts(MaxSecondAttempts);
             IReadOnlyCollection<IXunitTestCase> tests = [.. testCases.Select(one => IsRealTime(one)
                 ? new RepeatableTestCase((XunitTestCase)one, attempts) : one)];
