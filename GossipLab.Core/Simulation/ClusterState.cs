@@ -1,6 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation.Tables;
+using GossipLab.Core.Simulation.Engine;
+using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Core.Simulation;
 

@@ -25,3 +25,11 @@ public interface IMessageObserver : IClusterObserver
     /// <param name="lostAt">Time at which the message is lost on its way, for drawing.</param>
     void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt);
 }
+
+/// <summary>A message on its way from one node to another.</summary>
+/// <param name="Id">Number of the message, counted over the whole run.</param>
+/// <param name="From">The node that sent the message.</param>
+/// <param name="To">The node that receives the message.</param>
+/// <param name="SentAt">Time at which the message was sent.</param>
+/// <param name="DueAt">Time at which the message arrives, or would have arrived if it is lost.</param>
+public readonly record struct Flight(long Id, NodeId From, NodeId To, Instant SentAt, Instant DueAt);

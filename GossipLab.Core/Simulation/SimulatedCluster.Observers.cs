@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Engine;
 
 namespace GossipLab.Core.Simulation;
 

@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Tables;
+using GossipLab.Core.Simulation.Engine;
+using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Core.Simulation;
 

@@ -3,7 +3,7 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Tables;
+using GossipLab.Core.Simulation.Engine.Tables;
 using GossipLab.Core.Simulation.Topology;
 
 namespace GossipLab.Core.Simulation;

@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Engine;
 using Timer = GossipLab.Core.Protocol.Timer;
 
 namespace GossipLab.Tests.Core.Simulation;

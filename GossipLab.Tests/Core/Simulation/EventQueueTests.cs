@@ -1,6 +1,7 @@
 using CsCheck;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Engine;
 
 namespace GossipLab.Tests.Core.Simulation;
 

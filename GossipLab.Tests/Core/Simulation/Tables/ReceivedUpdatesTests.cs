@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Tables;
+using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Tests.Core.Simulation.Tables;
 

@@ -3,7 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Tables;
+using GossipLab.Core.Simulation.Engine.Tables;
 using GossipLab.Tests.TestKit;
 using static GossipLab.Tests.TestKit.TestUpdates;
 

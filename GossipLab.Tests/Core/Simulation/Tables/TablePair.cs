@@ -1,7 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Tables;
+using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Tests.Core.Simulation.Tables;
 

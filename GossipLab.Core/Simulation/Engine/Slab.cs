@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
 /// A pool of values at fixed indexes. The index freed last is reused first, because it is still in the cache. A

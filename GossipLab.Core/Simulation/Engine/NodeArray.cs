@@ -1,7 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>The state of nodes that every event reads, separate from the rest and as compact as possible.</summary>
 internal sealed class NodeArray

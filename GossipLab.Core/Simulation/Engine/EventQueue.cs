@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
 /// The scheduled events in one total order: by time, target, source, and the order in which the source scheduled them.

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
 /// Event keys in order of time, in a hierarchical timing wheel (Varghese and Lauck 1987): near ones in slots of about a

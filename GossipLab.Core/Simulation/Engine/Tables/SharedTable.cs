@@ -2,7 +2,7 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// What one simulated node believes: the baseline of its cohort, except for the node's own differences. It gives the

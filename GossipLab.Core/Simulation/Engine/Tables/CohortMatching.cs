@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// Assigns nodes to the cohort that they share most with. Each side of a partition gets a cohort of its own, and

@@ -1,4 +1,4 @@
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>The sorted keys of the slot whose events are being handled.</summary>
 internal sealed class CurrentSlot

@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <content>Access to all waiting events, for checkpoints and views.</content>
 internal sealed partial class EventQueue
@@ -101,4 +101,21 @@ internal sealed partial class EventQueue
             }
         }
     }
+}
+
+/// <summary>The waiting events of a queue, in no particular order, as stored in a checkpoint.</summary>
+internal sealed record WaitingEvents
+{
+    public required FixedDelayQueue[] Queues { get; init; }
+
+    public required (EventKey Key, WaitingTimer Timer)[] Timers { get; init; }
+
+    public required (EventKey Key, FlyingMessage Message)[] Messages { get; init; }
+
+    /// <summary>Returns a copy with its own fixed-delay queues and membership updates.</summary>
+    public WaitingEvents Copy() => this with
+    {
+        Queues = Array.ConvertAll(Queues, static branch => branch.Copy()),
+        Messages = Array.ConvertAll(Messages, static waiting => (waiting.Key, waiting.Message.Copy())),
+    };
 }

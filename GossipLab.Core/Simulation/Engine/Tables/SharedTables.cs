@@ -2,7 +2,7 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// The membership tables of all nodes of a simulation. They need memory for differences, not for every pair of nodes:

@@ -1,4 +1,4 @@
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// A set of recent facts as bits of two words: the content of a packet, quick to compare with what a node has received.

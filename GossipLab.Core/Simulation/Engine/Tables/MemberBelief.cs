@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>What a node believes of one member, in 16 bytes. The default value means that nothing is known.</summary>
 internal readonly struct MemberBelief

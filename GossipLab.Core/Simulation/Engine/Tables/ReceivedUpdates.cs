@@ -1,7 +1,7 @@
 using System.Numerics;
 using GossipLab.Core.Primitives;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// Records which of the latest facts each node has received. A ring of words, each with 64 facts of one node. All nodes

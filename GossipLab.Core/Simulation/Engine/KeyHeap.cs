@@ -1,4 +1,4 @@
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
 /// A binary heap of keys, earliest first, for the few events that are due before the wheel's next slot.

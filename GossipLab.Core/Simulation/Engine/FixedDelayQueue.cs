@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
 /// The timers of one kind that all have the same delay. They come due in the order in which they were scheduled,

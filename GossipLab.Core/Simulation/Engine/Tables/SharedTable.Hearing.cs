@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <content>Recognizes updates that the node has already received: nine of ten.</content>
 internal sealed partial class SharedTable

@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
 /// A message on its way that will have no effect except on the counters. Nothing else in the run refers to it.

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// A group of nodes that believe almost the same: their baseline, and for each member the number of nodes that differ

@@ -1,7 +1,7 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// Stores the updates that the nodes of a simulation send each other, each one once: thousands of queues and packets

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// What many nodes believe of all members. Immutable: a change creates another baseline that shares all pages but one,

@@ -1,7 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation.Tables;
+namespace GossipLab.Core.Simulation.Engine.Tables;
 
 /// <summary>
 /// Addresses, metadata and versions of members; each combination is stored once. Number 0 is the default for simulated
