@@ -2,6 +2,7 @@ using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Checkpoints;
 
 namespace GossipLab.Benchmarks;
 
@@ -19,16 +20,26 @@ internal static class ComparedWorkloads
         Cluster = new TuningCluster { Nodes = 150, Loss = Ratio.Percent(2), SlowNodes = 3 },
     };
 
+    private static readonly Lazy<RunHistory> History = new(() =>
+    {
+        var history = new RunHistory(SwimWorkloads.WithChurn(1_000, TimeSpan.FromMinutes(10)), []);
+        history.RunUntil(Instant.Zero + TimeSpan.FromMinutes(10));
+        return history;
+    });
+
     private static readonly Dictionary<string, Func<int, Run>> All = new()
     {
         ["settings search, 150 nodes"] = SearchRun,
         ["SWIM LAN idle, 1,000 nodes"] = _ => Swim(SwimWorkloads.Idle(1_000), Settling, 30),
         ["SWIM LAN idle, 10,000 nodes"] = _ => Swim(SwimWorkloads.Idle(10_000), Settling, 5),
+        ["SWIM LAN idle, 100,000 nodes"] = _ => Swim(SwimWorkloads.Idle(100_000), Settling, 5),
         ["SWIM LAN, 1 %/min churn, 1,000 nodes"] = _ => Churn(1_000),
         ["SWIM LAN, 1 %/min churn, 10,000 nodes"] = _ => Churn(10_000),
         ["SWIM LAN, half / half partition, 1,000 nodes"] = _ => Swim(SwimWorkloads.WithPartition(1_000), Settling, 20),
         ["push to all, 1,000 nodes, with creation"] = seed => Push(1_000, seed),
         ["push to all, 10,000 nodes, with creation"] = seed => Push(10_000, seed),
+        ["push to all, 1,000,000 nodes, with creation"] = seed => Push(1_000_000, seed),
+        ["ten jumps within 10 min of churn, 1,000 nodes"] = Jumps,
     };
 
     /// <summary>The names of all workloads.</summary>
@@ -62,6 +73,18 @@ internal static class ComparedWorkloads
         var meter = Meter.Start();
         cluster.RunUntil(cluster.Now + TimeSpan.FromSeconds(seconds));
         return meter.Stop(cluster.Counters.Delivered, Instant.Zero);
+    }
+
+    private static Run Jumps(int seed)
+    {
+        var (history, rng) = (History.Value, new Rng((ulong)seed));
+        var meter = Meter.Start();
+        for (var jump = 0; jump < 10; jump++)
+        {
+            history.Travel(history.Branch, Destination.To(new Instant(rng.Below(history.Branch.Edge.At.Microseconds))));
+        }
+
+        return meter.Stop(history.Cluster.Counters.Delivered, Instant.Zero);
     }
 
     private static Run Push(int nodes, int seed)

@@ -12,6 +12,7 @@ namespace GossipLab.Benchmarks;
 internal static class EngineComparison
 {
     private const int MinRounds = 3;
+    private const int FirstWarmUpRun = 1_000;
 
     private const string Document = """
         # Comparison of two builds of the simulator
@@ -24,7 +25,7 @@ internal static class EngineComparison
         """;
 
     // The JIT compiler optimizes in the background while a workload repeats.
-    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(3);
 
     // Long workloads get fewer rounds.
     private static readonly TimeSpan MaxPerWorkload = TimeSpan.FromSeconds(20);
@@ -89,10 +90,11 @@ internal static class EngineComparison
 
     private static void Repeat(Func<string, int, (TimeSpan Cpu, long Bytes, long Delivered)> measure, string name)
     {
-        var used = TimeSpan.Zero;
-        for (var run = 0; used < WarmUp; run++)
+        // Other runs than the measured ones, so that no build profits from what it has stored.
+        var started = ThreadClock.Now;
+        for (var run = FirstWarmUpRun; ThreadClock.Now - started < WarmUp; run++)
         {
-            used += measure(name, run).Cpu;
+            measure(name, run);
         }
     }
 

@@ -26,6 +26,10 @@ internal struct RumorOrder
 
     private readonly int Room => _entries is null ? 0 : _entries.Length;
 
+    /// <summary>Returns the part of the array with at most the given number of entries that are sent next.</summary>
+    public readonly (Entry[]? Array, int First, int End) Next(int most) =>
+        (_entries, _first + Math.Max(0, Count - most), _first + Count);
+
     public void Add(in Entry entry) => Open(PlaceFor(entry.Key), 1)[0] = entry;
 
     /// <summary>
@@ -33,18 +37,15 @@ internal struct RumorOrder
     /// </summary>
     public readonly int PlaceOf(NodeId subject)
     {
-        // The queue rarely holds more than a packet, and the entries are adjacent in memory. An index would not be
-        // faster.
-        var entries = Entries;
-        for (var place = entries.Length - 1; place >= 0; place--)
+        // A vectorized search of all fields is faster than a loop over the subjects, which are the last of four.
+        var fields = MemoryMarshal.Cast<Entry, int>(Entries);
+        var place = fields.Length;
+        do
         {
-            if (entries[place].Subject == subject.Index)
-            {
-                return place;
-            }
+            place = fields[..place].LastIndexOf(subject.Index);
         }
-
-        return -1;
+        while (place >= 0 && place % 4 != 3);
+        return place >> 2;
     }
 
     public void RemoveAt(int place) => Close(place, 1);
@@ -160,7 +161,14 @@ internal struct RumorOrder
     private readonly int PlaceFor(ulong key)
     {
         var entries = Entries;
-        var (low, high) = (0, entries.Length);
+
+        // Most keys belong near the end, so the search goes back from there in growing steps.
+        var (low, high) = (entries.Length, entries.Length);
+        for (var step = 1; low > 0 && entries[low - 1].Key <= key; step *= 4)
+        {
+            (low, high) = (Math.Max(0, low - step), low - 1);
+        }
+
         while (low < high)
         {
             var middle = (low + high) >>> 1;
@@ -181,7 +189,7 @@ internal struct RumorOrder
 
         var from = _first + (isUpper ? place : 0);
         var to = isUpper ? from + length : from - length;
-        Array.Copy(_entries!, from, _entries!, to, isUpper ? Count - place : place); // reserved above
+        Move(from, to, isUpper ? Count - place : place);
         _first -= isUpper ? 0 : length;
         Count += length;
         return _entries.AsSpan(_first + place, length);
@@ -193,12 +201,20 @@ internal struct RumorOrder
         Count -= length;
         if (above <= place || Count <= Few)
         {
-            Array.Copy(_entries!, _first + place + length, _entries!, _first + place, above); // not null: not empty
+            Move(_first + place + length, _first + place, above);
         }
         else
         {
-            Array.Copy(_entries!, _first, _entries!, _first + length, place);
+            Move(_first, _first + length, place);
             _first += length;
+        }
+    }
+
+    private readonly void Move(int from, int to, int count)
+    {
+        if (count > 0)
+        {
+            _entries.AsSpan(from, count).CopyTo(_entries.AsSpan(to));
         }
     }
 
@@ -226,6 +242,7 @@ internal struct RumorOrder
     /// <param name="Key">The sort key; the lowest key is sent first.</param>
     /// <param name="Updates">The number of the update in the update store.</param>
     /// <param name="Subject">The number of the member that the update is about.</param>
+    [StructLayout(LayoutKind.Sequential)]
     internal readonly record struct Entry(ulong Key, int Updates, int Subject)
     {
         private const int TransmitsShift = 56;

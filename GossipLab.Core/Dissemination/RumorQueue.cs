@@ -97,7 +97,7 @@ public sealed class RumorQueue
     public bool Holds(NodeId subject) => PlaceOf(subject) >= 0;
 
     /// <summary>The entries that are sent next, at most one packet.</summary>
-    internal ReadOnlySpan<RumorOrder.Entry> NextEntries => _order.Entries[Math.Max(0, Count - MaxPerPacket)..];
+    internal (RumorOrder.Entry[]? Array, int First, int End) NextEntries => _order.Next(MaxPerPacket);
 
     /// <summary>Calls a function for each queued update.</summary>
     /// <param name="see">Receives the number of the update in the update store.</param>

@@ -22,6 +22,7 @@ public sealed class DenseTable : MemberTable
     private readonly int _maxMembers;
     private Record[] _records = [];
     private MemberMeta[] _metas = [];
+    private NumberMap<Suspicion> _suspicions;
 
     /// <summary>Creates an empty table.</summary>
     /// <param name="maxMembers">Member numbers must be lower than this.</param>
@@ -47,11 +48,19 @@ public sealed class DenseTable : MemberTable
         return true;
     }
 
-    internal override DenseTable Copy()
+    internal override ref Suspicion FindSuspicion(NodeId id) => ref _suspicions.Find(id.Index);
+
+    internal override void AddSuspicion(NodeId id, in Suspicion suspicion) => _suspicions.Put(id.Index, suspicion);
+
+    internal override void RemoveSuspicion(NodeId id) => _suspicions.Remove(id.Index);
+
+    /// <summary>Returns an independent copy of the table.</summary>
+    internal DenseTable Copy()
     {
         var copy = (DenseTable)MemberwiseClone();
         copy._records = [.. _records];
         copy._metas = [.. _metas];
+        copy._suspicions = _suspicions.Copy();
         return copy;
     }
 

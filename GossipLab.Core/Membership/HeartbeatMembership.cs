@@ -14,7 +14,7 @@ public sealed partial class HeartbeatMembership
     private readonly NodeId _self;
     private readonly NodeAddress _address;
     private readonly MembershipOptions _options;
-    private MemberTable _table;
+    private DenseTable _table;
     private JoinAttempts _join;
     private Instant[] _heardAt = [];
     private Instant _nextTick;

@@ -79,8 +79,16 @@ public abstract class MemberTable : IRoster
     {
     }
 
-    /// <summary>Returns an independent copy of the table.</summary>
-    internal abstract MemberTable Copy();
+    /// <summary>
+    /// Returns the running suspicion of a member, or a null reference. Valid until a suspicion is added or removed.
+    /// </summary>
+    internal abstract ref Suspicion FindSuspicion(NodeId id);
+
+    /// <summary>Adds the suspicion of a member that has none.</summary>
+    internal abstract void AddSuspicion(NodeId id, in Suspicion suspicion);
+
+    /// <summary>Removes the suspicion of a member that has one.</summary>
+    internal abstract void RemoveSuspicion(NodeId id);
 
     /// <summary>Returns the state of a member and the incarnation that it refers to.</summary>
     /// <param name="id">Any member, or <see cref="NodeId.None"/>.</param>
@@ -173,11 +181,10 @@ public abstract class MemberTable : IRoster
     /// <param name="reaped">Receives the removed records, sorted by member number.</param>
     public void Reap(Instant before, NodeId self, List<Member> reaped)
     {
-        var place = -1;
-        for (var gone = CountOf(MemberState.Dead) + CountOf(MemberState.Left); gone > 0; gone--)
+        foreach (var place in MayBeGone())
         {
-            place = NextGone(place);
-            if (TryFind(new NodeId(place), out var member) && member.Since < before && member.Id != self)
+            if (TryFind(new NodeId(place), out var member) && member.IsGone && member.Since < before
+                && member.Id != self)
             {
                 reaped.Add(member);
                 CountOut(member.State);
@@ -211,16 +218,8 @@ public abstract class MemberTable : IRoster
 
     private protected abstract void Erase(NodeId id);
 
-    /// <summary>Returns the next higher number of a dead or left member. Call only if such a member exists.</summary>
-    private protected virtual int NextGone(int place)
-    {
-        do
-        {
-            place++;
-        }
-        while (MarkOf(new NodeId(place)) <= (byte)MemberState.Suspect + 1);
-        return place;
-    }
+    /// <summary>Returns the numbers of all dead and left members, and possibly others, in ascending order.</summary>
+    private protected virtual IEnumerable<int> MayBeGone() => Enumerable.Range(0, PlaceCount);
 
     /// <summary>Adds members to the counters that are alive and whose records are stored elsewhere.</summary>
     private protected void AddAlive(int count, int places)

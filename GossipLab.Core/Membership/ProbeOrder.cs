@@ -1,4 +1,6 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -12,9 +14,15 @@ namespace GossipLab.Core.Membership;
 /// </summary>
 internal struct ProbeOrder
 {
+    private const int Group = 8;
+
     private Permutation _order;
     private int _length;
     private int _next;
+
+    // The numbers of the group of places that the next one belongs to, if they were computed.
+    private Numbers _numbers;
+    private bool _hasNumbers;
 
     /// <summary>
     /// Whether a probe tick is pending because it came while a probe was running. One tick is kept and further ones are
@@ -46,14 +54,14 @@ internal struct ProbeOrder
     {
         if (_length > 0)
         {
-            _order = new Permutation(key, _length);
+            (_order, _hasNumbers) = (new Permutation(key, _length), false);
         }
     }
 
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     public void SyncState(StateSerializer state)
     {
-        _order = _order.SyncState(state);
+        (_order, _hasNumbers) = (_order.SyncState(state), false);
         (_length, _next, HasPendingTick) = (state.Sync(_length), state.Sync(_next), state.Sync(HasPendingTick));
     }
 
@@ -66,22 +74,38 @@ internal struct ProbeOrder
     {
         while (_next < _length)
         {
-            // Up to every second place has no member.
-            var places = _length < 4 ? default : _order.Four(_next);
-            for (var lane = 0; lane < 4 && _next < _length; lane++)
+            var place = TakeNumber();
+            id = neighbors.IsEmpty ? new NodeId(place)
+                : place < neighbors.Length ? new NodeId(neighbors[place]) : NodeId.None;
+            if (id.Index < table.PlaceCount && table.Contains(id))
             {
-                var place = _length < 4 ? _order[_next] : (int)places[lane];
-                _next++;
-                id = neighbors.IsEmpty ? new NodeId(place)
-                    : place < neighbors.Length ? new NodeId(neighbors[place]) : NodeId.None;
-                if (table.Contains(id))
-                {
-                    return true;
-                }
+                return true;
             }
         }
 
         id = NodeId.None;
         return false;
+    }
+
+    private int TakeNumber()
+    {
+        if (_length < Group)
+        {
+            return _order[_next++];
+        }
+
+        if (_next % Group == 0 || !_hasNumbers)
+        {
+            _order.Eight(_next - _next % Group).CopyTo(_numbers);
+            _hasNumbers = true;
+        }
+
+        return (int)_numbers[_next++ % Group];
+    }
+
+    [InlineArray(Group)]
+    private struct Numbers
+    {
+        private uint _number;
     }
 }

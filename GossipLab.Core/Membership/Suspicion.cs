@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -8,89 +7,94 @@ namespace GossipLab.Core.Membership;
 /// <summary>A running suspicion of one member, with its accusers and its deadline.</summary>
 internal struct Suspicion
 {
+    // Enough for the LAN settings. The accusers after these are in a table that all suspicions of a node share.
     private const int FewAccusers = 3;
 
-    // Small fields, so that the suspicions of a node are close together in memory.
-    private TimeSpan _shortest;
-    private NodeId[]? _all;
     private FirstAccusers _first;
-    private ushort _timesLonger;
+    private ushort _scale;
     private byte _wanted;
     private byte _confirmations;
 
     /// <summary>Starts a suspicion with its first accuser.</summary>
-    /// <param name="suspect">
-    /// The update with the accusation. A repeated accusation by the same member does not count as a confirmation.
-    /// </param>
+    /// <param name="accuser">The accuser. Its repeated accusations do not count as confirmations.</param>
     /// <param name="started">The start time.</param>
-    /// <param name="span">The timeout; the maximum is a multiple of the minimum.</param>
-    /// <param name="token">The token of the timer.</param>
-    public Suspicion(in MemberUpdate suspect, Instant started, SuspicionTimeout span, uint token)
+    /// <param name="options">The settings.</param>
+    /// <param name="members">The number of known members. Later changes do not affect the timeout.</param>
+    public Suspicion(NodeId accuser, Instant started, MembershipOptions options, int members)
     {
-        _first[0] = suspect.From;
-        _all = span.Wanted < FewAccusers ? null : new NodeId[span.Wanted + 1];
-        if (_all is not null)
-        {
-            _all[0] = suspect.From;
-        }
-
-        (_shortest, _timesLonger) = (span.Min, (ushort)(span.Max.Ticks / span.Min.Ticks));
-        _wanted = (byte)span.Wanted;
+        _first[0] = accuser;
+        _scale = (ushort)SuspicionTimeout.ScaleFor(members);
+        _wanted = (byte)SuspicionTimeout.WantedFor(options, members);
         Started = started;
-        Token = token;
     }
 
     public Instant Started { get; private set; }
 
     /// <summary>Distinguishes the current timer from timers that were set before the suspicion was shortened.</summary>
-    public uint Token { get; private set; }
+    public uint Token { get; set; }
 
     public readonly int Confirmations => _confirmations;
 
     public readonly int Wanted => _wanted;
 
-    public readonly Instant Deadline =>
-        Started + new SuspicionTimeout(_shortest, new TimeSpan(_shortest.Ticks * _timesLonger), _wanted)
-            .After(Confirmations);
+    /// <summary>Returns the time until which the suspect can refute.</summary>
+    public readonly Instant Deadline(MembershipOptions options) =>
+        Started + SuspicionTimeout.Of(options, _scale, _wanted).After(Confirmations);
 
-    /// <summary>The accusers in the order in which they were received.</summary>
-    [UnscopedRef]
-    public readonly ReadOnlySpan<NodeId> Accusers =>
-        _all is null ? ((ReadOnlySpan<NodeId>)_first)[..(Confirmations + 1)] : _all.AsSpan(0, Confirmations + 1);
+    /// <summary>Returns an accuser.</summary>
+    /// <param name="subject">The suspect.</param>
+    /// <param name="index">0 to <see cref="Confirmations"/>, in the order of the accusations.</param>
+    /// <param name="further">The node's table of further accusers.</param>
+    public readonly NodeId Accuser(NodeId subject, int index, in NumberMap<NodeId> further) =>
+        index < FewAccusers ? _first[index] : further.Find(KeyOf(subject, index));
 
     /// <summary>Adds a confirmation by another accuser.</summary>
-    /// <param name="from">The accuser.</param>
-    /// <param name="token">The token of the timer for the earlier deadline.</param>
+    /// <param name="suspect">The accusation.</param>
+    /// <param name="further">The node's table of further accusers.</param>
     /// <returns>Whether it counted: the accuser is new and confirmations still shorten the suspicion.</returns>
-    public bool Confirm(NodeId from, uint token)
+    public bool Confirm(in MemberUpdate suspect, ref NumberMap<NodeId> further)
     {
-        if (Confirmations >= Wanted || Accusers.Contains(from))
+        if (Confirmations >= Wanted)
         {
             return false;
         }
 
-        _confirmations++;
-        if (_all is null)
+        for (var index = 0; index <= Confirmations; index++)
         {
-            _first[Confirmations] = from;
+            if (Accuser(suspect.Subject, index, further) == suspect.From)
+            {
+                return false;
+            }
+        }
+
+        if (++_confirmations < FewAccusers)
+        {
+            _first[Confirmations] = suspect.From;
         }
         else
         {
-            _all[Confirmations] = from;
+            further.Put(KeyOf(suspect.Subject, Confirmations), suspect.From);
         }
 
-        Token = token;
         return true;
+    }
+
+    /// <summary>Removes the accusers of a suspicion that ends from the node's table of further accusers.</summary>
+    public readonly void RemoveAccusers(NodeId subject, ref NumberMap<NodeId> further)
+    {
+        for (var index = FewAccusers; index <= Confirmations; index++)
+        {
+            further.Remove(KeyOf(subject, index));
+        }
     }
 
     /// <summary>Returns the suspicion after its state was written to a serializer or read from one.</summary>
     public readonly Suspicion SyncState(StateSerializer state)
     {
         var passed = this;
-        (passed._shortest, passed._timesLonger) = (state.Sync(_shortest), (ushort)state.Sync(_timesLonger));
+        passed._scale = (ushort)state.Sync(_scale);
         (passed.Started, passed.Token) = (state.Sync(Started), state.Sync(Token));
         (passed._wanted, passed._confirmations) = ((byte)state.Sync(_wanted), (byte)state.Sync(_confirmations));
-        passed._all = state.Sync(_all, static all => [.. all]);
         foreach (ref var accuser in (Span<NodeId>)passed._first)
         {
             accuser = new NodeId(state.Sync(accuser.Index));
@@ -98,6 +102,9 @@ internal struct Suspicion
 
         return passed;
     }
+
+    // Member numbers are below 2^20.
+    private static int KeyOf(NodeId subject, int index) => subject.Index << 8 | index;
 
     [InlineArray(FewAccusers)]
     private struct FirstAccusers

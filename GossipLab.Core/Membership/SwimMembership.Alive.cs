@@ -90,7 +90,7 @@ public sealed partial class SwimMembership
     private void Revive<TEffects>(in Turn<TEffects> turn, in MemberUpdate alive, in Member before, bool isKnown)
         where TEffects : struct, IEffects
     {
-        _suspicions.End(alive.Subject);
+        RemoveSuspicion(alive.Subject);
         _optional?.Failed.Remove(alive.Subject);
         _table.Set(before with
         {

@@ -30,9 +30,7 @@ public sealed partial class SwimMembership
     private void DeclareDead<TEffects>(in Turn<TEffects> turn, in MemberUpdate dead, in Member member, Rule rule)
         where TEffects : struct, IEffects
     {
-        var lasted = _suspicions.TryFind(dead.Subject, out var suspicion)
-            ? turn.Now - suspicion.Started : TimeSpan.Zero;
-        _suspicions.End(dead.Subject);
+        var lasted = turn.Now - (RemoveSuspicion(dead.Subject) ?? turn.Now);
         _table.Set(member with { State = dead.State, Incarnation = dead.Incarnation, Since = turn.Now });
         if (dead.State == MemberState.Dead && _options.ReconnectInterval > TimeSpan.Zero)
         {

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -6,6 +7,9 @@ namespace GossipLab.Core.Membership;
 /// <content>Handling of suspicions: memberlist's suspectNode, and the end of a suspicion.</content>
 public sealed partial class SwimMembership
 {
+    private NumberMap<NodeId> _furtherAccusers;
+    private uint _lastSuspicionToken;
+
     private void HandleSuspect<TEffects>(in Turn<TEffects> turn, in MemberUpdate suspect)
         where TEffects : struct, IEffects
     {
@@ -22,10 +26,10 @@ public sealed partial class SwimMembership
             return;
         }
 
-        var running = _suspicions.PlaceOf(suspect.Subject);
-        if (running >= 0)
+        ref var running = ref _table.FindSuspicion(suspect.Subject);
+        if (!Unsafe.IsNullRef(ref running))
         {
-            Confirm(turn, ref _suspicions.At(running), suspect);
+            Confirm(turn, ref running, suspect);
         }
         else if (state == MemberState.Alive && suspect.Subject == _self)
         {
@@ -42,9 +46,9 @@ public sealed partial class SwimMembership
     {
         _table.TryFind(suspect.Subject, out var member);
         _table.Set(member with { State = MemberState.Suspect, Incarnation = suspect.Incarnation, Since = turn.Now });
-        var span = SuspicionTimeout.For(_options, _table.Count);
-        ref var suspicion = ref _suspicions.Start(suspect, turn.Now, span);
-        var lasts = suspicion.Deadline - turn.Now;
+        var suspicion = new Suspicion(suspect.From, turn.Now, _options, _table.Count) { Token = ++_lastSuspicionToken };
+        _table.AddSuspicion(suspect.Subject, suspicion);
+        var lasts = suspicion.Deadline(_options) - turn.Now;
         turn.Report(NodeEvent.OfBelief(Rule.SuspectAccepted, suspect, Microseconds(lasts)));
         turn.After(lasts, new Timer(TimerKind.Suspicion, suspicion.Token, suspect.Subject));
         Spread(turn, suspect);
@@ -54,12 +58,13 @@ public sealed partial class SwimMembership
     private void Confirm<TEffects>(in Turn<TEffects> turn, ref Suspicion suspicion, in MemberUpdate suspect)
         where TEffects : struct, IEffects
     {
-        if (!suspicion.Confirm(suspect.From, _suspicions.NextToken()))
+        if (!suspicion.Confirm(suspect, ref _furtherAccusers))
         {
             return;
         }
 
-        var left = suspicion.Deadline - turn.Now;
+        suspicion.Token = ++_lastSuspicionToken;
+        var left = suspicion.Deadline(_options) - turn.Now;
         left = left < TimeSpan.Zero ? TimeSpan.Zero : left;
         turn.Report(NodeEvent.Of(NodeEventKind.Upkeep, Rule.SuspectConfirmed, suspect.Subject, suspicion.Confirmations,
             suspect.From) with
@@ -68,16 +73,32 @@ public sealed partial class SwimMembership
         Spread(turn, suspect);
     }
 
-    /// <summary>
-    /// Returns whether a timer still has an effect. Only checked for suspicion timers; all others return true.
-    /// </summary>
-    internal bool NeedsTimer(in Timer timer) => timer.Kind != TimerKind.Suspicion
-        || (_suspicions.TryFind(timer.Subject, out var suspicion) && suspicion.Token == timer.Token);
+    /// <summary>Returns whether a suspicion timer is the latest one of a running suspicion.</summary>
+    internal bool IsCurrent(in Timer timer) => FindSuspicion(timer.Subject)?.Token == timer.Token;
+
+    private Suspicion? FindSuspicion(NodeId subject)
+    {
+        ref var running = ref _table.FindSuspicion(subject);
+        return Unsafe.IsNullRef(ref running) ? null : running;
+    }
+
+    // Returns the start time of the suspicion, if there was one.
+    private Instant? RemoveSuspicion(NodeId subject)
+    {
+        if (FindSuspicion(subject) is not { } suspicion)
+        {
+            return null;
+        }
+
+        suspicion.RemoveAccusers(subject, ref _furtherAccusers);
+        _table.RemoveSuspicion(subject);
+        return suspicion.Started;
+    }
 
     private void EndSuspicion<TEffects>(in Turn<TEffects> turn, in Timer timer)
         where TEffects : struct, IEffects
     {
-        if (NeedsTimer(timer) && _table.TryFind(timer.Subject, out var member))
+        if (IsCurrent(timer) && _table.TryFind(timer.Subject, out var member))
         {
             var dead = MemberUpdate.Dead(timer.Subject, member.Incarnation, _self);
             DeclareDead(turn, dead, member, Rule.SuspicionTimeout);

@@ -48,10 +48,11 @@ public sealed partial class SwimMembership
         (IsLeaving, HasLeft) = (state.Sync(IsLeaving), state.Sync(HasLeft));
         _order.SyncState(state);
         _probe.SyncState(state);
-        _suspicions.SyncState(state);
+        _lastSuspicionToken = state.Sync(_lastSuspicionToken);
+        _furtherAccusers.SyncState(state, static (state, accuser) => new NodeId(state.Sync(accuser.Index)));
         _rumors = RumorQueue.SyncState(state, _rumors, _table.Updates);
         _optional = OptionalMembershipState.SyncState(state, _optional);
-        _table = withTable ? state.Sync(_table, static table => table.Copy())! : _table; // never null
+        _table = withTable ? state.Sync((DenseTable)_table, static table => table.Copy())! : _table; // never null
     }
 
     private static Instant? OrNever(Instant next) => next == Instant.Max ? null : next;
@@ -62,11 +63,22 @@ public sealed partial class SwimMembership
         return Array.ConvertAll(members, member => new MemberView(member, ViewOfSuspicion(member.Id)));
     }
 
-    private SuspicionView? ViewOfSuspicion(NodeId subject) =>
-        _suspicions.TryFind(subject, out var suspicion)
-            ? new SuspicionView(suspicion.Started, suspicion.Deadline, suspicion.Confirmations, suspicion.Wanted,
-                suspicion.Accusers.ToArray())
-            : null;
+    private SuspicionView? ViewOfSuspicion(NodeId subject)
+    {
+        if (FindSuspicion(subject) is not { } suspicion)
+        {
+            return null;
+        }
+
+        var accusers = new NodeId[suspicion.Confirmations + 1];
+        for (var index = 0; index < accusers.Length; index++)
+        {
+            accusers[index] = suspicion.Accuser(subject, index, _furtherAccusers);
+        }
+
+        return new SuspicionView(
+            suspicion.Started, suspicion.Deadline(_options), suspicion.Confirmations, suspicion.Wanted, accusers);
+    }
 
     private ProbeView? ViewOfProbe() => !_probe.IsRunning ? null : new ProbeView
     {

@@ -20,7 +20,6 @@ public sealed partial class SwimMembership
     private readonly MembershipOptions _options;
     private MemberTable _table;
     private LocalHealth _health;
-    private SuspicionTable _suspicions;
     private RumorQueue? _rumors;
     private OptionalMembershipState? _optional;
     private uint _sequence;
@@ -34,7 +33,11 @@ public sealed partial class SwimMembership
     public SwimMembership(NodeId self, NodeAddress address, MembershipOptions options, MemberTable? table = null)
     {
         ArgumentNullException.ThrowIfNull(options);
-        options.Validate();
+        if (table is null or DenseTable)
+        {
+            options.Validate(); // A simulation validates them once for all its nodes.
+        }
+
         _self = self;
         Address = address;
         _options = options;
@@ -86,8 +89,7 @@ public sealed partial class SwimMembership
 
     /// <summary>Returns the time until which a suspect can refute; null for other members.</summary>
     /// <param name="id">Any member, or <see cref="NodeId.None"/>.</param>
-    public Instant? SuspicionDeadline(NodeId id) =>
-        _suspicions.TryFind(id, out var suspicion) ? suspicion.Deadline : null;
+    public Instant? SuspicionDeadline(NodeId id) => FindSuspicion(id)?.Deadline(_options);
 
     /// <summary>Starts the node: it announces itself and begins to probe. Must be the first call.</summary>
     /// <param name="turn">The turn.</param>

@@ -12,8 +12,6 @@ namespace GossipLab.Core.Nodes;
 /// </summary>
 public sealed partial class GossipNode
 {
-    // The fields are stored in this order. A tick reads the fields up to the current value in the store, which is two
-    // or three cache lines.
     private readonly GossipNodeOptions _options;
     private readonly SwimMembership? _swim;
     private OptionalNodeState? _optional;
@@ -143,10 +141,6 @@ public sealed partial class GossipNode
         _swim?.Fire(turn, timer);
         Heartbeat?.Fire(turn, timer);
     }
-
-    /// <summary>Returns whether a timer still has an effect. If not, firing it would change nothing.</summary>
-    /// <param name="timer">The timer as it was requested.</param>
-    internal bool NeedsTimer(in Timer timer) => _swim?.NeedsTimer(timer) ?? true;
 
     /// <summary>
     /// Returns whether a push of the value that a node already holds has no effect except a report. This is true if the

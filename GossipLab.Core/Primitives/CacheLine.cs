@@ -25,6 +25,17 @@ internal static unsafe class CacheLine
         }
     }
 
+    /// <summary>Prefetches an element of an array without reading the array's length.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static void FetchElement<T>(T[] array, int index)
+    {
+        if (Sse.IsSupported)
+        {
+            // The elements follow the pointer to the type and the length.
+            Sse.Prefetch0((byte*)Unsafe.As<T[], nint>(ref array) + 2 * sizeof(nint) + (nint)index * Unsafe.SizeOf<T>());
+        }
+    }
+
     /// <summary>Prefetches all cache lines of a span.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static void FetchAll<T>(ReadOnlySpan<T> values)

@@ -61,12 +61,34 @@ internal struct NumberMap<TValue>
         return At(entries, place).Key == 0 ? -1 : place;
     }
 
-    /// <summary>Prefetches the memory where the number is stored or would be stored.</summary>
-    public readonly void Prefetch(int number)
+    /// <summary>Returns the value of a number, or a null reference. Valid until the next change.</summary>
+    public readonly ref TValue Find(int number) =>
+        ref PlaceOf(number) is >= 0 and var place ? ref At(place) : ref Unsafe.NullRef<TValue>();
+
+    /// <summary>Adds all numbers to a list, in the order of their slots.</summary>
+    public readonly void AddNumbers(List<int> numbers)
     {
-        if (_entries is { } entries)
+        foreach (ref readonly var entry in _entries.AsSpan())
         {
-            CacheLine.FetchAll(new ReadOnlySpan<Entry>(ref At(entries, Home(number))));
+            if (entry.Key != 0)
+            {
+                numbers.Add(entry.Key - 1);
+            }
+        }
+    }
+
+    /// <summary>Removes all entries.</summary>
+    public void Clear() => Reset(0);
+
+    /// <summary>Removes all entries and makes room for the given number of new ones.</summary>
+    public void Reset(int capacity)
+    {
+        var length = capacity == 0 ? 0 : (int)BitOperations.RoundUpToPowerOf2((uint)(capacity * 4 / 3 + 2));
+        (Count, _entries) = (0, Length >= length && Length <= Math.Max(KeptWhenEmpty, 2 * length) ? _entries : null);
+        _entries.AsSpan().Clear();
+        if (Length < length)
+        {
+            Resize(length);
         }
     }
 

@@ -1,3 +1,6 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+
 namespace GossipLab.Core.Primitives;
 
 /// <summary>
@@ -11,10 +14,39 @@ internal struct NumberSet
 
     /// <summary>Returns whether the set contains a number.</summary>
     /// <param name="number">At least 0.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly bool Contains(int number)
     {
         var word = number >> WordBits;
-        return _words is { } words && word < words.Length && (words[word] >> number & 1) != 0;
+        return _words is { } words && (uint)word < (uint)words.Length && (words[word] >> number & 1) != 0;
+    }
+
+    /// <summary>Returns the lowest number of the set above the given one; -1 if there is none.</summary>
+    /// <param name="number">At least -1.</param>
+    public readonly int After(int number)
+    {
+        var words = _words.AsSpan();
+        var mask = ulong.MaxValue << number + 1;
+        for (var word = number + 1 >> WordBits; word < words.Length; word++, mask = ulong.MaxValue)
+        {
+            if ((words[word] & mask) != 0)
+            {
+                return (word << WordBits) + BitOperations.TrailingZeroCount(words[word] & mask);
+            }
+        }
+
+        return -1;
+    }
+
+    /// <summary>Writes the set to a serializer, or reads it from one.</summary>
+    public void SyncState(StateSerializer state)
+    {
+        var length = state.Sync(_words?.Length ?? 0);
+        _words = state.IsReading ? new ulong[length] : _words;
+        foreach (ref var word in _words.AsSpan())
+        {
+            word = (ulong)state.Sync((long)word);
+        }
     }
 
     /// <summary>Adds a number to the set.</summary>

@@ -46,21 +46,20 @@ public readonly struct Permutation
         }
     }
 
-    /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     /// <summary>
-    /// Returns the numbers at four consecutive places, which takes little longer than one. Only for permutations of
+    /// Returns the numbers at eight consecutive places, which takes little longer than one. Only for permutations of
     /// 4, 8, 16, ... numbers.
     /// </summary>
     /// <param name="place">The first place; places after the last have any number.</param>
-    internal Vector128<uint> Four(int place)
+    internal Vector256<uint> Eight(int place)
     {
-        var mask = Vector128.Create((1u << _bits) - 1);
+        var mask = Vector256.Create((1u << _bits) - 1);
         var half = _bits / 2;
-        var numbers = Vector128.Create((uint)place) + Vector128.Create(0u, 1, 2, 3);
+        var numbers = Vector256.Create((uint)place) + Vector256.Create(0u, 1, 2, 3, 4, 5, 6, 7);
         var key = _key;
         for (var round = 0; round < Rounds; round++)
         {
-            numbers = (numbers * Vector128.Create((uint)key | 1) + Vector128.Create((uint)(key >> 32))) & mask;
+            numbers = (numbers * Vector256.Create((uint)key | 1) + Vector256.Create((uint)(key >> 32))) & mask;
             numbers ^= numbers >>> half;
             key = KeyedRandom.Mix(key + 0x9E3779B97F4A7C15);
         }
@@ -68,6 +67,7 @@ public readonly struct Permutation
         return numbers;
     }
 
+    /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     internal Permutation SyncState(StateSerializer state) =>
         new((ulong)state.Sync((long)_key), state.Sync(_count), state.Sync(_bits));
 

@@ -29,6 +29,9 @@ internal sealed class StateSerializer
     /// <summary>Whether the serializer reads stored state.</summary>
     public bool IsReading { get; }
 
+    /// <summary>Size of the numbers that were written, in bytes. Copied objects are not included.</summary>
+    public int Bytes => _place;
+
     /// <summary>
     /// Returns a serializer that reads the stored state from the start. Can be called any number of times.
     /// </summary>

@@ -14,6 +14,9 @@ public struct Message
 
     private Message(MessageKind kind, in VersionedValue value) => (Kind, Value) = (kind, value);
 
+    private Message(MessageKind kind, NodeId subject, uint sequence, MemberUpdates updates) =>
+        (Kind, Subject, Sequence, Updates) = (kind, subject, sequence, updates);
+
     /// <summary>The kind of the message.</summary>
     public MessageKind Kind { readonly get; private set; }
 
@@ -76,7 +79,7 @@ public struct Message
 
     /// <summary>Creates a ping. The receiver checks that it is the subject.</summary>
     public static Message Ping(NodeId subject, uint sequence, MemberUpdates updates = default) =>
-        new(MessageKind.Ping) { Subject = subject, Sequence = sequence, Updates = updates };
+        new(MessageKind.Ping, subject, sequence, updates);
 
     /// <summary>Creates a ping of a suspect. It carries only the suspicion.</summary>
     public static Message PingSuspect(in MemberUpdate suspicion, uint sequence) => new(MessageKind.Ping)
@@ -89,7 +92,7 @@ public struct Message
 
     /// <summary>Creates the answer to a ping, or to a ping request whose subject answered.</summary>
     public static Message Ack(uint sequence, MemberUpdates updates = default) =>
-        new(MessageKind.Ack) { Sequence = sequence, Updates = updates };
+        new(MessageKind.Ack, default, sequence, updates);
 
     /// <summary>Creates a request to ping the subject.</summary>
     public static Message PingRequest(NodeId subject, uint sequence, bool wantsNack, MemberUpdates updates = default) =>
@@ -99,7 +102,7 @@ public struct Message
     public static Message Nack(uint sequence) => new(MessageKind.Nack) { Sequence = sequence };
 
     /// <summary>Creates a message that carries only membership updates.</summary>
-    public static Message Gossip(MemberUpdates updates) => new(MessageKind.Gossip) { Updates = updates };
+    public static Message Gossip(MemberUpdates updates) => new(MessageKind.Gossip, default, 0, updates);
 
     /// <summary>Creates a push/pull request with all records of the sender.</summary>
     public static Message SyncRequest(MemberUpdates records, bool joins) =>

@@ -42,7 +42,7 @@ public readonly record struct MemberMeta(string? Text)
 public readonly record struct ProtocolVersions(byte Min, byte Max, byte Spoken)
 {
     /// <summary>The versions that memberlist announces today: supports 1 to 5, sends 2.</summary>
-    public static readonly ProtocolVersions Current = new(1, 5, 2);
+    public static ProtocolVersions Current => new(1, 5, 2);
 
     /// <summary>Whether the message contained versions.</summary>
     public bool IsStated => this != default;

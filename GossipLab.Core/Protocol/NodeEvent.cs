@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace GossipLab.Core.Protocol;
 
 /// <summary>Category of an event, for filters and markers.</summary>
@@ -46,6 +48,7 @@ public readonly record struct NodeEvent(
             value);
 
     /// <summary>Creates an event of any other kind.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static NodeEvent Of(NodeEventKind kind, Rule rule, NodeId subject, long number = 0, NodeId? from = null) =>
         new(kind, rule, subject, from ?? NodeId.None, MemberState.Alive, number, 0);
 }

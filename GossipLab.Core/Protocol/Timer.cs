@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace GossipLab.Core.Protocol;
 
 /// <summary>Purpose of a timer.</summary>
@@ -61,5 +63,6 @@ public enum TimerKind : byte
 public readonly record struct Timer(TimerKind Kind, uint Token, NodeId Subject)
 {
     /// <summary>Creates a timer without a subject.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Timer Of(TimerKind kind, uint token = 0) => new(kind, token, NodeId.None);
 }

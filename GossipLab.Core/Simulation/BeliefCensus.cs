@@ -1,6 +1,8 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Core.Simulation;
 
@@ -13,7 +15,7 @@ namespace GossipLab.Core.Simulation;
 public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
 {
     // Holds only the pairs whose observer does not believe the subject alive.
-    private readonly Dictionary<(int Observer, int Subject), BeliefCount> _beliefs = [];
+    private MemberColumns<Belief> _beliefs = new();
     private readonly List<Tally> _bySubject = [];
     private readonly Dictionary<int, Instant> _startedAt = [];
 
@@ -64,8 +66,7 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
     /// while the node believes the member alive or suspects it.
     /// </summary>
     public Instant? MissingSince(NodeId observer, NodeId subject) =>
-        _beliefs.TryGetValue((observer.Index, subject.Index), out var belief) && belief.IsMissing
-            ? belief.Since : null;
+        BeliefOf(observer.Index, subject.Index) is { IsMissing: true } belief ? belief.Since : null;
 
     /// <summary>Returns the time of a node's last restart; zero for a node that was never restarted.</summary>
     public Instant StartedAt(NodeId node) => _startedAt.GetValueOrDefault(node.Index, Instant.Zero);
@@ -120,7 +121,7 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
 
         if (command is KillNode or RestartNode)
         {
-            for (var subject = 0; subject < _bySubject.Count; subject++)
+            for (var subject = -1; (subject = _beliefs.NextMember(stamp.Node.Index, subject)) >= 0;)
             {
                 Change((stamp.Node.Index, subject), MemberState.Alive, stamp.At);
             }
@@ -130,13 +131,9 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
     /// <inheritdoc/>
     public ObserverState Save()
     {
-        var beliefs = new ((int, int), BeliefCount)[_beliefs.Count];
-        var place = 0;
-        foreach (var (pair, state) in _beliefs)
-        {
-            beliefs[place++] = (pair, state);
-        }
-
+        var beliefs = new StateSerializer();
+        _beliefs.SyncState(beliefs, Belief.Sync);
+        beliefs.TrimExcess();
         return new State(
             beliefs, [.. _bySubject], [.. _startedAt], (Suspicions, Deaths),
             (FalseSuspicions, FalseDeaths, Refutations));
@@ -146,12 +143,8 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
     public void Restore(ObserverState state)
     {
         var saved = (State)state;
-        _beliefs.Clear();
-        foreach (var (pair, belief) in saved.Beliefs)
-        {
-            _beliefs.Add(pair, belief);
-        }
-
+        _beliefs = new();
+        _beliefs.SyncState(saved.Beliefs.CreateReader(), Belief.Sync);
         _bySubject.Clear();
         _bySubject.AddRange(saved.BySubject);
         _startedAt.Clear();
@@ -171,7 +164,7 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
             _bySubject.Add(default);
         }
 
-        var before = _beliefs.GetValueOrDefault(pair, new BeliefCount(MemberState.Alive, at));
+        var before = BeliefOf(pair.Observer, pair.Subject);
         if (before.State == state)
         {
             return false;
@@ -179,11 +172,16 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
 
         if (state == MemberState.Alive)
         {
-            _beliefs.Remove(pair);
+            _beliefs.Remove(pair.Observer, pair.Subject);
+        }
+        else if (before.State == MemberState.Alive)
+        {
+            _beliefs.MakeRoomFor(pair.Observer);
+            _beliefs.Add(pair.Observer, pair.Subject, new Belief(state, at));
         }
         else
         {
-            _beliefs[pair] = new BeliefCount(state, before.IsMissing ? before.Since : at);
+            _beliefs.Find(pair.Observer, pair.Subject) = new Belief(state, before.IsMissing ? before.Since : at);
         }
 
         var (old, now) = (Tally.Of(before.State), Tally.Of(state));
@@ -193,10 +191,20 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
         return true;
     }
 
+    private Belief BeliefOf(int observer, int subject)
+    {
+        ref var belief = ref _beliefs.Find(observer, subject);
+        return Unsafe.IsNullRef(ref belief) ? new Belief(MemberState.Alive, Instant.Zero) : belief;
+    }
+
     // A null state means that the observer forgot the member.
-    private readonly record struct BeliefCount(MemberState? State, Instant Since)
+    private readonly record struct Belief(MemberState? State, Instant Since)
     {
         public bool IsMissing => State is not (MemberState.Alive or MemberState.Suspect);
+
+        public static Belief Sync(StateSerializer state, Belief belief) => new(
+            state.Sync((int?)belief.State ?? -1) is >= 0 and var known ? (MemberState)known : null,
+            state.Sync(belief.Since));
     }
 
     private readonly record struct Tally(int Suspecting, int BelievingDead, int Forgetting)
@@ -210,10 +218,10 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
     }
 
     private sealed record State(
-        ((int Observer, int Subject) Pair, BeliefCount Belief)[] Beliefs, Tally[] BySubject,
+        StateSerializer Beliefs, Tally[] BySubject,
         KeyValuePair<int, Instant>[] StartedAt, (int Suspicions, int Deaths) Now,
         (long FalseSuspicions, long FalseDeaths, long Refutations) Totals)
-        : ObserverState(96 + 24L * Beliefs.Length + 12L * BySubject.Length + 16L * StartedAt.Length);
+        : ObserverState(96 + Beliefs.Bytes + 12L * BySubject.Length + 16L * StartedAt.Length);
 }
 
 /// <summary>Number of members that running nodes suspect, believe dead or forgot.</summary>

@@ -30,6 +30,11 @@ internal sealed record EngineOptimizations
     public bool SkipAnsweredPings { get; init; } = true;
 
     /// <summary>
+    /// Whether probes are not queued at all while all nodes agree and no message can be lost. Needs all of the above.
+    /// </summary>
+    public bool SkipQuietTime { get; init; } = true;
+
+    /// <summary>
     /// Number of membership updates written since the last cleanup after which the ones no longer in use are dropped.
     /// The default of 524,288 updates takes 16 MB.
     /// </summary>

@@ -69,7 +69,8 @@ public interface IClusterObserver
 {
     /// <summary>
     /// Whether the observer uses the numbers of events and causes in the stamps. If no observer does, messages without
-    /// any effect are numbered later or not at all, which is faster. Read once, when the cluster is created.
+    /// any effect are numbered later or not at all, and probes that succeed are reported later or not at all, which is
+    /// faster. Such an observer must not post commands. Read once, when the cluster is created.
     /// </summary>
     bool UsesEventNumbers => true;
 

@@ -37,6 +37,7 @@ public sealed partial class SimulatedCluster
             && membership.GossipInterval > TimeSpan.Zero && membership.ProbeTimeout < membership.ProbeInterval
             && !membership.AccusersRaiseIncarnation;
         GrowPings(isPossible && _skipsKnownGossip ? _scenario.Nodes : 0);
+        ChooseWhetherToSkipQuietTime(switches);
     }
 
     private void GrowPings(int nodes)
@@ -198,7 +199,7 @@ public sealed partial class SimulatedCluster
         _pings[node].IsPending = false;
         var interrupted = (Now, _causeKind, _cause, _timer, _latest);
         var answer = Message.Ack(ping.Sequence);
-        CountAnswer(ping, answer);
+        CountAnswer(ping.Target, answer);
         _counters.Delivered++;
         _counters.TimersSkipped++;
         (Now, _causeKind, _cause, _timer, _latest) =
@@ -210,10 +211,10 @@ public sealed partial class SimulatedCluster
     }
 
     // The ping arrived, and the receiver sent the answer.
-    private void CountAnswer(in AnsweredPing ping, in Message answer)
+    private void CountAnswer(NodeId receiver, in Message answer)
     {
         _counters.Delivered++;
-        _counters.CountSent(MessageKind.Ack, MessageSize.Of(answer, ping.Target));
+        _counters.CountSent(MessageKind.Ack, MessageSize.Of(answer, receiver));
         _lastEvent += 2;
     }
 
@@ -228,7 +229,7 @@ public sealed partial class SimulatedCluster
         if (hasArrived)
         {
             message = Message.Ack(ping.Sequence);
-            CountAnswer(ping, message);
+            CountAnswer(ping.Target, message);
             (from, to) = (to, from);
             (due, ordinal, flight, sentAt) = (ping.AnsweredAt, ordinal + 1, flight + 1, ping.ArrivesAt);
         }

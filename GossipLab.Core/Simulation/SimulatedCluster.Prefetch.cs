@@ -1,7 +1,8 @@
 using System.Runtime.CompilerServices;
-using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation.Engine;
+using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Core.Simulation;
 
@@ -12,123 +13,142 @@ namespace GossipLab.Core.Simulation;
 /// </content>
 public sealed partial class SimulatedCluster
 {
-    // With fewer nodes, their memory stays in the cache without prefetching.
-    private const int MinNodesForPrefetch = 4_000;
+    // With fewer nodes and fewer running suspicions, the memory stays in the cache without prefetching.
+    private const int MinNodesForPrefetch = 16_000;
+    private const int MinSwimNodesForPrefetch = 4_000;
+    private const int MinTimersForPrefetch = 50_000;
 
-    // Number of events between two stages: enough for the memory to arrive, few enough for it to still be in the cache.
-    private const int Stride = 3;
-
-    // Number of events that pass a stage together; a power of two.
+    // Number of events that pass a stage together, and that lie between two stages; a power of two.
     private const int Batch = 4;
 
+    // The stages: the reference to the node, the node, its queue of updates, the entries of that queue.
     private const int ValueStages = 2;
-    private const int MemberStages = 5;
+    private const int MemberStages = 4;
 
-    // Cache lines of a node without membership, with its membership, and of its table, which is created before it.
+    // Cache lines of a node without membership and with it. Its table is created immediately before it.
     private const int ValueLines = 3;
-    private const int MemberLines = 5;
-    private const int TableLines = 3;
-    private const int MembershipLines = 5;
-    private const int PartLines = 2;
-    private const int PacketLines = 3;
+    private const int MemberLines = 8;
+    private const int QueueLines = 2;
+    private const int EntriesPerLine = 4;
 
     // The timers of a fixed-delay queue are contiguous, but the processor's own prefetching stops at the end of a
     // memory page.
     private const int RingStride = 32;
 
-    private readonly int _nodeLines;
-    private readonly bool _prefetches;
+    private readonly bool _mayPrefetch;
+    private bool _prefetches;
+
+    private int Stages => _tables is null ? ValueStages : MemberStages;
 
     private static bool IsNextBatch(int place) => (place & (Batch - 1)) == 0;
+
+    private void ChooseWhetherToPrefetch() => _prefetches = _mayPrefetch
+        && (_scenario.Nodes >= (_tables is null ? MinNodesForPrefetch : MinSwimNodesForPrefetch)
+            || _queue.TimerCount >= MinTimersForPrefetch);
 
     // A separate method, so that the loop that handles events stays small enough to be compiled in one piece.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Prefetch()
     {
-        var stages = _tables is null ? ValueStages : MemberStages;
-        for (var stage = 0; stage < stages; stage++)
+        for (var stage = 0; stage < Stages; stage++)
         {
-            foreach (ref readonly var key in _queue.Open.TakeForPrefetch(stage, Batch + (stages - stage) * Stride))
+            foreach (ref readonly var key in _queue.Open.TakeForPrefetch(stage, (1 + Stages - stage) * Batch))
             {
-                Prefetch(key, stage);
+                if (PrefetchEvent(key, stage))
+                {
+                    PrefetchNode(key.Target, stage);
+                }
             }
         }
     }
 
-    private void Prefetch(in EventKey key, int stage)
+    // Returns whether the node is likely to be called. Most timers of suspicions are no longer needed.
+    private bool PrefetchEvent(in EventKey key, int stage)
     {
         if (stage == 0)
         {
             _queue.Prefetch(key);
-            CacheLine.Fetch(ref _nodeArray[key.Target]);
-            return;
         }
-
-        var node = _nodeArray[key.Target];
-        if (stage == 1)
+        else if (key.IsMessage && _queue.MessageOf(key).Message.Updates.Source is { } updates)
         {
-            CacheLine.FetchObject(node, ValueLines);
-            if (key.IsMessage && _queue.MessageOf(key).Message.Updates.Source is { } packet)
+            if (stage == 1)
             {
-                CacheLine.FetchObject(packet, PacketLines);
+                CacheLine.FetchObject(updates, PacketUpdates.Lines);
+            }
+            else if (stage == 2 && updates is PacketUpdates packet)
+            {
+                _tables?.Prefetch(key.Target, packet);
             }
         }
-        else if (node.Swim is { } swim)
+        else if (!key.IsMessage && _queue.TimerOf(key).Timer is { Kind: TimerKind.Suspicion } timer)
         {
-            PrefetchMembership(swim, stage);
-        }
-    }
-
-    private static void PrefetchMembership(SwimMembership swim, int stage)
-    {
-        if (stage == 2)
-        {
-            CacheLine.FetchObject(swim, MembershipLines);
-            return;
-        }
-
-        var updates = swim.QueuedUpdates;
-        if (stage == 3)
-        {
-            CacheLine.FetchObject(swim.Roster, PartLines);
-            if (updates is not null)
+            if (stage == 1)
             {
-                CacheLine.FetchObject(updates, PartLines);
+                _tables?.Prefetch(key.Target, timer.Subject);
             }
-        }
-        else if (updates is not null)
-        {
-            CacheLine.FetchAll(updates.NextEntries);
-        }
-    }
 
-    private void FetchPing(int node)
-    {
-        if (node < _pings.Length)
-        {
-            CacheLine.FetchAll(_pings.AsSpan(node, 1));
+            return false;
         }
+
+        return true;
     }
 
     // Nodes whose timer is inactive are not read: prefetching them would only evict useful memory from the cache.
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Prefetch(FixedDelayQueue queue)
     {
-        for (var place = 2 * Stride; place < 2 * Stride + Batch; place++)
+        for (var place = 0; place < Batch; place++)
         {
             CacheLine.Fetch(in queue.PeekAt(place + RingStride));
-            if (queue.PeekAt(place).Target is var node && queue.IsTimerActive(node))
-            {
-                CacheLine.Fetch(ref _nodeArray[node]);
-                FetchPing(node);
-            }
         }
 
-        for (var place = Stride; place < Stride + Batch; place++)
+        var stages = queue.Kind is TimerKind.GossipTick or TimerKind.ProbeTick ? Stages : ValueStages;
+        for (var stage = 0; stage < stages; stage++)
         {
-            if (queue.PeekAt(place).Target is var node && queue.IsTimerActive(node))
+            var first = (stages - stage) * Batch;
+            for (var place = first; place < first + Batch; place++)
             {
-                CacheLine.FetchObject(_nodeArray[node], _nodeLines, _tables is null ? 0 : TableLines);
+                if (queue.PeekAt(place).Target is var node && queue.IsTimerActive(node))
+                {
+                    PrefetchNode(node, stage);
+                }
+            }
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void PrefetchNode(int node, int stage)
+    {
+        if (stage == 0)
+        {
+            CacheLine.Fetch(ref _nodeArray[node]);
+            if (_pings.Length > 0)
+            {
+                CacheLine.FetchElement(_pings, node);
+                CacheLine.FetchElement(_pingedAt, node);
+            }
+        }
+        else if (stage == 1 && _tables is null)
+        {
+            CacheLine.FetchObject(_nodeArray[node], ValueLines);
+        }
+        else if (stage == 1)
+        {
+            CacheLine.FetchObject(_nodeArray[node], MemberLines, SharedTable.Lines);
+        }
+        else if (_mayHaveUpdates.Contains(node) && _nodeArray[node].Swim?.QueuedUpdates is { } updates)
+        {
+            if (stage == 2)
+            {
+                CacheLine.FetchObject(updates, QueueLines);
+            }
+            else if (updates.NextEntries is ({ } entries, var first, var end))
+            {
+                CacheLine.FetchObject(entries, lines: 1);
+                for (var place = end; place > first; place -= EntriesPerLine)
+                {
+                    CacheLine.FetchElement(entries, place);
+                }
             }
         }
     }

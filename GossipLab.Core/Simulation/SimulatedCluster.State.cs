@@ -34,6 +34,7 @@ public sealed partial class SimulatedCluster
         _queues = state.Waiting.Queues;
         _queue = NewQueue();
         _queue.Add(state.Waiting);
+        _changedAt = Now;
         _redundant.Clear();
         RestartPings();
         _redundantUpdates.Clear();

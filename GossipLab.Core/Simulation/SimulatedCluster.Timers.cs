@@ -62,9 +62,11 @@ public sealed partial class SimulatedCluster
         }
     }
 
-    // A suspicion that ended or was shortened leaves timers behind that would wait for minutes.
+    // A suspicion that ended or was shortened leaves timers behind that would wait for minutes. Only nodes with SWIM
+    // have suspicions.
     private bool IsTimerActive(EventKey key, WaitingTimer timer) => !_skipsTimers
-        || (timer.Life == LifeOf(key.Target) && _nodeArray[key.Target].NeedsTimer(timer.Timer));
+        || (timer.Life == LifeOf(key.Target) && (timer.Timer.Kind != TimerKind.Suspicion
+            || (_tables?.IsCurrent(key.Target, timer.Timer) ?? _nodeArray[key.Target].Swim!.IsCurrent(timer.Timer))));
 
     private int LifeOf(int node) => _nodeArray.UndisturbedLifeOf(node) is >= 0 and var life ? life : _nodes[node].Life;
 

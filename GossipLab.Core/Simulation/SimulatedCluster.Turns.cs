@@ -104,6 +104,7 @@ public sealed partial class SimulatedCluster
         _tidyAt = Now.Microseconds + TidyInterval;
         _tables?.Tidy(Now);
         DropOldUpdates();
+        ChooseWhetherToPrefetch();
         if (_queue.TimerCount > _maxTimers)
         {
             DropStaleTimers();

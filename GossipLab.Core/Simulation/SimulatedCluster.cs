@@ -52,8 +52,7 @@ public sealed partial class SimulatedCluster
             scenario.Nodes, OverlayGraph.Create(scenario.Overlay, scenario.Nodes, scenario.Seed));
         _skipsTimers = switches.SkipTimers;
         _wire = switches.OverTheWire ? new WireRoundTrip() : null;
-        _prefetches = switches.Prefetch && scenario.Nodes >= MinNodesForPrefetch;
-        _nodeLines = scenario.Node.MembershipKind == MembershipKind.Static ? ValueLines : MemberLines;
+        _mayPrefetch = switches.Prefetch;
         ChooseWhatToSkip(switches);
         ChooseWhetherToQueuePings(switches);
         _recyclesUpdates = _messageObservers.Length == 0 && scenario.Network.Duplicate.IsZero;
@@ -64,6 +63,7 @@ public sealed partial class SimulatedCluster
         _randomKey = KeyedRandom.KeyOf(scenario.Seed);
         _queues = QueuesFor(scenario.Node);
         _queue = NewQueue();
+        ChooseWhetherToPrefetch();
         var known = scenario.FirstNodes();
         _nodeArray.Grow(known.Length);
         _nodes.Capacity = known.Length;
@@ -136,75 +136,12 @@ public sealed partial class SimulatedCluster
 
     private Instant NextCommandAt => _nextCommand < _commands.Count ? _commands[_nextCommand].At : Instant.Max;
 
-    private Instant NextPlannedAt => NextCommandAt < NextFollowUpAt ? NextCommandAt : NextFollowUpAt;
+    private Instant NextPlannedAt => new(Math.Min(NextCommandAt.Microseconds, NextFollowUpAt.Microseconds));
 
     private Instant NextFollowUpAt => _followUps.Count > 0 ? _followUps[0].At : Instant.Max;
 
     /// <summary>The scenario with all commands that were posted. Running it again gives the same events.</summary>
     public Scenario Scenario => _scenario with { Commands = [.. _commands] };
-
-    /// <summary>Handles the next event.</summary>
-    /// <returns>Whether there was an event.</returns>
-    public bool Step()
-    {
-        var next = NextDue;
-        if (next == Instant.Max)
-        {
-            return false;
-        }
-
-        if (NextPlannedAt <= next)
-        {
-            CarryOutPlanned();
-        }
-        else
-        {
-            HandleNext(next.Microseconds);
-        }
-
-        return true;
-    }
-
-    /// <summary>Handles all events due up to and including the given time, and advances the clock to it.</summary>
-    /// <param name="end">The time to run to; a time in the past changes nothing.</param>
-    /// <param name="budget">
-    /// Maximum number of events to handle. If it is used up, the cluster stays at the time it reached.
-    /// </param>
-    /// <returns>Whether the time was reached.</returns>
-    public bool RunUntil(Instant end, int budget = int.MaxValue)
-    {
-        while (true)
-        {
-            // Planned commands come before all other events of the same time.
-            _stopAfter = Math.Min(end.Microseconds, NextPlannedAt.Microseconds - 1);
-            for (long due; (due = _queue.NextDueWithin(_stopAfter)) <= _stopAfter; HandleNext(due))
-            {
-                if (budget-- <= 0)
-                {
-                    return false;
-                }
-            }
-
-            if (NextPlannedAt > end)
-            {
-                break;
-            }
-
-            if (budget-- <= 0)
-            {
-                return false;
-            }
-
-            CarryOutPlanned();
-        }
-
-        if (end > Now)
-        {
-            Now = end;
-        }
-
-        return true;
-    }
 
     /// <summary>
     /// Posts a command. It is carried out one microsecond from now, before all other events of that time.
@@ -264,31 +201,5 @@ public sealed partial class SimulatedCluster
         node.Process = new GossipNode(node.Id, _scenario.Node, _roster, disk, node.Table);
         node.IsUp = true;
         node.HasLeft = false;
-    }
-
-    /// <summary>Counts or queues everything that was not queued because it changes nothing but its sender.</summary>
-    private void Settle() => Settle(Now);
-
-    /// <inheritdoc cref="Settle()"/>
-    /// <param name="now">All events due up to this time have been handled.</param>
-    private void Settle(Instant now)
-    {
-        SettlePings(now);
-        SettleRedundant(now);
-    }
-
-    // At the same time, commands come first, then the planned effects of earlier commands, then everything else.
-    private void CarryOutPlanned()
-    {
-        Settle(NextPlannedAt - TimeSpan.FromMicroseconds(1));
-        if (NextCommandAt <= NextFollowUpAt)
-        {
-            CarryOut(_commands[_nextCommand++]);
-            return;
-        }
-
-        var followUp = _followUps[0];
-        _followUps.RemoveAt(0);
-        CarryOut(followUp);
     }
 }

@@ -51,12 +51,15 @@ public sealed partial class RunHistory
     // Opens the branches that fork before the next event.
     private void OpenBranches(Instant before)
     {
-        while (_unopenedBranches.Count > 0
-            && _unopenedBranches.Find(one => one.Parent == Branch && one.Definition.ForkedAt < before) is { } found)
+        while (_unopenedBranches.Count > 0 && FindUnopened(before) is { } found)
         {
             Open(found, Branch, _step);
         }
     }
+
+    // A method of its own, because its closure would otherwise be allocated at every step.
+    private WaitingBranch? FindUnopened(Instant before) =>
+        _unopenedBranches.Find(one => one.Parent == Branch && one.Definition.ForkedAt < before);
 
     // The parent is deleted: its unopened branches fork from the parent's own parent, which has passed that time.
     private void Inherit(Branch deleted, Branch heir)

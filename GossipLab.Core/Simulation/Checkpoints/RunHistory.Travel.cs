@@ -45,6 +45,7 @@ public sealed partial class RunHistory
         var best = _checkpoints.Find(branch, to);
         var isOnWay = branch.Shares(Branch, Position) && to.IsReachableFrom(Position, Cluster.EventCount)
             && (best is null || Position >= best.Position);
+        var isNear = branch == Branch && best == _checkpoints.Find(branch, Destination.To(Position.At));
         Branch = branch;
         _checkpointInterval = CostBetween;
         if (!isOnWay && best is not null && _checkpoints.Find(branch, to, best.Cost - Lookback) is { } start)
@@ -59,7 +60,8 @@ public sealed partial class RunHistory
         Cluster.ReplaceCommands(branch.Commands);
         if (_checkpoints.CostAfter(branch, to) is { } cost)
         {
-            _checkpointInterval = Math.Max(CostBetween, (cost - _cost) / CheckpointsPerJump);
+            // Checkpoints cost time and replace others. Only a short jump is likely to be followed by more nearby.
+            _checkpointInterval = Math.Max(CostBetween, (cost - _cost) / (isNear ? CheckpointsPerJump : 1));
             _nextCheckpointAt = _cost + _checkpointInterval;
         }
 
@@ -77,15 +79,15 @@ public sealed partial class RunHistory
             return true;
         }
 
-        while (_step < to.Step && Cluster.EventCount < to.Event && Cluster.NextDue <= to.At
-            && Cluster.NextDue < Instant.Max)
+        while (_step < to.Step && Cluster.EventCount < to.Event && Cluster.NextDue is var next && next <= to.At
+            && next < Instant.Max)
         {
             if (!goesOn())
             {
                 return false;
             }
 
-            Step();
+            Step(next);
         }
 
         if (to.At < Instant.Max)

@@ -94,11 +94,13 @@ public sealed partial class RunHistory
 
     /// <summary>Handles the next message, timer or command.</summary>
     /// <returns>Whether there was anything to handle.</returns>
-    public bool Step()
+    public bool Step() => Step(Cluster.NextDue);
+
+    private bool Step(Instant next)
     {
-        OpenBranches(Cluster.NextDue);
+        OpenBranches(next);
         var events = Cluster.EventCount;
-        if (!Cluster.Step())
+        if (!Cluster.Step(next))
         {
             return false;
         }
@@ -125,9 +127,9 @@ public sealed partial class RunHistory
     /// <param name="at">The time to run to; a time in the past changes nothing.</param>
     public void RunUntil(Instant at)
     {
-        while (Cluster.NextDue <= at)
+        while (Cluster.NextDue is var next && next <= at)
         {
-            Step();
+            Step(next);
         }
 
         AdvanceTo(at);

@@ -1,4 +1,5 @@
 using System.Buffers;
+using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Simulation.Engine;
 
@@ -44,6 +45,21 @@ internal sealed partial class EventQueue
 
         ArrayPool<EventKey>.Shared.Return(all);
         return waiting;
+    }
+
+    /// <summary>Returns whether all waiting messages meet a condition. Allocates nothing.</summary>
+    public bool AllMessages<TState>(TState state, Func<TState, Message, bool> condition)
+    {
+        var all = ArrayPool<EventKey>.Shared.Rent(_wheel.Count);
+        _wheel.CopyTo(all);
+        var holds = true;
+        foreach (ref readonly var key in all.AsSpan(0, _wheel.Count))
+        {
+            holds &= !key.IsMessage || condition(state, MessageOf(key).Message);
+        }
+
+        ArrayPool<EventKey>.Shared.Return(all);
+        return holds;
     }
 
     /// <summary>Removes timers that are no longer needed, except those due next. Allocates nothing.</summary>

@@ -1,6 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Checkpoints;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Simulation;
@@ -50,6 +51,22 @@ public sealed class AllocationTests
         var (bytes, seconds) = MinAllocated(scenario, settleSeconds: 600);
 
         Assert.InRange(bytes, 0, seconds * HousekeepingBytesPerSecond);
+    }
+
+    [Fact]
+    public void A_step_of_a_run_with_a_history_allocates_nothing_between_checkpoints()
+    {
+        var history = new RunHistory(ClusterRig.Swim(20), []);
+        history.RunUntil(Instant.FromMilliseconds(5_000));
+
+        var least = Enumerable.Range(0, 100).Min(_ =>
+        {
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            history.Step();
+            return GC.GetAllocatedBytesForCurrentThread() - before;
+        });
+
+        Assert.Equal(0, least);
     }
 
     // The runtime also allocates while it compiles. Allocations by events would appear in every part.

@@ -41,6 +41,32 @@ public sealed class AnsweredPingTests
         }
     }
 
+    [Fact]
+    public void Quiet_time_before_between_and_after_faults_leads_to_the_same_state()
+    {
+        for (ulong number = 5_001; number <= 5_150; number++)
+        {
+            var scenario = RandomScenarios.Of(number);
+            var slower = scenario.Commands.Select(timed => timed with { At = new Instant(4 * timed.At.Microseconds) });
+
+            AssertSame(
+                scenario with { Node = GossipNodeOptions.Swim, Network = new NetworkOptions(), Commands = [.. slower] },
+                [1.7, 9.003, 45, 47.1, 133.33, 300]);
+        }
+    }
+
+    [Fact]
+    public void Only_the_last_probes_of_a_quiet_minute_pass_the_event_queue()
+    {
+        var probes = new ProbeCounter();
+        var cluster = new SimulatedCluster(new Scenario { Nodes = 100, Node = GossipNodeOptions.Swim }, probes);
+
+        cluster.RunUntil(Instant.FromMilliseconds(60_000));
+
+        Assert.Equal(6_000, cluster.Counters.SentOf(MessageKind.Ping));
+        Assert.InRange(probes.Count, 1, 100);
+    }
+
     // Commands and restored states end the exchanges that are on their way.
     [Fact]
     public void A_copy_of_the_cluster_continues_with_the_pings_on_their_way()
@@ -57,10 +83,10 @@ public sealed class AnsweredPingTests
         }
     }
 
-    private static void AssertSame(Scenario scenario)
+    private static void AssertSame(Scenario scenario, double[]? seconds = null)
     {
         var (skipped, queued) = (new SimulatedCluster(scenario), new SimulatedCluster(scenario, Queued));
-        foreach (var second in (ReadOnlySpan<double>)[0.51, 7.003, 20, 33.33, 60])
+        foreach (var second in seconds ?? [0.51, 7.003, 20, 33.33, 60])
         {
             skipped.RunUntil(Instant.FromMilliseconds(1_000 * second));
             queued.RunUntil(Instant.FromMilliseconds(1_000 * second));
@@ -86,5 +112,19 @@ public sealed class AnsweredPingTests
         return $"{node.Id} {membership.Incarnation} {membership.Live} {membership.Suspects} {membership.Dead} "
             + $"{membership.Health} {membership.Rumors.Count} {membership.NextProbe} {membership.NextGossip} "
             + $"{probe?.Subject} {probe?.Sequence} {probe?.Phase} {probe?.Began}";
+    }
+
+    private sealed class ProbeCounter : IClusterObserver
+    {
+        public int Count { get; private set; }
+
+        public bool UsesEventNumbers => false;
+
+        public void OnCommand(in TraceStamp stamp, ClusterCommand command)
+        {
+        }
+
+        public void OnReported(in TraceStamp stamp, in NodeEvent what) =>
+            Count += what.Rule == Rule.ProbeStarted ? 1 : 0;
     }
 }

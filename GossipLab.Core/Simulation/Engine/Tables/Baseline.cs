@@ -32,6 +32,9 @@ internal sealed class Baseline
     /// <summary>Number of members whose details are not the default.</summary>
     public int CustomDetailsCount { get; }
 
+    /// <summary>The members that are dead or have left, in ascending order.</summary>
+    public ReadOnlySpan<int> Gone => _gone;
+
     public MemberBelief this[int id]
     {
         get
@@ -99,17 +102,6 @@ internal sealed class Baseline
         var odd = CustomDetailsCount + (belief.Details == 0 ? 0 : 1) - (before.Details == 0 ? 0 : 1);
         var gone = WithGone(id, belief.IsGone);
         return new Baseline(pages, gone, odd, Math.Max(Places, id + 1));
-    }
-
-    /// <summary>
-    /// Returns the next higher number of a member that is dead or has left; <see cref="int.MaxValue"/> if there is
-    /// none.
-    /// </summary>
-    public int NextGone(int id)
-    {
-        var place = Array.BinarySearch(_gone, id + 1);
-        place = place < 0 ? ~place : place;
-        return place < _gone.Length ? _gone[place] : int.MaxValue;
     }
 
     // Shared pages are equal; their beliefs need not be compared.

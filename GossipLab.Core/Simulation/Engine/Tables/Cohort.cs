@@ -8,8 +8,8 @@ namespace GossipLab.Core.Simulation.Engine.Tables;
 /// </summary>
 internal sealed class Cohort
 {
-    // Number of tables between prefetching a table, prefetching its beliefs, and reading them.
-    private const int Stride = 8;
+    // Number of tables between prefetching a table and reading it.
+    private const int Stride = 16;
 
     private static readonly TimeSpan CommonCheckInterval = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan UncommonCheckInterval = TimeSpan.FromSeconds(8);
@@ -97,9 +97,6 @@ internal sealed class Cohort
         return copy;
     }
 
-    /// <summary>Stops tracking members about which no node differs any more.</summary>
-    public void ForgetSettled() => _differingMembers.RemoveAll(id => _differing[id] == 0);
-
     /// <summary>Updates the baseline with what nearly all nodes have learned, member by member.</summary>
     /// <param name="now">The current virtual time.</param>
     /// <param name="settled">Rules treat all members that died or left before this time alike.</param>
@@ -144,7 +141,7 @@ internal sealed class Cohort
         Baseline = Baseline.With(id, common);
         for (var place = 0; place < _tables.Count; place++)
         {
-            PrefetchNext(place, id);
+            PrefetchNext(place);
             _tables[place].OnBaselineChanged(id, before, common);
         }
 
@@ -163,12 +160,11 @@ internal sealed class Cohort
         }
     }
 
-    private void PrefetchNext(int place, int id)
+    private void PrefetchNext(int place)
     {
-        if (place + 2 * Stride < _tables.Count)
+        if (place + Stride < _tables.Count)
         {
-            CacheLine.FetchObject(_tables[place + 2 * Stride], SharedTable.Lines);
-            _tables[place + Stride].Prefetch(id);
+            CacheLine.FetchObject(_tables[place + Stride], SharedTable.Lines);
         }
     }
 
@@ -183,7 +179,7 @@ internal sealed class Cohort
         var latest = Instant.Zero;
         for (var place = 0; place < _tables.Count; place++)
         {
-            PrefetchNext(place, id);
+            PrefetchNext(place);
             var belief = _tables[place].BeliefOf(id);
             var isYoung = belief.IsGone && belief.Since >= settled;
             if (belief.IsSuspect || isYoung || (any && !belief.Agrees(common)))

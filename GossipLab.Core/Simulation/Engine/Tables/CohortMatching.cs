@@ -20,6 +20,7 @@ internal sealed class CohortMatching
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(16);
 
     private readonly List<int> _changed = [];
+    private readonly List<int> _own = [];
     private readonly List<SharedTable> _movers = [];
     private Instant _splitAt;
     private TimeSpan _wait = FirstWait;
@@ -130,7 +131,7 @@ internal sealed class CohortMatching
             return;
         }
 
-        var odd = cohort.Tables.MaxBy(table => table.Own.Count)!;
+        var odd = cohort.Tables.MaxBy(table => table.DifferenceCount)!;
         var beliefs = new MemberBelief[odd.PlaceCount];
         for (var id = 0; id < beliefs.Length; id++)
         {
@@ -159,7 +160,9 @@ internal sealed class CohortMatching
         _movers.Clear();
         foreach (var table in cohort.Tables)
         {
-            if (table.Own.Count > MinDifferences && 2 * CostOf(table, target.Baseline, settled) < table.Own.Count)
+            // A move saves at most one difference for each member in which the baselines differ.
+            if (table.DifferenceCount > MinDifferences && 2 * _changed.Count > table.DifferenceCount
+                && 2 * CostOf(table, target.Baseline, settled) < table.DifferenceCount)
             {
                 _movers.Add(table);
             }
@@ -177,10 +180,11 @@ internal sealed class CohortMatching
             cost += table.BeliefOf(id).CanStandFor(target[id], settled) ? 0 : 1;
         }
 
-        ref readonly var own = ref table.Own;
-        for (var place = 0; place < own.Length; place++)
+        _own.Clear();
+        table.AddDifferences(_own);
+        foreach (var id in _own)
         {
-            cost += own.TryRead(place, out var id) && !own.At(place).CanStandFor(target[id], settled)
+            cost += !table.BeliefOf(id).CanStandFor(target[id], settled)
                 && table.Baseline[id].CanStandFor(target[id], settled) ? 1 : 0;
         }
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Protocol;
 
@@ -47,17 +48,18 @@ internal sealed class MemberDetails
     public MemberBelief Encode(in Member member) =>
         new(member.State, member.Incarnation, member.Since, NumberOf(member));
 
-    public Member Decode(NodeId id, in MemberBelief belief)
-    {
-        if (belief.Details == 0)
-        {
-            return new Member(id, belief.State, belief.Incarnation, belief.Since)
-            {
-                Address = NodeAddress.Of(id),
-                Versions = ProtocolVersions.Current,
-            };
-        }
+    public MemberMeta MetaOf(in MemberBelief belief) => _sets[belief.Details].Meta;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public Member Decode(NodeId id, in MemberBelief belief) => belief.Details != 0 ? DecodeCustom(id, belief)
+        : new Member(id, belief.State, belief.Incarnation, belief.Since)
+        {
+            Address = NodeAddress.Of(id),
+            Versions = ProtocolVersions.Current,
+        };
+
+    private Member DecodeCustom(NodeId id, MemberBelief belief)
+    {
         var set = _sets[belief.Details];
         return new Member(id, belief.State, belief.Incarnation, belief.Since)
         {

@@ -14,6 +14,9 @@ internal sealed class PacketUpdates(SharedUpdateStore updates) : MemberRecords
     /// <summary>Maximum number of updates; no packet that can be sent has more.</summary>
     public const int Max = 48;
 
+    /// <summary>Number of cache lines that a usual packet takes.</summary>
+    public const int Lines = 3;
+
     // Number of messages that carry these updates.
     private int _messages;
     private int _count;
@@ -59,7 +62,11 @@ internal sealed class PacketUpdates(SharedUpdateStore updates) : MemberRecords
         for (var place = 0; place < told.Length; place++)
         {
             _numbers[place] = told[place].Updates;
-            _facts.Add(updates.FactOf(told[place].Updates));
+            if (_facts.IsComplete)
+            {
+                _facts.Add(updates.FactOf(told[place].Updates));
+            }
+
             _bytes += told[place].Bytes + MessageSize.CompoundPartBytes;
         }
     }

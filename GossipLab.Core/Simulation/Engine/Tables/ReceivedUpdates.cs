@@ -15,11 +15,20 @@ internal sealed class ReceivedUpdates
     private const int MinWords = 16;
     private const int MaxWords = 128;
 
+    // Up to this number of nodes, the words of a node are adjacent: a packet can then have facts of many words, as in a
+    // partition. In larger clusters, only the current words of all nodes fit into the cache, so these are adjacent.
+    private const int MaxNodesByNode = 4_096;
+
+    // Distances that are powers of two would make all words compete for the same few places in the cache.
+    private const int Padding = 8;
+
     // Allocated when the first fact is received, because a cluster without changes sends none.
     private ulong[] _received = [];
     private int _nodes;
     private int _words = MinWords;
     private int _latest;
+    private int _nodeStride;
+    private int _wordStride;
 
     /// <summary>Minimum number of the latest facts that are remembered.</summary>
     public int MinRemembered => (_words - 1) << UpdateSet.WordBits;
@@ -33,6 +42,7 @@ internal sealed class ReceivedUpdates
             (_nodes, _received) = (Math.Max(node + 1, 2 * _nodes), []);
             _words = (int)BitOperations.RoundUpToPowerOf2((uint)(_nodes / NodesPerWord));
             _words = Math.Clamp(_words, MinWords, MaxWords);
+            (_nodeStride, _wordStride) = _nodes <= MaxNodesByNode ? (_words + Padding, 1) : (1, _nodes + Padding);
         }
     }
 
@@ -56,7 +66,7 @@ internal sealed class ReceivedUpdates
     {
         if ((uint)node < (uint)_nodes)
         {
-            _received = _received.Length == 0 ? new ulong[_words * _nodes] : _received;
+            _received = _received.Length == 0 ? new ulong[_words * _wordStride + _nodes * _nodeStride] : _received;
             WordOf(node, fact >> UpdateSet.WordBits) |= 1ul << fact;
         }
     }
@@ -69,9 +79,9 @@ internal sealed class ReceivedUpdates
         if (fact >> UpdateSet.WordBits != _latest)
         {
             _latest = fact >> UpdateSet.WordBits;
-            if (_received.Length > 0)
+            for (var node = 0; node < _nodes && _received.Length > 0; node++)
             {
-                _received.AsSpan((_latest & (_words - 1)) * _nodes, _nodes).Clear();
+                WordOf(node, _latest) = 0;
             }
         }
     }
@@ -86,5 +96,6 @@ internal sealed class ReceivedUpdates
         }
     }
 
-    private ref ulong WordOf(int node, int word) => ref _received[(word & (_words - 1)) * _nodes + node];
+    private ref ulong WordOf(int node, int word) =>
+        ref _received[(word & (_words - 1)) * _wordStride + node * _nodeStride];
 }

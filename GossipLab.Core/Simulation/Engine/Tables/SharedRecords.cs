@@ -42,7 +42,7 @@ internal sealed class SharedRecords : MemberRecords
     public void Take(SharedTable table, NodeId from)
     {
         Baseline = table.Baseline;
-        _own.CopyFrom(table.Own);
+        table.CopyDifferences(ref _own);
         _from = from;
         _places = table.PlaceCount;
         _count = table.Count;

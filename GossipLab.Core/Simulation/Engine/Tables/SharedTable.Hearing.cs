@@ -9,7 +9,7 @@ internal sealed partial class SharedTable
 
     internal override bool TryNextUnprocessed(in MemberUpdates packet, ref int cursor, out MemberUpdate update)
     {
-        if (packet.Records is PacketUpdates numbered)
+        if (packet.Source is PacketUpdates numbered)
         {
             return TryNextUnheard(numbered, ref cursor, out update);
         }
@@ -35,7 +35,7 @@ internal sealed partial class SharedTable
     {
         var belief = BeliefOf(update.Subject.Index);
         if (belief.Mark != 0 && belief.Incarnation >= update.Incarnation && belief.Details == 0
-            && _shared.UpdateNumbers.NumberOf(update) is >= 0 and var fact)
+            && _shared.Updates.FactOf(update) is >= 0 and var fact)
         {
             _shared.UpdateNumbers.Received.Add(Node, fact);
         }
@@ -67,6 +67,7 @@ internal sealed partial class SharedTable
             ref readonly var next = ref _shared.Updates[number];
             if (fact != UpdateNumbers.Alive || !HasHeard(fact, next))
             {
+                _shared.Updates.Current = number;
                 update = next;
                 return true;
             }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -16,7 +17,6 @@ internal sealed partial class SharedTable : MemberTable
 
     private readonly SharedTables _shared;
     private Cohort _cohort;
-    private NumberMap<MemberBelief> _own;
     private Baseline? _frozen;
     private int _customDetailsCount;
     private long _recordBytes;
@@ -35,16 +35,12 @@ internal sealed partial class SharedTable : MemberTable
 
     public int PlaceInCohort { get; set; }
 
-    /// <summary>
-    /// Number of the node that the table belongs to. Negative for a copy, which does not record received updates.
-    /// </summary>
-    public int Node { get; set; } = -1;
+    /// <summary>Number of the node that the table belongs to.</summary>
+    public int Node { get; set; }
 
     public Cohort Cohort => _cohort;
 
     public Baseline Baseline => _frozen ?? _cohort.Baseline;
-
-    public ref readonly NumberMap<MemberBelief> Own => ref _own;
 
     public bool IsFrozen => _frozen is not null;
 
@@ -54,11 +50,12 @@ internal sealed partial class SharedTable : MemberTable
     /// <summary>Total size of its records in a message, in bytes.</summary>
     public long RecordBytes => _recordBytes;
 
-    public MemberBelief BeliefOf(int id) =>
-        (_frozen is not null || _cohort.Differing(id) > 0) && _own.TryFind(id, out var belief) ? belief : Baseline[id];
-
-    /// <summary>Prefetches the belief about a member if it differs from the baseline.</summary>
-    public void Prefetch(int id) => _own.Prefetch(id);
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public MemberBelief BeliefOf(int id)
+    {
+        ref var difference = ref FindDifference(id);
+        return Unsafe.IsNullRef(ref difference) ? Baseline[id] : difference;
+    }
 
     public override bool TryFind(NodeId id, out Member member)
     {
@@ -112,8 +109,7 @@ internal sealed partial class SharedTable : MemberTable
         if (_frozen is null)
         {
             _frozen = _cohort.Baseline;
-            CountOwn(-1);
-            _cohort.Leave(this);
+            LeaveCohort();
         }
     }
 
@@ -123,7 +119,8 @@ internal sealed partial class SharedTable : MemberTable
     /// </summary>
     public void OnBaselineChanged(int id, in MemberBelief before, in MemberBelief after)
     {
-        if (!_own.TryFind(id, out var belief))
+        ref var belief = ref FindDifference(id);
+        if (Unsafe.IsNullRef(ref belief))
         {
             if (!before.CanStandFor(after, _shared.Settled))
             {
@@ -136,20 +133,12 @@ internal sealed partial class SharedTable : MemberTable
         }
     }
 
-    /// <summary>Returns an independent copy that does not belong to a cohort's tables.</summary>
-    internal override SharedTable Copy()
-    {
-        var copy = (SharedTable)MemberwiseClone();
-        copy._own = _own.Copy();
-        copy.Node = -1;
-        return copy;
-    }
-
-    /// <summary>Reads or writes the beliefs with a serializer, except for the baseline.</summary>
+    /// <summary>Reads or writes the beliefs with a serializer, except for the baseline and the columns.</summary>
     public void SyncState(StateSerializer state)
     {
         SyncCounts(state);
         (_customDetailsCount, _recordBytes) = (state.Sync(_customDetailsCount), state.Sync(_recordBytes));
+        (DifferenceCount, _usesColumns) = (state.Sync(DifferenceCount), state.Sync(_usesColumns));
         _own.SyncState(state, static (state, belief) => belief.SyncState(state));
     }
 
@@ -160,11 +149,9 @@ internal sealed partial class SharedTable : MemberTable
     private void MoveTo(Cohort cohort, List<int> changed)
     {
         var from = _cohort.Baseline;
+        LeaveCohort();
         var own = _own;
-        CountOwn(-1);
-        _cohort.Leave(this);
-        _own = default;
-        _customDetailsCount = 0;
+        (_own, _usesColumns, DifferenceCount, _customDetailsCount) = (default, true, 0, 0);
         _cohort = cohort;
         cohort.Enter(this);
         foreach (var id in changed)
@@ -191,7 +178,7 @@ internal sealed partial class SharedTable : MemberTable
             return 0;
         }
 
-        return _frozen is null && _cohort.IsAliveToAll(id.Index) ? MemberBelief.AliveMark : BeliefOf(id.Index).Mark;
+        return _usesColumns && _cohort.IsAliveToAll(id.Index) ? MemberBelief.AliveMark : BeliefOf(id.Index).Mark;
     }
 
     private protected override void Write(in Member member)
@@ -220,72 +207,19 @@ internal sealed partial class SharedTable : MemberTable
         PutIfDifferent(id.Index, default);
     }
 
-    private protected override int NextGone(int place)
+    private protected override IEnumerable<int> MayBeGone()
     {
-        var next = Baseline.NextGone(place);
-        while (next != int.MaxValue && _own.Contains(next))
-        {
-            next = Baseline.NextGone(next);
-        }
-
-        for (var own = 0; own < _own.Length; own++)
-        {
-            if (_own.TryRead(own, out var number) && number > place && number < next && _own.At(own).IsGone)
-            {
-                next = number;
-            }
-        }
-
-        return next;
-    }
-
-    private void PutIfDifferent(int id, in MemberBelief belief)
-    {
-        if (belief.CanStandFor(Baseline[id], _shared.Settled))
-        {
-            Drop(id);
-        }
-        else
-        {
-            Put(id, belief);
-        }
-    }
-
-    private void Put(int id, in MemberBelief belief)
-    {
-        _customDetailsCount -= _own.TryFind(id, out var before) && before.Details != 0 ? 1 : 0;
-        _customDetailsCount += belief.Details != 0 ? 1 : 0;
-        if (_own.Put(id, belief) && _frozen is null)
-        {
-            _cohort.CountDifference(id, +1);
-        }
-    }
-
-    private void Drop(int id)
-    {
-        _customDetailsCount -= _own.TryFind(id, out var before) && before.Details != 0 ? 1 : 0;
-        if (_own.Remove(id) && _frozen is null)
-        {
-            _cohort.CountDifference(id, -1);
-        }
-    }
-
-    private void CountOwn(int change)
-    {
-        for (var place = 0; place < _own.Length; place++)
-        {
-            if (_own.TryRead(place, out var number))
-            {
-                _cohort.CountDifference(number, change);
-            }
-        }
+        List<int> members = [.. Baseline.Gone];
+        AddDifferences(members);
+        members.Sort();
+        return members;
     }
 
     private void CountBytes(NodeId id, in MemberBelief belief, int sign)
     {
         if (belief.Mark != 0)
         {
-            _recordBytes += sign * SharedRecords.BytesOf(_shared.Details.Decode(id, belief));
+            _recordBytes += sign * MessageSize.OfRecord(id, belief.Incarnation, _shared.Details.MetaOf(belief));
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -25,6 +26,12 @@ internal sealed class SharedTables(MembershipOptions options)
 
     public MemberDetails Details { get; private init; } = new();
 
+    /// <summary>The beliefs in which nodes differ from their baselines.</summary>
+    public MemberColumns<MemberBelief> Beliefs { get; } = new();
+
+    /// <summary>The running suspicions of all nodes.</summary>
+    public MemberColumns<Suspicion> Suspicions { get; } = new();
+
     /// <summary>The updates that the nodes send each other.</summary>
     public SharedUpdateStore Updates { get; private init; } = new();
 
@@ -39,11 +46,25 @@ internal sealed class SharedTables(MembershipOptions options)
 
     public IReadOnlyList<Cohort> Cohorts => _cohorts;
 
-    /// <summary>Creates the table of a node that starts.</summary>
+    /// <summary>Creates the table of a node that starts. Its earlier table must be frozen.</summary>
     public SharedTable Add(int node)
     {
         UpdateNumbers.Begin(node);
+        Beliefs.MakeRoomFor(node);
+        Suspicions.MakeRoomFor(node);
+        for (var member = -1; (member = Suspicions.NextMember(node, member)) >= 0;)
+        {
+            Suspicions.Remove(node, member);
+        }
+
         return new SharedTable(this, _newcomers, options.MaxMembers) { Node = node };
+    }
+
+    /// <summary>Returns <see cref="SwimMembership.IsCurrent"/> without reading the node.</summary>
+    public bool IsCurrent(int node, in Timer timer)
+    {
+        ref var running = ref Suspicions.Find(node, timer.Subject.Index);
+        return !Unsafe.IsNullRef(ref running) && running.Token == timer.Token;
     }
 
     /// <summary>
@@ -51,8 +72,34 @@ internal sealed class SharedTables(MembershipOptions options)
     /// returns false if this cannot be determined quickly.
     /// </summary>
     public bool HasHeard(int node, NodeId sender, in MemberUpdates packet) =>
-        packet.Records is PacketUpdates numbered && UpdateNumbers.Received.Contains(node, numbered.Facts)
+        packet.Source is PacketUpdates numbered && UpdateNumbers.Received.Contains(node, numbered.Facts)
         && (uint)sender.Index < (uint)options.MaxMembers;
+
+    /// <summary>Prefetches what a node stores about the subjects of those updates that are new to it.</summary>
+    public void Prefetch(int node, PacketUpdates packet)
+    {
+        for (var place = 0; place < packet.Count; place++)
+        {
+            if (!UpdateNumbers.Received.Contains(node, Updates.FactOf(packet[place])))
+            {
+                Prefetch(node, Updates[packet[place]].Subject);
+            }
+        }
+    }
+
+    /// <summary>Prefetches what a node stores about a member.</summary>
+    public void Prefetch(int node, NodeId member)
+    {
+        Beliefs.Prefetch(node, member.Index);
+        Suspicions.Prefetch(node, member.Index);
+    }
+
+    /// <summary>Returns whether all of the given number of nodes run and believe exactly their baseline.</summary>
+    public bool AreEqual(int nodes) => _cohorts is [{ DifferenceCount: 0 } only] && only.Tables.Count == nodes;
+
+    /// <summary>Returns whether a message has no updates, or the state that all have. They must be equal.</summary>
+    public bool IsKnownToAll(in MemberUpdates updates) => updates.Count == 0
+        || (updates.Records is SharedRecords { Own.Count: 0 } records && records.Baseline == _cohorts[0].Baseline);
 
     /// <summary>Finds the cohort of the founders, the nodes that know each other from the beginning.</summary>
     /// <returns>
@@ -102,6 +149,8 @@ internal sealed class SharedTables(MembershipOptions options)
     /// </summary>
     public void SyncState(StateSerializer state)
     {
+        Beliefs.SyncState(state, static (state, belief) => belief.SyncState(state));
+        Suspicions.SyncState(state, static (state, suspicion) => suspicion.SyncState(state));
         SyncState(state, _newcomers);
         _cohorts.ForEach(cohort => SyncState(state, cohort));
     }
@@ -128,7 +177,7 @@ internal sealed class SharedTables(MembershipOptions options)
         }
 
         var frozen = state.Sync(table?.Baseline, static baseline => baseline);
-        table ??= new SharedTable(this, _newcomers, options.MaxMembers, frozen);
+        table ??= new SharedTable(this, _newcomers, options.MaxMembers, frozen) { Node = node };
         table.SyncState(state);
         return table;
     }
@@ -194,7 +243,6 @@ internal sealed class SharedTables(MembershipOptions options)
 
         UpdateNumbers.Common = largest.Baseline;
 
-        _newcomers.ForgetSettled();
         _matching.AddNewNodes(_newcomers, _cohorts);
         _matching.Match(_cohorts, now, Settled);
     }
@@ -209,8 +257,8 @@ internal sealed class SharedTables(MembershipOptions options)
     private void Gather(SharedTable table, SharedRecords records)
     {
         _toHear.Clear();
-        Gather(table.Own);
-        Gather(records.Own);
+        table.AddDifferences(_toHear);
+        records.Own.AddNumbers(_toHear);
         records.Baseline.AddDifferences(table.Baseline, Instant.Zero, _toHear);
         _toHear.Sort();
         var kept = 0;
@@ -223,17 +271,6 @@ internal sealed class SharedTables(MembershipOptions options)
         }
 
         _toHear.RemoveRange(kept, _toHear.Count - kept);
-    }
-
-    private void Gather(in NumberMap<MemberBelief> own)
-    {
-        for (var place = 0; place < own.Length; place++)
-        {
-            if (own.TryRead(place, out var number))
-            {
-                _toHear.Add(number);
-            }
-        }
     }
 
     private Baseline FoundersAt(Instant now)

@@ -1,4 +1,5 @@
 using GossipLab.Core.Dissemination;
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Simulation.Engine.Tables;
@@ -39,6 +40,9 @@ internal sealed class SharedUpdateStore : UpdateStore
     /// </summary>
     public bool PacksNumbers { get; set; }
 
+    /// <summary>Number of the update that a node read last, which it is likely to forward; -1 if none.</summary>
+    public int Current { get; set; } = -1;
+
     /// <summary>Number of updates written since the last <see cref="DropUnused"/>.</summary>
     public int WrittenSinceCleanup => _count - _keptBefore;
 
@@ -50,6 +54,11 @@ internal sealed class SharedUpdateStore : UpdateStore
 
     public override int Add(in MemberUpdate update)
     {
+        if (IsCurrent(update))
+        {
+            return Current;
+        }
+
         MakeRoomFor(update.Subject.Index);
         ref var latest = ref _numbers[PlaceOf(update)];
         if (latest == 0 || _pages[latest - 1 >> PageBits] is not { } page
@@ -79,6 +88,11 @@ internal sealed class SharedUpdateStore : UpdateStore
         if (_latestPacket is not { } packet || !packet.TryShare(told, packets))
         {
             packet = _spare.TryPop(out var spare) ? spare : new PacketUpdates(this);
+            if (_spare.TryPeek(out var next))
+            {
+                CacheLine.FetchObject(next, PacketUpdates.Lines);
+            }
+
             packet.Take(told, packets);
             _latestPacket = packet;
         }
@@ -96,6 +110,9 @@ internal sealed class SharedUpdateStore : UpdateStore
     /// <summary>
     /// Returns the number of the fact that an update states; see <see cref="UpdateNumbers.NumberOf"/>.
     /// </summary>
+    public int FactOf(in MemberUpdate update) => IsCurrent(update) ? FactOf(Current) : UpdateNumbers.NumberOf(update);
+
+    /// <inheritdoc cref="FactOf(in MemberUpdate)"/>
     public int FactOf(int number)
     {
         if (_count - number > _numbers.Length)
@@ -149,8 +166,11 @@ internal sealed class SharedUpdateStore : UpdateStore
             _pages[page] = isHeld[page] ? _pages[page] : null;
         }
 
-        _keptBefore = _count;
+        (_keptBefore, Current) = (_count, -1);
     }
+
+    private bool IsCurrent(in MemberUpdate update) =>
+        Current >= 0 && _count - Current <= _numbers.Length && this[Current] == update;
 
     private int Append(in MemberUpdate update)
     {

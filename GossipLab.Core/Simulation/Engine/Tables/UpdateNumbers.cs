@@ -91,7 +91,7 @@ internal sealed class UpdateNumbers
     /// <param name="subject">The member whose record changed.</param>
     public void Forget(int node, int subject)
     {
-        if (subject < _lastAbout.Length && IsRecent(_lastAbout[subject]))
+        if (subject < _lastAbout.Length && _lastAbout[subject] > 0 && IsRecent(_lastAbout[subject]))
         {
             Forgetting?.Invoke();
             Received.Forget(node);

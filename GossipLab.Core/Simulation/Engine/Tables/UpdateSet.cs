@@ -18,6 +18,9 @@ internal struct UpdateSet
     /// <summary>Index of the later of the two words.</summary>
     public int Word { get; private set; }
 
+    /// <summary>Whether all facts that were added fit into the two words.</summary>
+    public readonly bool IsComplete => Word != Unknown;
+
     /// <summary>Bits of the facts in the later word.</summary>
     public ulong Late { get; private set; }
 

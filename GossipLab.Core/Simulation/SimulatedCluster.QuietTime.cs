@@ -1,0 +1,141 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Engine;
+
+namespace GossipLab.Core.Simulation;
+
+/// <content>
+/// Quiet time: all nodes run and agree, and the network loses nothing. Until the next command, every ping is answered
+/// in time and changes only its sender. So the order of probes does not matter: they leave the event queue, and each
+/// node runs all its probes in one loop, with the usual rules. Other timers and messages are handled as always.
+/// </content>
+public sealed partial class SimulatedCluster
+{
+    private bool _skipsQuietTime;
+
+    // Time of the last command or restore. A ping that was sent before it may have been lost.
+    private Instant _changedAt;
+
+    // Timers of a node with equal times fire in the order in which they were set. That order is kept if the probe tick
+    // is the most frequent one.
+    private void ChooseWhetherToSkipQuietTime(EngineOptimizations switches)
+    {
+        var membership = _scenario.Node.Membership;
+        _skipsQuietTime = switches is { SkipQuietTime: true, SkipTimers: true } && _pings.Length > 0
+            && IsRarer(_scenario.Node.Dissemination.Interval) && IsRarer(membership.SyncInterval)
+            && IsRarer(membership.ReconnectInterval);
+
+        bool IsRarer(TimeSpan interval) => interval == TimeSpan.Zero || interval > membership.ProbeInterval;
+    }
+
+    // Ends one probe timeout before the run stops, so that no skipped ping or timeout can still be on its way then.
+    private void RunThroughQuietTime()
+    {
+        var (interval, timeout) = (_scenario.Node.Membership.ProbeInterval, _scenario.Node.Membership.ProbeTimeout);
+
+        // A message that opens a stream takes three times the latency.
+        var isPossible = Network.IsCalm && 3 * Network.MaxDelay < timeout && !_hasMovedNodes;
+        for (var at = Now; isPossible && (at + interval + timeout).Microseconds <= _stopAfter; at += interval)
+        {
+            HandleUntil(at);
+            var ticks = Array.Find(_queues, static queue => queue.Kind == TimerKind.ProbeTick)!; // SWIM has one.
+            if (at.Microseconds < _stopAfter && IsQuiet(ticks))
+            {
+                SkipProbes(ticks, new Instant(_stopAfter) - timeout);
+                return;
+            }
+        }
+    }
+
+    private void HandleUntil(Instant end)
+    {
+        for (long due; (due = _queue.NextDueWithin(end.Microseconds)) <= Math.Min(end.Microseconds, _stopAfter);)
+        {
+            HandleNext(due);
+        }
+    }
+
+    private bool IsQuiet(FixedDelayQueue ticks)
+    {
+        if (_tables is not { } tables || !tables.AreEqual(_nodes.Count) || _mayHaveUpdates.After(-1) >= 0
+            || ticks.Count != _nodes.Count || _held.Count + _toHold.Count + _removedMessages.Count > 0)
+        {
+            return false;
+        }
+
+        for (var index = 0; index < _nodes.Count; index++)
+        {
+            if (_nodeArray.UndisturbedLifeOf(ticks.PeekAt(index).Target) != ticks.PeekAt(index).Life
+                || _nodeArray[index].Swim?.OnlyProbesSince(_changedAt) != true)
+            {
+                return false;
+            }
+        }
+
+        return _queue.AllMessages(tables, static (tables, message) =>
+            message.Kind != MessageKind.PingRequest && tables.IsKnownToAll(message.Updates));
+    }
+
+    private void SkipProbes(FixedDelayQueue ticks, Instant end)
+    {
+        ticks.PostponeUntilAfter(end.Microseconds);
+        _queue.RefreshQueues();
+        HandleUntil(end);
+        Now = end;
+        for (var node = 0; node < _nodes.Count; node++)
+        {
+            SettlePing(node, end);
+            RunProbes(node, end);
+        }
+
+        ticks.SetOrdinals(++_lastOrdinal);
+    }
+
+    private void RunProbes(int node, Instant end)
+    {
+        var (id, random, swim) = (new NodeId(node), RandomOf(node), _nodeArray[node].Swim!); // IsQuiet checked it.
+        var effects = new QuietEffects(this, id);
+        var tick = Timer.Of(TimerKind.ProbeTick);
+        while (swim.NextProbe <= end)
+        {
+            var turn = new Turn<QuietEffects>(id, swim.NextProbe, random, ref effects);
+            _counters.TimersFired++;
+            effects.Pinged = NodeId.None;
+            swim.Fire(turn, tick);
+            if (effects.Pinged.IsValid)
+            {
+                var answer = Message.Ack(effects.Sequence);
+                CountAnswer(effects.Pinged, answer);
+                _counters.Delivered++;
+                _counters.TimersSkipped++;
+                _lastEvent++;
+                swim.Receive(turn, effects.Pinged, answer);
+            }
+        }
+    }
+
+    // The effects of a probe in quiet time are only counted.
+    private struct QuietEffects(SimulatedCluster cluster, NodeId node) : IEffects
+    {
+        public NodeId Pinged;
+        public uint Sequence;
+
+        public void Send(NodeId to, in Message message)
+        {
+            (Pinged, Sequence) = (to, message.Sequence);
+            cluster._counters.CountSent(message.Kind, MessageSize.Of(message, node));
+            cluster._lastEvent++;
+            cluster.NextFlight(MessageKind.Ping);
+        }
+
+        public readonly void After(TimeSpan delay, in Timer timer)
+        {
+        }
+
+        public readonly void SetTimerActive(TimerKind kind, bool isActive)
+        {
+        }
+
+        public readonly void Report(in NodeEvent what) => cluster._lastEvent++;
+    }
+}
