@@ -19,9 +19,8 @@ internal static class NodeProgram
     /// <returns>The exit code of the process.</returns>
     public static async Task<int> RunAsync(string[] flags)
     {
-        if (SettingsReader.WantsHelp(flags))
+        if (NodeCommand.TryWriteHelp(flags, Console.Out))
         {
-            await Console.Out.WriteAsync(SettingsHelp.Text);
             return 0;
         }
 

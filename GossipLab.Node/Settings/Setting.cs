@@ -17,6 +17,9 @@ public sealed record Setting(
     /// <summary>Clears a list before a later source sets it again; null if the setting is not a list.</summary>
     public Func<NodeSettings, NodeSettings>? Clear { get; init; }
 
+    /// <summary>Name of the command-line flag, with dashes.</summary>
+    public string Flag => $"--{Name}";
+
     /// <summary>Name of the environment variable.</summary>
     public string Variable => $"GOSSIPLAB_{Name.ToUpperInvariant().Replace('-', '_')}";
 }

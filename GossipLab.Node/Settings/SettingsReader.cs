@@ -1,3 +1,4 @@
+using System.CommandLine.Parsing;
 using System.Net;
 using System.Text.Json;
 using GossipLab.Core.Primitives;
@@ -16,10 +17,6 @@ public sealed record SettingsReading(NodeSettings? Settings, string? Error);
 public static class SettingsReader
 {
     private const string Section = "Node";
-
-    /// <summary>Returns whether the flags ask for the help text.</summary>
-    /// <param name="flags">Command-line flags.</param>
-    public static bool WantsHelp(IReadOnlyList<string> flags) => flags.Any(flag => flag is "--help" or "-h" or "-?");
 
     /// <summary>Reads the settings from all sources.</summary>
     /// <param name="flags">Command-line flags.</param>
@@ -140,28 +137,35 @@ public static class SettingsReader
 
     private static (IReadOnlyList<Given> Found, string? Error) FromFlags(IReadOnlyList<string> flags)
     {
-        var found = new List<Given>();
-        for (var place = 0; place < flags.Count; place++)
+        var parsed = NodeCommand.Parse(flags);
+
+        // The parser takes an unknown flag as the value of the option before it.
+        var unknown = parsed.Tokens.Where(token => token.Type != TokenType.Option).Select(token => token.Value)
+            .Where(text => text.StartsWith("--", StringComparison.Ordinal)).Concat(parsed.UnmatchedTokens);
+        if (unknown.FirstOrDefault() is { } flag)
         {
-            var (flag, text) = (flags[place], (string?)null);
-            if (flag.IndexOf('=', StringComparison.Ordinal) is > 0 and var equals)
+            // The text after "=" can be a secret.
+            return ([], $"\"{Shown(flag.Split('=')[0])}\" is not a setting; --help lists all settings");
+        }
+
+        var found = new List<Given>();
+        foreach (var setting in SettingTable.All)
+        {
+            if (parsed.GetResult(setting.Flag) is not OptionResult option)
             {
-                (flag, text) = (flag[..equals], flag[(equals + 1)..]);
+                continue;
             }
 
-            if (!flag.StartsWith("--", StringComparison.Ordinal) || SettingTable.Find(flag[2..]) is not { } setting)
+            // The parser drops an empty value, but "--faults=" must not mean "on".
+            var isEmpty = flags.Contains($"{setting.Flag}=");
+            var isOn = setting.IsSwitch && option.Tokens.Count == 0;
+            if (isEmpty || (!isOn && option.Tokens.Count < option.IdentifierTokenCount))
             {
-                return ([], $"\"{Shown(flag)}\" is not a setting; --help lists all settings");
+                return ([], $"{setting.Flag}: a value is missing; must be {setting.Range}");
             }
 
-            var hasNext = place + 1 < flags.Count && !flags[place + 1].StartsWith("--", StringComparison.Ordinal);
-            text ??= hasNext ? flags[++place] : setting.IsSwitch ? "on" : null;
-            if (text is null)
-            {
-                return ([], $"{flag}: a value is missing; must be {setting.Range}");
-            }
-
-            found.Add(new Given(setting, text, flag));
+            found.AddRange(option.Tokens.Select(token => token.Value).DefaultIfEmpty("on")
+                .Select(text => new Given(setting, text, setting.Flag)));
         }
 
         return (found, null);

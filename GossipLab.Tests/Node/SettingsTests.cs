@@ -79,6 +79,11 @@ public sealed class SettingsTests
     [InlineData("--serf 127.0.0.1,10.0.0.7",
         "--serf: 10.0.0.7:7946 cannot reach this node, which listens on the loopback interface only (--bind)")]
     [InlineData("--port", "--port: a value is missing; must be 1 to 65535")]
+    [InlineData("--port --fanout 1", "--port: a value is missing; must be 1 to 65535")]
+    [InlineData("--port 1 --port", "--port: a value is missing; must be 1 to 65535")]
+    [InlineData("--port= 1", "--port: a value is missing; must be 1 to 65535")]
+    [InlineData("--secret=hidden", "\"--secret\" is not a setting; --help lists all settings")]
+    [InlineData("--faults --secret=hidden", "\"--secret\" is not a setting; --help lists all settings")]
     [InlineData("--prot 1", "\"--prot\" is not a setting; --help lists all settings")]
     [InlineData("8080", "\"8080\" is not a setting; --help lists all settings")]
     public void An_invalid_setting_is_reported_with_its_value_and_range(string flags, string error) =>
@@ -137,12 +142,27 @@ public sealed class SettingsTests
     [Fact]
     public void Help_names_every_setting_with_its_range()
     {
-        Assert.True(SettingsReader.WantsHelp(["--port", "1", "--help"]));
+        using var help = new StringWriter();
+
+        Assert.False(NodeCommand.TryWriteHelp(["--port", "1"], help));
+        Assert.True(NodeCommand.TryWriteHelp(["--port", "1", "--help"], help));
+
+        // Lines are wrapped at the width of the terminal.
+        var text = string.Join(' ', help.ToString().Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries));
         Assert.All(SettingTable.All, setting =>
         {
-            Assert.Contains($"--{setting.Name} ", SettingsHelp.Text);
-            Assert.Contains(setting.Range, SettingsHelp.Text);
+            Assert.Contains($"--{setting.Name} ", text);
+            Assert.Contains(setting.Range, text);
+            Assert.Contains(setting.Variable, text);
         });
+    }
+
+    [Fact]
+    public void A_value_can_start_with_a_minus_or_an_at_sign()
+    {
+        var settings = Read(["--value", "-5", "--name", "@a"]);
+
+        Assert.Equal((-5, "@a"), (settings.Protocol.Value.InitialValue, settings.Name));
     }
 
     [Fact]
