@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Protocol;
@@ -13,65 +14,122 @@ namespace GossipLab.Cli;
 /// </summary>
 internal static class RunReport
 {
-    private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
-
     /// <summary>Returns the report of a run at its current time.</summary>
     /// <param name="run">The measured run.</param>
     /// <param name="members">Member lists of the nodes; null if the nodes have a static list.</param>
     /// <param name="hash">Trace hash of the run.</param>
     public static string Write(MeasuredRun run, MembersReport? members, TraceHash hash)
     {
+        // JsonSerializer would compile about 200 methods at each start, also in the precompiled tool.
+        using var bytes = new MemoryStream();
+        using var json = new Utf8JsonWriter(bytes, new JsonWriterOptions { Indented = true });
         var cluster = run.Cluster;
         var result = run.Read(cluster.Now);
-        return JsonSerializer.Serialize(new
+        json.WriteStartObject();
+        json.WriteString("scenario", cluster.Scenario.Name);
+        json.WriteString("engine", Scenario.EngineVersion);
+        json.WriteNumber("seed", cluster.Scenario.Seed);
+        json.WriteNumber("nodes", result.Nodes);
+        json.WriteNumber("untilMs", cluster.Now.Milliseconds);
+        json.WriteNumber("events", cluster.EventCount);
+        json.WriteNumber("informed", result.Informed);
+        json.WriteNumber("running", result.Running);
+        json.WriteNumber("messages", result.Messages);
+        json.WriteNumber("bytes", result.Bytes);
+        json.WriteNumber("lost", cluster.Counters.Lost);
+        WriteMembers(json, members, result);
+        WriteFirstCrash(json, run);
+        json.WriteStartObject("metrics");
+        foreach (var metric in Enum.GetValues<RunMetric>())
         {
-            scenario = cluster.Scenario.Name,
-            engine = Scenario.EngineVersion,
-            seed = cluster.Scenario.Seed,
-            nodes = result.Nodes,
-            untilMs = cluster.Now.Milliseconds,
-            events = cluster.EventCount,
-            informed = result.Informed,
-            running = result.Running,
-            messages = result.Messages,
-            bytes = result.Bytes,
-            lost = cluster.Counters.Lost,
-            members = members is null ? null : new
-            {
-                isWhole = members.IsComplete,
-                groups = members.Groups.Select(NodeNames.Write),
-                missing = members.Missing.Select(missing => new
-                {
-                    node = missing.Node.ToString(),
-                    at = NodeNames.Write(missing.Observers),
-                    belief = WordOf(missing.Belief),
-                    sinceMs = missing.Since?.Milliseconds,
-                }),
-                goneButBelievedAlive = members.Gone.Select(gone => new
-                {
-                    node = gone.Node.ToString(),
-                    at = NodeNames.Write(gone.Observers),
-                }),
-                falseSuspicions = result.FalseSuspicions,
-                falseDeaths = result.FalseDeaths,
-                refutations = result.Refutations,
-            },
-            firstCrash = CrashMeasurement.Read(run) is { } crash ? new
-            {
-                node = crash.Node.ToString(),
-                atMs = crash.At.Milliseconds,
-                zones = crash.Zones.Select(zone => new
-                {
-                    name = zone.Zone,
-                    knownAfterMs = zone.After?.TotalMilliseconds,
-                }),
-            } : null,
-            metrics = Enum.GetValues<RunMetric>().ToDictionary(SweepName, metric => Figure(result, metric)),
-            hash = hash.ToString(),
-        }, Indented) + "\n";
+            WriteNumberOrNull(json, SweepJson.NameOf(metric), Figure(result, metric));
+        }
+
+        json.WriteEndObject();
+        json.WriteString("hash", hash.ToString());
+        json.WriteEndObject();
+        json.Flush();
+        return Encoding.UTF8.GetString(bytes.ToArray()) + "\n";
     }
 
-    private static string SweepName(RunMetric metric) => SweepJson.NameOf(metric);
+    private static void WriteMembers(Utf8JsonWriter json, MembersReport? members, RunResult result)
+    {
+        if (members is null)
+        {
+            json.WriteNull("members");
+            return;
+        }
+
+        json.WriteStartObject("members");
+        json.WriteBoolean("isWhole", members.IsComplete);
+        json.WriteStartArray("groups");
+        foreach (var group in members.Groups)
+        {
+            json.WriteStringValue(NodeNames.Write(group));
+        }
+
+        json.WriteEndArray();
+        WriteObjects(json, "missing", members.Missing, missing =>
+        {
+            json.WriteString("node", missing.Node.ToString());
+            json.WriteString("at", NodeNames.Write(missing.Observers));
+            json.WriteString("belief", WordOf(missing.Belief));
+            WriteNumberOrNull(json, "sinceMs", missing.Since?.Milliseconds);
+        });
+        WriteObjects(json, "goneButBelievedAlive", members.Gone, gone =>
+        {
+            json.WriteString("node", gone.Node.ToString());
+            json.WriteString("at", NodeNames.Write(gone.Observers));
+        });
+        json.WriteNumber("falseSuspicions", result.FalseSuspicions);
+        json.WriteNumber("falseDeaths", result.FalseDeaths);
+        json.WriteNumber("refutations", result.Refutations);
+        json.WriteEndObject();
+    }
+
+    private static void WriteFirstCrash(Utf8JsonWriter json, MeasuredRun run)
+    {
+        if (CrashMeasurement.Read(run) is not { } crash)
+        {
+            json.WriteNull("firstCrash");
+            return;
+        }
+
+        json.WriteStartObject("firstCrash");
+        json.WriteString("node", crash.Node.ToString());
+        json.WriteNumber("atMs", crash.At.Milliseconds);
+        WriteObjects(json, "zones", crash.Zones, zone =>
+        {
+            json.WriteString("name", zone.Zone);
+            WriteNumberOrNull(json, "knownAfterMs", zone.After?.TotalMilliseconds);
+        });
+        json.WriteEndObject();
+    }
+
+    private static void WriteObjects<T>(Utf8JsonWriter json, string name, IEnumerable<T> items, Action<T> write)
+    {
+        json.WriteStartArray(name);
+        foreach (var item in items)
+        {
+            json.WriteStartObject();
+            write(item);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+    }
+
+    private static void WriteNumberOrNull(Utf8JsonWriter json, string name, double? number)
+    {
+        if (number is { } known)
+        {
+            json.WriteNumber(name, known);
+        }
+        else
+        {
+            json.WriteNull(name);
+        }
+    }
 
     // Goals that were not reached are null, as in sweep files.
     private static double? Figure(RunResult result, RunMetric metric) =>
