@@ -41,7 +41,7 @@ internal struct Suspicion
     public readonly Instant Deadline(MembershipOptions options) =>
         Started + SuspicionTimeout.Of(options, _scale, _wanted).After(Confirmations);
 
-    /// <summary>Returns an accuser.</summary>
+    /// <summary>Returns one of the accusers.</summary>
     /// <param name="subject">The suspect.</param>
     /// <param name="index">0 to <see cref="Confirmations"/>, in the order of the accusations.</param>
     /// <param name="further">The node's table of further accusers.</param>

@@ -77,7 +77,7 @@ internal struct NumberMap<TValue>
         }
     }
 
-    /// <summary>Removes all entries.</summary>
+    /// <summary>Removes all entries from the table.</summary>
     public void Clear() => Reset(0);
 
     /// <summary>Removes all entries and makes room for the given number of new ones.</summary>

@@ -32,18 +32,20 @@ public sealed partial class SimulatedCluster
     private void RunThroughQuietTime()
     {
         var (interval, timeout) = (_scenario.Node.Membership.ProbeInterval, _scenario.Node.Membership.ProbeTimeout);
+        var ticks = Array.Find(_queues, static queue => queue.Kind == TimerKind.ProbeTick)!; // SWIM has one.
 
         // A message that opens a stream takes three times the latency.
         var isPossible = Network.IsCalm && 3 * Network.MaxDelay < timeout && !_hasMovedNodes;
         for (var at = Now; isPossible && (at + interval + timeout).Microseconds <= _stopAfter; at += interval)
         {
             HandleUntil(at);
-            var ticks = Array.Find(_queues, static queue => queue.Kind == TimerKind.ProbeTick)!; // SWIM has one.
             if (at.Microseconds < _stopAfter && IsQuiet(ticks))
             {
                 SkipProbes(ticks, new Instant(_stopAfter) - timeout);
                 return;
             }
+
+            isPossible = ticks.Count > 0;
         }
     }
 
@@ -89,6 +91,7 @@ public sealed partial class SimulatedCluster
         }
 
         ticks.SetOrdinals(++_lastOrdinal);
+        _queue.RefreshQueues();
     }
 
     private void RunProbes(int node, Instant end)

@@ -101,8 +101,10 @@ public sealed partial class SimulatedCluster
 
     private void Tidy()
     {
-        _tidyAt = Now.Microseconds + TidyInterval;
-        _tables?.Tidy(Now);
+        // At whole seconds, so that the result does not depend on which events were queued.
+        var second = Now.Microseconds - Now.Microseconds % TidyInterval;
+        _tidyAt = second + TidyInterval;
+        _tables?.Tidy(new Instant(second));
         DropOldUpdates();
         ChooseWhetherToPrefetch();
         if (_queue.TimerCount > _maxTimers)

@@ -7,6 +7,8 @@ namespace GossipLab.Tests.Core.Membership;
 /// <summary>Timeouts of suspicions (Lifeguard's LHA-Suspicion; memberlist's suspicion.go and util.go).</summary>
 public sealed class SuspicionTimeoutTests
 {
+    private NumberMap<NodeId> _further;
+
     [Theory]
     [Trait("row", "Q8")]
     [InlineData(5, 1000)]
@@ -91,9 +93,9 @@ public sealed class SuspicionTimeoutTests
         var suspicion = Begin(span);
 
         var heard = accusers.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse).ToArray();
-        var updates = Array.ConvertAll(heard, accuser => suspicion.Confirm(new NodeId(accuser), token: 2));
+        var updates = Array.ConvertAll(heard, accuser => Confirm(ref suspicion, accuser));
 
-        Assert.InRange(suspicion.Deadline.Milliseconds, milliseconds - 1, milliseconds + 1);
+        Assert.InRange(suspicion.Deadline(OptionsOf(span)).Milliseconds, milliseconds - 1, milliseconds + 1);
         Assert.Equal(
             Math.Min(3, heard.Where(accuser => accuser > 0).Distinct().Count()), updates.Count(isNew => isNew));
     }
@@ -105,8 +107,8 @@ public sealed class SuspicionTimeoutTests
         var span = new SuspicionTimeout(TimeSpan.FromMilliseconds(25), TimeSpan.FromSeconds(30), Wanted: 0);
         var suspicion = Begin(span);
 
-        Assert.Equal(25, suspicion.Deadline.Milliseconds);
-        Assert.False(suspicion.Confirm(new NodeId(1), token: 2));
+        Assert.Equal(25, suspicion.Deadline(OptionsOf(span)).Milliseconds);
+        Assert.False(Confirm(ref suspicion, 1));
     }
 
     [Fact]
@@ -116,9 +118,9 @@ public sealed class SuspicionTimeoutTests
         var span = new SuspicionTimeout(TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(30), Wanted: 1);
         var suspicion = Begin(span);
 
-        Assert.True(suspicion.Confirm(new NodeId(1), token: 2));
+        Assert.True(Confirm(ref suspicion, 1));
 
-        Assert.Equal(100, suspicion.Deadline.Milliseconds);
+        Assert.Equal(100, suspicion.Deadline(OptionsOf(span)).Milliseconds);
     }
 
     [Fact]
@@ -129,6 +131,29 @@ public sealed class SuspicionTimeoutTests
         Assert.Equal((0, TimeSpan.FromSeconds(8)), (span.Wanted, span.After(0)));
     }
 
+    [Fact]
+    public void Each_of_many_accusers_counts_once_and_is_removed_at_the_end()
+    {
+        var suspicion = Begin(new SuspicionTimeout(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(6), Wanted: 8));
+
+        var counted = Array.FindAll([1, 2, 3, 4, 3, 5, 4, 0], accuser => Confirm(ref suspicion, accuser));
+        suspicion.RemoveAccusers(new NodeId(9), ref _further);
+
+        Assert.Equal([1, 2, 3, 4, 5], counted);
+        Assert.Equal(0, _further.Count);
+    }
+
+    private bool Confirm(ref Suspicion suspicion, int accuser) => suspicion.Confirm(
+        MemberUpdate.Suspect(new NodeId(9), Incarnation.Zero.Next, new NodeId(accuser)), ref _further);
+
     private static Suspicion Begin(SuspicionTimeout span) =>
-        new(MemberUpdate.Suspect(new NodeId(9), Incarnation.Zero.Next, new NodeId(0)), Instant.Zero, span, token: 1);
+        new(new NodeId(0), Instant.Zero, OptionsOf(span), members: 10);
+
+    // The settings that give this timeout with 10 members.
+    private static MembershipOptions OptionsOf(SuspicionTimeout span) => new()
+    {
+        SuspicionMultiplier = span.Wanted + 2,
+        SuspicionMaxMultiplier = (int)(span.Max / span.Min),
+        ProbeInterval = new TimeSpan((span.Min.Ticks + span.Wanted + 1) / (span.Wanted + 2)),
+    };
 }

@@ -17,16 +17,16 @@ public sealed class PermutationTests
             iter: 500);
 
     [Fact]
-    public void Four_numbers_at_once_are_those_of_the_four_places() =>
-        Gen.Select(Gen.ULong, Gen.Int[2, 12]).Sample(
+    public void Eight_numbers_at_once_are_those_of_the_eight_places() =>
+        Gen.Select(Gen.ULong, Gen.Int[3, 12]).Sample(
             (key, bits) =>
             {
                 var order = new Permutation(key, 1 << bits);
-                for (var place = 0; place < 1 << bits; place += 4)
+                for (var place = 0; place < 1 << bits; place += 8)
                 {
-                    var numbers = order.Four(place);
-                    Assert.Equal([order[place], order[place + 1], order[place + 2], order[place + 3]],
-                        Enumerable.Range(0, 4).Select(lane => (int)numbers[lane]));
+                    var numbers = order.Eight(place);
+                    Assert.Equal(Enumerable.Range(place, 8).Select(each => order[each]),
+                        Enumerable.Range(0, 8).Select(lane => (int)numbers[lane]));
                 }
             },
             iter: 50);

@@ -99,6 +99,26 @@ public sealed class UnwatchedRunTests
         }
     }
 
+    // Prefetching begins with many nodes, or with many suspicions.
+    [Theory]
+    [InlineData(4_000, 2)]
+    [InlineData(300, 150)]
+    public void Prefetching_does_not_change_a_run(int nodes, int cutOff)
+    {
+        var side = Enumerable.Range(0, cutOff).Select(index => new NodeId(index));
+        var scenario = ClusterRig.Swim(nodes) with
+        {
+            Commands = [new TimedCommand(Instant.Zero, new CreatePartition("side", [.. side]))],
+        };
+        var with = new SimulatedCluster(scenario);
+        var without = new SimulatedCluster(scenario, EngineOptimizations.All with { Prefetch = false });
+
+        with.RunUntil(Instant.FromMilliseconds(20_000));
+        without.RunUntil(Instant.FromMilliseconds(20_000));
+
+        Assert.Equal(Tell(without), Tell(with));
+    }
+
     private static string Tell(BeliefCensus census) => $"{census.Summarize()} {census.Suspicions} {census.Deaths} "
         + $"{census.FalseSuspicions} {census.FalseDeaths} {census.Refutations}";
 

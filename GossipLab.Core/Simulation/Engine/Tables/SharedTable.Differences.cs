@@ -13,6 +13,7 @@ namespace GossipLab.Core.Simulation.Engine.Tables;
 internal sealed partial class SharedTable
 {
     private NumberMap<MemberBelief> _own;
+    private NumberMap<Suspicion> _frozenSuspicions;
     private bool _usesColumns;
 
     /// <summary>Number of members about which the node believes something else than the baseline.</summary>
@@ -46,7 +47,8 @@ internal sealed partial class SharedTable
         }
     }
 
-    internal override ref Suspicion FindSuspicion(NodeId id) => ref _shared.Suspicions.Find(Node, id.Index);
+    internal override ref Suspicion FindSuspicion(NodeId id) =>
+        ref IsFrozen ? ref _frozenSuspicions.Find(id.Index) : ref _shared.Suspicions.Find(Node, id.Index);
 
     internal override void AddSuspicion(NodeId id, in Suspicion suspicion) =>
         _shared.Suspicions.Add(Node, id.Index, suspicion);
@@ -110,6 +112,16 @@ internal sealed partial class SharedTable
         else
         {
             _own.Remove(id);
+        }
+    }
+
+    // They never end, and would keep whole columns in memory.
+    private void FreezeSuspicions()
+    {
+        for (var member = -1; (member = _shared.Suspicions.NextMember(Node, member)) >= 0;)
+        {
+            _frozenSuspicions.Put(member, _shared.Suspicions.Find(Node, member));
+            _shared.Suspicions.Remove(Node, member);
         }
     }
 

@@ -110,6 +110,7 @@ internal sealed partial class SharedTable : MemberTable
         {
             _frozen = _cohort.Baseline;
             LeaveCohort();
+            FreezeSuspicions();
         }
     }
 
@@ -139,6 +140,7 @@ internal sealed partial class SharedTable : MemberTable
         SyncCounts(state);
         (_customDetailsCount, _recordBytes) = (state.Sync(_customDetailsCount), state.Sync(_recordBytes));
         (DifferenceCount, _usesColumns) = (state.Sync(DifferenceCount), state.Sync(_usesColumns));
+        _frozenSuspicions.SyncState(state, static (state, suspicion) => suspicion.SyncState(state));
         _own.SyncState(state, static (state, belief) => belief.SyncState(state));
     }
 

@@ -52,11 +52,6 @@ internal sealed class SharedTables(MembershipOptions options)
         UpdateNumbers.Begin(node);
         Beliefs.MakeRoomFor(node);
         Suspicions.MakeRoomFor(node);
-        for (var member = -1; (member = Suspicions.NextMember(node, member)) >= 0;)
-        {
-            Suspicions.Remove(node, member);
-        }
-
         return new SharedTable(this, _newcomers, options.MaxMembers) { Node = node };
     }
 

@@ -1,5 +1,7 @@
 using System.Runtime.CompilerServices;
+using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Tests.Core.Simulation.Tables;
@@ -38,6 +40,19 @@ public sealed class MemberColumnsTests
             Assert.Equal(model, EntriesOf(Restored(columns), nodes));
             Assert.True(Unsafe.IsNullRef(ref columns.Find(nodes, Members[0])));
         }
+    }
+
+    [Fact]
+    public void A_crashed_node_keeps_its_suspicions_but_no_column()
+    {
+        var tables = new SharedTables(MembershipOptions.Lan);
+        var (table, suspect) = (tables.Add(0), new NodeId(5));
+        table.AddSuspicion(suspect, new Suspicion { Token = 7 });
+
+        table.Freeze();
+
+        Assert.Equal(7u, table.FindSuspicion(suspect).Token);
+        Assert.Equal(-1, tables.Suspicions.NextMember(0, -1));
     }
 
     private static Dictionary<(int Node, int Member), int> EntriesOf(MemberColumns<int> columns, int nodes)
