@@ -85,12 +85,13 @@ public static class Flood
         NetworkStream stream, FloodResult result, int requests, Random random)
     {
         var closes = false;
+        await using var answers = new BufferedStream(stream);
         while (!closes && result.Requests < requests)
         {
             var (head, body) = Make(random);
             await stream.WriteAsync(Encoding.Latin1.GetBytes(head));
             await stream.WriteAsync(body);
-            (var status, closes) = await AnswerAsync(stream, head.StartsWith("HEAD", StringComparison.Ordinal));
+            (var status, closes) = await AnswerAsync(answers, head.StartsWith("HEAD", StringComparison.Ordinal));
             result = result with { Requests = result.Requests + 1 };
             if (status >= 500)
             {
@@ -134,11 +135,11 @@ public static class Flood
             ? string.Create(CultureInfo.InvariantCulture, $"%{random.Next(256):X2}")
             : ((char)random.Next('!', '~')).ToString()));
 
-    private static async Task<(int Status, bool Closes)> AnswerAsync(NetworkStream stream, bool isHead)
+    private static async Task<(int Status, bool Closes)> AnswerAsync(BufferedStream stream, bool isHead)
     {
         var text = new StringBuilder();
         var one = new byte[1];
-        while (!text.ToString().EndsWith("\r\n\r\n", StringComparison.Ordinal))
+        while (text is not [.., '\r', '\n', '\r', '\n'])
         {
             if (await stream.ReadAsync(one) == 0)
             {
