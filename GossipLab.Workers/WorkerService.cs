@@ -1,6 +1,7 @@
 using GossipLab.Core.Experiments;
 using Microsoft.Extensions.Logging;
 using Orleans.Runtime;
+using Orleans.Runtime.Services;
 
 namespace GossipLab.Workers;
 
@@ -37,4 +38,12 @@ internal sealed record WorkerCapacity(int Cores)
 {
     /// <summary>The free processors.</summary>
     public SemaphoreSlim Free { get; } = new(Math.Max(1, Cores));
+}
+
+/// <summary>Calls the services of other processes.</summary>
+internal sealed class WorkerClient(IServiceProvider services) : GrainServiceClient<IWorkerService>(services)
+{
+    /// <summary>Returns the service of a process.</summary>
+    /// <param name="process">The address of the process.</param>
+    public IWorkerService Of(SiloAddress process) => GetGrainService(process);
 }

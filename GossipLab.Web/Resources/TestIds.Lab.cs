@@ -167,4 +167,62 @@ internal static partial class TestIds
     public const string HomeAll = "home-all";
     public const string HeroTune = "hero-tune";
     public const string LabBusy = "lab-busy";
+
+    // Comparison of runs
+    public const string Compare = "compare";
+    public const string ComparePair = "compare-pair";
+    public const string CompareForm = "compare-form";
+    public const string CompareParameter = "compare-parameter";
+    public const string CompareFirst = "compare-first";
+    public const string CompareSecond = "compare-second";
+    public const string CompareSubmit = "compare-submit";
+    public const string CompareError = "compare-fault";
+    public const string CompareSeed = "compare-seed";
+    public const string DuoFirst = "duo-first";
+    public const string DuoSecond = "duo-second";
+    public const string DuoStart = "duo-start";
+    public const string DuoBack = "duo-back";
+    public const string DuoOn = "duo-on";
+    public const string DuoPlay = "duo-play";
+    public const string DuoTrack = "duo-track";
+    public const string DuoSpeedPrefix = "duo-speed-";
+    public const string SharedTimeline = "shared-tape";
+    public const string Divergence = "divergence";
+    public const string DivergenceGo = "divergence-go";
+    public const string Outcomes = "outcomes";
+
+    // Space-time diagram
+    public const string SpaceTime = "space-time";
+    public const string SpaceTimeCanvas = "space-time-canvas";
+    public const string SpaceTimeTrue = "space-time-true";
+    public const string SpaceTimeOrder = "space-time-order";
+    public const string SpaceTimeSvg = "space-time-svg";
+    public const string SpaceTimeTable = "space-time-table";
+    public const string SpaceTimeTableToggle = "space-time-table-toggle";
+    public const string SpaceTimeHelp = "space-time-help";
+    public const string SpaceTimeHow = "space-time-how";
+    public const string SpaceTimeLarge = "space-time-large";
+    public const string SpaceTimeHide = "space-time-hide";
+    public const string SpaceTimeTold = "space-time-told";
+    public const string SpaceTimeWhy = "space-time-why";
+    public const string SpaceTimeGo = "space-time-go";
+    public const string ConePrefix = "cone-";
+
+    // The "Why?" panel
+    public const string Why = "why";
+    public const string WhyAskPrefix = "why-ask-";
+    public const string WhyGraph = "why-graph";
+    public const string WhyLines = "why-lines";
+    public const string WhyPath = "why-path";
+    public const string WhyTruth = "why-truth";
+    public const string WhyUnfold = "why-unfold";
+    public const string WhyNot = "why-not";
+    public const string WhyOtherPrefix = "why-other-";
+    public const string WhyClose = "why-close";
+    public const string WhatIf = "what-if";
+    public const string WhatIfStatus = "what-if-status";
+    public const string WhatIfStop = "what-if-stop";
+    public const string WhatIfMore = "what-if-more";
+    public const string WhatIfFlip = "what-if-flip";
+    public const string WhatIfBranch = "what-if-branch";
 }

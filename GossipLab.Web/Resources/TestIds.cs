@@ -9,4 +9,22 @@ internal static partial class TestIds
     public const string ThemeToggle = "theme-toggle";
     public const string SkipLink = "skip-link";
     public const string ReconnectBar = "reconnect-bar";
+
+    // Glossary
+    public const string Glossary = "glossary";
+    public const string Models = "models";
+    public const string ModelRow = "model-row";
+    public const string LearnModel = "learn-model";
+    public const string LearnGlossary = "learn-glossary";
+
+    // Sign-in and server status
+    public const string SignIn = "sign-in";
+    public const string SignOut = "sign-out";
+    public const string SignInProblem = "sign-in-problem";
+    public const string SignInLink = "sign-in-link";
+    public const string Password = "password";
+    public const string NoReal = "no-real";
+    public const string Watch = "watch";
+    public const string WatchLink = "watch-link";
+    public const string WatchNote = "watch-note";
 }

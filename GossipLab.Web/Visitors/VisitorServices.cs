@@ -1,3 +1,5 @@
+using System.Security.Claims;
+using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.DataProtection;
 
@@ -21,4 +23,52 @@ internal static class VisitorServices
     /// <summary>Identifies the visitor of each request; must run after authentication.</summary>
     public static void UseVisitors(this WebApplication app) =>
         app.Use(app.Services.GetRequiredService<VisitorCookie>().InvokeAsync);
+}
+
+/// <summary>
+/// Sets the <see cref="Visitor"/> of a circuit before its first component is created, and updates it when the browser
+/// connects or disconnects, or when the visitor signs out on another page.
+/// </summary>
+internal sealed class VisitorCircuit(Visitor visitor, AuthenticationStateProvider state, SignOuts signOuts)
+    : CircuitHandler
+{
+    private string? _signIn;
+
+    public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        var user = (await state.GetAuthenticationStateAsync()).User;
+        _signIn = user.FindFirstValue(SignOuts.SignInClaim);
+        visitor.SetUser(user);
+        signOuts.Ended += OnEnded;
+        if (signOuts.Contains(user))
+        {
+            visitor.SignOut();
+        }
+    }
+
+    public override Task OnCircuitClosedAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        signOuts.Ended -= OnEnded;
+        return Task.CompletedTask;
+    }
+
+    public override Task OnConnectionUpAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        visitor.IsConnected = true;
+        return Task.CompletedTask;
+    }
+
+    public override Task OnConnectionDownAsync(Circuit circuit, CancellationToken cancellationToken)
+    {
+        visitor.IsConnected = false;
+        return Task.CompletedTask;
+    }
+
+    private void OnEnded(string signIn)
+    {
+        if (signIn == _signIn)
+        {
+            visitor.SignOut();
+        }
+    }
 }

@@ -152,3 +152,65 @@ public sealed class GossipConfiguration
 /// <param name="Before">Value in the configuration, or the default of the program.</param>
 /// <param name="After">Value in the other settings.</param>
 public sealed record SettingChange(string Key, string Before, string After);
+
+/// <summary>Kind of a note about a configuration key.</summary>
+public enum ConfigurationNoteKind : byte
+{
+    /// <summary>An error that must be corrected before anything is measured.</summary>
+    Error,
+
+    /// <summary>The value is accepted, but probably not what was intended.</summary>
+    Warning,
+
+    /// <summary>The key has no effect on the measurement and stays unchanged.</summary>
+    Ignored,
+
+    /// <summary>The key is one of the measured settings, and its value is used.</summary>
+    Applied,
+}
+
+/// <summary>A note about a place in a configuration.</summary>
+/// <param name="Line">Line number; 1 for the first line, 0 for the text as a whole.</param>
+/// <param name="Column">Column in the line; 1 for the first character, 0 for the text as a whole.</param>
+/// <param name="Kind">Severity of the note.</param>
+/// <param name="Key">The key; empty for the text as a whole.</param>
+/// <param name="Text">Message that follows the key when displayed.</param>
+public sealed record ConfigurationNote(int Line, int Column, ConfigurationNoteKind Kind, string Key, string Text);
+
+/// <summary>Gossip pool of Consul whose settings are tuned.</summary>
+public enum GossipPool : byte
+{
+    /// <summary>All agents of a data center: <c>gossip_lan</c>.</summary>
+    Lan,
+
+    /// <summary>The servers of all data centers: <c>gossip_wan</c>.</summary>
+    Wan,
+}
+
+/// <summary>Program that a configuration belongs to.</summary>
+public enum GossipProgram : byte
+{
+    /// <summary>The text belongs to no program that GossipLab knows.</summary>
+    Unknown,
+
+    /// <summary>Consul agent: <c>gossip_lan</c> and <c>gossip_wan</c> in JSON or HCL.</summary>
+    Consul,
+
+    /// <summary>Nomad agent. Its servers use memberlist's WAN profile, and no setting changes that.</summary>
+    Nomad,
+
+    /// <summary>Serf agent. It can only choose one of memberlist's three profiles.</summary>
+    Serf,
+
+    /// <summary>memberlist's Config with Go's field names, as programs that embed memberlist store it.</summary>
+    Memberlist,
+
+    /// <summary>Loki, Mimir or Cortex: the <c>memberlist</c> block, or flags with that prefix.</summary>
+    Loki,
+
+    /// <summary>Tempo: the same block as Loki, with other defaults.</summary>
+    Tempo,
+
+    /// <summary>Alertmanager: flags that begin with <c>cluster</c>.</summary>
+    Alertmanager,
+}

@@ -228,3 +228,33 @@ public sealed partial class MemberlistHost : IAsyncDisposable
         return await answer.Task.WaitAsync(either.Token).ConfigureAwait(false);
     }
 }
+
+/// <summary>Settings of a member of a memberlist cluster.</summary>
+public sealed record MemberlistHostOptions
+{
+    /// <summary>Unique name of the member: 1 to 128 printable characters without spaces.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>IP address and port at which the other members reach it.</summary>
+    public required string Address { get; init; }
+
+    /// <summary>
+    /// Addresses of members of the cluster, host and port, which are asked in turn until one answers; at most 16.
+    /// Default: none, so that the member waits for others.
+    /// </summary>
+    public IReadOnlyList<string> Contacts { get; init; } = [];
+
+    /// <summary>
+    /// Data that the member announces about itself, such as <see cref="Wire.Memberlist.SerfTags"/>; at most 512 bytes.
+    /// Default: none.
+    /// </summary>
+    public ReadOnlyMemory<byte> Meta { get; init; }
+
+    /// <summary>
+    /// Settings of the protocol; the same as those of the other members. Default memberlist's LAN profile.
+    /// </summary>
+    public MembershipOptions Membership { get; init; } = MembershipOptions.Lan;
+
+    /// <summary>Seed of the random numbers; null for a random seed.</summary>
+    public ulong? Seed { get; init; }
+}

@@ -145,3 +145,96 @@ public sealed class CounterfactualSearch
         return true;
     }
 }
+
+/// <summary>Result of a run that was repeated with one change.</summary>
+/// <param name="Change">The only difference from the original run.</param>
+/// <param name="Outcome">State in question at the time of the question, as text.</param>
+/// <param name="Flips">Whether the outcome differs from the original run.</param>
+public sealed record Counterfactual(RunChange Change, string Outcome, bool Flips)
+{
+    private const double Regular = 0.2;
+
+    /// <summary>
+    /// Times at which the belief in question was formed in the rest of the changed run; empty if never. Filled only for
+    /// changes that flip the answer to a question about a belief.
+    /// </summary>
+    public IReadOnlyList<Instant> Recurrences { get; init; } = [];
+
+    /// <summary>
+    /// Whether the change prevents the belief instead of only moving it to another time. Always true for a flip if the
+    /// question is not about a belief.
+    /// </summary>
+    public bool Prevents => Flips && Recurrences.Count == 0;
+
+    /// <summary>
+    /// Returns how often the belief is formed with the change, for example <c>only later (at 13 s)</c>; empty if the
+    /// change does not flip the answer.
+    /// </summary>
+    /// <param name="asked">Time of the question.</param>
+    public string Recurrence(Instant asked)
+    {
+        if (!Flips || Recurrences.Count == 0)
+        {
+            return Flips ? "never" : "";
+        }
+
+        var (first, last) = (Recurrences[0], Recurrences[^1]);
+        if (Recurrences.Count == 1)
+        {
+            return $"only {(first > asked ? "later" : "earlier")} (at {Seconds(first.Seconds)})";
+        }
+
+        var mean = (last - first).TotalSeconds / (Recurrences.Count - 1);
+        var isRegular = Recurrences.Zip(Recurrences.Skip(1), (one, next) => (next - one).TotalSeconds)
+            .All(gap => Math.Abs(gap - mean) <= Regular * mean);
+        return isRegular ? $"again every {Seconds(mean)}, first at {Seconds(first.Seconds)}"
+            : FormattableString.Invariant($"{Recurrences.Count} times, first at {Seconds(first.Seconds)}");
+    }
+
+    private static string Seconds(double seconds) => FormattableString.Invariant($"{seconds:0} s");
+}
+
+/// <summary>Collects the changes worth trying from an explanation. Each candidate is a single change.</summary>
+internal static class ChangeCandidates
+{
+    /// <summary>Returns the changes worth trying, those that are cheapest to simulate first.</summary>
+    /// <param name="scenario">Scenario of the original run.</param>
+    /// <param name="removals">Changes that remove a cause or an obstacle.</param>
+    /// <param name="settings">Changes of settings (<see cref="SettingChanges"/>).</param>
+    /// <param name="maxCount">Maximum number of changes.</param>
+    public static IReadOnlyList<RunChange> Of(
+        Scenario scenario, IEnumerable<RunChange> removals, IEnumerable<RunChange> settings, int maxCount)
+    {
+        var changes = new List<RunChange>();
+        foreach (var removal in removals)
+        {
+            if (!changes.Exists(other => other.Text == removal.Text))
+            {
+                changes.Add(removal);
+                changes.AddRange(Shortened(removal));
+            }
+        }
+
+        var others = settings.Where(change => IsValid(change, scenario)).ToArray();
+        var commands = changes.OrderByDescending(change => change.From).Take(Math.Max(0, maxCount - others.Length));
+        return [.. commands.Where(change => IsValid(change, scenario)).Concat(others).Take(maxCount)];
+    }
+
+    private static IEnumerable<RunChange> Shortened(RunChange removal)
+    {
+        if (removal is { Removed: [{ Command: PauseNode { Duration: { } span } pause } timed] }
+            && span / 2 >= CommandValidator.MinPause)
+        {
+            var half = new TimeSpan(span.Ticks / 20 * 10); // Rounded down to a whole microsecond.
+            yield return new RunChange($"if {pause.Node} had been paused for only {CommandText.Span(half)}")
+            {
+                Removed = [timed],
+                Added = [timed with { Command = pause with { Duration = half } }],
+            };
+        }
+    }
+
+    private static bool IsValid(RunChange change, Scenario scenario) =>
+        ScenarioValidator.Validate(change.ApplyTo(scenario)).Count == 0
+        && change.Added.All(timed => timed.At <= Scenario.LastCommand);
+}

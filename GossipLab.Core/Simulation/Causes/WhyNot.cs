@@ -1,3 +1,4 @@
+using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -148,4 +149,94 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
     private string NotProbedModel(Instant from) => FormattableString.Invariant(
         $"{Periods(from):0.#} probe periods have passed, and each node probes one random member per period; ")
         + "on average, the first probe of a member comes within 1.58 periods";
+}
+
+/// <summary>Explanation why something has not happened yet.</summary>
+/// <param name="Text">The answer in one or two sentences.</param>
+public sealed record WhyNotAnswer(string Text)
+{
+    /// <summary>Maximum number of opportunities that are listed.</summary>
+    public const int MaxOpportunities = 40;
+
+    /// <summary>Messages that could have caused the state, with their results; latest last.</summary>
+    public IReadOnlyList<Opportunity> Opportunities { get; init; } = [];
+
+    /// <summary>Total number of opportunities, including those that are not listed.</summary>
+    public int OpportunityCount { get; init; }
+
+    /// <summary>
+    /// Probability that no opportunity has succeeded so far, computed from a model; null if no model applies.
+    /// </summary>
+    public double? ProbabilityOfNone { get; init; }
+
+    /// <summary>Assumptions and prediction of the model; empty if no model applies.</summary>
+    public string Model { get; init; } = "";
+}
+
+/// <summary>A message that could have caused the state in question.</summary>
+/// <param name="At">Time at which the message was sent.</param>
+/// <param name="Text">Description of the message.</param>
+/// <param name="Result">What happened to the message.</param>
+/// <param name="IsOpen">Whether the message may still arrive.</param>
+public sealed record Opportunity(Instant At, string Text, string Result, bool IsOpen)
+{
+    /// <summary>
+    /// Change that removes the obstacle; null if there was no obstacle or no single change removes it.
+    /// </summary>
+    public RunChange? Removal { get; init; }
+}
+
+/// <summary>
+/// Computes how likely it is that a node has not received the newest value yet: at each interval, each informed node
+/// sends it to <c>FanOut</c> others, drawn without replacement, and each message is lost with the probability of the
+/// network. The simulation does not use this result.
+/// </summary>
+internal static class IgnoranceModel
+{
+    /// <summary>
+    /// Returns the probability and a description of the model; null and an empty text if the model does not cover the
+    /// dissemination mode.
+    /// </summary>
+    public static (double? None, string Words) Of(Inquiry inquiry, Generation newest)
+    {
+        var options = inquiry.Scenario.Node.Dissemination;
+        var others = inquiry.Cluster.NodeCount - 1;
+        if (options.Mode != DisseminationMode.Push || options.Peers != PeerSelection.Uniform || others < 1)
+        {
+            return (null, "");
+        }
+
+        var rounds = Rounds(inquiry, newest);
+        var share = Math.Min(1.0, (double)options.FanOut / others) * (1 - inquiry.Cluster.Network.Loss.Value);
+        var none = Math.Pow(1 - share, rounds);
+        var sent = FormattableString.Invariant(
+            $"informed nodes have sent it {rounds} times, each time to {options.FanOut} of {others}");
+        if (options.Stop != StopRule.Never)
+        {
+            return (none, $"{sent}; because of the stop rule, it may never arrive");
+        }
+
+        var informed = inquiry.Cluster.Census.Informed;
+        var perInterval = informed * Math.Log(1 - Math.Min(share, 0.999999));
+        var wait = perInterval < 0 ? Math.Log(0.05) / perInterval * options.Interval.TotalSeconds : 0;
+        var by = inquiry.At.Seconds + wait;
+        return (none, FormattableString.Invariant(
+            $"{sent}; with {informed} informed, 95 % of the uninformed nodes would know it by {by:0.0} s"));
+    }
+
+    // Several messages sent by a node at the same time count as one round.
+    private static int Rounds(Inquiry inquiry, Generation newest)
+    {
+        var told = new HashSet<(NodeId, long)>();
+        foreach (var entry in inquiry.Record.Entries)
+        {
+            if (entry is { Kind: TraceKind.Sent, Message.Kind: MessageKind.Push }
+                && entry.Message.Value.Generation == newest)
+            {
+                told.Add((entry.Flight.From, entry.Stamp.At.Microseconds));
+            }
+        }
+
+        return told.Count;
+    }
 }

@@ -189,3 +189,61 @@ public static class MemberlistCodec
         return null;
     }
 }
+
+/// <summary>Reason why received bytes are not a valid memberlist message.</summary>
+public enum MemberlistError : byte
+{
+    /// <summary>No error: the bytes are valid.</summary>
+    None,
+
+    /// <summary>The input ends before the message is complete.</summary>
+    Truncated,
+
+    /// <summary>The message is larger, deeper or longer than allowed.</summary>
+    TooLarge,
+
+    /// <summary>The bytes are no message of memberlist.</summary>
+    Malformed,
+
+    /// <summary>The checksum does not match the bytes.</summary>
+    Checksum,
+
+    /// <summary>The message has another label than expected, or none.</summary>
+    Label,
+
+    /// <summary>The message is encrypted, and no key was given.</summary>
+    KeyMissing,
+
+    /// <summary>None of the given keys decrypts the message.</summary>
+    KeyWrong,
+}
+
+/// <summary>The checksum CRC-32 (IEEE 802.3) that memberlist writes before gossip packets.</summary>
+internal static class Crc32
+{
+    private const uint Polynomial = 0xEDB88320;
+
+    private static readonly uint[] Table = [.. Enumerable.Range(0, 256).Select(value => Shift((uint)value))];
+
+    /// <summary>Returns the checksum of bytes.</summary>
+    public static uint Of(ReadOnlySpan<byte> bytes)
+    {
+        var sum = uint.MaxValue;
+        foreach (var next in bytes)
+        {
+            sum = Table[(byte)(sum ^ next)] ^ sum >> 8;
+        }
+
+        return ~sum;
+    }
+
+    private static uint Shift(uint value)
+    {
+        for (var bit = 0; bit < 8; bit++)
+        {
+            value = (value & 1) != 0 ? Polynomial ^ value >> 1 : value >> 1;
+        }
+
+        return value;
+    }
+}

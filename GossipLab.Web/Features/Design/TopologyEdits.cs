@@ -228,3 +228,8 @@ internal static class TopologyEdits
         return UiText.Design.ZoneName(number);
     }
 }
+
+/// <summary>A changed scenario with the items to select in it.</summary>
+/// <param name="Scenario">The scenario after the change.</param>
+/// <param name="Selected">The items to select.</param>
+public sealed record TopologyChange(Scenario Scenario, IReadOnlyCollection<TopologyItem> Selected);

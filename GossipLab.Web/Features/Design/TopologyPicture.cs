@@ -148,3 +148,39 @@ internal sealed record DrawnBox(TopologyItem Item, DrawnZone Area, Func<ItemLook
 /// <param name="Label">The text on the line; null for a thin line, which is dotted if it has an arrow.</param>
 /// <param name="IsOneWay">Whether the line has an arrow.</param>
 internal sealed record DrawnLine(TopologyItem Item, string? Label, bool IsOneWay);
+
+/// <summary>Short texts below drawn nodes: their role, or the first thing that happens to them.</summary>
+internal static class NodeMarks
+{
+    /// <summary>Returns the text of each node that has one.</summary>
+    public static IReadOnlyDictionary<int, string> Of(Scenario scenario)
+    {
+        var marks = NodeRoles.Of(scenario).ToDictionary(
+            pair => pair.Key, pair => pair.Value == NodeRole.Slow ? UiText.Design.SlowMark : UiText.Design.PauseMark);
+        foreach (var row in FaultRow.Of(scenario))
+        {
+            if (WordOf(row.Commands[0].Command) is not { } word)
+            {
+                continue;
+            }
+
+            foreach (var node in row.Nodes)
+            {
+                marks.TryAdd(node.Index, $"{word} {TimeText.Of(row.At - default(Core.Primitives.Instant))}");
+            }
+        }
+
+        return marks;
+    }
+
+    private static string? WordOf(ClusterCommand command) => command switch
+    {
+        KillNode => UiText.Design.KillMark,
+        PauseNode => UiText.Design.PauseMark,
+        SlowNode => UiText.Design.SlowMark,
+        CreatePartition => UiText.Design.CutOffMark,
+        SetValue => UiText.Design.SetMark,
+        LeaveNode => UiText.Design.LeaveMark,
+        _ => null,
+    };
+}

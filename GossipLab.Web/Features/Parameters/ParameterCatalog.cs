@@ -1,3 +1,5 @@
+using GossipLab.Core.Membership;
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation;
 
@@ -24,5 +26,31 @@ internal static class ParameterCatalog
         SettingGroup.AntiEntropy => "Gossip and anti-entropy",
         SettingGroup.Network => "Network",
         _ => "Advanced",
+    };
+}
+
+/// <summary>A named set of settings from production systems.</summary>
+/// <param name="Id">The id of the preset in test ids.</param>
+/// <param name="Name">The label.</param>
+/// <param name="Hint">The source of the settings.</param>
+/// <param name="Apply">Applies the settings to a scenario.</param>
+internal sealed record ParameterPreset(string Id, string Name, string Hint, Func<Scenario, Scenario> Apply)
+{
+    /// <summary>All presets.</summary>
+    public static IReadOnlyList<ParameterPreset> All { get; } =
+    [
+        new("article", "Article", "The article's program with its bugs, on top of Serf's LAN settings.",
+            scenario => scenario with { Node = GossipNodeOptions.Article }),
+        new("lan", "LAN", "memberlist's settings for a local network, with Serf's reconnect.",
+            scenario => WithMembership(scenario, MembershipOptions.Lan)),
+        new("wan", "WAN", "memberlist's settings for wide area networks: longer intervals and timeouts.",
+            scenario => WithMembership(scenario, MembershipOptions.Wan)),
+        new("local", "Local", "memberlist's settings for one machine: short intervals and timeouts.",
+            scenario => WithMembership(scenario, MembershipOptions.Local)),
+    ];
+
+    private static Scenario WithMembership(Scenario scenario, MembershipOptions options) => scenario with
+    {
+        Node = scenario.Node with { MembershipKind = MembershipKind.Swim, Membership = options },
     };
 }

@@ -81,3 +81,13 @@ internal sealed class StageBridge(StageBridge.StageHandlers stageHandlers) : IAs
 /// <param name="Hub">The address of the hub.</param>
 /// <param name="IsStill">Whether the visitor asked for reduced motion, regardless of the system setting.</param>
 internal sealed record StageFeed(string WatchId, string Hub, bool IsStill);
+
+/// <summary>A request for a context menu.</summary>
+/// <param name="Node">The node; null for the background.</param>
+/// <param name="X">Horizontal position in the window, in CSS pixels.</param>
+/// <param name="Y">Vertical position in the window, in CSS pixels.</param>
+public readonly record struct MenuRequest(NodeId? Node, double X, double Y)
+{
+    /// <summary>The message; null if the menu is for a node or the background.</summary>
+    public long? Flight { get; init; }
+}
