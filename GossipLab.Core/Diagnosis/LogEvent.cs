@@ -10,10 +10,6 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
 {
     /// <summary>The peer confirmations of a declared failure, or a health score; null if the line has none.</summary>
     public byte? Number { get; init; }
-
-    /// <summary>Whether the author had a problem with the subject.</summary>
-    public bool IsComplaint => Kind is LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered
-        or LogEventKind.Suspicion or LogEventKind.DeclaredFailed or LogEventKind.Failed;
 }
 
 /// <summary>A time in which a member wrote nothing to its log.</summary>
