@@ -108,6 +108,7 @@ public sealed partial class SweepPage : IDisposable
     private void Show(SweepRun? run)
     {
         _run = run;
+        _kept = []; // The sweep may be new in the archive.
         _picture = run?.Runner.Read(SweepPicture.Of);
         _watch.Watch(run?.Runner, () => InvokeAsync(() =>
         {
@@ -119,7 +120,10 @@ public sealed partial class SweepPage : IDisposable
 
     private void List()
     {
-        _kept = _watch.IsRunning && _kept.Count > 0 ? _kept : [.. Service.Stored().Take(MaxListed)];
+        // The archive is not read at every refresh. The shown sweep knows its own number of runs.
+        _kept = _watch.IsRunning && _kept.Count > 0
+            ? [.. _kept.Select(kept => kept.Id == _run?.Id ? kept with { Runs = Progress.Done } : kept)]
+            : [.. Service.Stored().Take(MaxListed)];
         _others = [.. from other in Service.JobsOf(Visitor.Id)
                       where other.Run != _run
                       select (NameOf(other.Run.Plan), PageRoutes.SweepOf(other.Run.Id), other.Job)];
