@@ -10,14 +10,14 @@ internal static partial class TestIds
     public const string SkipLink = "skip-link";
     public const string ReconnectBar = "reconnect-bar";
 
-    // Glossary
+    // Glossary and models
     public const string Glossary = "glossary";
     public const string Models = "models";
     public const string ModelRow = "model-row";
     public const string LearnModel = "learn-model";
     public const string LearnGlossary = "learn-glossary";
 
-    // Sign-in and server status
+    // Sign-in and watching
     public const string SignIn = "sign-in";
     public const string SignOut = "sign-out";
     public const string SignInProblem = "sign-in-problem";
