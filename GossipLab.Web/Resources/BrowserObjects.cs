@@ -2,9 +2,25 @@ using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Resources;
 
-/// <summary>Releases JavaScript objects that a component no longer needs, also if the page was closed.</summary>
+/// <summary>Calls and releases JavaScript objects, also if the page was closed.</summary>
 internal static class BrowserObjects
 {
+    /// <summary>Calls a function of a module. Does nothing if the page was closed.</summary>
+    /// <param name="module">The import of the module, which can also fail.</param>
+    /// <param name="function">The name of the function.</param>
+    /// <param name="arguments">The arguments of the function.</param>
+    public static async Task CallAsync(Task<IJSObjectReference> module, string function, params object?[] arguments)
+    {
+        try
+        {
+            await (await module).InvokeVoidAsync(function, arguments);
+        }
+        catch (Exception error) when (IsPageClosed(error))
+        {
+            // The call cannot be repeated without a page.
+        }
+    }
+
     /// <summary>Calls the <c>dispose</c> function of an object and releases it.</summary>
     /// <param name="item">The object; null if it was not created yet.</param>
     public static async ValueTask StopAsync(IJSObjectReference? item)

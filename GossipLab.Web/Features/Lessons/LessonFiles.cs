@@ -18,10 +18,10 @@ public sealed class LessonFiles(IJSRuntime js) : IAsyncDisposable
     /// <summary>Returns the files, oldest first; none if the stored data cannot be read.</summary>
     public async Task<IReadOnlyList<string>> ReadAsync()
     {
-        var module = await ModuleAsync();
-        await using var kept = await module.InvokeAsync<IJSStreamReference>("read", BrowserKeys.OwnLessons);
         try
         {
+            var module = await ModuleAsync();
+            await using var kept = await module.InvokeAsync<IJSStreamReference>("read", BrowserKeys.OwnLessons);
             await using var stream = await kept.OpenReadStreamAsync(MaxBytes);
             using var whole = new MemoryStream();
             await stream.CopyToAsync(whole);
@@ -30,6 +30,10 @@ public sealed class LessonFiles(IJSRuntime js) : IAsyncDisposable
         catch (ArgumentOutOfRangeException)
         {
             return []; // The data is longer than the storage of any browser.
+        }
+        catch (Exception error) when (BrowserObjects.IsPageClosed(error))
+        {
+            return [];
         }
     }
 
@@ -44,11 +48,11 @@ public sealed class LessonFiles(IJSRuntime js) : IAsyncDisposable
     /// <summary>Stores a file.</summary>
     /// <param name="text">The text of the file.</param>
     /// <param name="replaced">The text of the file that is replaced; null if the file is new.</param>
-    public async Task SaveAsync(string text, string? replaced) =>
-        await (await ModuleAsync()).InvokeVoidAsync("keep", BrowserKeys.OwnLessons, text, replaced);
+    public Task SaveAsync(string text, string? replaced) =>
+        BrowserObjects.CallAsync(ModuleAsync(), "keep", BrowserKeys.OwnLessons, text, replaced);
 
     /// <summary>Deletes all files.</summary>
-    public async Task DeleteAllAsync() => await (await ModuleAsync()).InvokeVoidAsync("forget", BrowserKeys.OwnLessons);
+    public Task DeleteAllAsync() => BrowserObjects.CallAsync(ModuleAsync(), "forget", BrowserKeys.OwnLessons);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

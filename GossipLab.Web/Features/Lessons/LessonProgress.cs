@@ -9,18 +9,27 @@ public sealed class LessonProgress(IJSRuntime js) : IAsyncDisposable
 {
     private IJSObjectReference? _module;
 
-    /// <summary>Returns the indexes of the answered steps, from 0, by lesson slug.</summary>
-    public async Task<Dictionary<string, int[]>> ReadAsync() =>
-        await (await ModuleAsync()).InvokeAsync<Dictionary<string, int[]>>("read", BrowserKeys.Lessons);
+    /// <summary>Returns the indexes of the answered steps, from 0, by lesson slug; none on a closed page.</summary>
+    public async Task<Dictionary<string, int[]>> ReadAsync()
+    {
+        try
+        {
+            return await (await ModuleAsync()).InvokeAsync<Dictionary<string, int[]>>("read", BrowserKeys.Lessons);
+        }
+        catch (Exception error) when (BrowserObjects.IsPageClosed(error))
+        {
+            return [];
+        }
+    }
 
     /// <summary>Stores that a step was answered. Repeated calls have no effect.</summary>
     /// <param name="slug">The slug of the lesson.</param>
     /// <param name="index">The index of the step, from 0.</param>
-    public async Task SaveAsync(string slug, int index) =>
-        await (await ModuleAsync()).InvokeVoidAsync("note", BrowserKeys.Lessons, slug, index);
+    public Task SaveAsync(string slug, int index) =>
+        BrowserObjects.CallAsync(ModuleAsync(), "note", BrowserKeys.Lessons, slug, index);
 
     /// <summary>Deletes all progress.</summary>
-    public async Task DeleteAllAsync() => await (await ModuleAsync()).InvokeVoidAsync("forget", BrowserKeys.Lessons);
+    public Task DeleteAllAsync() => BrowserObjects.CallAsync(ModuleAsync(), "forget", BrowserKeys.Lessons);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
