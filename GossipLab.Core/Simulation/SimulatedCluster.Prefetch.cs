@@ -14,8 +14,7 @@ namespace GossipLab.Core.Simulation;
 public sealed partial class SimulatedCluster
 {
     // With fewer nodes and fewer running suspicions, the memory stays in the cache without prefetching.
-    private const int MinNodesForPrefetch = 16_000;
-    private const int MinSwimNodesForPrefetch = 4_000;
+    private const int MinNodesForPrefetch = 4_000;
     private const int MinTimersForPrefetch = 50_000;
 
     // Number of events that pass a stage together, and that lie between two stages; a power of two.
@@ -42,9 +41,8 @@ public sealed partial class SimulatedCluster
 
     private static bool IsNextBatch(int place) => (place & (Batch - 1)) == 0;
 
-    private void ChooseWhetherToPrefetch() => _prefetches = _mayPrefetch
-        && (_scenario.Nodes >= (_tables is null ? MinNodesForPrefetch : MinSwimNodesForPrefetch)
-            || _queue.TimerCount >= MinTimersForPrefetch);
+    private void ChooseWhetherToPrefetch() => _prefetches =
+        _mayPrefetch && (_scenario.Nodes >= MinNodesForPrefetch || _queue.TimerCount >= MinTimersForPrefetch);
 
     // A separate method, so that the loop that handles events stays small enough to be compiled in one piece.
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -97,22 +95,27 @@ public sealed partial class SimulatedCluster
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Prefetch(FixedDelayQueue queue)
     {
-        for (var place = 0; place < Batch; place++)
+        var sendsUpdates = _tables is not null && queue.Kind is TimerKind.GossipTick or TimerKind.ProbeTick;
+        var first = (sendsUpdates ? MemberStages : ValueStages) * Batch;
+        for (var place = first; place < first + Batch; place++)
         {
             CacheLine.Fetch(in queue.PeekAt(place + RingStride));
-        }
-
-        var stages = queue.Kind is TimerKind.GossipTick or TimerKind.ProbeTick ? Stages : ValueStages;
-        for (var stage = 0; stage < stages; stage++)
-        {
-            var first = (stages - stage) * Batch;
-            for (var place = first; place < first + Batch; place++)
+            PrefetchTimer(queue, place, stage: 0);
+            PrefetchTimer(queue, place, stage: 1);
+            if (sendsUpdates)
             {
-                if (queue.PeekAt(place).Target is var node && queue.IsTimerActive(node))
-                {
-                    PrefetchNode(node, stage);
-                }
+                PrefetchTimer(queue, place, stage: 2);
+                PrefetchTimer(queue, place, stage: 3);
             }
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void PrefetchTimer(FixedDelayQueue queue, int place, int stage)
+    {
+        if (queue.PeekAt(place - stage * Batch).Target is var node && queue.IsTimerActive(node))
+        {
+            PrefetchNode(node, stage);
         }
     }
 
