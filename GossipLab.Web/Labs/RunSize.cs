@@ -14,7 +14,7 @@ public static class RunSize
     private const long Node = 500;
     private const long NodeWithTable = 2_000;
     private const long Message = 250;
-    private const long Belief = 450;
+    private const long Belief = 300;
     private const long LogEntry = 250;
 
     /// <summary>Returns the memory that a run uses now, in bytes.</summary>
