@@ -15,8 +15,9 @@ public sealed partial class RunHistory
     // A step or an event takes about half a microsecond, so checkpoints are 8 ms of computing time apart.
     private const long CostBetween = 16_000;
 
-    // Copying this number of bytes takes about as long as a step, so checkpoints of large clusters are made less often.
-    private const int BytesPerInput = 200;
+    // Large clusters get a checkpoint after one step or event for this many of its bytes. Copying 200 bytes takes about
+    // as long as a step, so checkpoints add a fifth to the time of a run.
+    private const int BytesPerInput = 40;
 
     // Approximate number of checkpoints made during a jump, so that steps back from its destination are fast.
     private const int CheckpointsPerJump = 8;
