@@ -120,7 +120,7 @@ public sealed partial class LabPump : IAsyncDisposable
 
     private async Task RunAsync()
     {
-        var (last, due) = (TimeSpan.Zero, TimeSpan.Zero);
+        var (last, due, ended) = (TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero);
         while (!_stop.IsCancellationRequested)
         {
             while (_intents.Reader.TryRead(out var intent))
@@ -136,9 +136,11 @@ public sealed partial class LabPump : IAsyncDisposable
             }
 
             var interval = _rate.FrameInterval;
-            _rate.RecordLateness(now - due);
+
+            // A long tick of this lab, such as one with a large checkpoint, does not show that the server is busy.
+            _rate.RecordLateness(now - (ended > due ? ended : due));
             _tick(now - last < 3 * interval ? now - last : 3 * interval);
-            (last, due) = (now, due + interval > now ? due + interval : now);
+            (last, due, ended) = (now, due + interval > now ? due + interval : now, Now);
             if (!_isRunning())
             {
                 await _intents.Reader.WaitToReadAsync(_stop.Token).ConfigureAwait(false);
