@@ -66,6 +66,7 @@ public sealed class DataFolderTests : IAsyncDisposable
         var member = await _servers.StartAsync(contact);
         await member.Host.SetAsync(7, cancel: Cancel);
         await _servers.UntilAsync(() => Task.FromResult(node.Host.Value?.Value == 7));
+        await _servers.UntilCaughtUpAsync(node);
 
         Assert.All(before, answer => Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.Status));
         Assert.Contains("no line is intact", before[2].Body);

@@ -102,8 +102,7 @@ public sealed class ValueApiTests : IAsyncDisposable
         using var before = await _servers.Client.GetAsync(NodeServers.AddressOf(node, "/readyz"), Cancel);
 
         await _servers.StartAsync(contact);
-        await _servers.UntilAsync(async () =>
-            await node.Host.ReportAsync() is { IsJoining: false, IsCatchingUp: false });
+        await _servers.UntilCaughtUpAsync(node);
 
         using var after = await _servers.Client.GetAsync(NodeServers.AddressOf(node, "/readyz"), Cancel);
         using var health = await _servers.Client.GetAsync(NodeServers.AddressOf(node, "/healthz"), Cancel);
@@ -218,6 +217,9 @@ public sealed class ValueApiTests : IAsyncDisposable
         {
             Content = new StringContent(body, Encoding.UTF8, "application/json"),
         };
+
+        // The node closes the connection if a body is too long. A client that is still sending would miss the answer.
+        request.Headers.ExpectContinue = body.Length > 1 << 20;
         if (match is not null)
         {
             request.Headers.TryAddWithoutValidation("If-Match", match);

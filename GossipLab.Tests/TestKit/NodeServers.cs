@@ -43,6 +43,10 @@ internal sealed class NodeServers : IAsyncDisposable
         return node;
     }
 
+    /// <summary>Waits until a node has joined and the members have answered. The value can arrive earlier.</summary>
+    public Task UntilCaughtUpAsync(NodeServer node) =>
+        UntilAsync(async () => await node.Host.ReportAsync() is { IsJoining: false, IsCatchingUp: false });
+
     /// <summary>Waits until a condition holds. It is checked after each event of any node.</summary>
     public async Task UntilAsync(Func<Task<bool>> holds)
     {
