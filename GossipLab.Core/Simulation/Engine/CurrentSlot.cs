@@ -9,7 +9,7 @@ internal sealed class CurrentSlot
 
     // Below this number of keys, 64 groups are fine enough; the cost is then mainly the number of groups to go through.
     private const int FineGroupingThreshold = 256;
-    private const int MaxStages = 5;
+    private const int MaxStages = 4;
     private const int CoarseBits = 6;
     private const int FineBits = 10;
 

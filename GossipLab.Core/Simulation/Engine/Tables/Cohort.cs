@@ -46,8 +46,6 @@ internal sealed class Cohort
     /// <summary>Returns whether all its nodes believe a member alive. The number must not be negative.</summary>
     public bool IsAliveToAll(int id) => _alive.Contains(id);
 
-    public int Differing(int id) => (uint)id < (uint)_differing.Length ? _differing[id] : 0;
-
     public void Enter(SharedTable table)
     {
         table.PlaceInCohort = _tables.Count;
@@ -150,7 +148,7 @@ internal sealed class Cohort
 
     private void NoteWhetherAlive(int id)
     {
-        if (Differing(id) == 0 && Baseline[id].Mark == MemberBelief.AliveMark)
+        if ((id >= _differing.Length || _differing[id] == 0) && Baseline[id].Mark == MemberBelief.AliveMark)
         {
             _alive.Add(id);
         }
