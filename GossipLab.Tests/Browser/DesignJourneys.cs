@@ -119,6 +119,9 @@ public sealed class DesignJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);
         await visit.GoAsync("/design");
 
+        // The picture and the forecast appear after the button and above it, so an earlier tap can miss.
+        await Expect(visit.Find("design-picture")).ToBeVisibleAsync();
+        await Expect(visit.Page.GetByText("Detected by all nodes")).ToBeVisibleAsync();
         await visit.Find("design-add-zone").TapAsync();
         await Expect(visit.Find("design-picture")).ToContainTextAsync("Zone 3");
         Assert.Equal(0, await visit.OverflowAsync());
