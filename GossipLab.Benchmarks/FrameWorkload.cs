@@ -1,5 +1,4 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Frames;
 

@@ -56,8 +56,8 @@ internal static class SweepCommand
                     : "interrupted; the finished runs are stored, and the same command continues from here");
             }
 
-            Write(given.GetValue(json), () => SweepText.Json(ledger));
-            Write(given.GetValue(csv), () => SweepText.Csv(ledger));
+            Write(given.GetValue(json), () => SweepExport.Json(ledger));
+            Write(given.GetValue(csv), () => SweepExport.Csv(ledger));
             Print(terminal, ledger);
             return isComplete ? ExitCode.Done : ExitCode.Interrupted;
         });
@@ -132,6 +132,6 @@ internal static class SweepCommand
             }
         }
 
-        terminal.Out.WriteLine($"hash {SweepText.Hash(ledger)}");
+        terminal.Out.WriteLine($"hash {SweepExport.Hash(ledger)}");
     }
 }

@@ -1,6 +1,5 @@
 using System.Threading;
 using System.Threading.Tasks;
-using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire;

@@ -3,7 +3,6 @@ using System.Threading.Channels;
 using System.Threading.Tasks;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
-using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using GossipLab.Core.Dissemination;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;

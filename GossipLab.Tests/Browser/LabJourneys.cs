@@ -1,6 +1,7 @@
 using GossipLab.Tests.TestKit;
 using System.Globalization;
-using GossipLab.Web.Resources;
+using GossipLab.Web.Features.Home;
+using GossipLab.Web.Features.Stage;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -234,11 +235,11 @@ public sealed class LabJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/");
 
-        await visit.Find(TestIds.HomeKill).ClickAsync();
-        await Expect(visit.Find(TestIds.HomeKill)).ToHaveTextAsync("Restart n5");
-        await visit.Find(TestIds.HomeAll).ClickAsync();
+        await visit.Find(HomeTestIds.Kill).ClickAsync();
+        await Expect(visit.Find(HomeTestIds.Kill)).ToHaveTextAsync("Restart n5");
+        await visit.Find(HomeTestIds.All).ClickAsync();
 
-        await Expect(visit.Find(TestIds.NodePrefix + "n5")).ToHaveAttributeAsync("data-up", "false");
+        await Expect(visit.Find(StageTestIds.NodePrefix + "n5")).ToHaveAttributeAsync("data-up", "false");
         Faults.AssertNone(visit.Errors);
     }
 
@@ -250,7 +251,7 @@ public sealed class LabJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync(VisitOptions.Phone with { Width = width });
         await visit.GoAsync("/");
 
-        await Expect(visit.Find(TestIds.HomeAll)).ToBeInViewportAsync();
+        await Expect(visit.Find(HomeTestIds.All)).ToBeInViewportAsync();
 
         Assert.Equal(0, await visit.OverflowAsync());
     }

@@ -111,8 +111,9 @@ public sealed class CommandLineTests : IDisposable
         Assert.Equal(ExitCode.Done, code);
         Assert.Contains("FanOut 2: roundsToAll p5 ", $"{_out}", StringComparison.Ordinal);
         var ledger = SweepRig.Finish(new SweepLedger(plan));
-        Assert.Equal(SweepText.Csv(ledger), await File.ReadAllTextAsync(csv, TestContext.Current.CancellationToken));
-        Assert.Equal(SweepText.Json(ledger), await File.ReadAllTextAsync(json, TestContext.Current.CancellationToken));
+        Assert.Equal(SweepExport.Csv(ledger), await File.ReadAllTextAsync(csv, TestContext.Current.CancellationToken));
+        Assert.Equal(
+            SweepExport.Json(ledger), await File.ReadAllTextAsync(json, TestContext.Current.CancellationToken));
     }
 
     [Fact]

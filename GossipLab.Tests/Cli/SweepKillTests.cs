@@ -19,7 +19,7 @@ public sealed class SweepKillTests : IDisposable
         var plan = SweepRig.FanOuts(64, 1_000, 1, 2, 3);
         var (file, kept) = (Path.Combine(_folder, "s.gossipsweep.json"), Path.Combine(_folder, "kept.db"));
         await File.WriteAllTextAsync(file, SweepJson.Write(plan), TestContext.Current.CancellationToken);
-        var undisturbed = SweepText.Hash(SweepRig.Finish(new SweepLedger(plan)));
+        var undisturbed = SweepExport.Hash(SweepRig.Finish(new SweepLedger(plan)));
 
         Assert.Equal(0, RunsIn(Path.Combine(_folder, "warm.db"))); // The first look takes longer than a small sweep.
         using var victim = Start(file, kept);

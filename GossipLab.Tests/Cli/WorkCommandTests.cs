@@ -94,7 +94,7 @@ public sealed class WorkCommandTests : IDisposable
         worker.Kill();
         await pool.StopAsync(TestContext.Current.CancellationToken);
 
-        Assert.Equal(SweepText.Hash(SweepRig.Finish(new SweepLedger(plan))), runner.Read(SweepText.Hash));
+        Assert.Equal(SweepExport.Hash(SweepRig.Finish(new SweepLedger(plan))), runner.Read(SweepExport.Hash));
         Assert.True(scheduler.Machines is [_, { Runs: > 0, Cores: > 0 }], "the other process did nothing");
     }
 }

@@ -28,13 +28,26 @@ public sealed partial class LanguageTests
     public void Texts_on_screen_use_standard_terms()
     {
         var texts = from file in SourceFile.Of("GossipLab.Web")
-                    where file.Path.Contains("/Resources/UiText.")
+                    where file.Path.EndsWith("Text.cs")
                     from token in file.Syntax.DescendantTokens()
                     where token.Kind() is SyntaxKind.StringLiteralToken or SyntaxKind.InterpolatedStringTextToken
                     from match in RetiredTerms().Matches(token.Text)
                     select $"{file.At(token.Parent!)} {match.Value}"; // A token of a file has a parent.
 
         Faults.AssertNone(texts);
+    }
+
+    [Fact]
+    public void Texts_and_test_ids_of_a_single_feature_are_not_in_Resources()
+    {
+        var misplaced = from path in Repository.FilesBelow("GossipLab.Web")
+                        where path.EndsWith(".cs") || path.EndsWith(".razor")
+                        from match in SharedName().Matches(Repository.Read(path))
+                        group path[..path.LastIndexOf('/')] by match.Value into users
+                        where users.Distinct().ToList() is [var only] && only.Contains("/Features/")
+                        select $"{users.Key}: move it to {users.First()}";
+
+        Faults.AssertNone(misplaced);
     }
 
     [Fact]
@@ -98,6 +111,9 @@ public sealed partial class LanguageTests
     [GeneratedRegex(@"\b(dice|tape|lane|shadow|stranger|news|rumour|neighbour|colour|wall)s?\b",
         RegexOptions.IgnoreCase)]
     private static partial Regex RetiredTerms();
+
+    [GeneratedRegex(@"\b(UiText\.\w+|TestIds)\.\w+")]
+    private static partial Regex SharedName();
 
     [GeneratedRegex("<summary>(.*?)</summary>", RegexOptions.Singleline)]
     private static partial Regex Summary();

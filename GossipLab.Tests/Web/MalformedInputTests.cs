@@ -73,8 +73,8 @@ public sealed class MalformedInputTests
             ? "neither a lesson nor an error" : null) { Inputs = Inputs / 10 },
         new("scenario file", [Scenario], text =>
             ScenarioJson.TryRead(text, out _, out var errors) ? null : Unexpected(errors[0].Problem)),
-        new("scenario in a link", [ScenarioText.Pack(new Scenario())!], text =>
-            ScenarioText.TryUnpack(text, out _, out var fault) || fault is not null ? null : "no error"),
+        new("scenario in a link", [ScenarioPack.Pack(new Scenario())!], text =>
+            ScenarioPack.TryUnpack(text, out _, out var fault) || fault is not null ? null : "no error"),
         new("sweep file", [Sweep], text => SweepJson.Read(text, out var fault) is null && fault is null
             ? "neither a plan nor an error" : null),
         new("configuration", Configurations, text =>

@@ -1,5 +1,4 @@
 using GossipLab.Core.Dissemination;
-using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;

@@ -76,9 +76,6 @@ public sealed record LabView : ClusterView
     /// <summary>The drawing mode of the stage: ring, cloud or grid.</summary>
     public string Mode { get; init; } = "ring";
 
-    /// <summary>The index of a node to highlight.</summary>
-    public int? Cue { get; init; }
-
     /// <summary>The counters of messages and bytes.</summary>
     public CounterView Counters { get; init; } = new();
 

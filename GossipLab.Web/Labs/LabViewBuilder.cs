@@ -50,7 +50,6 @@ public sealed class LabViewBuilder
             Values = [.. cluster.Census.Values],
             Mode = FrameBuilder.ModeFor(cluster.NodeCount),
             Lens = run.Lens,
-            Cue = run.Cue,
             Caption = captionWriter.Text,
             CaptionAt = captionWriter.At,
             CaptionNode = captionWriter.Node,

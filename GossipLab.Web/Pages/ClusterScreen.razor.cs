@@ -2,9 +2,9 @@ using GossipLab.Core.Simulation.Causes;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Matrix;
+using GossipLab.Web.Features.Nodes;
 using GossipLab.Web.Features.Stage;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages;
@@ -17,9 +17,9 @@ public sealed partial class ClusterScreen
 {
     private static readonly Choice<RightTab>[] Shared =
     [
-        new(RightTab.Node, UiText.Screen.Node, TestIds.TabPrefix + "node"),
-        new(RightTab.Log, UiText.Screen.Log, TestIds.TabPrefix + "log"),
-        new(RightTab.Matrix, UiText.Screen.Matrix, TestIds.TabPrefix + "matrix"),
+        new(RightTab.Node, PageText.Node, PageTestIds.TabPrefix + "node"),
+        new(RightTab.Log, PageText.Log, PageTestIds.TabPrefix + "log"),
+        new(RightTab.Matrix, PageText.Matrix, PageTestIds.TabPrefix + "matrix"),
     ];
 
     private NodeMenu? _menu;
@@ -94,11 +94,11 @@ public sealed partial class ClusterScreen
 
     private Choice<PhonePanel>[] Sheets =>
     [
-        new(PhonePanel.Curve, View.Capabilities.HasValues ? UiText.Screen.Curve : UiText.Attach.Members,
-            TestIds.SheetPrefix + "curve"),
-        new(PhonePanel.Log, UiText.Screen.Log, TestIds.SheetPrefix + "log"),
-        new(PhonePanel.Node, UiText.Screen.Node, TestIds.SheetPrefix + "node"),
-        new(PhonePanel.More, LeadsBy ?? UiText.Screen.More, TestIds.SheetPrefix + "more"),
+        new(PhonePanel.Curve, View.Capabilities.HasValues ? PageText.Curve : InspectorText.AttachMembers,
+            PageTestIds.SheetPrefix + "curve"),
+        new(PhonePanel.Log, PageText.Log, PageTestIds.SheetPrefix + "log"),
+        new(PhonePanel.Node, PageText.Node, PageTestIds.SheetPrefix + "node"),
+        new(PhonePanel.More, LeadsBy ?? PageText.More, PageTestIds.SheetPrefix + "more"),
     ];
 
     private async Task OpenMenuAsync(MenuRequest wish)

@@ -3,7 +3,6 @@ using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Stage;
-using GossipLab.Web.Resources;
 using MudBlazor;
 
 namespace GossipLab.Web.Pages;
@@ -90,5 +89,5 @@ public class ClusterScreenState(
         await session.SetLensAsync(session.View.Lens is null ? node ?? session.View.Selected?.Id : null);
 
     /// <summary>Shows the list of keyboard shortcuts.</summary>
-    public Task ShowKeysAsync() => dialogs.ShowAsync<ShortcutDialog>(UiText.Keyboard.Title, Wide);
+    public Task ShowKeysAsync() => dialogs.ShowAsync<ShortcutDialog>(KeyboardText.Title, Wide);
 }

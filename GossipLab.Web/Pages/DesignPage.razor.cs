@@ -2,7 +2,6 @@ using GossipLab.Core.Simulation;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Labs;
-using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -118,7 +117,7 @@ public sealed partial class DesignPage : IAsyncDisposable
         if (_editor.Problems.Count == 0 && Labs.Find(_labId) is { } lab)
         {
             var changes = TopologyBranch.Find(lab.View.InitialScenario, _editor.Scenario, out _refusal);
-            _refusal ??= await lab.ContinueAsync(UiText.Design.ContinueName, changes, _editor.Scenario.Commands);
+            _refusal ??= await lab.ContinueAsync(DesignText.ContinueName, changes, _editor.Scenario.Commands);
             if (_refusal is null)
             {
                 Navigation.NavigateTo(LabLinkWriter.Open(new LabLink { Scenario = lab.View.InitialScenario }, lab.Id));
@@ -131,7 +130,7 @@ public sealed partial class DesignPage : IAsyncDisposable
 
     private async Task ShowProblemsAsync()
     {
-        _refusal ??= UiText.Design.CannotRun;
+        _refusal ??= DesignText.CannotRun;
         StateHasChanged();
         await Task.Yield(); // The list of problems has to be on the page before it gets the focus.
         await _problems.FocusAsync();
@@ -139,7 +138,7 @@ public sealed partial class DesignPage : IAsyncDisposable
 
     private async Task OpenAsync()
     {
-        if (await OpenFileDialog.OpenAsync(Dialogs, UiText.Design.OpenFileText, isDrawing: true) is { } scenario)
+        if (await OpenFileDialog.OpenAsync(Dialogs, DesignText.OpenFileText, isDrawing: true) is { } scenario)
         {
             _editor.Apply(scenario, []);
         }

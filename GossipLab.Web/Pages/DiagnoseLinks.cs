@@ -60,7 +60,7 @@ internal static class DiagnoseLinks
                     let node = result.Check?.Replay.Nodes[member]
                     where node is not null
                     select (result.Diagnosis.Log.Members[member].Name, node.Value);
-        return names.Any() ? UiText.Diagnose.NodeNames(names) : "";
+        return names.Any() ? DiagnoseText.NodeNames(names) : "";
     }
 
     private static string Text(double number) => number.ToString(CultureInfo.InvariantCulture);

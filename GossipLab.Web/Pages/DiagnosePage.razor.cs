@@ -1,5 +1,4 @@
 using GossipLab.Web.Features.Diagnose;
-using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -46,7 +45,7 @@ public sealed partial class DiagnosePage : IDisposable
 
     private async Task ReadAsync(IReadOnlyList<LogUpload> logs)
     {
-        (_error, _progress) = (logs.Count == 0 ? UiText.Diagnose.NothingChosen : null, null);
+        (_error, _progress) = (logs.Count == 0 ? DiagnoseText.NothingChosen : null, null);
         if (logs.Count == 0 || _reading is not null)
         {
             return;
@@ -57,18 +56,18 @@ public sealed partial class DiagnosePage : IDisposable
         try
         {
             _result = await LogUpload.DiagnoseAsync(logs, Runs, Report, _reading.Token);
-            _error = _result.IsTruncated ? UiText.Diagnose.TooLong(LogUpload.MaxSize) : null;
-            _progress = UiText.Diagnose.Read(_result.Diagnosis.Log);
+            _error = _result.IsTruncated ? DiagnoseText.TooLong(LogUpload.MaxSize) : null;
+            _progress = DiagnoseText.Read(_result.Diagnosis.Log);
             _isNew = true;
         }
         catch (OperationCanceledException)
         {
-            _progress = UiText.Diagnose.Canceled;
+            _progress = DiagnoseText.Canceled;
         }
         catch (Exception broken) when (broken is IOException or InvalidDataException or JSException
             or TimeoutException or ArgumentOutOfRangeException)
         {
-            (_progress, _error) = (null, UiText.Diagnose.Broken);
+            (_progress, _error) = (null, DiagnoseText.Broken);
         }
         finally
         {
@@ -82,7 +81,7 @@ public sealed partial class DiagnosePage : IDisposable
         if (Time.GetElapsedTime(_shownAt) >= RefreshInterval)
         {
             _shownAt = Time.GetTimestamp();
-            (Share, _progress) = (share, UiText.Diagnose.Reading(share, lines));
+            (Share, _progress) = (share, DiagnoseText.Reading(share, lines));
             StateHasChanged();
         }
     }

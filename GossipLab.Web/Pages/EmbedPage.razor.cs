@@ -1,4 +1,3 @@
-using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Lessons;

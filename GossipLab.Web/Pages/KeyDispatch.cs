@@ -1,5 +1,4 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Keyboard;

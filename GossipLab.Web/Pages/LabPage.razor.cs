@@ -1,7 +1,6 @@
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Visitors;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 
@@ -58,7 +57,7 @@ public sealed partial class LabPage
 
         if (_link.LabId is not null)
         {
-            Snackbar.Add(UiText.Scenarios.RunGone, Severity.Info);
+            Snackbar.Add(ScenarioText.RunGone, Severity.Info);
         }
 
         // Before the first wait: later, the visitor may have followed a link to another page, and would be called back.

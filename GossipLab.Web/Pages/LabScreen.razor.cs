@@ -2,15 +2,12 @@ using System.Globalization;
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Features.Curve;
-using GossipLab.Web.Features.Faults;
+using GossipLab.Web.Features.Rules;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Features.Stage;
 using GossipLab.Web.Labs;
-using GossipLab.Web.Lessons;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 
@@ -60,11 +57,11 @@ public sealed partial class LabScreen : IDisposable
 
     private IReadOnlyList<Choice<RightTab>> MoreTabs =>
     [
-        new(RightTab.Messages, UiText.Screen.Messages, TestIds.TabPrefix + "messages")
+        new(RightTab.Messages, PageText.Messages, PageTestIds.TabPrefix + "messages")
         {
             Count = _view.Status == LabStatus.Live ? null : _view.InFlightCount,
         },
-        new(RightTab.Rules, UiText.Rules.Title, TestIds.TabPrefix + "rules")
+        new(RightTab.Rules, RuleText.Title, PageTestIds.TabPrefix + "rules")
         {
             Count = _view.Rules.Count(rule => rule.IsBrokenAt(_view.Now)) is var broken and > 0 ? broken : null,
         },

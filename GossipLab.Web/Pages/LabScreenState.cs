@@ -2,11 +2,8 @@ using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Causes;
 using GossipLab.Web.Features.Curve;
-using GossipLab.Web.Features.Faults;
-using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Matrix;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Features.Stage;
 using GossipLab.Web.Features.Why;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Rules;
@@ -149,7 +146,7 @@ public sealed class LabScreenState(
             { dialog => dialog.WatchLink, navigation.ToAbsoluteUri(PageRoutes.Watch(lab.WatchId)).ToString() },
         };
         var options = Wide with { MaxWidth = MaxWidth.Small };
-        return Dialogs.ShowAsync<ShareDialog>(UiText.Scenarios.ShareTitle, parameters, options);
+        return Dialogs.ShowAsync<ShareDialog>(ScenarioText.ShareTitle, parameters, options);
     }
 
     /// <summary>Answers a question about the current simulated time. Pauses the run first.</summary>

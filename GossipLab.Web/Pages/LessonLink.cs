@@ -1,6 +1,5 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Lessons;
 using Microsoft.AspNetCore.WebUtilities;

@@ -1,3 +1,4 @@
+using GossipLab.Web.Features.Launch;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 using GossipLab.Web.RealClusters;
@@ -44,7 +45,7 @@ public sealed partial class RealPage
 
     private bool MayStart => Visitor.IsTeacher && Clusters.Limits.MaxClusters > 0;
 
-    private string WhyNot => Clusters.Limits.MaxClusters == 0 ? UiText.Server.NoReal : UiText.Server.RealForTeacher;
+    private string WhyNot => Clusters.Limits.MaxClusters == 0 ? AccessText.NoReal : AccessText.RealForTeacher;
 
     private IReadOnlyList<RealCluster> Own => [.. Clusters.All.Where(cluster => cluster.CanBeControlledBy(Visitor))];
 
@@ -53,7 +54,7 @@ public sealed partial class RealPage
         _cluster = Clusters.Find(ClusterId);
         if (_cluster is null && ClusterId is not null)
         {
-            _error = UiText.Real.Gone;
+            _error = LaunchText.Gone;
         }
     }
 
@@ -72,7 +73,7 @@ public sealed partial class RealPage
     private static string AddressOf(RealCluster cluster) => $"{PageRoutes.Real}?c={cluster.Id}";
 
     private static string Describe(RealCluster cluster) =>
-        UiText.Real.Title(cluster.Options.Nodes, KindText.Of(cluster.Options.Kind));
+        LaunchText.Title(cluster.Options.Nodes, KindText.Of(cluster.Options.Kind));
 
     private async Task AttachAsync(WatchRequest request)
     {
@@ -127,7 +128,7 @@ public sealed partial class RealPage
         {
             await Clusters.StopAsync(cluster.Id);
             Snackbar.Add(
-                cluster.Options.Kind == NodeKind.Watched ? UiText.Attach.Stopped : UiText.Real.Stopped, Severity.Info);
+                cluster.Options.Kind == NodeKind.Watched ? AttachText.Stopped : LaunchText.Stopped, Severity.Info);
             Navigation.NavigateFrom(PageRoutes.Real, PageRoutes.Real);
         }
     }

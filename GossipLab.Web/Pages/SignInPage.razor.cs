@@ -35,9 +35,9 @@ public sealed partial class SignInPage
 
     private string? Problem => _answer switch
     {
-        PasswordAnswer.Wrong => UiText.Server.Wrong,
-        PasswordAnswer.TooMany => UiText.Server.TooMany,
-        _ => IsRefused ? UiText.Server.Refused : null,
+        PasswordAnswer.Wrong => AccessText.Wrong,
+        PasswordAnswer.TooMany => AccessText.TooMany,
+        _ => IsRefused ? AccessText.Refused : null,
     };
 
     private async Task SignInAsync()

@@ -2,7 +2,7 @@ using System.Globalization;
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Parts;
+using GossipLab.Web.Features.Sweep;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Sweeps;
 using GossipLab.Web.Visitors;
@@ -52,8 +52,8 @@ public sealed partial class SweepPage : IDisposable
     private RunProgress Progress => _run!.Runner.Progress; // Used only while there is a run.
 
     private string ProgressText => Progress.IsComplete
-        ? UiText.Sweep.Finished(Progress.Done)
-        : UiText.Sweep.Progress(Progress.Done, Progress.Needed, _watch.IsMeasured ? Progress.Left : null);
+        ? SweepText.Finished(Progress.Done)
+        : SweepText.Progress(Progress.Done, Progress.Needed, _watch.IsMeasured ? Progress.Left : null);
 
     /// <inheritdoc/>
     public void Dispose() => _watch.Dispose();
@@ -78,7 +78,7 @@ public sealed partial class SweepPage : IDisposable
         if (Id is not null && _run?.Id != Id)
         {
             Show(Service.Find(Id));
-            _problem = _run is null ? UiText.Sweep.Unknown : null;
+            _problem = _run is null ? SweepText.Unknown : null;
         }
 
         List();
@@ -94,7 +94,7 @@ public sealed partial class SweepPage : IDisposable
     }
 
     private static string NameOf(KeptSweep kept) => string.Create(CultureInfo.InvariantCulture,
-        $"{NameOf(kept.Plan)}, {UiText.Sweep.KeptRuns(kept.Plan, kept.Runs)}, {kept.BegunAt:yyyy-MM-dd HH:mm} UTC");
+        $"{NameOf(kept.Plan)}, {SweepText.KeptRuns(kept.Plan, kept.Runs)}, {kept.BegunAt:yyyy-MM-dd HH:mm} UTC");
 
     private void Start(SweepPlan plan)
     {

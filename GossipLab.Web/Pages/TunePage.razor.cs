@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Experiments.Configuration;
 using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Web.Features.Tune;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Tuning;
@@ -49,9 +50,9 @@ public sealed partial class TunePage : IDisposable
     private RunProgress Progress => _search!.Runner.Progress; // Used only while there is a search.
 
     private string ProgressText => _watch.IsRunning
-        ? UiText.Tune.Progress(
+        ? TuneText.Progress(
             Progress.Done, Progress.Needed, _watch.IsMeasured ? Progress.Left : null)
-        : _picture?.IsComplete == true ? UiText.Tune.Finished(Progress.Done) : UiText.Tune.Stopped(Progress.Done);
+        : _picture?.IsComplete == true ? TuneText.Finished(Progress.Done) : TuneText.Stopped(Progress.Done);
 
     /// <inheritdoc/>
     public void Dispose() => _watch.Dispose();
@@ -85,7 +86,7 @@ public sealed partial class TunePage : IDisposable
         if (Id is not null && _search?.Id != Id)
         {
             Show(Service.Find(Id));
-            _problem = _search is null ? UiText.Tune.Unknown : null;
+            _problem = _search is null ? TuneText.Unknown : null;
         }
 
         List();
@@ -130,12 +131,12 @@ public sealed partial class TunePage : IDisposable
     [
         .. from other in Service.Of(Visitor.Id)
            where other != _search
-           select (UiText.Tune.SearchName(other.Configuration.Program, other.Plan), PageRoutes.TuneOf(other.Id),
+           select (TuneText.SearchName(other.Configuration.Program, other.Plan), PageRoutes.TuneOf(other.Id),
                Scheduler.Find(other.Runner, Visitor.Id)),
     ];
 
     private async Task CopyAsync(string text) =>
-        _note = await Js.CopyAsync(text) ? UiText.Tune.Copied : UiText.Tune.NotCopied;
+        _note = await Js.CopyAsync(text) ? TuneText.Copied : TuneText.NotCopied;
 
     private Task SaveAsync(string text) => Js.SaveAsync(
         $"gossip.{_search!.Configuration.FileEnding}", text); // Only an answer of a search is saved.

@@ -9,12 +9,12 @@ internal static class BeliefText
     /// <summary>Returns the text for a belief.</summary>
     public static string Of(ObservedBelief belief) => belief switch
     {
-        ObservedBelief.Alive => UiText.Matrix.Alive,
-        ObservedBelief.Suspect => UiText.Matrix.Suspect,
-        ObservedBelief.Dead => UiText.Matrix.Dead,
-        ObservedBelief.Left => UiText.Matrix.Left,
-        ObservedBelief.Absent => UiText.Matrix.Absent,
-        _ => UiText.Matrix.Unknown,
+        ObservedBelief.Alive => UiText.Belief.Alive,
+        ObservedBelief.Suspect => UiText.Belief.Suspect,
+        ObservedBelief.Dead => UiText.Belief.Dead,
+        ObservedBelief.Left => UiText.Belief.Left,
+        ObservedBelief.Absent => UiText.Belief.Absent,
+        _ => UiText.Belief.Unknown,
     };
 
     /// <summary>Returns how many nodes hold each belief, for example <c>3 dead, 1 alive</c>.</summary>

@@ -11,6 +11,6 @@ internal static class KindText
     {
         NodeKind.Processes => UiText.Real.Processes.ToLowerInvariant(),
         NodeKind.InProcess => UiText.Real.InProcess.ToLowerInvariant(),
-        _ => UiText.Attach.Watched,
+        _ => UiText.Real.Watched,
     };
 }

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Clusters;

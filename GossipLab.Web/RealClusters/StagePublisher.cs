@@ -1,5 +1,4 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Frames;
 using GossipLab.Web.RealClusters.Watching;
 

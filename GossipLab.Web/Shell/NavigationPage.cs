@@ -16,13 +16,13 @@ internal sealed record NavigationPage(string Route, string Name)
 
     private static NavigationPage[] All { get; } =
     [
-        new(PageRoutes.Lab, UiText.Shell.Lab),
-        new(PageRoutes.Design, UiText.Design.Name),
+        new(PageRoutes.Lab, ShellText.Lab),
+        new(PageRoutes.Design, UiText.PageNames.Design),
         new(PageRoutes.Learn, LessonText.Name),
-        new(PageRoutes.Compare, UiText.Compare.Name),
-        new(PageRoutes.Sweep, UiText.Sweep.Name),
-        new(PageRoutes.Tune, UiText.Tune.Name),
-        new(PageRoutes.Diagnose, UiText.Diagnose.Name),
-        new(PageRoutes.Real, UiText.Real.Name),
+        new(PageRoutes.Compare, UiText.PageNames.Compare),
+        new(PageRoutes.Sweep, UiText.PageNames.Sweep),
+        new(PageRoutes.Tune, UiText.PageNames.Tune),
+        new(PageRoutes.Diagnose, UiText.PageNames.Diagnose),
+        new(PageRoutes.Real, UiText.PageNames.Real),
     ];
 }

@@ -18,8 +18,8 @@ internal static class SweepDownloads
 
         var (text, type) = run.Runner.Read(ledger => ending switch
         {
-            "csv" => (SweepText.Csv(ledger), "text/csv"),
-            "json" => (SweepText.Json(ledger), "application/json"),
+            "csv" => (SweepExport.Csv(ledger), "text/csv"),
+            "json" => (SweepExport.Json(ledger), "application/json"),
             "gossipsweep.json" => (SweepJson.Write(ledger.Plan), "application/json"),
             "svg" => (Draw(ledger), "image/svg+xml"),
             _ => ("", ""),

@@ -43,7 +43,7 @@ internal static class SweepFrame
         if (picture.Model.Any(model => model is not null))
         {
             AppendLegend(text, ref x, "stroke=\"#48535f\" stroke-width=\"3\" stroke-dasharray=\"7 5\"",
-                UiText.Curve.Model);
+                UiText.Labels.Model);
         }
 
         return text.ToString();

@@ -1,5 +1,4 @@
 using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;

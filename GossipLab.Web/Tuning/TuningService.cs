@@ -36,7 +36,7 @@ public sealed class TuningService(RunScheduler scheduler, TimeProvider time)
     {
         ArgumentNullException.ThrowIfNull(plan);
         refusal = plan.FindError()
-            ?? ((long)plan.Runs * plan.Cluster.Nodes > MaxNodeRuns ? UiText.Tune.TooMuch(MaxNodeRuns) : null);
+            ?? ((long)plan.Runs * plan.Cluster.Nodes > MaxNodeRuns ? UiText.Jobs.TooMuchEffort(MaxNodeRuns) : null);
         if (refusal is not null)
         {
             return null;

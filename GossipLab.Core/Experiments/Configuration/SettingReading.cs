@@ -1,4 +1,3 @@
-using System.Globalization;
 using GossipLab.Core.Experiments.Configuration.Programs;
 using GossipLab.Core.Experiments.Configuration.Syntax;
 using GossipLab.Core.Experiments.Configuration.Wrappers;

@@ -1,4 +1,3 @@
-using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 
 namespace GossipLab.Core.Experiments.Models;

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Threading.Tasks;
-using GossipLab.Core.Dissemination;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;

@@ -7,7 +7,6 @@ using GossipLab.Tests.Core.Experiments.Tuning;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Tune;
 using GossipLab.Web.Tuning;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 
@@ -76,13 +75,13 @@ public sealed class TuneTests : MudContext
     {
         var form = RenderForm();
 
-        await Find(form, TestIds.TuneText).InputAsync("gossip_lan {\n  probe_timout = \"2s\"\n}");
+        await Find(form, TuneTestIds.Text).InputAsync("gossip_lan {\n  probe_timout = \"2s\"\n}");
         await form.Find("form").SubmitAsync();
 
-        var notes = Find(form, TestIds.TuneNotes).TextContent;
+        var notes = Find(form, TuneTestIds.Notes).TextContent;
         Assert.Contains("line 2", notes, StringComparison.Ordinal);
         Assert.Contains("did you mean probe_timeout?", notes, StringComparison.Ordinal);
-        Assert.Equal(UiText.Tune.InvalidText, Find(form, TestIds.TuneError).TextContent);
+        Assert.Equal(TuneText.InvalidText, Find(form, TuneTestIds.Error).TextContent);
         Assert.Null(_wanted);
     }
 
@@ -90,13 +89,13 @@ public sealed class TuneTests : MudContext
     public void A_binary_file_changes_nothing()
     {
         var form = RenderForm();
-        var before = Find(form, TestIds.TuneText).GetAttribute("value");
+        var before = Find(form, TuneTestIds.Text).GetAttribute("value");
 
         form.FindComponent<InputFile>().UploadFiles(
             InputFileContent.CreateFromBinary([0xFF, 0x00, 0x80, 0x7B], "agent.hcl"));
 
-        form.WaitForAssertion(() => Assert.Equal(UiText.Tune.NoText, Find(form, TestIds.TuneError).TextContent));
-        Assert.Equal(before, Find(form, TestIds.TuneText).GetAttribute("value"));
+        form.WaitForAssertion(() => Assert.Equal(TuneText.NoText, Find(form, TuneTestIds.Error).TextContent));
+        Assert.Equal(before, Find(form, TuneTestIds.Text).GetAttribute("value"));
     }
 
     [Fact]
@@ -104,7 +103,7 @@ public sealed class TuneTests : MudContext
     {
         var form = RenderForm();
 
-        await Find(form, TestIds.TunePreset).ChangeAsync("Consul, WAN");
+        await Find(form, TuneTestIds.Preset).ChangeAsync("Consul, WAN");
         await form.Find("form").SubmitAsync();
 
         Assert.Equal(TimeSpan.FromSeconds(5), _wanted!.Value.Plan.Options.ProbeInterval);
@@ -133,12 +132,12 @@ public sealed class TuneTests : MudContext
             .Add(it => it.Snippet, "gossip_lan {}")
             .Add(it => it.LinkOf, (finding, run) => $"/tune/x/run/{finding.Candidate.Index}/{run}"));
 
-        var text = Find(answer, TestIds.TuneAnswer).TextContent;
+        var text = Find(answer, TuneTestIds.Answer).TextContent;
         Assert.Contains("Keep your settings", text, StringComparison.Ordinal);
         Assert.Contains("rule of three, 95 %", text, StringComparison.Ordinal);
         Assert.Contains("Model: by memberlist's formula a suspicion lasts 4.0 s to 24.0 s", text);
         Assert.StartsWith("/tune/x/run/0/", answer.Find("a").GetAttribute("href"), StringComparison.Ordinal);
-        Assert.Equal("gossip_lan {}", Find(answer, TestIds.TuneSnippet).TextContent);
+        Assert.Equal("gossip_lan {}", Find(answer, TuneTestIds.Snippet).TextContent);
     }
 
     [Fact]

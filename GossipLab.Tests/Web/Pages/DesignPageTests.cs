@@ -37,7 +37,7 @@ public sealed class DesignPageTests : MudContext
         var page = await RenderPageAsync();
 
         Assert.Equal(["Frankfurt", "Virginia"], NamesOfZones(page));
-        Assert.Contains("45 ms", Find(page, TestIds.DesignPicture).TextContent, StringComparison.Ordinal);
+        Assert.Contains("45 ms", Find(page, DesignTestIds.Picture).TextContent, StringComparison.Ordinal);
         Assert.Empty(page.FindAll("[role=alert]"));
     }
 
@@ -46,20 +46,20 @@ public sealed class DesignPageTests : MudContext
     {
         var page = await RenderPageAsync();
 
-        await page.InvokeAsync(() => Find(page, TestIds.DesignAddZone).ClickAsync(new()));
+        await page.InvokeAsync(() => Find(page, DesignTestIds.AddZone).ClickAsync(new()));
         await Row(page, "zone-2").QuerySelectorAll("input")[0].ChangeAsync(new() { Value = "Tokyo" });
         await Row(page, "zone-2").QuerySelectorAll("input")[1].ChangeAsync(new() { Value = "7" });
         await Row(page, "zone-0").QuerySelector("button")!.ClickAsync(new()); // Each row has a button.
 
         Assert.Equal(["Virginia", "Tokyo"], NamesOfZones(page));
-        Assert.Contains("n11", Find(page, TestIds.DesignPicture).TextContent, StringComparison.Ordinal);
+        Assert.Contains("n11", Find(page, DesignTestIds.Picture).TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_latency_below_zero_is_marked_and_prevents_a_run_until_it_is_corrected()
     {
         var page = await RenderPageAsync();
-        await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "links").ClickAsync(new()));
+        await page.InvokeAsync(() => Find(page, DesignTestIds.TabPrefix + "links").ClickAsync(new()));
 
         await Row(page, "zones-0-1").QuerySelector("input")!.ChangeAsync(new() { Value = "-5" }); // The row has fields.
 
@@ -72,14 +72,14 @@ public sealed class DesignPageTests : MudContext
     public async Task A_link_to_a_missing_node_is_marked_and_prevents_a_run_until_its_table_is_left()
     {
         var page = await RenderPageAsync();
-        await PressAsync(page, TestIds.DesignTabPrefix + "links");
+        await PressAsync(page, DesignTestIds.TabPrefix + "links");
 
         await page.InvokeAsync(() => page.FindAll("form input")[0].ChangeAsync(new() { Value = "n1" }));
         await page.InvokeAsync(() => page.FindAll("form input")[1].ChangeAsync(new() { Value = "n99" }));
         await page.InvokeAsync(() => page.Find("form").SubmitAsync());
 
         await AssertRefusedAsync(page, "There is no node or zone \"n99\". Correct", mark: "invalid input");
-        await PressAsync(page, TestIds.DesignTabPrefix + "zones");
+        await PressAsync(page, DesignTestIds.TabPrefix + "zones");
         Assert.Empty(page.FindAll("[role=alert]"));
     }
 
@@ -90,11 +90,11 @@ public sealed class DesignPageTests : MudContext
         int field, string choice, string text, string mark)
     {
         var page = await RenderPageAsync();
-        await PressAsync(page, TestIds.DesignTabPrefix + "network");
+        await PressAsync(page, DesignTestIds.TabPrefix + "network");
         await page.InvokeAsync(() => page.FindAll("select")[field].ChangeAsync(new() { Value = choice }));
 
-        await PressAsync(page, TestIds.DesignTabPrefix + "nodes");
-        await PressAsync(page, TestIds.DesignAddNode);
+        await PressAsync(page, DesignTestIds.TabPrefix + "nodes");
+        await PressAsync(page, DesignTestIds.AddNode);
 
         await AssertRefusedAsync(page, text, mark);
     }
@@ -103,9 +103,9 @@ public sealed class DesignPageTests : MudContext
     public async Task An_edge_of_the_overlay_is_deleted_in_the_table()
     {
         var page = await RenderPageAsync();
-        await PressAsync(page, TestIds.DesignTabPrefix + "network");
+        await PressAsync(page, DesignTestIds.TabPrefix + "network");
         await page.InvokeAsync(() => page.Find("select").ChangeAsync(new() { Value = "Edges" }));
-        await PressAsync(page, TestIds.DesignTabPrefix + "links");
+        await PressAsync(page, DesignTestIds.TabPrefix + "links");
 
         await page.InvokeAsync(() => page.Find("[aria-label='Delete n0 – n1']").ClickAsync(new()));
 
@@ -124,21 +124,21 @@ public sealed class DesignPageTests : MudContext
         dialogs.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromText(file));
         await opening.WaitAsync(Patience.Max, Xunit.TestContext.Current.CancellationToken);
 
-        Assert.Contains("n2 has no contact", Find(page, TestIds.DesignProblems).TextContent, StringComparison.Ordinal);
+        Assert.Contains("n2 has no contact", Find(page, DesignTestIds.Problems).TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Selected_nodes_get_the_same_behavior()
     {
         var page = await RenderPageAsync();
-        await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "nodes").ClickAsync(new()));
+        await page.InvokeAsync(() => Find(page, DesignTestIds.TabPrefix + "nodes").ClickAsync(new()));
         await Row(page, "node-3").QuerySelector("button")!.ClickAsync(new()); // Each row has a button.
         await Row(page, "node-4").QuerySelector("button")!.ClickAsync(new());
 
         await page.InvokeAsync(() =>
-            Find(page, TestIds.DesignNodeFields).QuerySelectorAll("select")[1].ChangeAsync(new() { Value = "Slow" }));
+            Find(page, DesignTestIds.NodeFields).QuerySelectorAll("select")[1].ChangeAsync(new() { Value = "Slow" }));
 
-        var texts = Find(page, TestIds.DesignPicture).QuerySelectorAll("text");
+        var texts = Find(page, DesignTestIds.Picture).QuerySelectorAll("text");
         Assert.Equal(2, texts.Count(text => text.TextContent == "slow"));
     }
 
@@ -146,18 +146,18 @@ public sealed class DesignPageTests : MudContext
     public async Task Arrows_lead_to_the_nodes_that_are_asked_to_join()
     {
         var page = await RenderPageAsync();
-        await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "network").ClickAsync(new()));
+        await page.InvokeAsync(() => Find(page, DesignTestIds.TabPrefix + "network").ClickAsync(new()));
 
         await page.FindAll("select")[1].ChangeAsync(new() { Value = "FirstOfZone" });
 
-        Assert.Equal(9, Find(page, TestIds.DesignPicture).QuerySelectorAll("path[stroke-dasharray='1 4']").Length);
+        Assert.Equal(9, Find(page, DesignTestIds.Picture).QuerySelectorAll("path[stroke-dasharray='1 4']").Length);
     }
 
     [Fact]
     public async Task Faults_are_planned_for_a_zone_by_its_name()
     {
         var page = await RenderPageAsync();
-        await page.InvokeAsync(() => Find(page, TestIds.DesignTabPrefix + "faults").ClickAsync(new()));
+        await page.InvokeAsync(() => Find(page, DesignTestIds.TabPrefix + "faults").ClickAsync(new()));
 
         await page.Find("form select").ChangeAsync(new() { Value = "CutOff" });
         await page.FindAll("form input")[0].ChangeAsync(new() { Value = "virginia" });
@@ -173,7 +173,7 @@ public sealed class DesignPageTests : MudContext
     {
         var page = await RenderPageAsync();
 
-        await page.InvokeAsync(() => Find(page, TestIds.DesignRun).ClickAsync(new()));
+        await page.InvokeAsync(() => Find(page, DesignTestIds.Run).ClickAsync(new()));
 
         var address = Services.GetRequiredService<NavigationManager>().Uri;
         Assert.StartsWith("http://localhost/lab?", address, StringComparison.Ordinal);
@@ -187,23 +187,23 @@ public sealed class DesignPageTests : MudContext
 
         await page.WaitForAssertionAsync(() => Assert.Matches(
             @"n2 crashes at 5 s\. Detected by all nodes\s+in Frankfurt after .* s, in Virginia after .* s\.",
-            Find(page, TestIds.DesignForecast).TextContent));
+            Find(page, DesignTestIds.Forecast).TextContent));
     }
 
     private static IEnumerable<string?> NamesOfZones(IRenderedComponent<DesignPage> page) =>
         page.FindAll("[data-testid^=design-row-zone] td:first-child input").Select(name => name.GetAttribute("value"));
 
     private static IElement Row(IRenderedComponent<DesignPage> page, string item) =>
-        Find(page, TestIds.DesignRowPrefix + item);
+        Find(page, DesignTestIds.RowPrefix + item);
 
     private static Task PressAsync(IRenderedComponent<DesignPage> page, string testId) =>
         page.InvokeAsync(() => Find(page, testId).ClickAsync(new()));
 
     private async Task AssertRefusedAsync(IRenderedComponent<DesignPage> page, string text, string mark)
     {
-        await PressAsync(page, TestIds.DesignRun);
+        await PressAsync(page, DesignTestIds.Run);
 
-        var (problems, picture) = (Find(page, TestIds.DesignProblems), Find(page, TestIds.DesignPicture));
+        var (problems, picture) = (Find(page, DesignTestIds.Problems), Find(page, DesignTestIds.Picture));
         Assert.Equal(0, Services.GetRequiredService<LabDirectory>().Count);
         Assert.Contains("cannot run yet", problems.TextContent, StringComparison.Ordinal);
         Assert.Contains(text, problems.TextContent, StringComparison.Ordinal);

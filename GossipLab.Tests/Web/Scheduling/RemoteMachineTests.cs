@@ -41,7 +41,7 @@ public sealed class RemoteMachineTests : IDisposable
 
         await Task.WhenAll(Submit(sweepRunner).Ended, Submit(searchRunner).Ended);
 
-        Assert.Equal(SweepText.Hash(SweepRig.Finish(new SweepLedger(sweep))), sweepRunner.Read(SweepText.Hash));
+        Assert.Equal(SweepExport.Hash(SweepRig.Finish(new SweepLedger(sweep))), sweepRunner.Read(SweepExport.Hash));
         Assert.Equal(TuningText.Csv(TuningRig.Finish(search)), searchRunner.Read(TuningText.Csv));
         Assert.True(machine.Report().Runs > 0, "the second machine did nothing");
     }

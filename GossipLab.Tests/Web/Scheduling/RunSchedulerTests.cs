@@ -36,7 +36,7 @@ public sealed class RunSchedulerTests : IDisposable
         await Task.WhenAll(
             Submit(Ann, sweepRunner).Ended, Submit(Ben, searchRunner).Ended, Submit(Ben, sweepRunner).Ended);
 
-        Assert.Equal(SweepText.Hash(SweepRig.Finish(new SweepLedger(sweep))), sweepRunner.Read(SweepText.Hash));
+        Assert.Equal(SweepExport.Hash(SweepRig.Finish(new SweepLedger(sweep))), sweepRunner.Read(SweepExport.Hash));
         Assert.Equal(TuningText.Csv(TuningRig.Finish(search)), searchRunner.Read(TuningText.Csv));
     }
 

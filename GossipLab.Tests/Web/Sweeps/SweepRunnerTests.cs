@@ -17,7 +17,7 @@ public sealed class SweepRunnerTests
         var alone = await FinishAsync(new SweepLedger(plan), workers: 1);
         var together = await FinishAsync(new SweepLedger(plan), workers: 4);
 
-        Assert.Equal(SweepText.Hash(alone), SweepText.Hash(together));
+        Assert.Equal(SweepExport.Hash(alone), SweepExport.Hash(together));
         Assert.True(alone.Needed < plan.Points * plan.Seeds, "no point stopped early");
     }
 
@@ -38,7 +38,7 @@ public sealed class SweepRunnerTests
 
         Assert.False(runner.IsComplete);
         Assert.InRange(kept, 1, plan.Points * plan.Seeds - 1);
-        Assert.Equal(SweepText.Hash(SweepRig.Finish(new SweepLedger(plan))), SweepText.Hash(rest));
+        Assert.Equal(SweepExport.Hash(SweepRig.Finish(new SweepLedger(plan))), SweepExport.Hash(rest));
     }
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class SweepRunnerTests
     {
         var ledger = await FinishAsync(new SweepLedger(SweepRig.FanOuts(16, 20, 1, 2)), workers: 2);
 
-        var lines = SweepText.Csv(ledger).TrimEnd().Split('\n');
+        var lines = SweepExport.Csv(ledger).TrimEnd().Split('\n');
 
         Assert.Equal(3, lines.Length);
         foreach (var cells in lines.Skip(1).Select(line => line.Split(',')))

@@ -20,7 +20,7 @@ public sealed class SweepServiceTests : IDisposable
 
         var run = await FinishAsync(plan);
 
-        Assert.Equal(SweepText.Hash(SweepRig.Finish(new SweepLedger(plan))), run.Runner.Read(SweepText.Hash));
+        Assert.Equal(SweepExport.Hash(SweepRig.Finish(new SweepLedger(plan))), run.Runner.Read(SweepExport.Hash));
     }
 
     [Fact]

@@ -2,7 +2,6 @@ using GossipLab.Core.Protocol;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Caption;
@@ -38,15 +37,15 @@ public sealed partial class CaptionLine
     private string Sentence => View switch
     {
         { Caption: "" } => Quiet,
-        { CaptionAt: { } at } when View.Now - at > MaxAge => UiText.Caption.Earlier(TimeText.Of(at), View.Caption),
+        { CaptionAt: { } at } when View.Now - at > MaxAge => CaptionText.Earlier(TimeText.Of(at), View.Caption),
         _ => View.Caption,
     };
 
     private string Quiet => View.Capabilities switch
     {
-        { KnowsTruth: true } => UiText.Caption.Quiet,
-        { CanControl: true } => UiText.Real.Quiet,
-        _ => View.ObservedNodes == 0 ? UiText.Real.NothingHeard : UiText.Attach.Quiet,
+        { KnowsTruth: true } => CaptionText.Quiet,
+        { CanControl: true } => CaptionText.RealQuiet,
+        _ => View.ObservedNodes == 0 ? CaptionText.RealNothingHeard : CaptionText.AttachQuiet,
     };
 
     // A node that is known to be stopped is not expected to report.

@@ -8,7 +8,6 @@ using GossipLab.Core.Values;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Caption;
 
@@ -29,7 +28,7 @@ internal static class StatusNote
         if (view.Scenario.Commands.Count == 0)
         {
             // With a membership protocol the nodes are active even without a value.
-            return view.Scenario.Node.MembershipKind == MembershipKind.Static ? UiText.Caption.NoRunYet : null;
+            return view.Scenario.Node.MembershipKind == MembershipKind.Static ? CaptionText.NoRunYet : null;
         }
 
         SetValue? lastSet = null;
@@ -44,17 +43,17 @@ internal static class StatusNote
 
         var origin = view.NodeRows.FirstOrDefault(row => row.Id == lastSet?.Node);
         return origin is { IsUp: false }
-            ? UiText.Caption.ValueLost(origin.Id.ToString(), Numbers.Of(view.Running)) : null;
+            ? CaptionText.ValueLost(origin.Id.ToString(), Numbers.Of(view.Running)) : null;
     }
 
     private static string? OfSplit(LabView view)
     {
         var isForEver = view.Informed == view.Running && view.Scenario.Node.Value.TieBreak == TieBreak.KeepMine;
         return isForEver
-            ? UiText.Caption.Split(Holders(view.Values[0]), Holders(view.Values[1]), view.Newest.ToString()) : null;
+            ? CaptionText.Split(Holders(view.Values[0]), Holders(view.Values[1]), view.Newest.ToString()) : null;
     }
 
-    private static string Holders(ValueCensus.HeldValue held) => UiText.Caption.Holders(
+    private static string Holders(ValueCensus.HeldValue held) => CaptionText.Holders(
         held.Value.ToString(CultureInfo.InvariantCulture), Numbers.Of(held.Holders));
 
     private static string? OfHidden(LabView view)
@@ -64,13 +63,13 @@ internal static class StatusNote
             var missing = MissingBehind(partition, view);
             if (missing > 0)
             {
-                return UiText.Caption.Partitioned(Numbers.Of(missing), partition.Name);
+                return CaptionText.Partitioned(Numbers.Of(missing), partition.Name);
             }
         }
 
         var isOver = view.Scenario.Node.Dissemination is { Stop: not StopRule.Never, Mode: DisseminationMode.Push }
             && view.Counters.InFlight == 0 && HasBeenQuiet(view);
-        return isOver ? UiText.Caption.Stopped(Numbers.Of(view.Running - view.Informed)) : null;
+        return isOver ? CaptionText.Stopped(Numbers.Of(view.Running - view.Informed)) : null;
     }
 
     // Returns the number of uninformed nodes on one side if all nodes on the other side are informed; otherwise 0.

@@ -5,7 +5,6 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Compare;
 
@@ -54,11 +53,11 @@ public sealed record ComparePair(
     public static ComparePair OfValues(Scenario scenario, SweepAxis axis)
     {
         ComparedSide Side(int index) => new(
-            UiText.Compare.Value(axis.Parameter.LabelWithUnit, axis.TextOf(index)),
+            CompareText.Value(axis.Parameter.LabelWithUnit, axis.TextOf(index)),
             axis.Apply(scenario, index));
         var seconds = scenario.Commands.Count > 0 ? scenario.Commands[^1].At.Seconds + 20 : 20;
         return new ComparePair(
-            "custom", UiText.Compare.Custom, UiText.Compare.CustomQuestion(scenario.Name), Side(0), Side(1),
+            "custom", CompareText.Custom, CompareText.CustomQuestion(scenario.Name), Side(0), Side(1),
             Instant.FromMilliseconds(Math.Min(seconds, 60) * 1000));
     }
 
@@ -118,7 +117,7 @@ public sealed record ComparePair(
     private static ComparePair Pair(
         string key, int seconds, Scenario first, Func<GossipNodeOptions, GossipNodeOptions> otherwise)
     {
-        var (title, question, left, right) = UiText.Compare.BuiltIn(key);
+        var (title, question, left, right) = CompareText.BuiltIn(key);
         first = first with { Name = key };
         return new ComparePair(
             key, title, question, new ComparedSide(left, first),

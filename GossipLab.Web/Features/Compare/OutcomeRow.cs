@@ -1,7 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Experiments;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Compare;
 
@@ -20,29 +19,29 @@ internal sealed record OutcomeRow(string Name, string First, string Second, stri
         var rows = new List<OutcomeRow>();
         if (first.HasValue || second.HasValue)
         {
-            rows.Add(Of(UiText.Compare.ToHalf, first.ToHalf, second.ToHalf));
-            rows.Add(Of(UiText.Compare.ToMost, first.ToMost, second.ToMost));
-            rows.Add(Of(UiText.Compare.ToAll, first.ToAll, second.ToAll));
+            rows.Add(Of(CompareText.ToHalf, first.ToHalf, second.ToHalf));
+            rows.Add(Of(CompareText.ToMost, first.ToMost, second.ToMost));
+            rows.Add(Of(CompareText.ToAll, first.ToAll, second.ToAll));
         }
 
-        rows.Add(new OutcomeRow(UiText.Compare.Messages, Numbers.Of(first.Messages), Numbers.Of(second.Messages),
+        rows.Add(new OutcomeRow(CompareText.Messages, Numbers.Of(first.Messages), Numbers.Of(second.Messages),
             ChangeOf(first.Messages, second.Messages)));
-        rows.Add(new OutcomeRow(UiText.Compare.Bytes, Numbers.Bytes(first.Bytes), Numbers.Bytes(second.Bytes),
+        rows.Add(new OutcomeRow(CompareText.Bytes, Numbers.Bytes(first.Bytes), Numbers.Bytes(second.Bytes),
             ChangeOf(first.Bytes, second.Bytes)));
-        rows.Add(Of(UiText.Compare.FalseSuspicions, first.FalseSuspicions, second.FalseSuspicions));
-        rows.Add(Of(UiText.Compare.FalseDeaths, first.FalseDeaths, second.FalseDeaths));
+        rows.Add(Of(CompareText.FalseSuspicions, first.FalseSuspicions, second.FalseSuspicions));
+        rows.Add(Of(CompareText.FalseDeaths, first.FalseDeaths, second.FalseDeaths));
         if (first.HasCrash || second.HasCrash)
         {
-            rows.Add(Of(UiText.Compare.FirstDetection, first.ToFirstDetection, second.ToFirstDetection));
-            rows.Add(Of(UiText.Compare.AllDetections, first.ToAllDetections, second.ToAllDetections));
+            rows.Add(Of(CompareText.FirstDetection, first.ToFirstDetection, second.ToFirstDetection));
+            rows.Add(Of(CompareText.AllDetections, first.ToAllDetections, second.ToAllDetections));
         }
 
         return rows;
     }
 
     private static OutcomeRow Of(string name, TimeSpan? first, TimeSpan? second) => new(
-        name, first is { } one ? TimeText.Of(one) : UiText.Compare.Never,
-        second is { } other ? TimeText.Of(other) : UiText.Compare.Never,
+        name, first is { } one ? TimeText.Of(one) : CompareText.Never,
+        second is { } other ? TimeText.Of(other) : CompareText.Never,
         first is { } left && second is { } right ? ChangeOf(left.TotalSeconds, right.TotalSeconds) : "");
 
     private static OutcomeRow Of(string name, long first, long second) =>

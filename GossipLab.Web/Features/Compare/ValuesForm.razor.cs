@@ -1,7 +1,6 @@
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Compare;
@@ -37,7 +36,7 @@ public sealed partial class ValuesForm
 
     private string? ErrorOf(SweepAxis axis) =>
         axis.Parameter == RunSettings.Nodes && axis.Values[1] > ComparePair.MaxNodes
-            ? UiText.Compare.TooMany(ComparePair.MaxNodes)
+            ? CompareText.TooMany(ComparePair.MaxNodes)
         : ScenarioLibrary.Find(_scenario) is not { } run ? null
         : axis.Values.Index().Select(value => ScenarioValidator.Validate(axis.Apply(run.Scenario, value.Index)))
             .FirstOrDefault(errors => errors.Count > 0)?[0].ToString();

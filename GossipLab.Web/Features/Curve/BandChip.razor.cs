@@ -28,11 +28,11 @@ public sealed partial class BandChip : IAsyncDisposable
 
     private string Runs => Numbers.Of(Service.Band?.Runs ?? 0);
 
-    private string Progress => UiText.Curve.BandRuns(Numbers.Of(Service.CompletedRuns), Numbers.Of(Service.TotalRuns));
+    private string Progress => CurveText.BandRuns(Numbers.Of(Service.CompletedRuns), Numbers.Of(Service.TotalRuns));
 
     private string Said => !Service.IsComplete || Service.Band is null ? Service.UnavailableReason ?? ""
-        : _percentile is { } percentile ? UiText.Curve.PercentileAnnouncement(percentile, Runs)
-        : UiText.Curve.BandAnnouncement(Runs);
+        : _percentile is { } percentile ? CurveText.PercentileAnnouncement(percentile, Runs)
+        : CurveText.BandAnnouncement(Runs);
 
     public async ValueTask DisposeAsync()
     {

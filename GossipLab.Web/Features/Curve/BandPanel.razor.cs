@@ -1,7 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Web.Parts;
 using GossipLab.Web.RealClusters;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Curve;
@@ -22,10 +21,10 @@ public sealed partial class BandPanel
 
     private IReadOnlyList<Choice<bool>> Charts =>
     [
-        new(false, UiText.SimulatedBaseline.Spread, TestIds.CurveSpread) { Hint = UiText.SimulatedBaseline.SpreadHint },
+        new(false, BaselineText.Spread, CurveTestIds.Spread) { Hint = BaselineText.SpreadHint },
         .. View.Death is { Victim: { } victim }
-            ? [new Choice<bool>(true, UiText.SimulatedBaseline.Death(victim.ToString()), TestIds.CurveDeath)
-                { Hint = UiText.SimulatedBaseline.DeathHint(victim.ToString()) }]
+            ? [new Choice<bool>(true, BaselineText.Death(victim.ToString()), CurveTestIds.Death)
+                { Hint = BaselineText.DeathHint(victim.ToString()) }]
             : Array.Empty<Choice<bool>>(),
     ];
 

@@ -1,7 +1,6 @@
 using GossipLab.Web.Parts;
 using GossipLab.Web.RealClusters;
 using GossipLab.Web.RealClusters.SimulatedBaseline;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Curve;
 
@@ -11,10 +10,10 @@ internal static class BaselineVerdict
     /// <summary>Returns the description as a sentence.</summary>
     public static string Of(CurveWithBaseline curve) => curve switch
     {
-        { Plan: null, Comparison: null } => UiText.SimulatedBaseline.TooFewNodes,
-        { Band: null } => UiText.SimulatedBaseline.Progress(curve.CompletedRuns, curve.PlannedRuns),
+        { Plan: null, Comparison: null } => BaselineText.TooFewNodes,
+        { Band: null } => BaselineText.Progress(curve.CompletedRuns, curve.PlannedRuns),
         { Comparison: { } found, Band: { } band } => Of(found, band),
-        _ => UiText.SimulatedBaseline.WaitingForValue,
+        _ => BaselineText.WaitingForValue,
     };
 
     private static string Of(BaselineComparison found, BaselineBand band)
@@ -24,11 +23,11 @@ internal static class BaselineVerdict
         {
             var at = TimeText.Of(first.From);
             return first.IsAhead
-                ? UiText.SimulatedBaseline.Ahead(at, first.Real, first.Band.High)
-                : UiText.SimulatedBaseline.Behind(at, first.Real, first.Band.Low);
+                ? BaselineText.Ahead(at, first.Real, first.Band.High)
+                : BaselineText.Behind(at, first.Real, first.Band.Low);
         }
 
         return found.Compared < band.Points.Count
-            ? UiText.SimulatedBaseline.InsideSoFar(share) : UiText.SimulatedBaseline.Inside(share);
+            ? BaselineText.InsideSoFar(share) : BaselineText.Inside(share);
     }
 }

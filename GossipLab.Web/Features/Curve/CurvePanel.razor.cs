@@ -2,7 +2,6 @@ using System.Globalization;
 using GossipLab.Core.Experiments;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Curve;
@@ -32,9 +31,9 @@ public sealed partial class CurvePanel : IDisposable
     {
         get
         {
-            var known = UiText.Curve.Description(
-                TimeText.Of(View.Now), UiText.Curve.Known(Numbers.Of(View.Informed), Numbers.Of(View.Running)));
-            return _drawnBand is { } band ? $"{known} {UiText.Curve.BandAt(band.At(View.Now), band.Runs)}" : known;
+            var known = CurveText.Description(
+                TimeText.Of(View.Now), CurveText.Known(Numbers.Of(View.Informed), Numbers.Of(View.Running)));
+            return _drawnBand is { } band ? $"{known} {CurveText.BandAt(band.At(View.Now), band.Runs)}" : known;
         }
     }
 

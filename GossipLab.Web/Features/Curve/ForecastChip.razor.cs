@@ -2,7 +2,6 @@ using GossipLab.Core.Experiments;
 using GossipLab.Core.Protocol;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 
@@ -66,9 +65,9 @@ public sealed partial class ForecastChip : IDisposable
     private static string TextOf(Forecast forecast) => forecast switch
     {
         { Rounds: null } => forecast.UnavailableReason ?? "",
-        { MinRounds: double.PositiveInfinity } => UiText.Curve.ForecastNever,
-        { MaxRounds: double.PositiveInfinity } => UiText.Curve.ForecastOpen(Numbers.Of((long)forecast.MinRounds)),
-        _ => UiText.Curve.Forecast(
+        { MinRounds: double.PositiveInfinity } => CurveText.ForecastNever,
+        { MaxRounds: double.PositiveInfinity } => CurveText.ForecastOpen(Numbers.Of((long)forecast.MinRounds)),
+        _ => CurveText.Forecast(
             Numbers.Of((long)forecast.MinRounds), Numbers.Of((long)forecast.MaxRounds)),
     };
 

@@ -1,6 +1,5 @@
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 using MudBlazor;
@@ -36,7 +35,7 @@ public sealed partial class DesignBar
     [Inject]
     private IDialogService Dialogs { get; set; } = null!; // Set by dependency injection.
 
-    private string Drawing => new TopologyPicture(Editor.Scenario).WriteFile(UiText.Design.Picture);
+    private string Drawing => new TopologyPicture(Editor.Scenario).WriteFile(DesignText.Picture);
 
     private Task SaveAsync() =>
         Js.SaveAsync($"{Editor.Scenario.Name}.gossiplab.json", ScenarioJson.Write(Editor.Scenario));
@@ -56,7 +55,7 @@ public sealed partial class DesignBar
     {
         await CloseMenuAsync();
         var dialog = await Dialogs.ShowAsync<MemberListDialog>(
-            UiText.Design.MemberTitle, new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true });
+            DesignText.MemberTitle, new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true });
         if (await dialog.Result is { Canceled: false, Data: Scenario scenario })
         {
             Editor.Apply(scenario, []);

@@ -44,7 +44,7 @@ public sealed partial class DesignCanvas : IAsyncDisposable
 
         _isWide = isWide;
         _board?.Dispose();
-        _board = isWide ? new DiagramBoard(Editor) { Rejected = () => Tell(UiText.Design.NotConnected) } : null;
+        _board = isWide ? new DiagramBoard(Editor) { Rejected = () => Tell(DesignText.NotConnected) } : null;
         StateHasChanged();
     }
 
@@ -96,7 +96,7 @@ public sealed partial class DesignCanvas : IAsyncDisposable
     {
         if (tool.AddAt is null && Editor.SelectedNodes.Count == 0)
         {
-            Tell(UiText.Design.NoTarget);
+            Tell(DesignText.NoTarget);
             return;
         }
 

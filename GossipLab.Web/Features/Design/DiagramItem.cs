@@ -1,5 +1,4 @@
 using Blazor.Diagrams.Models;
-using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
 using DiagramPoint = Blazor.Diagrams.Core.Geometry.Point;
 using DiagramSize = Blazor.Diagrams.Core.Geometry.Size;

@@ -1,6 +1,5 @@
 using Blazor.Diagrams.Core.Anchors;
 using Blazor.Diagrams.Core.Models;
-using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;

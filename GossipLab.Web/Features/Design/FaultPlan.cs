@@ -1,7 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -50,10 +49,10 @@ public sealed record FaultPlan(PlannedFault Kind, IReadOnlyList<NodeId> Nodes, I
 
     /// <summary>Returns why a scenario cannot have this plan, as a sentence; null if it can.</summary>
     public string? FindError(Scenario scenario) =>
-        Kind == PlannedFault.CutOff && Nodes.Count >= scenario.Nodes ? UiText.Design.CutOffAll
-        : Kind == PlannedFault.SlowLink && Nodes.Count * (long)Others.Count > MaxLinks ? UiText.Design.TooManyLinks
-        : Kind == PlannedFault.SlowLink && !Links(Latency).Any() ? UiText.Design.SameEnds
-        : AddTo(scenario).Commands.Count > Scenario.MaxCommands ? UiText.Design.TooManyCommands
+        Kind == PlannedFault.CutOff && Nodes.Count >= scenario.Nodes ? DesignText.CutOffAll
+        : Kind == PlannedFault.SlowLink && Nodes.Count * (long)Others.Count > MaxLinks ? DesignText.TooManyLinks
+        : Kind == PlannedFault.SlowLink && !Links(Latency).Any() ? DesignText.SameEnds
+        : AddTo(scenario).Commands.Count > Scenario.MaxCommands ? DesignText.TooManyCommands
         : null;
 
     /// <summary>Returns the scenario with the commands of this plan.</summary>

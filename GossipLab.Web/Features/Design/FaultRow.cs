@@ -2,7 +2,6 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -72,12 +71,12 @@ public sealed record FaultRow(Instant At, string Text, IReadOnlyList<TimedComman
         var names = NamesOf(scenario, [.. commands.SelectMany(timed => NodesOf(timed.Command)).Distinct()]);
         return commands[0].Command switch
         {
-            KillNode => UiText.Design.KillRow(names),
-            RestartNode => UiText.Design.RestartRow(names),
-            PauseNode { Duration: { } span } => UiText.Design.PauseRow(names, TimeText.Of(span)),
-            SetValue set => UiText.Design.SetRow(set.Value, names),
-            CreatePartition => UiText.Design.CutOffRow(names),
-            RemovePartition end => UiText.Design.ReconnectRow(NamesOf(scenario, SideOf(scenario, end))),
+            KillNode => DesignText.KillRow(names),
+            RestartNode => DesignText.RestartRow(names),
+            PauseNode { Duration: { } span } => DesignText.PauseRow(names, TimeText.Of(span)),
+            SetValue set => DesignText.SetRow(set.Value, names),
+            CreatePartition => DesignText.CutOffRow(names),
+            RemovePartition end => DesignText.ReconnectRow(NamesOf(scenario, SideOf(scenario, end))),
             SetLink link when commands.Count > 1 => SlowLinkText(
                 link, EndsOf(scenario, commands, link => link.From), EndsOf(scenario, commands, link => link.To)),
             var other => UiSentence.Of(CommandText.Of(other)),
@@ -86,7 +85,7 @@ public sealed record FaultRow(Instant At, string Text, IReadOnlyList<TimedComman
 
     private static string SlowLinkText(SetLink link, string from, string to) =>
         link.ExtraLatency is { Ticks: > 0 } latency
-            ? UiText.Design.SlowLinkRow(from, to, TimeText.Of(latency)) : UiText.Design.NormalLinkRow(from, to);
+            ? DesignText.SlowLinkRow(from, to, TimeText.Of(latency)) : DesignText.NormalLinkRow(from, to);
 
     private static string EndsOf(
         Scenario scenario, IEnumerable<TimedCommand> commands, Func<SetLink, NodeId> end) =>

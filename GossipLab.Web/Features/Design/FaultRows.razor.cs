@@ -1,6 +1,5 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;
@@ -33,11 +32,11 @@ public sealed partial class FaultRows
 
     private static string TextOf(PlannedFault kind) => kind switch
     {
-        PlannedFault.Kill => UiText.Design.KillKind,
-        PlannedFault.Pause => UiText.Design.PauseKind,
-        PlannedFault.CutOff => UiText.Design.CutOffKind,
-        PlannedFault.SlowLink => UiText.Design.SlowLinkKind,
-        _ => UiText.Design.SetValueKind,
+        PlannedFault.Kill => DesignText.KillKind,
+        PlannedFault.Pause => DesignText.PauseKind,
+        PlannedFault.CutOff => DesignText.CutOffKind,
+        PlannedFault.SlowLink => DesignText.SlowLinkKind,
+        _ => DesignText.SetValueKind,
     };
 
     private void Select(FaultRow row) =>
@@ -73,14 +72,14 @@ public sealed partial class FaultRows
 
         if (!FieldText.TryReadNumber(_start, out var start) || start is < 0 or > MaxSeconds)
         {
-            return UiText.Design.Range(UiText.Design.Start, "0", "86,400");
+            return DesignText.Range(DesignText.Start, "0", "86,400");
         }
 
         var hasEnd = FaultPlan.HasEnd(_kind) && _end.Trim().Length > 0;
         decimal end = 0;
         if (hasEnd && (!FieldText.TryReadNumber(_end, out end) || end <= start || end > MaxSeconds))
         {
-            return UiText.Design.EndBeforeStart;
+            return DesignText.EndBeforeStart;
         }
 
         plan = new FaultPlan(_kind, nodes, FieldText.Seconds(start))

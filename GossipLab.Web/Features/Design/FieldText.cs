@@ -3,7 +3,6 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -44,7 +43,7 @@ internal static class FieldText
         }
 
         _ = NodeNames.TryReadList(text, scenario.Nodes, out nodes, out var error);
-        return error is not null ? UiSentence.Of(error) : nodes.Count > 0 ? null : UiText.Design.NoNodes;
+        return error is not null ? UiSentence.Of(error) : nodes.Count > 0 ? null : DesignText.NoNodes;
     }
 
     /// <summary>Returns a duration of milliseconds.</summary>

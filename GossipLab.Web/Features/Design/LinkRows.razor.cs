@@ -1,7 +1,6 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;
@@ -42,7 +41,7 @@ public sealed partial class LinkRows : IDisposable
 
     private void Change(TopologyLink link)
     {
-        _error = link.Latency == TimeSpan.Zero && link.Loss.IsZero ? UiText.Design.EmptyLink : null;
+        _error = link.Latency == TimeSpan.Zero && link.Loss.IsZero ? DesignText.EmptyLink : null;
         if (_error is null)
         {
             Editor.Apply(Editor.Scenario.WithLink(link), [link.Item]);
@@ -60,7 +59,7 @@ public sealed partial class LinkRows : IDisposable
         var (fromError, toError) = (Find(_from, out var from), Find(_to, out var to));
         ClearError();
         var isFilled = !string.IsNullOrWhiteSpace(_from) && !string.IsNullOrWhiteSpace(_to);
-        _error = isFilled ? fromError ?? toError ?? Connect(from, to) : UiText.Design.NotConnected;
+        _error = isFilled ? fromError ?? toError ?? Connect(from, to) : DesignText.NotConnected;
         if (_error is null)
         {
             (_from, _to) = ("", "");
@@ -81,7 +80,7 @@ public sealed partial class LinkRows : IDisposable
     {
         if (Editor.Scenario.Connect(from, to) is not { } connected)
         {
-            return UiText.Design.NotConnected;
+            return DesignText.NotConnected;
         }
 
         Editor.Apply(connected);
@@ -104,6 +103,6 @@ public sealed partial class LinkRows : IDisposable
             return null;
         }
 
-        return UiText.Design.NoEnd(text);
+        return DesignText.NoEnd(text);
     }
 }

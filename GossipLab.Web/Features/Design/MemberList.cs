@@ -1,8 +1,6 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Clusters;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -40,7 +38,7 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
     /// <summary>Returns the members of a running cluster, without those that have left.</summary>
     public static MemberList Of(ClusterView view)
     {
-        var unknown = view.NodeRows.Any(node => node.Zone is not null) ? UiText.Design.UnknownZone : "";
+        var unknown = view.NodeRows.Any(node => node.Zone is not null) ? DesignText.UnknownZone : "";
         return Group(view.NodeRows.Where(node => node.IsObserved || node.Others is not { Left: > 0 })
             .Select(node => new Member(view.Names.FullOf(node.Id), node.Zone ?? unknown, LatencyMs: 0)));
     }
@@ -119,7 +117,7 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
     {
         string plain = new([.. zone.Where(letter => !char.IsControl(letter) && !char.IsSurrogate(letter))
             .Take(TopologyEdits.MaxNameLength)]);
-        return plain.Length > 0 ? plain : UiText.Design.ZoneName(1);
+        return plain.Length > 0 ? plain : DesignText.ZoneName(1);
     }
 
     // The zones beyond the maximum become one.
@@ -134,7 +132,7 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
         return
         [
             .. zones.Take(NetworkOptions.MaxZones - 1),
-            new(UiText.Design.OtherZones, others.Sum(zone => zone.Members), others.Max(zone => zone.LatencyMs)),
+            new(DesignText.OtherZones, others.Sum(zone => zone.Members), others.Max(zone => zone.LatencyMs)),
         ];
     }
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;
@@ -36,11 +35,11 @@ public sealed partial class NodeRows
     private bool HasContacts => _contacts.Count > 0;
 
     private static string TextOf(NodeRole role) =>
-        role == NodeRole.Normal ? "" : role == NodeRole.Slow ? UiText.Design.Slow : UiText.Design.Paused;
+        role == NodeRole.Normal ? "" : role == NodeRole.Slow ? DesignText.Slow : DesignText.Paused;
 
     // A node without contacts waits until another one asks it.
     private string ContactsOf(int node) => _contacts.Contains(node)
-        ? string.Join(", ", _contacts[node].Select(Editor.Scenario.NameOf)) : UiText.Design.AsksNobody;
+        ? string.Join(", ", _contacts[node].Select(Editor.Scenario.NameOf)) : DesignText.AsksNobody;
 
     private void Rename(int node, ChangeEventArgs change) =>
         _error = Editor.Rename(TopologyItem.Node(node), change.Value as string ?? "");

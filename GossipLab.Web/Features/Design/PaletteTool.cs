@@ -1,7 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
-using GossipLab.Web.Resources;
 using Outlined = MudBlazor.Icons.Material.Outlined;
 
 namespace GossipLab.Web.Features.Design;
@@ -19,13 +18,13 @@ internal sealed record PaletteTool(
     /// <summary>All tools.</summary>
     public static IReadOnlyList<PaletteTool> All { get; } =
     [
-        new(UiText.Design.ZoneLabel, UiText.Design.ZoneToolHint, Outlined.AddBox, Always(editor => editor.AddZone()),
+        new(DesignText.ZoneLabel, DesignText.ZoneToolHint, Outlined.AddBox, Always(editor => editor.AddZone()),
             (scenario, point) => scenario.AddZoneAt(TopologyEdits.NodesOfNewZone, point)),
-        new(UiText.Design.NodeLabel, UiText.Design.NodeToolHint, Outlined.AddCircleOutline,
+        new(DesignText.NodeLabel, DesignText.NodeToolHint, Outlined.AddCircleOutline,
             Always(editor => editor.AddNode()), TopologyEdits.AddNodeAt),
-        new(UiText.Design.CrashTool, UiText.Design.CrashToolHint, Outlined.HighlightOff, Crash),
-        new(UiText.Design.SlowTool, UiText.Design.SlowToolHint, Outlined.HourglassEmpty, Giving(NodeRole.Slow)),
-        new(UiText.Design.PauseTool, UiText.Design.PauseToolHint, Outlined.PauseCircle, Giving(NodeRole.Paused)),
+        new(DesignText.CrashTool, DesignText.CrashToolHint, Outlined.HighlightOff, Crash),
+        new(DesignText.SlowTool, DesignText.SlowToolHint, Outlined.HourglassEmpty, Giving(NodeRole.Slow)),
+        new(DesignText.PauseTool, DesignText.PauseToolHint, Outlined.PauseCircle, Giving(NodeRole.Paused)),
     ];
 
     private static string? Crash(TopologyEditor editor)

@@ -1,7 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -20,7 +19,7 @@ internal static class TopologyBranch
     /// <param name="error">Why a new run is needed; null if the commands are complete.</param>
     public static IReadOnlyList<ClusterCommand> Find(Scenario before, Scenario after, out string? error)
     {
-        error = HasSameNodes(before, after) && HasSameSettings(before, after) ? null : UiText.Design.NeedsNewRun;
+        error = HasSameNodes(before, after) && HasSameSettings(before, after) ? null : DesignText.NeedsNewRun;
         if (error is not null)
         {
             return [];
@@ -39,7 +38,7 @@ internal static class TopologyBranch
 
         if (!TopologyLinks.Of(before).SequenceEqual(TopologyLinks.Of(after)))
         {
-            error = after.Nodes > MaxNodes ? UiText.Design.NeedsNewRun : AddLinks(before, after, commands);
+            error = after.Nodes > MaxNodes ? DesignText.NeedsNewRun : AddLinks(before, after, commands);
         }
 
         return error is null ? commands : [];
@@ -73,7 +72,7 @@ internal static class TopologyBranch
                 var (latency, loss) = (wanted.Latency - zone.Latency, Without(zone.Loss, wanted.Loss));
                 if (latency < TimeSpan.Zero || loss < 0)
                 {
-                    return UiText.Design.NotFaster;
+                    return DesignText.NotFaster;
                 }
 
                 if (latency != own.Latency || Ratio.FromDecimal(loss) != Ratio.FromDecimal(own.Loss))

@@ -1,6 +1,5 @@
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -61,7 +60,7 @@ internal sealed class TopologyDraft
 
     /// <summary>Returns the name of a zone; zones without a name are numbered from 1.</summary>
     public static string NameOf(NetworkOptions network, int zone) =>
-        zone < network.ZoneNames.Count ? network.ZoneNames[zone] : UiText.Design.ZoneName(zone + 1);
+        zone < network.ZoneNames.Count ? network.ZoneNames[zone] : DesignText.ZoneName(zone + 1);
 
     /// <summary>Returns the zone with a name, or null.</summary>
     public static int? FindZone(NetworkOptions network, string name)

@@ -4,7 +4,6 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -210,7 +209,7 @@ public sealed class TopologyEditor
 public sealed partial record TopologyProblem(string Text, IReadOnlyCollection<TopologyItem> Items)
 {
     /// <summary>The words at the items on the canvas.</summary>
-    public string Mark { get; init; } = UiText.Design.InvalidMark;
+    public string Mark { get; init; } = DesignText.InvalidMark;
 
     /// <summary>Returns the errors of a scenario; none if it can run.</summary>
     public static IReadOnlyList<TopologyProblem> Of(Scenario scenario) =>
@@ -222,8 +221,8 @@ public sealed partial record TopologyProblem(string Text, IReadOnlyCollection<To
         TopologyItem[] items = [.. LinkAt(scenario, error.Path), .. NodesIn(scenario, error.Problem)];
         return error.Path switch
         {
-            "$.contacts" => new($"{text} {UiText.Design.ContactAdvice}", items) { Mark = UiText.Design.ContactMark },
-            "$.overlay.edges" => new($"{text} {UiText.Design.PathAdvice}", items) { Mark = UiText.Design.PathMark },
+            "$.contacts" => new($"{text} {DesignText.ContactAdvice}", items) { Mark = DesignText.ContactMark },
+            "$.overlay.edges" => new($"{text} {DesignText.PathAdvice}", items) { Mark = DesignText.PathMark },
             _ => new(text, items),
         };
     }

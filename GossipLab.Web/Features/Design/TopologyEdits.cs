@@ -1,7 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -220,12 +219,12 @@ internal static class TopologyEdits
     private static string FreeName(TopologyDraft draft)
     {
         var number = draft.Zones.Count + 1;
-        while (draft.Zones.Any(zone => zone.Name == UiText.Design.ZoneName(number)))
+        while (draft.Zones.Any(zone => zone.Name == DesignText.ZoneName(number)))
         {
             number++;
         }
 
-        return UiText.Design.ZoneName(number);
+        return DesignText.ZoneName(number);
     }
 }
 

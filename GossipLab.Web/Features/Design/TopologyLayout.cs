@@ -1,4 +1,3 @@
-using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;

@@ -4,7 +4,6 @@ using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -34,7 +33,7 @@ internal sealed class TopologyPicture
         {
             var title = WithMark(TopologyItem.Zone(index), zone.Name);
             Add(TopologyItem.Zone(index), zone.Area, look => TopologyShapes.Zone(
-                title, zone.Area, draft.IsDrawn ? null : UiText.Design.NodeCount(zone.Nodes.Count), look));
+                title, zone.Area, draft.IsDrawn ? null : DesignText.NodeCount(zone.Nodes.Count), look));
         }
 
         var (edges, links) = (draft.IsDrawn ? OverlayEdges.Of(scenario) : [], TopologyLinks.Of(scenario));
@@ -156,7 +155,7 @@ internal static class NodeMarks
     public static IReadOnlyDictionary<int, string> Of(Scenario scenario)
     {
         var marks = NodeRoles.Of(scenario).ToDictionary(
-            pair => pair.Key, pair => pair.Value == NodeRole.Slow ? UiText.Design.SlowMark : UiText.Design.PauseMark);
+            pair => pair.Key, pair => pair.Value == NodeRole.Slow ? DesignText.SlowMark : DesignText.PauseMark);
         foreach (var row in FaultRow.Of(scenario))
         {
             if (WordOf(row.Commands[0].Command) is not { } word)
@@ -175,12 +174,12 @@ internal static class NodeMarks
 
     private static string? WordOf(ClusterCommand command) => command switch
     {
-        KillNode => UiText.Design.KillMark,
-        PauseNode => UiText.Design.PauseMark,
-        SlowNode => UiText.Design.SlowMark,
-        CreatePartition => UiText.Design.CutOffMark,
-        SetValue => UiText.Design.SetMark,
-        LeaveNode => UiText.Design.LeaveMark,
+        KillNode => DesignText.KillMark,
+        PauseNode => DesignText.PauseMark,
+        SlowNode => DesignText.SlowMark,
+        CreatePartition => DesignText.CutOffMark,
+        SetValue => DesignText.SetMark,
+        LeaveNode => DesignText.LeaveMark,
         _ => null,
     };
 }

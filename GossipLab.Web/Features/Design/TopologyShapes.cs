@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
 using GossipLab.Web.Labs.Frames;
 

@@ -3,7 +3,6 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Topology;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -16,14 +15,14 @@ public sealed record TopologyTemplate(string Title, string Text, Scenario Scenar
     /// <summary>All templates. The first one is drawn when the page opens.</summary>
     public static IReadOnlyList<TopologyTemplate> All { get; } =
     [
-        new(UiText.Design.TwoCenters, UiText.Design.TwoCentersText, TwoDataCenters()),
-        new(UiText.Design.ThreeRegions, UiText.Design.ThreeRegionsText, Find("three-regions")),
-        new(UiText.Design.DeadRack, UiText.Design.DeadRackText, DeadRack()),
-        new(UiText.Design.Hub, UiText.Design.HubText, HubAndSpoke()),
-        new(UiText.Design.Hospital, UiText.Design.HospitalText, Hospital()),
-        new(UiText.Design.Containers, UiText.Design.ContainersText, Find("article")),
-        new(UiText.Design.Large, UiText.Design.LargeText, LargeZones()),
-        new(UiText.Design.Single, UiText.Design.SingleText, Create("my-cluster", Even(1, 1, 0))),
+        new(DesignText.TwoCenters, DesignText.TwoCentersText, TwoDataCenters()),
+        new(DesignText.ThreeRegions, DesignText.ThreeRegionsText, Find("three-regions")),
+        new(DesignText.DeadRack, DesignText.DeadRackText, DeadRack()),
+        new(DesignText.Hub, DesignText.HubText, HubAndSpoke()),
+        new(DesignText.Hospital, DesignText.HospitalText, Hospital()),
+        new(DesignText.Containers, DesignText.ContainersText, Find("article")),
+        new(DesignText.Large, DesignText.LargeText, LargeZones()),
+        new(DesignText.Single, DesignText.SingleText, Create("my-cluster", Even(1, 1, 0))),
     ];
 
     /// <summary>Returns a network with equal zones that are connected to each other.</summary>
@@ -34,7 +33,7 @@ public sealed record TopologyTemplate(string Title, string Text, Scenario Scenar
     {
         Nodes = nodes,
         Network = WithLatencies(
-            [.. Enumerable.Range(0, zones).Select(zone => (UiText.Design.ZoneName(zone + 1),
+            [.. Enumerable.Range(0, zones).Select(zone => (DesignText.ZoneName(zone + 1),
                 (int)((zone + 1L) * nodes / zones - (long)zone * nodes / zones)))],
             (_, _) => latencyMs),
     };

@@ -1,6 +1,5 @@
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -29,7 +28,7 @@ internal static class BrowserLogs
         var text = await module.InvokeAsync<IJSStreamReference>("readField", field);
         return text.Length <= EmptyLength ? [] :
         [
-            new LogUpload(UiText.Diagnose.Pasted, text.Length, cancel => OpenAsync(text, cancel)),
+            new LogUpload(DiagnoseText.Pasted, text.Length, cancel => OpenAsync(text, cancel)),
         ];
     }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using GossipLab.Core.Diagnosis;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Diagnose;
@@ -39,7 +38,7 @@ public sealed partial class OutageTimeline
     private static string Number(double value) => value.ToString("0.#", CultureInfo.InvariantCulture);
 
     private Row RowOf(int member, LogOutage[] outages, TimeSpan[] restarts) =>
-        new(member, UiText.Diagnose.Outages(outages.Length, restarts.Length),
+        new(member, DiagnoseText.Outages(outages.Length, restarts.Length),
         [
             .. outages.Take(MaxBars).Select(outage =>
                 BarOf(outage.IsFailed ? "failed" : "suspected", outage.IsFailed ? 0 : 8, outage.From, outage.End)),
@@ -51,11 +50,11 @@ public sealed partial class OutageTimeline
         ]);
 
     private Bar BarOf(string kind, int top, TimeSpan from, TimeSpan to) => new(
-        kind, PlaceOf(from), Math.Max(4, PlaceOf(to) - PlaceOf(from)), top, 20 - top, UiText.Diagnose.Period(from, to));
+        kind, PlaceOf(from), Math.Max(4, PlaceOf(to) - PlaceOf(from)), top, 20 - top, DiagnoseText.Period(from, to));
 
     private double PlaceOf(TimeSpan time) => Math.Clamp((time - _start) / _duration, 0, 1) * Width;
 
-    private string TimeOf(double share) => UiText.Diagnose.TimeOfDay(_start + share * _duration);
+    private string TimeOf(double share) => DiagnoseText.TimeOfDay(_start + share * _duration);
 
     private sealed record Row(int Member, string Text, IReadOnlyList<Bar> Bars);
 

@@ -3,7 +3,6 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Faults;
 
@@ -17,15 +16,15 @@ internal static class ActionPrompts
     /// <param name="proposed">The initial text of the field.</param>
     public static ActionPrompt Value(NodeId node, long proposed) => new()
     {
-        Title = $"{UiText.Faults.SetValueTitle} {node}",
-        Label = UiText.Faults.Value,
+        Title = $"{FaultText.SetValueTitle} {node}",
+        Label = FaultText.Value,
         Initial = proposed.ToString(Invariant),
-        ErrorOf = text => ReadValue(text) is null ? UiText.Faults.NotAWholeNumber : null,
+        ErrorOf = text => ReadValue(text) is null ? FaultText.NotAWholeNumber : null,
     };
 
     /// <summary>Returns the prompt for the duration of a pause.</summary>
     public static ActionPrompt Pause(NodeId node) => Span(
-        $"{UiText.Faults.PauseTitle} {node}", UiText.Faults.Duration, TimeSpan.FromMilliseconds(1),
+        $"{FaultText.PauseTitle} {node}", FaultText.Duration, TimeSpan.FromMilliseconds(1),
         CommandValidator.MaxDuration) with
     {
         Initial = "5000",
@@ -34,32 +33,32 @@ internal static class ActionPrompts
 
     /// <summary>Returns the prompt for the delay that a node adds to each message.</summary>
     public static ActionPrompt Slow(NodeId node) => Span(
-        $"{UiText.Faults.SlowTitle} {node}", UiText.Faults.Delay, TimeSpan.Zero,
+        $"{FaultText.SlowTitle} {node}", FaultText.Delay, TimeSpan.Zero,
             CommandValidator.MaxDelayPerMessage) with
     {
         Initial = "400",
-        CommonAnswers = [(UiText.Faults.NormalAgain, "0"), ("50 ms", "50"), ("400 ms", "400"), ("1 s", "1000")],
+        CommonAnswers = [(FaultText.NormalAgain, "0"), ("50 ms", "50"), ("400 ms", "400"), ("1 s", "1000")],
     };
 
     /// <summary>Returns the prompt for the message loss of a node.</summary>
     public static ActionPrompt Loss(NodeId node) => new()
     {
-        Title = $"{UiText.Faults.LossTitle} {node}",
-        Label = UiText.Faults.Loss,
-        Unit = UiText.Faults.Percent,
+        Title = $"{FaultText.LossTitle} {node}",
+        Label = FaultText.Loss,
+        Unit = FaultText.Percent,
         Initial = "30",
-        CommonAnswers = [(UiText.Faults.NormalAgain, "0"), ("10 %", "10"), ("30 %", "30"), ("90 %", "90")],
+        CommonAnswers = [(FaultText.NormalAgain, "0"), ("10 %", "10"), ("30 %", "30"), ("90 %", "90")],
         ErrorOf = text => ReadLoss(text) is null
-            ? UiText.Faults.NotInRange("0", "100", UiText.Faults.Percent) : null,
+            ? FaultText.NotInRange("0", "100", FaultText.Percent) : null,
     };
 
     /// <summary>Returns the prompt for the other end of a link.</summary>
     public static ActionPrompt Link(NodeId node, int nodes) => new()
     {
-        Title = $"{UiText.Faults.CutTitle} {node}",
-        Label = UiText.Faults.OtherNode,
+        Title = $"{FaultText.CutTitle} {node}",
+        Label = FaultText.OtherNode,
         Initial = node.Index + 1 < nodes ? $"n{node.Index + 1}" : "n0",
-        ErrorOf = text => NodeNames.TryRead(text, out _) ? null : UiText.Faults.NotANode,
+        ErrorOf = text => NodeNames.TryRead(text, out _) ? null : FaultText.NotANode,
     };
 
     /// <summary>Reads a value; returns null if the text is invalid.</summary>
@@ -80,11 +79,11 @@ internal static class ActionPrompts
     {
         Title = title,
         Label = label,
-        Unit = UiText.Faults.Milliseconds,
+        Unit = FaultText.Milliseconds,
         Initial = "",
         ErrorOf = text => ReadSpan(text) is { } span && span >= least && span <= most
             ? null
-            : UiText.Faults.NotInRange(Text(least), Text(most), UiText.Faults.Milliseconds),
+            : FaultText.NotInRange(Text(least), Text(most), FaultText.Milliseconds),
     };
 
     private static string Text(TimeSpan span) => span.TotalMilliseconds.ToString("#,0.###", Invariant);

@@ -1,5 +1,4 @@
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Faults;
 
@@ -13,9 +12,9 @@ internal sealed record MessageAction(string Text, string Key, string TestId, Fun
     /// <summary>All actions, in the order of the buttons.</summary>
     public static IReadOnlyList<MessageAction> All { get; } =
     [
-        new(UiText.Messages.Drop, "d", TestIds.Drop, flight => new DropMessage(flight)),
-        new(UiText.Messages.Hold, "h", TestIds.Hold, flight => new HoldMessage(flight)),
-        new(UiText.Messages.Deliver, "n", TestIds.Deliver, flight => new DeliverMessage(flight)),
-        new(UiText.Messages.Duplicate, "Shift+d", TestIds.Duplicate, flight => new DuplicateMessage(flight)),
+        new(FlightText.Drop, "d", FaultTestIds.Drop, flight => new DropMessage(flight)),
+        new(FlightText.Hold, "h", FaultTestIds.Hold, flight => new HoldMessage(flight)),
+        new(FlightText.Deliver, "n", FaultTestIds.Deliver, flight => new DeliverMessage(flight)),
+        new(FlightText.Duplicate, "Shift+d", FaultTestIds.Duplicate, flight => new DuplicateMessage(flight)),
     ];
 }

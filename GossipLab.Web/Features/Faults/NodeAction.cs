@@ -1,5 +1,4 @@
 using GossipLab.Web.Clusters;
-using GossipLab.Web.Resources;
 using MudBlazor;
 
 namespace GossipLab.Web.Features.Faults;
@@ -24,12 +23,12 @@ public sealed record NodeAction(NodeActionKind Kind, string Text, string Icon, s
 
     private static NodeAction[] Down { get; } =
     [
-        new(NodeActionKind.Restart, UiText.Faults.Restart, Icons.Material.Filled.RestartAlt, TestIds.Restart)
+        new(NodeActionKind.Restart, FaultText.Restart, Icons.Material.Filled.RestartAlt, FaultTestIds.Restart)
         {
             Key = "k",
         },
-        new(NodeActionKind.RestartEmpty, UiText.Faults.RestartEmpty, Icons.Material.Outlined.DeleteSweep,
-            TestIds.RestartEmpty)
+        new(NodeActionKind.RestartEmpty, FaultText.RestartEmpty, Icons.Material.Outlined.DeleteSweep,
+            FaultTestIds.RestartEmpty)
         {
             Key = "K",
         },
@@ -37,29 +36,30 @@ public sealed record NodeAction(NodeActionKind Kind, string Text, string Icon, s
 
     private static NodeAction[] Running(bool isPaused) =>
     [
-        new(NodeActionKind.SetValue, UiText.Faults.SetValue, Icons.Material.Outlined.Edit, TestIds.SetValue)
+        new(NodeActionKind.SetValue, FaultText.SetValue, Icons.Material.Outlined.Edit, FaultTestIds.SetValue)
         {
             Key = "i"
         },
-        new(NodeActionKind.Kill, UiText.Faults.Kill, Icons.Material.Filled.PowerSettingsNew, TestIds.Kill)
+        new(NodeActionKind.Kill, FaultText.Kill, Icons.Material.Filled.PowerSettingsNew, FaultTestIds.Kill)
         {
             Key = "k"
         },
         .. isPaused ? Paused : Going,
-        new(NodeActionKind.Slow, UiText.Faults.Slow, Icons.Material.Outlined.Speed, TestIds.Slow),
-        new(NodeActionKind.Lossy, UiText.Faults.Lossy, Icons.Material.Outlined.SignalWifiBad, TestIds.Lossy),
-        new(NodeActionKind.CutLink, UiText.Faults.CutLink, Icons.Material.Outlined.LinkOff, TestIds.CutLink),
-        new(NodeActionKind.Leave, UiText.Faults.Leave, Icons.Material.Outlined.Logout, TestIds.Leave),
+        new(NodeActionKind.Slow, FaultText.Slow, Icons.Material.Outlined.Speed, FaultTestIds.Slow),
+        new(NodeActionKind.Lossy, FaultText.Lossy, Icons.Material.Outlined.SignalWifiBad, FaultTestIds.Lossy),
+        new(NodeActionKind.CutLink, FaultText.CutLink, Icons.Material.Outlined.LinkOff, FaultTestIds.CutLink),
+        new(NodeActionKind.Leave, FaultText.Leave, Icons.Material.Outlined.Logout, FaultTestIds.Leave),
     ];
 
     private static NodeAction[] Paused { get; } =
     [
-        new(NodeActionKind.Resume, UiText.Faults.Resume, Icons.Material.Filled.PlayArrow, TestIds.Resume) { Key = "z" },
+        new(NodeActionKind.Resume, FaultText.Resume, Icons.Material.Filled.PlayArrow,
+            FaultTestIds.Resume) { Key = "z" },
     ];
 
     private static NodeAction[] Going { get; } =
     [
-        new(NodeActionKind.Pause, UiText.Faults.Pause, Icons.Material.Filled.Pause, TestIds.Pause) { Key = "z" },
-        new(NodeActionKind.PauseFor, UiText.Faults.PauseFor, Icons.Material.Outlined.Timer, TestIds.PauseFor),
+        new(NodeActionKind.Pause, FaultText.Pause, Icons.Material.Filled.Pause, FaultTestIds.Pause) { Key = "z" },
+        new(NodeActionKind.PauseFor, FaultText.PauseFor, Icons.Material.Outlined.Timer, FaultTestIds.PauseFor),
     ];
 }

@@ -11,10 +11,10 @@ internal static class PayloadText
     /// <summary>Returns the effect that an update would have on the receiver.</summary>
     public static string Of(PayloadItem item) => item.Effect switch
     {
-        UpdateEffect.New => UiText.Messages.New(item.Held is { } held ? HeldText(held) : null),
-        UpdateEffect.Confirms => UiText.Messages.Confirms,
-        UpdateEffect.Refuted => UiText.Messages.Refuted,
-        _ => UiText.Messages.Known,
+        UpdateEffect.New => FlightText.New(item.Held is { } held ? HeldText(held) : null),
+        UpdateEffect.Confirms => FlightText.Confirms,
+        UpdateEffect.Refuted => FlightText.Refuted,
+        _ => FlightText.Known,
     };
 
     /// <summary>Returns the cause of a send.</summary>
@@ -23,18 +23,18 @@ internal static class PayloadText
     /// <param name="cause">The number of the event that caused the send.</param>
     public static string CauseOf(in TraceStamp sent, string sender, string cause) => sent.CauseKind switch
     {
-        CauseKind.Timer => UiText.Messages.ByTimer(sender, TimerText(sent.Timer)),
-        CauseKind.Message => UiText.Messages.ByMessage(sender, cause),
-        CauseKind.Command => UiText.Messages.ByCommand(cause),
-        _ => UiText.Messages.ByStart(sender),
+        CauseKind.Timer => FlightText.ByTimer(sender, TimerText(sent.Timer)),
+        CauseKind.Message => FlightText.ByMessage(sender, cause),
+        CauseKind.Command => FlightText.ByCommand(cause),
+        _ => FlightText.ByStart(sender),
     };
 
     private static string HeldText(MemberState state) => state switch
     {
-        MemberState.Alive => UiText.Matrix.Alive,
-        MemberState.Suspect => UiText.Matrix.Suspect,
-        MemberState.Dead => UiText.Matrix.Dead,
-        _ => UiText.Matrix.Left,
+        MemberState.Alive => UiText.Belief.Alive,
+        MemberState.Suspect => UiText.Belief.Suspect,
+        MemberState.Dead => UiText.Belief.Dead,
+        _ => UiText.Belief.Left,
     };
 
     private static string TimerText(TimerKind timer) => timer switch

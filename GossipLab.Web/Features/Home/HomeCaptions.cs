@@ -3,7 +3,6 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Home;
 
@@ -23,24 +22,24 @@ public static class HomeCaptions
     {
         if (view.Newest == Generation.Zero)
         {
-            return UiText.Home.Quiet;
+            return HomeText.Quiet;
         }
 
         if (view is { IsConverged: true, RoundsToInformed: { } rounds, MessagesToInformed: { } messages })
         {
-            return UiText.Home.Done(Numbers.Of(rounds), Numbers.Of(messages), SuggestedNode.ToString());
+            return HomeText.Done(Numbers.Of(rounds), Numbers.Of(messages), SuggestedNode.ToString());
         }
 
         return view.Informed == 1 ? OfFirst(view) : OfSpread(view);
     }
 
     private static string OfFirst(LabView view) =>
-        HasTold(view) ? UiText.Home.Tells(FanOut(view)) : UiText.Home.OneKnows;
+        HasTold(view) ? HomeText.Tells(FanOut(view)) : HomeText.OneKnows;
 
     private static string OfSpread(LabView view) =>
-        view.Informed * 4 >= view.Running * 3 ? UiText.Home.Wasted
-        : view.Informed <= view.Scenario.Node.Dissemination.FanOut + 1 ? UiText.Home.EachTells(FanOut(view))
-        : UiText.Home.Nobody;
+        view.Informed * 4 >= view.Running * 3 ? HomeText.Wasted
+        : view.Informed <= view.Scenario.Node.Dissemination.FanOut + 1 ? HomeText.EachTells(FanOut(view))
+        : HomeText.Nobody;
 
     private static bool HasTold(LabView view) =>
         view.Counters.Kinds.Any(count => count is { Kind: MessageKind.Push, Sent: > 0 });

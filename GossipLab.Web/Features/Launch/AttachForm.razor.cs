@@ -1,7 +1,6 @@
 using GossipLab.Node.Settings;
 using GossipLab.Web.Parts;
 using GossipLab.Web.RealClusters;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Launch;
@@ -11,9 +10,9 @@ public sealed partial class AttachForm
 {
     private static readonly Choice<WatchedProgram>[] Programs =
     [
-        new(WatchedProgram.Memberlist, UiText.Attach.Memberlist, TestIds.AttachMemberlist),
-        new(WatchedProgram.Redis, UiText.Attach.Redis, TestIds.AttachRedis),
-        new(WatchedProgram.GossipLab, UiText.Attach.GossipLab, TestIds.AttachGossipLab),
+        new(WatchedProgram.Memberlist, AttachText.Memberlist, LaunchTestIds.AttachMemberlist),
+        new(WatchedProgram.Redis, AttachText.Redis, LaunchTestIds.AttachRedis),
+        new(WatchedProgram.GossipLab, AttachText.GossipLab, LaunchTestIds.AttachGossipLab),
     ];
 
     private WatchedProgram _program;
@@ -48,20 +47,20 @@ public sealed partial class AttachForm
     };
 
     private string AddressHint =>
-        _program == WatchedProgram.Redis ? UiText.Attach.RedisAddressHint : UiText.Attach.AddressHint;
+        _program == WatchedProgram.Redis ? AttachText.RedisAddressHint : AttachText.AddressHint;
 
     private string AccessText => _program switch
     {
-        WatchedProgram.Memberlist => UiText.Attach.EncryptedOrLabelled,
-        WatchedProgram.Redis => UiText.Attach.WithPassword,
-        _ => UiText.Attach.WithSecret,
+        WatchedProgram.Memberlist => AttachText.EncryptedOrLabelled,
+        WatchedProgram.Redis => AttachText.WithPassword,
+        _ => AttachText.WithSecret,
     };
 
     private string SecretText => _program switch
     {
-        WatchedProgram.Memberlist => UiText.Attach.Key,
-        WatchedProgram.Redis => UiText.Attach.Password,
-        _ => UiText.Attach.Secret,
+        WatchedProgram.Memberlist => AttachText.Key,
+        WatchedProgram.Redis => AttachText.Password,
+        _ => AttachText.Secret,
     };
 
     // A secret of one program must not be sent to another.

@@ -2,7 +2,6 @@ using System.Globalization;
 using GossipLab.Core.Values;
 using GossipLab.Node.Settings;
 using GossipLab.Web.RealClusters;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Launch;
 
@@ -40,7 +39,7 @@ public sealed class LaunchDraft
         if (!IsNumber(Nodes, out var nodes) || !IsNumber(Interval, out var interval)
             || !IsNumber(FanOut, out var fanOut))
         {
-            return UiText.Real.NotANumber;
+            return LaunchText.NotANumber;
         }
 
         options = new RealClusterOptions

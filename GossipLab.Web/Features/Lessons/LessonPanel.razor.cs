@@ -3,7 +3,6 @@ using GossipLab.Web.Lessons;
 using GossipLab.Web.Lessons.Questions;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Visitors;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

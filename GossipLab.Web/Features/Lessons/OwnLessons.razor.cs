@@ -1,6 +1,5 @@
 using System.Text;
 using GossipLab.Web.Lessons;
-using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;

@@ -2,7 +2,6 @@ using GossipLab.Web.Labs;
 using GossipLab.Web.Lessons;
 using GossipLab.Web.Lessons.Questions;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Lessons;
 
@@ -51,14 +50,14 @@ public sealed class PresentedLesson : IPresentable
     public string Title => _lesson.Title;
 
     /// <inheritdoc/>
-    public string Position => UiText.Presenter.Place(Slide.Index + 1, _lesson.Steps.Count);
+    public string Position => LessonText.PresenterPlace(Slide.Index + 1, _lesson.Steps.Count);
 
     /// <inheritdoc/>
     public string NextLabel => Slide.Phase switch
     {
-        LessonPhase.Predict => UiText.Presenter.RunIt,
-        LessonPhase.Run => UiText.Presenter.Skip,
-        _ => Slide.Index + 1 < _lesson.Steps.Count ? UiText.Presenter.NextStep : UiText.Presenter.End,
+        LessonPhase.Predict => LessonText.PresenterRunIt,
+        LessonPhase.Run => LessonText.PresenterSkip,
+        _ => Slide.Index + 1 < _lesson.Steps.Count ? LessonText.PresenterNextStep : LessonText.PresenterEnd,
     };
 
     /// <inheritdoc/>
@@ -131,16 +130,17 @@ public sealed class PresentedLesson : IPresentable
         var run = attempt.Run!; // Set by Check.
         var models = attempt.Question.Misconceptions
             .Where(model => run.Find(model.Expression) is not null).Select(model =>
-            new SpeakerNote(UiText.Presenter.IfSomebodySays(Phrase.FormatNumber(run.Answer(model.Expression).Number)),
+            new SpeakerNote(
+                LessonText.PresenterIfSomebodySays(Phrase.FormatNumber(run.Answer(model.Expression).Number)),
                 run.FormatOrDash(model.Text)));
         var then = slide.Index + 1 < _lesson.Steps.Count ? _lesson.Steps[slide.Index + 1].Title : _lesson.Takeaway;
         return
         [
-            new SpeakerNote(UiText.Presenter.Question, slide.Question),
-            new SpeakerNote(UiText.Presenter.Answer, slide.Answer),
-            new SpeakerNote(UiText.Presenter.Why, slide.Explanation),
+            new SpeakerNote(LessonText.PresenterQuestion, slide.Question),
+            new SpeakerNote(LessonText.PresenterAnswer, slide.Answer),
+            new SpeakerNote(LessonText.PresenterWhy, slide.Explanation),
             .. models,
-            new SpeakerNote(UiText.Presenter.Then, then),
+            new SpeakerNote(LessonText.PresenterThen, then),
         ];
     }
 

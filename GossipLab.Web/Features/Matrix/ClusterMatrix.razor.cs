@@ -2,7 +2,6 @@ using GossipLab.Core.Protocol;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Matrix;
@@ -16,14 +15,14 @@ public sealed partial class ClusterMatrix
 
     private static readonly Choice<MatrixTopic>[] Topics =
     [
-        new(MatrixTopic.Membership, UiText.Matrix.Membership, TestIds.MatrixMembership),
-        new(MatrixTopic.Data, UiText.Matrix.Data, TestIds.MatrixData),
+        new(MatrixTopic.Membership, MatrixText.Membership, MatrixTestIds.Membership),
+        new(MatrixTopic.Data, MatrixText.Data, MatrixTestIds.Data),
     ];
 
     private static readonly Choice<MatrixOrder>[] Orders =
     [
-        new(MatrixOrder.Number, UiText.Matrix.ByNumber, TestIds.MatrixByNumber),
-        new(MatrixOrder.Agreement, UiText.Matrix.ByAgreement, TestIds.MatrixByAgreement),
+        new(MatrixOrder.Number, MatrixText.ByNumber, MatrixTestIds.ByNumber),
+        new(MatrixOrder.Agreement, MatrixText.ByAgreement, MatrixTestIds.ByAgreement),
     ];
 
     private BeliefGrid? _grid;

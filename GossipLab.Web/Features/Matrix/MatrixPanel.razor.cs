@@ -47,8 +47,8 @@ public sealed partial class MatrixPanel : IAsyncDisposable
     private string TableClass => (Grid.Columns.Count > MaxWide ? "dense" : "")
         + (Grid.Names.Labels.Any(name => name.Length > MaxLevelName) ? " named" : "");
 
-    private string Explanation => Grid.Topic == MatrixTopic.Data ? UiText.Matrix.ExplainedData
-        : UiText.Matrix.Explained;
+    private string Explanation => Grid.Topic == MatrixTopic.Data ? MatrixText.ExplainedData
+        : MatrixText.Explained;
 
     private string Summary
     {
@@ -56,12 +56,12 @@ public sealed partial class MatrixPanel : IAsyncDisposable
         {
             var index = Numbers.Percent(Grid.Disagreement);
             var agreement = Grid.Views <= 1
-                ? UiText.Matrix.AllAgree(Numbers.Of(Grid.Observers))
-                : UiText.Matrix.Views(Numbers.Of(Grid.Observers), Numbers.Of(Grid.Views), index);
-            agreement += Grid.Unreported > 0 ? $" {UiText.Matrix.Unreported(Numbers.Of(Grid.Unreported))}" : "";
+                ? MatrixText.AllAgree(Numbers.Of(Grid.Observers))
+                : MatrixText.Views(Numbers.Of(Grid.Observers), Numbers.Of(Grid.Views), index);
+            agreement += Grid.Unreported > 0 ? $" {MatrixText.Unreported(Numbers.Of(Grid.Unreported))}" : "";
             var isCut = Grid.Rows.Any(row => row.IsCombined) || Grid.Columns.Any(column => column.IsCombined);
             return Grid.IsComplete ? agreement
-                : $"{agreement} {(isCut ? UiText.Matrix.Sampled : UiText.Matrix.Grouped)}";
+                : $"{agreement} {(isCut ? MatrixText.Sampled : MatrixText.Grouped)}";
         }
     }
 

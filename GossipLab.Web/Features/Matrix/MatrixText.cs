@@ -1,3 +1,4 @@
+using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
@@ -9,6 +10,69 @@ internal static class MatrixText
 {
     private const int MaxNamed = 3;
 
+    public const string Title = "Belief matrix";
+    public const string Explained =
+        "A row shows what one node believes; a column shows what is believed about one node.";
+    public const string ExplainedData = "A row compares the value of one node with the value of every other node.";
+    public const string Observer = "Node";
+    public const string Topic = "Compared data";
+    public const string Membership = "Beliefs";
+    public const string Data = "Values";
+    public const string Order = "Node order";
+    public const string ByNumber = "By number";
+    public const string ByAgreement = "By agreement";
+    public const string Shares = "Votes";
+    public const string Same = "same value";
+    public const string Ahead = "newer value";
+    public const string Behind = "older value";
+    public const string Tie = "same generation, different value";
+    public const string Grouped =
+        "Nodes with the same view share a row. Nodes about which all views agree share a column. No data is left "
+        + "out.";
+
+    public const string Sampled =
+        "There are more views than rows. The last row combines the rest and shows the rarest belief.";
+    public const string Itself = "itself";
+
+    public static string Cell(string observer, string subject, string belief, uint incarnation) =>
+        string.Create(CultureInfo.InvariantCulture,
+            $"{observer} about {subject}: {belief}, incarnation {incarnation}");
+
+    public static string CellOfMany(string observer, string subject, string belief) =>
+        $"{observer} about {subject}: {belief}";
+
+    public static string Mixed(string observer, string subject, string fewest) =>
+        $"{observer} about {subject}: views differ, the rarest is {fewest}";
+
+    public static string Compared(string row, string column, string what) =>
+        $"Compared with {column}, {row} holds: {what}";
+
+    public static string Many(string first, string count) => $"{first} … ×{count}";
+
+    public static string Rest(string nodes) => $"The rest: {nodes}";
+
+    public static string ShowView(string node) => $"Show the view of {node}";
+
+    public static string AllAgree(string observers) => $"All {observers} running nodes have the same view.";
+
+    public static string Unreported(string nodes) => $"{nodes} more have not reported their view yet.";
+
+    public static string Views(string observers, string views, string share) =>
+        $"{observers} running nodes have {views} different views: {share} of all pairs differ.";
+
+    public static string Alone(string observer, string subject, string belief, string most) =>
+        $"Only {observer} believes {subject} {belief}; the others say {most}.";
+
+    public static string Disputed(string subject, string shares, string most, string one, string few) =>
+        $"{subject} is disputed {shares}: most say {most}, {one} says {few}.";
+
+    public static string MoreDisputes(string count) => $"{count} more are disputed.";
+
+    public static string CellUnknown(string observer, string subject) =>
+        $"{observer} about {subject}: unknown";
+
+    public static string Self(string node, string incarnation) => $"{node} itself, incarnation {incarnation}";
+
     /// <summary>Returns the possible contents of a cell, in the order of the legend.</summary>
     public static IReadOnlyList<CellKind> Legend(MatrixTopic topic) => topic == MatrixTopic.Data
         ? [CellKind.Same, CellKind.Ahead, CellKind.Behind, CellKind.Tie, CellKind.Unknown]
@@ -17,17 +81,17 @@ internal static class MatrixText
     /// <summary>Returns a short name of a content.</summary>
     public static string Of(CellKind kind) => kind switch
     {
-        CellKind.Alive => UiText.Matrix.Alive,
-        CellKind.Suspect => UiText.Matrix.Suspect,
-        CellKind.Dead => UiText.Matrix.Dead,
-        CellKind.Left => UiText.Matrix.Left,
-        CellKind.Absent => UiText.Matrix.Absent,
-        CellKind.Self => UiText.Matrix.Itself,
-        CellKind.Same => UiText.Matrix.Same,
-        CellKind.Ahead => UiText.Matrix.Ahead,
-        CellKind.Behind => UiText.Matrix.Behind,
-        CellKind.Tie => UiText.Matrix.Tie,
-        _ => UiText.Matrix.Unknown,
+        CellKind.Alive => UiText.Belief.Alive,
+        CellKind.Suspect => UiText.Belief.Suspect,
+        CellKind.Dead => UiText.Belief.Dead,
+        CellKind.Left => UiText.Belief.Left,
+        CellKind.Absent => UiText.Belief.Absent,
+        CellKind.Self => Itself,
+        CellKind.Same => Same,
+        CellKind.Ahead => Ahead,
+        CellKind.Behind => Behind,
+        CellKind.Tie => Tie,
+        _ => UiText.Belief.Unknown,
     };
 
     /// <summary>Returns the symbol of a content.</summary>
@@ -53,12 +117,12 @@ internal static class MatrixText
     {
         1 => grid.Names.Of(line.First),
         <= MaxNamed => ListOf(grid, line),
-        var count => UiText.Matrix.Many(grid.Names.Of(line.First), Numbers.Of(count)),
+        var count => Many(grid.Names.Of(line.First), Numbers.Of(count)),
     };
 
     /// <summary>Returns the names of all nodes of a line.</summary>
     public static string FullNameOf(BeliefGrid grid, GridLine line) =>
-        line.IsCombined ? UiText.Matrix.Rest(ListOf(grid, line)) : ListOf(grid, line);
+        line.IsCombined ? Rest(ListOf(grid, line)) : ListOf(grid, line);
 
     /// <summary>Returns a sentence that describes a cell.</summary>
     public static string DescriptionOf(BeliefGrid grid, int row, int column)
@@ -66,14 +130,14 @@ internal static class MatrixText
         var (cell, observer, subject) = (grid.At(row, column), grid.Rows[row], grid.Columns[column]);
         return (cell.Kind, cell.IsMixed) switch
         {
-            (CellKind.Self, _) => UiText.Matrix.Self(NameOf(grid, subject), cell.Incarnation?.ToString() ?? ""),
-            (_, true) => UiText.Matrix.Mixed(NameOf(grid, observer), NameOf(grid, subject), Of(cell.Kind)),
-            (CellKind.Unknown, _) => UiText.Matrix.CellUnknown(NameOf(grid, observer), NameOf(grid, subject)),
+            (CellKind.Self, _) => Self(NameOf(grid, subject), cell.Incarnation?.ToString() ?? ""),
+            (_, true) => Mixed(NameOf(grid, observer), NameOf(grid, subject), Of(cell.Kind)),
+            (CellKind.Unknown, _) => CellUnknown(NameOf(grid, observer), NameOf(grid, subject)),
             _ when grid.Topic == MatrixTopic.Data =>
-                UiText.Matrix.Compared(NameOf(grid, observer), NameOf(grid, subject), Of(cell.Kind)),
+                Compared(NameOf(grid, observer), NameOf(grid, subject), Of(cell.Kind)),
             _ when cell.Incarnation is { } incarnation =>
-                UiText.Matrix.Cell(NameOf(grid, observer), NameOf(grid, subject), Of(cell.Kind), incarnation),
-            _ => UiText.Matrix.CellOfMany(NameOf(grid, observer), NameOf(grid, subject), Of(cell.Kind)),
+                Cell(NameOf(grid, observer), NameOf(grid, subject), Of(cell.Kind), incarnation),
+            _ => CellOfMany(NameOf(grid, observer), NameOf(grid, subject), Of(cell.Kind)),
         };
     }
 
@@ -84,12 +148,12 @@ internal static class MatrixText
         var few = dispute.Minorities[0];
         if (few.Count == 1 && dispute.Minorities.Count == 1)
         {
-            return UiText.Matrix.Alone(grid.Names.Of(few.Example), subject, Of(few.Kind), Of(dispute.Majority.Kind));
+            return Alone(grid.Names.Of(few.Example), subject, Of(few.Kind), Of(dispute.Majority.Kind));
         }
 
         var shares = string.Join(':', dispute.Minorities.Reverse().Select(one => Numbers.Of(one.Count))
             .Prepend(Numbers.Of(dispute.Majority.Count)));
-        return UiText.Matrix.Disputed(
+        return Disputed(
             subject, shares, Of(dispute.Majority.Kind), grid.Names.Of(few.Example), Of(few.Kind));
     }
 
@@ -104,4 +168,18 @@ internal static class MatrixText
 
     private static string ListOf(BeliefGrid grid, GridLine line) => grid.Names.Full.Count == 0
         ? NodeNames.Write(line.Nodes) : string.Join(", ", line.Nodes.Select(grid.Names.FullOf));
+}
+
+/// <summary>The test ids of the matrix.</summary>
+internal static class MatrixTestIds
+{
+    public const string Matrix = "matrix";
+    public const string BeliefPrefix = "belief-";
+    public const string ObserverPrefix = "observer-";
+    public const string Summary = "matrix-summary";
+    public const string Disputes = "matrix-disputes";
+    public const string Membership = "matrix-membership";
+    public const string Data = "matrix-data";
+    public const string ByNumber = "matrix-by-number";
+    public const string ByAgreement = "matrix-by-agreement";
 }

@@ -4,7 +4,6 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Nodes;
 
@@ -18,21 +17,21 @@ internal static class MembershipText
     {
         var facts = new List<(string, string)>
         {
-            (UiText.Nodes.OwnIncarnation, view.Incarnation.ToString()),
+            (InspectorText.OwnIncarnation, view.Incarnation.ToString()),
         };
         if (!isUp)
         {
             return facts;
         }
 
-        facts.Add((UiText.Nodes.Health, UiText.Nodes.HealthOf(view.Health, view.WorstHealth)));
-        facts.Add((UiText.Nodes.Probe, ProbeOf(view, now)));
-        facts.Add((UiText.Nodes.NextProbe, In(view.NextProbe, now)));
-        Add(facts, UiText.Nodes.NextGossip, view.NextGossip, now);
-        Add(facts, UiText.Nodes.NextSync, view.NextSync, now);
+        facts.Add((InspectorText.Health, InspectorText.HealthOf(view.Health, view.WorstHealth)));
+        facts.Add((InspectorText.Probe, ProbeOf(view, now)));
+        facts.Add((InspectorText.NextProbe, In(view.NextProbe, now)));
+        Add(facts, InspectorText.NextGossip, view.NextGossip, now);
+        Add(facts, InspectorText.NextSync, view.NextSync, now);
         if (view.Failed > 0)
         {
-            Add(facts, UiText.Nodes.NextReconnect, view.NextReconnect, now);
+            Add(facts, InspectorText.NextReconnect, view.NextReconnect, now);
         }
 
         return facts;
@@ -42,21 +41,21 @@ internal static class MembershipText
     public static string Of(in MemberUpdate update)
     {
         var state = BeliefText.Of(ObservedBeliefs.Of(update.State));
-        var said = update.From == update.Subject ? "" : $", {UiText.Nodes.ByNode(update.From.ToString())}";
+        var said = update.From == update.Subject ? "" : $", {InspectorText.ByNode(update.From.ToString())}";
         return string.Create(
             CultureInfo.InvariantCulture, $"{update.Subject} {state}, inc. {update.Incarnation.Number}{said}");
     }
 
     /// <summary>Returns the remaining time and the confirmations of a suspicion.</summary>
     public static string Of(SuspicionView suspicion, Instant now) =>
-        UiText.Nodes.SuspicionLeft(Left(suspicion.Deadline, now), suspicion.Confirmations, suspicion.Wanted);
+        InspectorText.SuspicionLeft(Left(suspicion.Deadline, now), suspicion.Confirmations, suspicion.Wanted);
 
     private static string ProbeOf(MembershipView view, Instant now) => view.Probe switch
     {
-        null => UiText.Nodes.NoProbe,
-        { Phase: ProbePhase.Indirect } probe => UiText.Nodes.ProbingThrough(
+        null => InspectorText.NoProbe,
+        { Phase: ProbePhase.Indirect } probe => InspectorText.ProbingThrough(
             probe.Subject.ToString(), string.Join(", ", probe.Helpers), Left(probe.Deadline, now)),
-        { } probe => UiText.Nodes.Probing(probe.Subject.ToString(), Left(probe.Timeout, now)),
+        { } probe => InspectorText.Probing(probe.Subject.ToString(), Left(probe.Timeout, now)),
     };
 
     private static void Add(List<(string Name, string Text)> facts, string name, Instant? moment, Instant now)
@@ -68,7 +67,7 @@ internal static class MembershipText
     }
 
     private static string In(Instant moment, Instant now) =>
-        moment == Instant.Max ? UiText.Nodes.Never : $"in {Left(moment, now)}";
+        moment == Instant.Max ? InspectorText.Never : $"in {Left(moment, now)}";
 
     private static string Left(Instant moment, Instant now) =>
         TimeText.Of(moment > now ? moment - now : TimeSpan.Zero);

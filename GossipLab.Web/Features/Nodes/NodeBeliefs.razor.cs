@@ -3,7 +3,6 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation.Causes;
 using GossipLab.Web.Clusters;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Nodes;
@@ -44,9 +43,9 @@ public sealed partial class NodeBeliefs
 
     private List<BeliefRow> Unlisted => [.. Rows.Where(row => row.Belief == ObservedBelief.Absent)];
 
-    private string Summary => View.Membership == MembershipKind.Static ? UiText.Nodes.NoMembership
-        : !HasBeliefs ? UiText.Nodes.NothingKnown
-        : UiText.Nodes.Counts(
+    private string Summary => View.Membership == MembershipKind.Static ? InspectorText.NoMembership
+        : !HasBeliefs ? InspectorText.NothingKnown
+        : InspectorText.Counts(
             Count(ObservedBelief.Alive), Count(ObservedBelief.Suspect), Count(ObservedBelief.Dead),
             Count(ObservedBelief.Left));
 

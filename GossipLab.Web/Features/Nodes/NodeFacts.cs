@@ -27,27 +27,27 @@ internal static class NodeFacts
 
     private static IEnumerable<(string Name, string Text)> OfState(ClusterNode node, NodeView state)
     {
-        yield return (UiText.Nodes.Writer,
-            state.Value.Writer.IsValid ? state.Value.Writer.ToString() : UiText.Nodes.NoWriter);
-        yield return (UiText.Nodes.Learned, !state.LearnedFrom.IsValid ? UiText.Nodes.AtStart
-            : $"{TimeText.Of(state.LearnedAt)}, {UiText.Nodes.From(SenderOf(node, state.LearnedFrom))}");
-        yield return (UiText.Nodes.Spreading, state.Value.Generation == Generation.Zero ? UiText.Nodes.NoValueSet
-            : state.IsSpreading ? UiText.Nodes.Yes : UiText.Nodes.No);
-        yield return (UiText.Nodes.Rounds, Number(state.Rounds));
+        yield return (InspectorText.Writer,
+            state.Value.Writer.IsValid ? state.Value.Writer.ToString() : InspectorText.NoWriter);
+        yield return (InspectorText.Learned, !state.LearnedFrom.IsValid ? InspectorText.AtStart
+            : $"{TimeText.Of(state.LearnedAt)}, {InspectorText.From(SenderOf(node, state.LearnedFrom))}");
+        yield return (InspectorText.Spreading, state.Value.Generation == Generation.Zero ? InspectorText.NoValueSet
+            : state.IsSpreading ? InspectorText.Yes : InspectorText.No);
+        yield return (InspectorText.Rounds, Number(state.Rounds));
         if (state.Neighbors is { } neighbors)
         {
-            yield return (UiText.Nodes.Neighbors, neighbors.Count <= MaxNeighbors
+            yield return (InspectorText.Neighbors, neighbors.Count <= MaxNeighbors
                 ? string.Join(", ", neighbors) : Number(neighbors.Count));
         }
 
         if (node.Starts > 1)
         {
-            yield return (UiText.Nodes.Restarts, Number(node.Starts - 1));
+            yield return (InspectorText.Restarts, Number(node.Starts - 1));
         }
 
         if (state.Siblings.Count > 1)
         {
-            yield return (UiText.Nodes.Siblings, string.Join(", ", state.Siblings.Skip(1)));
+            yield return (InspectorText.Siblings, string.Join(", ", state.Siblings.Skip(1)));
         }
     }
 
@@ -60,49 +60,49 @@ internal static class NodeFacts
 
         if (node is { IsUp: true, ProcessId: { } process })
         {
-            yield return (UiText.Nodes.Process, Number(process));
+            yield return (InspectorText.Process, Number(process));
         }
 
         if (view.Capabilities.HasValues && node.Value is null)
         {
-            yield return (UiText.Nodes.Value, UiText.Matrix.Unknown);
+            yield return (InspectorText.Value, UiText.Belief.Unknown);
         }
 
-        yield return (UiText.Nodes.Address, node.Address ?? UiText.Matrix.Unknown);
-        yield return (UiText.Nodes.LastReport, LastReportOf(node, view.Now));
+        yield return (InspectorText.Address, node.Address ?? UiText.Belief.Unknown);
+        yield return (InspectorText.LastReport, LastReportOf(node, view.Now));
         if (view.Capabilities.HasValues)
         {
-            yield return (UiText.Nodes.Learned, node.LearnedFrom switch
+            yield return (InspectorText.Learned, node.LearnedFrom switch
             {
-                null => UiText.Matrix.Unknown,
-                { IsValid: false } => UiText.Nodes.AtStart,
-                { } from => view.Names.In(UiText.Nodes.From(SenderOf(node, from))),
+                null => UiText.Belief.Unknown,
+                { IsValid: false } => InspectorText.AtStart,
+                { } from => view.Names.In(InspectorText.From(SenderOf(node, from))),
             });
         }
 
-        yield return (UiText.Nodes.OwnIncarnation, Number(node.Incarnation));
-        yield return (UiText.Nodes.Health, Number(node.Health));
+        yield return (InspectorText.OwnIncarnation, Number(node.Incarnation));
+        yield return (InspectorText.Health, Number(node.Health));
         if (view.Capabilities.CanControl)
         {
-            yield return (UiText.Nodes.Starts, Number(node.Starts));
+            yield return (InspectorText.Starts, Number(node.Starts));
         }
 
         if (node.Others is { } others)
         {
-            yield return (UiText.Nodes.Others, BeliefText.Of(others));
+            yield return (InspectorText.Others, BeliefText.Of(others));
         }
     }
 
     private static string LastReportOf(ClusterNode node, Instant now) => node switch
     {
-        { IsObserved: true, Process: not ProcessState.Paused } => UiText.Nodes.Live,
-        { LastObservedAt: { } last } => UiText.Nodes.LastHeard(TimeText.Ago(last, now)),
-        _ => UiText.Nodes.NoReport,
+        { IsObserved: true, Process: not ProcessState.Paused } => InspectorText.Live,
+        { LastObservedAt: { } last } => InspectorText.LastHeard(TimeText.Ago(last, now)),
+        _ => InspectorText.NoReport,
     };
 
     private static string SenderOf(ClusterNode node, NodeId from) =>
-        from == node.Id ? UiText.Nodes.Itself : from.ToString();
+        from == node.Id ? InspectorText.Itself : from.ToString();
 
     private static string Number(long? number) =>
-        number?.ToString(CultureInfo.InvariantCulture) ?? UiText.Matrix.Unknown;
+        number?.ToString(CultureInfo.InvariantCulture) ?? UiText.Belief.Unknown;
 }

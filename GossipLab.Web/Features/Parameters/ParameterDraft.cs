@@ -2,7 +2,6 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Parameters;
 
@@ -116,7 +115,7 @@ public sealed class ParameterDraft
 
         var limit = Numbers.Of(most);
         return errors.Append(new ScenarioError("$.nodes", scenario.Node.MembershipKind == MembershipKind.Static
-            ? UiText.Parameters.TooManyNodes(limit) : UiText.Parameters.TooManyMembers(limit)));
+            ? ParameterText.TooManyNodes(limit) : ParameterText.TooManyMembers(limit)));
     }
 
     private static ParameterField? FieldOf(ScenarioError error) => ParameterCatalog.All.FirstOrDefault(

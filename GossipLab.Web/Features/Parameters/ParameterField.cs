@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Parameters;
 
@@ -52,8 +51,8 @@ public sealed record NumberParameter(RunSetting<Scenario> Setting) : ParameterFi
     public IReadOnlyList<decimal> CommonValues => Setting.CommonValues;
 
     public override string Range => Setting.IsWhole
-        ? UiText.Parameters.WholeNumber(Text(Setting.MinInput), Text(Setting.Max))
-        : UiText.Parameters.Number(Text(Setting.MinInput), Text(Setting.Max), Unit);
+        ? ParameterText.WholeNumber(Text(Setting.MinInput), Text(Setting.Max))
+        : ParameterText.Number(Text(Setting.MinInput), Text(Setting.Max), Unit);
 
     public override string Read(Scenario scenario) => Text(Setting.GetNumber!(scenario)); // It is a number.
 

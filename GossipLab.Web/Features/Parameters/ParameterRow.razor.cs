@@ -1,4 +1,3 @@
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Parameters;
@@ -17,9 +16,9 @@ public sealed partial class ParameterRow
 
     private string? Error => Draft.ErrorOf(Field);
 
-    private string Name => TestIds.ParameterPrefix + Field.Id;
+    private string Name => ParameterTestIds.ParameterPrefix + Field.Id;
 
-    private string ErrorName => TestIds.ParameterErrorPrefix + Field.Id;
+    private string ErrorName => ParameterTestIds.ErrorPrefix + Field.Id;
 
     /// <summary>Returns why a common value cannot be selected; null if all can.</summary>
     private string? QuickLimit(NumberParameter number) => number.CommonValues

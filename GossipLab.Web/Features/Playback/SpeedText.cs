@@ -1,6 +1,5 @@
 using System.Globalization;
 using GossipLab.Web.Labs;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Playback;
 
@@ -14,12 +13,12 @@ internal static class SpeedText
     {
         if (view.IsManual)
         {
-            return UiText.Playback.Manual;
+            return PlaybackText.Manual;
         }
 
         if (view.Status is LabStatus.Paused or LabStatus.Parked)
         {
-            return UiText.Playback.Paused;
+            return PlaybackText.Paused;
         }
 
         return view.IsCpuLimited ? $"limited by CPU, {Times(view.CurrentSpeed)}" : Relation(view.CurrentSpeed);
@@ -33,7 +32,7 @@ internal static class SpeedText
     /// </summary>
     public static string Relation(double speed) => speed switch
     {
-        <= 0 => UiText.Playback.Paused,
+        <= 0 => PlaybackText.Paused,
         <= 1 => $"1 s of protocol = {TwoDigits(1 / speed)} s here",
         _ => $"{TwoDigits(speed)} s of protocol = 1 s here",
     };

@@ -11,10 +11,10 @@ public sealed partial class TransportBar
 {
     private static readonly StepButton[] Steps =
     [
-        new(StepKind.Event, UiText.Playback.Event, UiText.Playback.EventHint, TestIds.StepEvent),
-        new(StepKind.Belief, UiText.Playback.Belief, UiText.Playback.BeliefHint, TestIds.StepBelief),
-        new(StepKind.Round, UiText.Playback.Round, UiText.Playback.RoundHint, TestIds.StepRound),
-        new(StepKind.Period, UiText.Playback.Period, UiText.Playback.PeriodHint, TestIds.StepPeriod),
+        new(StepKind.Event, UiText.Playback.Event, PlaybackText.EventHint, PlaybackTestIds.StepEvent),
+        new(StepKind.Belief, UiText.Playback.Belief, PlaybackText.BeliefHint, PlaybackTestIds.StepBelief),
+        new(StepKind.Round, UiText.Playback.Round, PlaybackText.RoundHint, PlaybackTestIds.StepRound),
+        new(StepKind.Period, PlaybackText.Period, PlaybackText.PeriodHint, PlaybackTestIds.StepPeriod),
     ];
 
     [Parameter, EditorRequired]

@@ -18,13 +18,13 @@ public sealed class PresentedLab(Lab lab) : IPresentable
     public StepKind Stride { get; private set; } = StepKind.Round;
 
     /// <inheritdoc/>
-    public string Title => ScenarioLibrary.Find(lab.View.Scenario.Name)?.Title ?? UiText.Presenter.OwnRun;
+    public string Title => ScenarioLibrary.Find(lab.View.Scenario.Name)?.Title ?? PresenterText.OwnRun;
 
     /// <inheritdoc/>
     public string Position => "";
 
     /// <inheritdoc/>
-    public string NextLabel => UiText.Presenter.Next(Stride switch
+    public string NextLabel => PresenterText.Next(Stride switch
     {
         StepKind.Event => UiText.Playback.Event,
         StepKind.Belief => UiText.Playback.Belief,
@@ -38,13 +38,13 @@ public sealed class PresentedLab(Lab lab) : IPresentable
         {
             var view = lab.View;
             var ahead = view.Scenario.Commands.Where(timed => timed.At > view.Now).Take(MaxAhead)
-                .Select(timed => new SpeakerNote(UiText.Presenter.At(TimeText.Of(timed.At)),
+                .Select(timed => new SpeakerNote(PresenterText.At(TimeText.Of(timed.At)),
                     CommandText.Of(timed.Command)));
             var sentence = ScenarioLibrary.Find(view.Scenario.Name)?.Description;
             return
             [
-                .. sentence is null ? [] : new[] { new SpeakerNote(UiText.Presenter.About, sentence) },
-                new SpeakerNote(UiText.Presenter.Now, UiText.Stage.Now(
+                .. sentence is null ? [] : new[] { new SpeakerNote(PresenterText.About, sentence) },
+                new SpeakerNote(PresenterText.Now, UiText.Labels.Now(
                     TimeText.Of(view.Now), ClusterSummary.Of(view).Line)),
                 .. ahead,
             ];

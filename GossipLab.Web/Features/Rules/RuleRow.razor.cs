@@ -1,7 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Web.Labs.Rules;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Rules;
@@ -29,7 +28,7 @@ public sealed partial class RuleRow
     private string Sign => Mark switch { "broken" => "✕", "unasked" => "–", _ => "✓" };
 
     private string State =>
-        Rule.IsBrokenAt(Now) && Rule.Violation is { } broken ? UiText.Rules.BrokenAt(TimeText.Of(broken.At))
-        : Rule.SkipReason is { } why ? UiText.Rules.NotEvaluated(why)
-        : Rule.Violation is { } later ? UiText.Rules.HoldsUntil(TimeText.Of(later.At)) : UiText.Rules.Holds;
+        Rule.IsBrokenAt(Now) && Rule.Violation is { } broken ? RuleText.BrokenAt(TimeText.Of(broken.At))
+        : Rule.SkipReason is { } why ? RuleText.NotEvaluated(why)
+        : Rule.Violation is { } later ? RuleText.HoldsUntil(TimeText.Of(later.At)) : RuleText.Holds;
 }

@@ -1,7 +1,6 @@
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Rules;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Rules;
@@ -30,16 +29,16 @@ public sealed partial class RulesPanel
 
     private static string HeadingOf(RuleKind kind) => kind switch
     {
-        RuleKind.Expectation => UiText.Rules.Expectations,
-        RuleKind.Custom => UiText.Rules.OwnRules,
-        _ => UiText.Rules.Invariants,
+        RuleKind.Expectation => RuleText.Expectations,
+        RuleKind.Custom => RuleText.OwnRules,
+        _ => RuleText.Invariants,
     };
 
     private static string NoteOf(RuleKind kind) => kind switch
     {
-        RuleKind.Expectation => UiText.Rules.ExpectationsNote,
-        RuleKind.Custom => UiText.Rules.OwnNote,
-        _ => UiText.Rules.InvariantsNote,
+        RuleKind.Expectation => RuleText.ExpectationsNote,
+        RuleKind.Custom => RuleText.OwnNote,
+        _ => RuleText.InvariantsNote,
     };
 
     private async Task StopAsync(ChangeEventArgs change) => await Lab.SetPauseOnViolationAsync(change.Value is true);

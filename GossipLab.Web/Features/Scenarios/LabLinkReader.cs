@@ -5,7 +5,6 @@ using GossipLab.Core.Protocol;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace GossipLab.Web.Features.Scenarios;
@@ -58,12 +57,12 @@ internal sealed class LabLinkReader
     {
         if (Text(LinkKeys.Packed) is { } packed)
         {
-            if (ScenarioText.TryUnpack(packed, out var scenario, out var error) && scenario is not null)
+            if (ScenarioPack.TryUnpack(packed, out var scenario, out var error) && scenario is not null)
             {
                 return (scenario, null);
             }
 
-            _errors.Add(UiText.Scenarios.Unreadable(error ?? ""));
+            _errors.Add(ScenarioText.Unreadable(error ?? ""));
             return (Quiet, null);
         }
 
@@ -77,7 +76,7 @@ internal sealed class LabLinkReader
             return (entry.Scenario, entry.Speed);
         }
 
-        _errors.Add(UiText.Scenarios.NoScenario(name, ScenarioLibrary.All[0].Title));
+        _errors.Add(ScenarioText.NoScenario(name, ScenarioLibrary.All[0].Title));
         return (ScenarioLibrary.All[0].Scenario, ScenarioLibrary.All[0].Speed);
     }
 
@@ -90,7 +89,7 @@ internal sealed class LabLinkReader
             return adjusted;
         }
 
-        _errors.Add(UiText.Scenarios.InvalidCombination(error.Problem));
+        _errors.Add(ScenarioText.InvalidCombination(error.Problem));
         return seeded;
     }
 
@@ -107,7 +106,7 @@ internal sealed class LabLinkReader
         }
 
         var used = SettingText.Write(setting, scenario);
-        _errors.Add(UiText.Scenarios.InvalidValue(setting.LinkKey, text, SettingText.Allowed(setting),
+        _errors.Add(ScenarioText.InvalidValue(setting.LinkKey, text, SettingText.Allowed(setting),
             long.TryParse(used, NumberStyles.AllowLeadingSign, Invariant, out var number) ? Numbers.Of(number) : used));
         return scenario;
     }
@@ -124,7 +123,7 @@ internal sealed class LabLinkReader
             return seed;
         }
 
-        _errors.Add(UiText.Scenarios.InvalidValue(
+        _errors.Add(ScenarioText.InvalidValue(
             LinkKeys.Seed, text, $"a whole number from 0 to {ulong.MaxValue}", $"{usual}"));
         return usual;
     }
@@ -141,7 +140,7 @@ internal sealed class LabLinkReader
             return number;
         }
 
-        _errors.Add(UiText.Scenarios.InvalidValue(
+        _errors.Add(ScenarioText.InvalidValue(
             key, text, $"a whole number from {Numbers.Of(least)} to {Numbers.Of(most)}", used));
         return null;
     }
@@ -159,7 +158,7 @@ internal sealed class LabLinkReader
             return new Instant((long)Math.Round(ms * 1000));
         }
 
-        _errors.Add(UiText.Scenarios.NotAMoment(key, text, Numbers.Of(MaxMs)));
+        _errors.Add(ScenarioText.NotAMoment(key, text, Numbers.Of(MaxMs)));
         return null;
     }
 
@@ -175,7 +174,7 @@ internal sealed class LabLinkReader
             return node;
         }
 
-        _errors.Add(UiText.Scenarios.NotANode(key, text));
+        _errors.Add(ScenarioText.NotANode(key, text));
         return null;
     }
 

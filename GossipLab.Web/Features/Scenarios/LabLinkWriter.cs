@@ -70,7 +70,7 @@ internal static class LabLinkWriter
             return values;
         }
 
-        return ScenarioText.Pack(scenario) is { } packed ? new() { [LinkKeys.Packed] = packed } : null;
+        return ScenarioPack.Pack(scenario) is { } packed ? new() { [LinkKeys.Packed] = packed } : null;
     }
 
     private static Dictionary<string, string?>? ShortValues(Scenario scenario)

@@ -1,6 +1,5 @@
 using System.Text;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using MudBlazor;
@@ -14,7 +13,7 @@ public sealed partial class OpenFileDialog
 
     /// <summary>Explains which file to choose and what happens to it.</summary>
     [Parameter]
-    public string Text { get; set; } = UiText.Scenarios.OpenText;
+    public string Text { get; set; } = ScenarioText.OpenText;
 
     /// <summary>Whether to accept an unfinished drawing, whose nodes cannot reach each other yet.</summary>
     [Parameter]
@@ -35,7 +34,7 @@ public sealed partial class OpenFileDialog
             { dialog => dialog.Text, text },
             { dialog => dialog.IsDrawing, isDrawing },
         };
-        var dialog = await dialogs.ShowAsync<OpenFileDialog>(UiText.Scenarios.Import, parameters);
+        var dialog = await dialogs.ShowAsync<OpenFileDialog>(ScenarioText.Import, parameters);
         return await dialog.Result is { Canceled: false, Data: Scenario scenario } ? scenario : null;
     }
 
@@ -43,7 +42,7 @@ public sealed partial class OpenFileDialog
     {
         if (chosen.File.Size > ScenarioJson.MaxBytes)
         {
-            _errors = [new ScenarioError("$", UiText.Scenarios.FileTooLong)];
+            _errors = [new ScenarioError("$", ScenarioText.FileTooLong)];
             return;
         }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Scenarios;
@@ -35,7 +34,7 @@ public sealed partial class ScenarioBar
     [Parameter]
     public string? EditAddress { get; set; }
 
-    private string Title => ScenarioLibrary.Find(Scenario.Name)?.Title ?? UiText.Scenarios.Own;
+    private string Title => ScenarioLibrary.Find(Scenario.Name)?.Title ?? ScenarioText.Own;
 
     private string SeedText => Scenario.Seed.ToString(CultureInfo.InvariantCulture);
 

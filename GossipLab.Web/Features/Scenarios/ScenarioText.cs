@@ -1,74 +1,73 @@
-using System.Buffers.Text;
-using System.IO.Compression;
-using System.Text;
-using System.Text.Json;
-using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-
 namespace GossipLab.Web.Features.Scenarios;
 
-/// <summary>
-/// Packs a scenario into a link: the scenario file without spaces, deflated and encoded as Base64Url.
-/// </summary>
+/// <summary>The texts of the scenario menu, files and links.</summary>
 internal static class ScenarioText
 {
-    /// <summary>The maximum length of the packed text, in characters.</summary>
-    public const int MaxLength = 1_800;
+    public const string Choose = "Select a scenario";
+    public const string Own = "Custom run";
+    public const string Seed = "Seed";
+    public const string SeedHint = "The seed of all random draws: the same seed gives the same run, bit for bit";
+    public const string SeedRange = "Seed must be a whole number from 0 to 18446744073709551615";
+    public const string NewSeed = "New seed";
+    public const string Share = "Share";
+    public const string ShareHint = "Create a link to this run at this moment (s)";
+    public const string ShareTitle = "Link to this run";
+    public const string ShareText = "The link opens the same run at the same moment.";
+    public const string TooLong = "This run has too many actions for a link. Save it as a file and send the file.";
+    public const string Copy = "Copy";
+    public const string Copied = "The link was copied.";
+    public const string NotCopied = "The browser did not allow copying. Select the link and copy it yourself.";
+    public const string More = "More";
+    public const string Export = "Save as file";
+    public const string Import = "Open file…";
+    public const string OpenTitle = "Open scenario file";
+    public const string OpenText =
+        "Choose a file saved by GossipLab, for example run.gossiplab.json. Opening it restarts this lab.";
+    public const string ImportText = "The file cannot be opened. Nothing was changed. Errors:";
+    public const string FileTooLong = "the file is longer than 1 MB";
+    public const string LinkTitle = "Parts of the link are invalid";
+    public const string LinkText = "Defaults are used in place of the invalid parts.";
+    public const string RunGone = "The server no longer has that run. Its scenario starts from the beginning.";
 
-    private const int PartBytes = 2_048;
+    public const string WatchLink = "Live, view only";
+    public const string WatchHint = "Anyone with this link can watch this lab live but cannot control it.";
 
-    /// <summary>Returns the packed scenario; null if it is too long for a link.</summary>
-    public static string? Pack(Scenario scenario)
-    {
-        using var file = JsonDocument.Parse(ScenarioJson.Write(scenario));
-        using var packed = new MemoryStream();
-        using (var deflate = new DeflateStream(packed, CompressionLevel.SmallestSize, leaveOpen: true))
-        using (var writer = new Utf8JsonWriter(deflate))
-        {
-            file.WriteTo(writer);
-        }
+    public const string DesignTitle = "Draw a cluster";
+    public const string DesignMenuText = "Choose zones, nodes and links yourself.";
+    public const string DesignOpen = "Edit topology";
 
-        var text = Base64Url.EncodeToString(packed.GetBuffer().AsSpan(0, (int)packed.Length));
-        return text.Length <= MaxLength ? text : null;
-    }
+    public static string InvalidValue(string key, string text, string allowed, string used) =>
+        $"{key} is \"{text}\" but must be {allowed}. Used: {used}.";
 
-    /// <summary>Reads a packed scenario.</summary>
-    /// <param name="text">The packed text; it can come from an untrusted source.</param>
-    /// <param name="scenario">The scenario; null if there is an error.</param>
-    /// <param name="error">The error; null if there is none.</param>
-    public static bool TryUnpack(string text, out Scenario? scenario, out string? error)
-    {
-        scenario = null;
-        error = "it is not a packed scenario";
-        string? json = null;
-        if (text.Length > MaxLength || !Base64Url.IsValid(text)
-            || ParserGuard.FindError(() => json = Inflate(text)) is not null || json is null)
-        {
-            return false;
-        }
+    public static string NotAMoment(string key, string text, string most) =>
+        $"{key} is \"{text}\" but must be a time from 0 to {most} ms. Used: 0.";
 
-        var isSound = ScenarioJson.TryRead(json, out scenario, out var errors);
-        error = isSound ? null : string.Join("; ", errors);
-        return isSound;
-    }
+    public static string NoScenario(string name, string used) => $"There is no scenario \"{name}\". Used: {used}.";
 
-    // A short packed text can inflate to a very long one, so the limit for scenario files is checked here.
-    private static string? Inflate(string text)
-    {
-        using var packed = new MemoryStream(Base64Url.DecodeFromChars(text));
-        using var inflate = new DeflateStream(packed, CompressionMode.Decompress);
-        using var json = new MemoryStream();
-        Span<byte> part = stackalloc byte[PartBytes];
-        while (inflate.Read(part) is > 0 and var length)
-        {
-            if (json.Length + length > ScenarioJson.MaxBytes)
-            {
-                return null;
-            }
+    public static string NotANode(string key, string text) =>
+        $"{key} is \"{text}\" but must name a node, for example n7.";
 
-            json.Write(part[..length]);
-        }
+    public static string Unreadable(string why) => $"z could not be read: {why}. Used: an empty cluster.";
 
-        return Encoding.UTF8.GetString(json.GetBuffer(), 0, (int)json.Length);
-    }
+    public static string InvalidCombination(string error) =>
+        $"The values cannot be combined: {error}. Used: the scenario without them.";
+}
+
+/// <summary>The test ids of the scenario menu, files and links.</summary>
+internal static class ScenarioTestIds
+{
+    public const string DesignOpenPage = "design-open-page";
+    public const string EditTopology = "edit-topology";
+    public const string Seed = "seed";
+    public const string NewSeed = "seed-dice";
+    public const string Menu = "scenario-menu";
+    public const string ScenarioPrefix = "scenario-";
+    public const string Share = "share";
+    public const string ShareLink = "share-link";
+    public const string ShareCopy = "share-copy";
+    public const string Export = "export";
+    public const string Import = "import";
+    public const string ImportErrors = "import-faults";
+    public const string LinkErrors = "link-faults";
+    public const string WatchLink = "watch-link";
 }

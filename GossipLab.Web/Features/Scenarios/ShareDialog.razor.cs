@@ -1,5 +1,4 @@
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 using MudBlazor;
@@ -26,5 +25,5 @@ public sealed partial class ShareDialog
     private IJSRuntime Js { get; set; } = null!; // Set by the framework before first use.
 
     private async Task CopyAsync(string link) =>
-        _status = await Js.CopyAsync(link) ? UiText.Scenarios.Copied : UiText.Scenarios.NotCopied;
+        _status = await Js.CopyAsync(link) ? ScenarioText.Copied : ScenarioText.NotCopied;
 }

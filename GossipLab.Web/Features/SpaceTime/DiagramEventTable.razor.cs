@@ -1,6 +1,5 @@
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.SpaceTime;
@@ -39,11 +38,11 @@ public sealed partial class DiagramEventTable
 
     private string CauseOf(DiagramEvent one) => one.Entry.Stamp.CauseKind switch
     {
-        CauseKind.Timer => UiText.SpaceTime.Timer,
-        CauseKind.Start => UiText.SpaceTime.Beginning,
+        CauseKind.Timer => SpaceTimeText.Timer,
+        CauseKind.Start => SpaceTimeText.Beginning,
         _ when _byId.TryGetValue(one.Entry.Stamp.Cause, out var cause) =>
             $"{TimeText.Of(cause.Entry.Stamp.At)} {Describe(cause.Entry)}",
-        CauseKind.Command => UiText.SpaceTime.You,
-        _ => UiText.SpaceTime.Earlier,
+        CauseKind.Command => SpaceTimeText.You,
+        _ => SpaceTimeText.Earlier,
     };
 }

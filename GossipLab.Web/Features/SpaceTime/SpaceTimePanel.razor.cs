@@ -3,7 +3,6 @@ using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Causes;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -48,7 +47,7 @@ public sealed partial class SpaceTimePanel : IAsyncDisposable
     private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     private string Hint => _run.Recorder.DiscardedCount > 0
-        ? UiText.SpaceTime.Latest(Numbers.Of(_count), Numbers.Of(_run.Recorder.DiscardedCount)) : UiText.SpaceTime.Hint;
+        ? SpaceTimeText.Latest(Numbers.Of(_count), Numbers.Of(_run.Recorder.DiscardedCount)) : SpaceTimeText.Hint;
 
     /// <summary>Handles the selection of an event in the browser.</summary>
     [JSInvokable]

@@ -1,6 +1,5 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.SpaceTime;
@@ -13,16 +12,16 @@ public sealed partial class SpaceTimeTools
 
     private static readonly Choice<bool>[] Axes =
     [
-        new(false, UiText.SpaceTime.TrueTime, TestIds.SpaceTimeTrue),
-        new(true, UiText.SpaceTime.EventOrder, TestIds.SpaceTimeOrder),
+        new(false, SpaceTimeText.TrueTime, SpaceTimeTestIds.True),
+        new(true, SpaceTimeText.EventOrder, SpaceTimeTestIds.Order),
     ];
 
     private static readonly Choice<CausalDirection>[] Cones =
     [
-        new(CausalDirection.None, UiText.SpaceTime.All, TestIds.ConePrefix + "none"),
-        new(CausalDirection.Past, UiText.SpaceTime.Past, TestIds.ConePrefix + "past"),
-        new(CausalDirection.Future, UiText.SpaceTime.Future, TestIds.ConePrefix + "future"),
-        new(CausalDirection.Both, UiText.SpaceTime.Both, TestIds.ConePrefix + "both"),
+        new(CausalDirection.None, SpaceTimeText.All, SpaceTimeTestIds.ConePrefix + "none"),
+        new(CausalDirection.Past, SpaceTimeText.Past, SpaceTimeTestIds.ConePrefix + "past"),
+        new(CausalDirection.Future, SpaceTimeText.Future, SpaceTimeTestIds.ConePrefix + "future"),
+        new(CausalDirection.Both, SpaceTimeText.Both, SpaceTimeTestIds.ConePrefix + "both"),
     ];
 
     private CausalDirection _cone;
@@ -48,7 +47,7 @@ public sealed partial class SpaceTimeTools
         return CallAsync("setCone", cone.ToString().ToLowerInvariant());
     }
 
-    private Task SaveAsync() => CallAsync("saveSvg", "space-time.svg", UiText.SpaceTime.Title);
+    private Task SaveAsync() => CallAsync("saveSvg", "space-time.svg", SpaceTimeText.Title);
 
     private Task HideAsync(ChangeEventArgs change)
     {

@@ -2,7 +2,6 @@ using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Web.Clusters;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Frames;
 using GossipLab.Web.Resources;
 
@@ -18,53 +17,53 @@ internal static class LegendEntries
 
     private static readonly string[] SlotMarks = ["none", "a", "b", "c"];
 
-    private static readonly LegendEntry Suspect = new("suspect", UiText.Stage.Suspect, StageFilter.OfRing(2));
+    private static readonly LegendEntry Suspect = new("suspect", StageText.Suspect, StageFilter.OfRing(2));
 
-    private static readonly LegendEntry Unknown = new("unknown", UiText.Matrix.Unknown, StageFilter.OfRing(6));
+    private static readonly LegendEntry Unknown = new("unknown", UiText.Belief.Unknown, StageFilter.OfRing(6));
 
-    private static readonly LegendEntry ValueMessages = new("push", UiText.Stage.Push, StageFilter.OfKinds(
+    private static readonly LegendEntry ValueMessages = new("push", StageText.Push, StageFilter.OfKinds(
         (int)MessageKind.Push, (int)MessageKind.PushFeedback, (int)MessageKind.Pull, (int)MessageKind.PullReply,
         (int)MessageKind.Exchange, (int)MessageKind.ExchangeReply));
 
     private static readonly LegendEntry[] Probes =
     [
-        new("ping", UiText.Stage.Ping, StageFilter.OfKinds(
+        new("ping", StageText.Ping, StageFilter.OfKinds(
             (int)MessageKind.Ping, (int)MessageKind.PingRequest, (int)MessageKind.StreamPing)),
-        new("ack", UiText.Stage.Ack, StageFilter.OfKinds(
+        new("ack", StageText.Ack, StageFilter.OfKinds(
             (int)MessageKind.Ack, (int)MessageKind.Nack, (int)MessageKind.StreamAck)),
-        new("update", UiText.Stage.Update, StageFilter.OfKinds((int)MessageKind.Gossip)),
-        new("sync", UiText.Stage.Sync, StageFilter.OfKinds((int)MessageKind.SyncRequest, (int)MessageKind.SyncReply)),
+        new("update", StageText.Update, StageFilter.OfKinds((int)MessageKind.Gossip)),
+        new("sync", StageText.Sync, StageFilter.OfKinds((int)MessageKind.SyncRequest, (int)MessageKind.SyncReply)),
     ];
 
     private static readonly LegendEntry Heartbeat =
-        new("heartbeat", UiText.Stage.Heartbeat, StageFilter.OfKinds((int)MessageKind.Heartbeat));
+        new("heartbeat", StageText.Heartbeat, StageFilter.OfKinds((int)MessageKind.Heartbeat));
 
     /// <summary>Returns the entries. Messages are drawn only if the source knows them.</summary>
     public static IReadOnlyList<LegendEntry> Of(ClusterView view) =>
     [
         .. view.ExpectsValue ? Values(view) : [],
-        .. view.Lens is null ? [new("down", UiText.Stage.Down)] : Beliefs,
+        .. view.Lens is null ? [new("down", StageText.Down)] : Beliefs,
         .. view.Lens is null && view.Membership != MembershipKind.Static ? Counts : NoEntries,
         .. view.Beliefs.Forgotten > 0
-            ? [new("unknown", view.Lens is null ? UiText.Stage.Forgotten : UiText.Matrix.Absent, StageFilter.OfRing(6))]
+            ? [new("unknown", view.Lens is null ? StageText.Forgotten : UiText.Belief.Absent, StageFilter.OfRing(6))]
             : NoEntries,
         .. view.Capabilities.KnowsTruth ? Messages(view) : [Unknown],
         .. view.HasNeighbors && view.Nodes <= FrameBuilder.MaxLabelled
-            ? [new("neighbors", UiText.Stage.Neighbors)] : NoEntries,
+            ? [new("neighbors", StageText.Neighbors)] : NoEntries,
     ];
 
     private static LegendEntry[] NoEntries => [];
 
     private static LegendEntry[] Beliefs { get; } =
     [
-        new("alive", UiText.Stage.Alive, StageFilter.OfRing(1)),
+        new("alive", StageText.Alive, StageFilter.OfRing(1)),
         Suspect,
-        new("dead", UiText.Stage.Dead, StageFilter.OfRing(3)),
+        new("dead", StageText.Dead, StageFilter.OfRing(3)),
     ];
 
     // Without a selected observer, the rings show how many other nodes hold the belief.
     private static LegendEntry[] Counts { get; } =
-        [Suspect, new("dead-to-some", UiText.Stage.DeadToSome, StageFilter.OfRing(3))];
+        [Suspect, new("dead-to-some", StageText.DeadToSome, StageFilter.OfRing(3))];
 
     private static IEnumerable<LegendEntry> Messages(ClusterView view) =>
     [
@@ -79,14 +78,14 @@ internal static class LegendEntries
 
     private static IEnumerable<LegendEntry> Values(ClusterView view) =>
     [
-        new("none", UiText.Stage.DoesNotKnow, StageFilter.OfSlot(0)),
+        new("none", StageText.DoesNotKnow, StageFilter.OfSlot(0)),
         .. from held in view.IsWritten ? view.Values.DistinctBy(held => held.Slot) : []
            orderby held.Slot
            let value = held.Value.ToString(CultureInfo.InvariantCulture)
            let slot = Math.Clamp(held.Slot, 1, 3)
-           select new LegendEntry(SlotMarks[slot], UiText.Stage.Holds(value), StageFilter.OfSlot(slot)),
+           select new LegendEntry(SlotMarks[slot], StageText.Holds(value), StageFilter.OfSlot(slot)),
         .. view.Newest.Number > 1
-            ? [new LegendEntry("stale", UiText.Stage.Stale, StageFilter.OfSlot(StaleFill))] : NoEntries,
+            ? [new LegendEntry("stale", StageText.Stale, StageFilter.OfSlot(StaleFill))] : NoEntries,
     ];
 }
 

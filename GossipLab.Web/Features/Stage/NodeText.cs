@@ -1,6 +1,5 @@
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Stage;
 
@@ -15,8 +14,8 @@ internal static class NodeText
         var words = new List<string> { node.Name ?? node.Id.ToString() };
         if (node is { IsUp: true, Value: { } value })
         {
-            words.Add(node.IsInformed ? UiText.Stage.Informed : UiText.Stage.DoesNotKnow);
-            words.Add(UiText.Stage.Value(value.Value, value.Generation.Number));
+            words.Add(node.IsInformed ? StageText.Informed : StageText.DoesNotKnow);
+            words.Add(StageText.Value(value.Value, value.Generation.Number));
         }
 
         if (node.Value is null || node.Process != ProcessState.Running || node.Slowness > TimeSpan.Zero)
@@ -27,7 +26,7 @@ internal static class NodeText
         words.AddRange(ProcessText.OpinionsOf(node));
         if (node.Believed is { } belief)
         {
-            words.Add(UiText.Stage.BelievedByObserver(BeliefText.Of(belief)));
+            words.Add(StageText.BelievedByObserver(BeliefText.Of(belief)));
         }
 
         return string.Join(", ", words);

@@ -43,7 +43,7 @@ public sealed partial class StageHost : IAsyncDisposable
 
     /// <summary>The accessible name of the stage, for pages with two stages.</summary>
     [Parameter]
-    public string Title { get; set; } = UiText.Stage.Region;
+    public string Title { get; set; } = StageText.Region;
 
     /// <summary>
     /// Nodes that are marked instead of the selected one, for example one side of a planned partition.

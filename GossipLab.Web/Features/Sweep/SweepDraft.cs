@@ -2,7 +2,6 @@ using GossipLab.Core.Experiments;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Sweep;
 
@@ -86,14 +85,14 @@ public sealed class SweepDraft
         error = null;
         if (ValuesOf(First, FirstRange) is not { } first)
         {
-            error = UiText.Sweep.Range(Find(First).LabelWithUnit);
+            error = SweepText.Range(Find(First).LabelWithUnit);
             return null;
         }
 
         var second = string.IsNullOrEmpty(Second) ? [] : ValuesOf(Second, SecondRange);
         if (second is null)
         {
-            error = UiText.Sweep.Range(UiText.Sweep.Second);
+            error = SweepText.Range(SweepText.Second);
             return null;
         }
 

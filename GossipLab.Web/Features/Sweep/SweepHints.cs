@@ -1,5 +1,4 @@
 using GossipLab.Web.Sweeps;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Sweep;
 
@@ -20,20 +19,20 @@ internal static class SweepHints
         var name = axis.Parameter.LabelWithUnit;
         if (picture.Knee() is { } knee)
         {
-            hints.Add(UiText.Sweep.Knee(name, axis.TextOf(knee), picture.IsDecreasing));
+            hints.Add(SweepText.Knee(name, axis.TextOf(knee), picture.IsDecreasing));
         }
 
         if (picture.ModelError is { } error)
         {
             hints.Add(error.Share < MinError
-                ? UiText.Sweep.ModelMeets : UiText.Sweep.ModelError(error.Share, name, axis.TextOf(error.Point)));
+                ? SweepText.ModelMeets : SweepText.ModelError(error.Share, name, axis.TextOf(error.Point)));
         }
 
         if (budget is { } limit && picture.Plan.Y is null && !axis.HasWords)
         {
             var within = picture.Bytes.TakeWhile(bytes => bytes <= limit).Count();
             hints.Add(within == 0
-                ? UiText.Sweep.Beyond(limit) : UiText.Sweep.Within(name, axis.TextOf(within - 1), limit));
+                ? SweepText.Beyond(limit) : SweepText.Within(name, axis.TextOf(within - 1), limit));
         }
 
         return hints;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace GossipLab.Web.Features.Sweep;
@@ -33,7 +32,7 @@ internal static class SweepLink
     private static string? Take(SweepDraft draft, string key, string text) => key switch
     {
         "s" when text == SweepDraft.Plain || ScenarioLibrary.Find(text) is not null => Set(() => draft.Scenario = text),
-        "s" => UiText.Sweep.LinkError(key, [SweepDraft.Plain, .. ScenarioLibrary.All.Select(entry => entry.Name)]),
+        "s" => SweepText.LinkError(key, [SweepDraft.Plain, .. ScenarioLibrary.All.Select(entry => entry.Name)]),
         "x" => Choose(key, text, SweepAxis.Parameters, chosen => draft.First = $"{chosen}"),
         "y" => Choose(key, text, SweepAxis.Parameters, chosen => draft.Second = $"{chosen}"),
         "metric" => Choose(key, text, Enum.GetValues<RunMetric>(), chosen => draft.Metric = chosen),
@@ -65,14 +64,14 @@ internal static class SweepLink
             }
         }
 
-        return UiText.Sweep.LinkError(key, values.Select(value => SweepJson.NameOf(value)));
+        return SweepText.LinkError(key, values.Select(value => SweepJson.NameOf(value)));
     }
 
     private static string? Count(string key, string text, Action<int> set)
     {
         if (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) || number > MaxNumber)
         {
-            return UiText.Sweep.LinkNumber(key, MaxNumber);
+            return SweepText.LinkNumber(key, MaxNumber);
         }
 
         set(number);

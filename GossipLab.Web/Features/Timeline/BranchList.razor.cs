@@ -5,7 +5,6 @@ using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Checkpoints;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
@@ -83,7 +82,7 @@ public sealed partial class BranchList : IDisposable
             return;
         }
 
-        (_isComparing, _difference) = (true, UiText.Timeline.Comparing);
+        (_isComparing, _difference) = (true, TimelineText.Comparing);
         StateHasChanged();
         var start = Stopwatch.GetTimestamp();
         var until = pair.Branch.Edge > pair.ParentEdge ? pair.Branch.Edge : pair.ParentEdge;
@@ -118,7 +117,7 @@ public sealed partial class BranchList : IDisposable
     }
 
     private static string TextOf(BranchView branch) =>
-        branch.Parent is null ? branch.Name : UiText.Timeline.Branch(branch.Name, TimeText.Of(branch.ForkedAt));
+        branch.Parent is null ? branch.Name : TimelineText.Branch(branch.Name, TimeText.Of(branch.ForkedAt));
 
     private string Left(Instant at) => Text(TimelinePlot.Percent(at, End));
 

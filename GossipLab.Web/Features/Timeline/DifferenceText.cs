@@ -8,19 +8,29 @@ namespace GossipLab.Web.Features.Timeline;
 /// <summary>Describes the first difference between two branches.</summary>
 internal static class DifferenceText
 {
+    public static string None(string moment) => $"No difference up to {moment}.";
+
+    public static string Unknown(string moment) =>
+        $"No difference up to {moment}; the search ran out of time there.";
+
+    public static string Because(string act, string moment) => $" Cause: \"{act}\" at {moment}.";
+
+    public static string Found(string moment, string here, string there, string why) =>
+        $"First difference at {moment}: here {here}; in the parent {there}.{why}";
+
     /// <summary>Returns the description.</summary>
     public static string Of(RunDifference found, Func<TraceEntry, string> describe)
     {
         if (!found.IsFound)
         {
             return found.IsComplete
-                ? UiText.Difference.None(TimeText.Of(found.At)) : UiText.Difference.Unknown(TimeText.Of(found.At));
+                ? None(TimeText.Of(found.At)) : Unknown(TimeText.Of(found.At));
         }
 
-        var here = found.First is { } first ? describe(first) : UiText.Difference.Nothing;
-        var there = found.Second is { } second ? describe(second) : UiText.Difference.Nothing;
+        var here = found.First is { } first ? describe(first) : UiText.Labels.Nothing;
+        var there = found.Second is { } second ? describe(second) : UiText.Labels.Nothing;
         var why = found.Cause is { } cause
-            ? UiText.Difference.Because(CommandText.Of(cause.Command), TimeText.Of(cause.At)) : "";
-        return UiText.Difference.Found(TimeText.Of(found.At), here, there, why);
+            ? Because(CommandText.Of(cause.Command), TimeText.Of(cause.At)) : "";
+        return Found(TimeText.Of(found.At), here, there, why);
     }
 }

@@ -39,7 +39,7 @@ public sealed partial class TimelinePanel : IAsyncDisposable
     [Inject]
     private IJSRuntime Js { get; set; } = null!; // Set by the framework before first use.
 
-    private string Position => UiText.Timeline.At(TimeText.Of(View.Now), TimeText.Of(View.Timeline.Branch.Edge));
+    private string Position => TimelineText.At(TimeText.Of(View.Now), TimeText.Of(View.Timeline.Branch.Edge));
 
     private IEnumerable<(TimedCommand Pin, int Number)> Pins => View.Scenario.Commands
         .Where(timed => timed.At <= _plot.End).Take(MaxPins).Select((timed, number) => (timed, number));
@@ -80,14 +80,14 @@ public sealed partial class TimelinePanel : IAsyncDisposable
     private static string Whole(Instant at) => at.Milliseconds.ToString("0", CultureInfo.InvariantCulture);
 
     private static string TextOf(TimedCommand pin) =>
-        UiText.Timeline.Pin(UiSentence.Of(CommandText.Of(pin.Command)).TrimEnd('.'), TimeText.Of(pin.At));
+        TimelineText.Pin(UiSentence.Of(CommandText.Of(pin.Command)).TrimEnd('.'), TimeText.Of(pin.At));
 
     private static string TextOf(TickKind kind) => kind switch
     {
-        TickKind.Suspect => UiText.Timeline.Suspect,
-        TickKind.Dead => UiText.Timeline.Dead,
-        TickKind.Broken => UiText.Rules.RuleBroken,
-        _ => UiText.Timeline.Refuted,
+        TickKind.Suspect => TimelineText.Suspect,
+        TickKind.Dead => TimelineText.Dead,
+        TickKind.Broken => TimelineText.RuleBroken,
+        _ => TimelineText.Refuted,
     };
 
     private string Left(Instant at) =>

@@ -1,6 +1,5 @@
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Traffic;
 
@@ -16,28 +15,28 @@ internal static class TrafficFigures
         var counters = view.Counters;
         return
         [
-            new(UiText.Traffic.Sent, Numbers.Of(counters.Sent)),
-            new(UiText.Traffic.Delivered, Numbers.Of(counters.Delivered)),
-            new(UiText.Traffic.Lost, Numbers.Of(counters.Lost)),
-            new(UiText.Traffic.Pending, Numbers.Of(counters.InFlight), UiText.Traffic.PendingHint),
-            new(UiText.Traffic.Bytes, Numbers.Bytes(counters.Bytes)),
-            new(UiText.Traffic.PerNode, BytesPerNodeAndSecond(view), UiText.Traffic.PerNodeHint),
-            new(UiText.Traffic.Useful, Numbers.Of(counters.Useful)),
-            new(UiText.Traffic.Wasted, Numbers.Share(counters.Wasted, counters.Wasted + counters.Useful),
-                UiText.Traffic.WastedHint),
-            new(UiText.Traffic.Suspected, Numbers.Of(view.Beliefs.Suspected), UiText.Traffic.SuspectedHint),
-            new(UiText.Traffic.BelievedDead, Numbers.Of(view.Beliefs.BelievedDead), UiText.Traffic.BelievedDeadHint),
-            new(UiText.Traffic.Forgotten, Numbers.Of(view.Beliefs.Forgotten), UiText.Traffic.ForgottenHint,
+            new(TrafficText.Sent, Numbers.Of(counters.Sent)),
+            new(TrafficText.Delivered, Numbers.Of(counters.Delivered)),
+            new(TrafficText.Lost, Numbers.Of(counters.Lost)),
+            new(TrafficText.Pending, Numbers.Of(counters.InFlight), TrafficText.PendingHint),
+            new(TrafficText.Bytes, Numbers.Bytes(counters.Bytes)),
+            new(TrafficText.PerNode, BytesPerNodeAndSecond(view), TrafficText.PerNodeHint),
+            new(TrafficText.Useful, Numbers.Of(counters.Useful)),
+            new(TrafficText.Wasted, Numbers.Share(counters.Wasted, counters.Wasted + counters.Useful),
+                TrafficText.WastedHint),
+            new(TrafficText.Suspected, Numbers.Of(view.Beliefs.Suspected), TrafficText.SuspectedHint),
+            new(TrafficText.BelievedDead, Numbers.Of(view.Beliefs.BelievedDead), TrafficText.BelievedDeadHint),
+            new(TrafficText.Forgotten, Numbers.Of(view.Beliefs.Forgotten), TrafficText.ForgottenHint,
                 view.Beliefs.Forgotten > 0),
-            new(UiText.Traffic.NotRunning, Numbers.Of(view.Nodes - view.Running), UiText.Traffic.NotRunningHint),
-            new(UiText.Traffic.FalseSuspicions, Numbers.Of(view.FalseSuspicions), UiText.Traffic.FalseSuspicionsHint,
+            new(TrafficText.NotRunning, Numbers.Of(view.Nodes - view.Running), TrafficText.NotRunningHint),
+            new(TrafficText.FalseSuspicions, Numbers.Of(view.FalseSuspicions), TrafficText.FalseSuspicionsHint,
                 view.FalseSuspicions > 0),
-            new(UiText.Traffic.FalseDeaths, Numbers.Of(view.FalseDeaths), UiText.Traffic.FalseDeathsHint,
+            new(TrafficText.FalseDeaths, Numbers.Of(view.FalseDeaths), TrafficText.FalseDeathsHint,
                 view.FalseDeaths > 0),
-            new(UiText.Traffic.Refutations, Numbers.Of(view.Refutations), UiText.Traffic.RefutationsHint),
+            new(TrafficText.Refutations, Numbers.Of(view.Refutations), TrafficText.RefutationsHint),
         ];
     }
 
     private static string BytesPerNodeAndSecond(LabView view) => view.Now.Seconds <= 0
-        ? "–" : UiText.Traffic.PerSecond(Numbers.Bytes((long)Math.Round(view.BytesPerNodeSecond)));
+        ? "–" : TrafficText.PerSecond(Numbers.Bytes((long)Math.Round(view.BytesPerNodeSecond)));
 }

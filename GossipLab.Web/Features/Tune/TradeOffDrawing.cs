@@ -3,7 +3,6 @@ using System.Net;
 using System.Text;
 using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Web.Tuning;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Tune;
 
@@ -39,7 +38,7 @@ internal sealed class TradeOffDrawing(TuningPicture picture, Func<CandidateResul
             .Append(limits.FalseDeathsPerDay ?? 0).Where(rate => rate > 0).DefaultIfEmpty(1).ToList();
         _decades = ((int)Math.Floor(Math.Log10(rates.Min())), (int)Math.Floor(Math.Log10(rates.Max())) + 1);
         _text.Append("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 800 390\" role=\"group\" ")
-            .Append(CultureInfo.InvariantCulture, $"aria-label=\"{Encode(UiText.Tune.TradeOff)}\" font-size=\"13\">");
+            .Append(CultureInfo.InvariantCulture, $"aria-label=\"{Encode(TuneText.TradeOff)}\" font-size=\"13\">");
         Axes();
         Limit(limits.DetectWithin is { } within ? $"M{Format(X(within.TotalSeconds))} {Top}V{Top + High}" : null);
         Limit(limits.FalseDeathsPerDay is { } deaths ? $"M{Left} {Format(Y(deaths))}H{Left + Wide}" : null);
@@ -67,8 +66,8 @@ internal sealed class TradeOffDrawing(TuningPicture picture, Func<CandidateResul
             AddText(X(seconds), Top + High + 20, "middle", TuneSentences.Seconds(seconds));
         }
 
-        AddText(Left, Top - 12, "start", UiText.Tune.DeathAxis);
-        AddText(Left + Wide / 2.0, Top + High + 44, "middle", UiText.Tune.DetectAxis);
+        AddText(Left, Top - 12, "start", TuneText.DeathAxis);
+        AddText(Left + Wide / 2.0, Top + High + 44, "middle", TuneText.DetectAxis);
     }
 
     // Returns the smallest axis maximum with four round steps that is not below the figure.
@@ -92,9 +91,9 @@ internal sealed class TradeOffDrawing(TuningPicture picture, Func<CandidateResul
         var (x, y) = (X(finding.Detection.Percentile95), Y(isNone ? rate.High : rate.Value));
         var size = Math.Clamp(3 + Math.Sqrt(finding.Bytes.Value) / 6, 4, 14);
         var verdict = finding.Verdict.ToString().ToLowerInvariant();
-        var name = finding == picture.Best ? UiText.Tune.BestName(finding)
-            : finding.Candidate.Index == 0 ? UiText.Tune.Yours : null;
-        var label = Encode((name is null ? "" : name + ", ") + UiText.Tune.Point(finding, TuneSentences.Rate(rate)));
+        var name = finding == picture.Best ? TuneText.BestName(finding)
+            : finding.Candidate.Index == 0 ? TuneText.Yours : null;
+        var label = Encode((name is null ? "" : name + ", ") + TuneText.Point(finding, TuneSentences.Rate(rate)));
         var bar = isNone
             ? $"M{Format(x)} {Format(y)}V{Format(Math.Min(Top + High, y + 26))}m-4 -6l4 6l4 -6"
             : $"M{Format(x)} {Format(Y(Math.Max(rate.Low, Math.Pow(10, _decades.Low))))}V{Format(Y(rate.High))}";

@@ -3,7 +3,6 @@ using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Tuning;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Tune;
 
@@ -56,7 +55,7 @@ public sealed class TuneDraft
     public double? KilobytesPerSecond { get; set; } = 2;
 
     /// <summary>The number of runs. Default 240.</summary>
-    public int Runs { get; set; } = UiText.Tune.Efforts[0].Runs;
+    public int Runs { get; set; } = TuneText.Efforts[0].Runs;
 
     /// <summary>The parsed configuration.</summary>
     public GossipConfiguration Configuration => GossipConfiguration.Read(Text, Pool);
@@ -67,7 +66,7 @@ public sealed class TuneDraft
     public TuningPlan? Plan(GossipConfiguration configuration, out string? error)
     {
         ArgumentNullException.ThrowIfNull(configuration);
-        error = configuration.IsValid ? ErrorOfNumbers() : UiText.Tune.InvalidText;
+        error = configuration.IsValid ? ErrorOfNumbers() : TuneText.InvalidText;
         if (error is not null)
         {
             return null;
@@ -127,33 +126,33 @@ public sealed class TuneDraft
     {
         if (!(LossPercent is >= 0 and <= 100))
         {
-            return UiText.Tune.OutOfRange(UiText.Tune.Loss, 0, 100);
+            return TuneText.OutOfRange(TuneText.Loss, 0, 100);
         }
 
         var spans = new[]
         {
-            (LatencyFromMs, UiText.Tune.LatencyFrom), (LatencyToMs, UiText.Tune.LatencyTo),
-            (BetweenZonesMs, UiText.Tune.BetweenZones), (SlowByMs, UiText.Tune.SlowBy), (StallMs, UiText.Tune.Stall),
+            (LatencyFromMs, TuneText.LatencyFrom), (LatencyToMs, TuneText.LatencyTo),
+            (BetweenZonesMs, TuneText.BetweenZones), (SlowByMs, TuneText.SlowBy), (StallMs, TuneText.Stall),
         };
         foreach (var (value, name) in spans)
         {
             if (!(value is >= 0 and <= 60_000))
             {
-                return UiText.Tune.OutOfRange(name, 0, 60_000);
+                return TuneText.OutOfRange(name, 0, 60_000);
             }
         }
 
         if (DetectWithinSeconds is { } within && !(within is >= 0.1 and <= 600))
         {
-            return UiText.Tune.OutOfRange(UiText.Tune.DetectWithin, 0.1, 600);
+            return TuneText.OutOfRange(TuneText.DetectWithin, 0.1, 600);
         }
 
         return LatencyTo() ?? (KilobytesPerSecond is { } kilobytes && !(kilobytes is >= 0.001 and <= 1e6)
-            ? UiText.Tune.OutOfRange(UiText.Tune.Kilobytes, 0.001, 1e6) : null);
+            ? TuneText.OutOfRange(TuneText.Kilobytes, 0.001, 1e6) : null);
     }
 
     private string? LatencyTo() => LatencyToMs < LatencyFromMs
-        ? UiText.Tune.OutOfRange(UiText.Tune.LatencyTo, LatencyFromMs, 60_000) : null;
+        ? TuneText.OutOfRange(TuneText.LatencyTo, LatencyFromMs, 60_000) : null;
 
     private static TimeSpan Ms(double milliseconds) => TimeSpan.FromMicroseconds(Math.Round(milliseconds * 1_000));
 }

@@ -2,7 +2,6 @@ using System.Globalization;
 using GossipLab.Core.Experiments.Configuration;
 using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Web.Tuning;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 
@@ -105,7 +104,7 @@ public sealed partial class TuneForm
     {
         if (chosen.FileCount > ConsulFolder.MaxFiles)
         {
-            _error = UiText.Tune.TooManyFiles(ConsulFolder.MaxFiles);
+            _error = TuneText.TooManyFiles(ConsulFolder.MaxFiles);
             return;
         }
 
@@ -117,7 +116,7 @@ public sealed partial class TuneForm
 
         if (files.Sum(file => file.Size) > GossipConfiguration.MaxLength)
         {
-            _error = UiText.Tune.TooLong(GossipConfiguration.MaxLength);
+            _error = TuneText.TooLong(GossipConfiguration.MaxLength);
             return;
         }
 
@@ -136,7 +135,7 @@ public sealed partial class TuneForm
     {
         if (files.Exists(file => file.Text.AsSpan().IndexOfAny('\0', '\uFFFD') >= 0))
         {
-            _error = UiText.Tune.NoText;
+            _error = TuneText.NoText;
         }
         else if ((files.Count == 1 ? files[0].Text : ConsulFolder.Merge(files, out _error)) is { } text)
         {

@@ -1,5 +1,4 @@
 using GossipLab.Web.RealClusters;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Watch;
 
@@ -12,19 +11,19 @@ internal static class HealthText
         var health = view.Health;
         if (view.Options.Watched is { UsesSwim: true } && view.ObservedNodes > 0)
         {
-            yield return (UiText.Watch.Refutations(
+            yield return (WatchText.Refutations(
                 health.Refutations, health.MostRefuting is { } most ? view.Names.Of(most) : null),
                 health.Refutations > 0);
         }
 
         if (health.Versions.Count > 0)
         {
-            yield return (UiText.Watch.Versions(health.Versions), health.Versions.Count > 1);
+            yield return (WatchText.Versions(health.Versions), health.Versions.Count > 1);
         }
 
         foreach (var (member, address) in health.OtherAddresses.Take(1))
         {
-            yield return (UiText.Watch.OtherAddress(
+            yield return (WatchText.OtherAddress(
                 view.Names.Of(member), view.NodeRows[member.Index].Address ?? "", address), true);
         }
     }

@@ -3,7 +3,6 @@ using GossipLab.Web.Clusters;
 using GossipLab.Web.Parts;
 using GossipLab.Web.RealClusters;
 using GossipLab.Web.RealClusters.Watching;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Watch;
 
@@ -15,11 +14,11 @@ internal static class ProblemText
     {
         var members = view.NodeRows.Count(node => !HasLeft(view, node));
         var (down, suspected) = (Count(view, ObservedBelief.Dead), Count(view, ObservedBelief.Suspect));
-        return view.ObservedNodes == 0 ? UiText.Watch.NoAnswer
-            : down > 0 ? UiText.Watch.Down(down, members)
-            : suspected > 0 ? UiText.Watch.Suspected(suspected, members)
-            : view.Problems.Count > 0 ? UiText.Watch.DoNotAnswer(view.Problems.Count, members)
-            : UiText.Watch.AllAgree(members);
+        return view.ObservedNodes == 0 ? WatchText.NoAnswer
+            : down > 0 ? WatchText.Down(down, members)
+            : suspected > 0 ? WatchText.Suspected(suspected, members)
+            : view.Problems.Count > 0 ? WatchText.DoNotAnswer(view.Problems.Count, members)
+            : WatchText.AllAgree(members);
     }
 
     /// <summary>Returns the urgency of the state, for the style sheet and tests.</summary>
@@ -31,14 +30,14 @@ internal static class ProblemText
     {
         var belief = problem.Belief switch
         {
-            ObservedBelief.Dead => UiText.Watch.DeadTo,
-            ObservedBelief.Suspect => UiText.Watch.SuspectedBy,
-            _ => UiText.Watch.AliveTo,
+            ObservedBelief.Dead => WatchText.DeadTo,
+            ObservedBelief.Suspect => WatchText.SuspectedBy,
+            _ => WatchText.AliveTo,
         };
         var since = problem.Since is { } start
-            ? UiText.Watch.Began(TimeText.Of(TimeSpan.FromSeconds(Math.Max(1, (long)(now - start).TotalSeconds))))
-            : UiText.Watch.BeforeWatching;
-        return $"{UiText.Watch.Believers(belief, problem.Believers, problem.Observers)}; {since}";
+            ? WatchText.Began(TimeText.Of(TimeSpan.FromSeconds(Math.Max(1, (long)(now - start).TotalSeconds))))
+            : WatchText.BeforeWatching;
+        return $"{WatchText.Believers(belief, problem.Believers, problem.Observers)}; {since}";
     }
 
     /// <summary>
@@ -54,11 +53,11 @@ internal static class ProblemText
         var side = expected.Compare(problem, view.Nodes);
         var verdict = side switch
         {
-            > 0 => UiText.Watch.Later,
-            < 0 => UiText.Watch.Earlier,
-            _ => UiText.Watch.AsExpected,
+            > 0 => WatchText.Later,
+            < 0 => WatchText.Earlier,
+            _ => WatchText.AsExpected,
         };
-        var times = UiText.Watch.Detection(TimeText.Of(time), TimeText.Of(expected.From), TimeText.Of(expected.To));
+        var times = WatchText.Detection(TimeText.Of(time), TimeText.Of(expected.From), TimeText.Of(expected.To));
         return ($"{verdict} {times}", side != 0);
     }
 

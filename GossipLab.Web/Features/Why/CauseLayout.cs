@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using GossipLab.Web.Resources;
 using Microsoft.Msagl.Core;
 using Microsoft.Msagl.Core.Geometry;
 using Microsoft.Msagl.Core.Geometry.Curves;
@@ -46,7 +45,7 @@ internal static class CauseLayout
             line.EdgeGeometry.TargetArrowhead = new Arrowhead { Length = HeadLength };
             if (edge.Label.Length > 0)
             {
-                var letters = Math.Max(edge.Label.Length, UiText.Why.ToldBy.Length);
+                var letters = Math.Max(edge.Label.Length, WhyText.ToldBy.Length);
                 line.Label = new Label(letters * LetterWidth, LabelHeight, line);
             }
 

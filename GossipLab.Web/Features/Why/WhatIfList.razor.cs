@@ -1,6 +1,5 @@
 using GossipLab.Core.Simulation.Causes;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Why;
@@ -23,12 +22,12 @@ public sealed partial class WhatIfList
         .Where(result => result.Flips)
         .GroupBy(result => result.Prevents)
         .OrderByDescending(group => group.Key)
-        .Select(group => (group.Key ? UiText.Why.Prevents : UiText.Why.Moves, group.ToList()));
+        .Select(group => (group.Key ? WhyText.Prevents : WhyText.Moves, group.ToList()));
 
     private List<Counterfactual> Same => [.. Run.Results.Where(result => !result.Flips)];
 
-    private string Status => Run.Candidates == 0 ? UiText.Why.NothingToTry
-        : UiText.Why.Tried(Numbers.Of(Run.Results.Count), Numbers.Of(Run.Candidates),
+    private string Status => Run.Candidates == 0 ? WhyText.NothingToTry
+        : WhyText.Tried(Numbers.Of(Run.Results.Count), Numbers.Of(Run.Candidates),
             Numbers.Of(Run.Results.Count(result => result.Prevents)));
 
     private string Sentence(Counterfactual result) => UiSentence.Of(Run.Question.Kind == CauseQuestionKind.Belief

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using GossipLab.Core.Simulation.Causes;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Why;
@@ -36,7 +35,7 @@ public sealed partial class WhyGraph
     private static string LabelOf(PlotEdge edge)
     {
         var (x, y) = (N(edge.LabelX), edge.LabelY);
-        return $"""<text class="label" x="{x}" y="{N(y - 2)}" text-anchor="middle">{UiText.Why.ToldBy}</text>"""
+        return $"""<text class="label" x="{x}" y="{N(y - 2)}" text-anchor="middle">{WhyText.ToldBy}</text>"""
             + $"""<text class="label" x="{x}" y="{N(y + 11)}" text-anchor="middle">"""
             + $"{WebUtility.HtmlEncode(edge.Label)}</text>";
     }

@@ -1,25 +1,83 @@
 using System.Globalization;
 using GossipLab.Core.Simulation.Causes;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Why;
 
-/// <summary>Describes questions in plain words.</summary>
+/// <summary>The texts of the "Why?" dialog, and its questions in plain words.</summary>
 internal static class WhyText
 {
+    public const string Event = "Why did this happen?";
+    public const string Message = "Why was this message sent, and what was its effect?";
+    public const string Nothing = "No event on record explains this: it happened too long ago, or not at all.";
+    public const string Graph = "Graph of causes";
+    public const string GraphHint =
+        "Causes on the left lead to the event in question on the right; the list shows the same";
+    public const string ToldBy = "told by";
+    public const string Others = "Related questions";
+    public const string ShowAll = "Show all causes";
+    public const string ShowNearest = "Show only the nearest causes";
+    public const string AllOf = "because of all of these:";
+    public const string WasFalse = "The verdict was wrong.";
+    public const string WasTrue = "The verdict was right.";
+    public const string Truncated = "The answer has reached its maximum length. Earlier causes are left out.";
+    public const string WhatIf = "What would have changed it";
+    public const string Prevents = "Prevents it";
+    public const string Moves = "Only moves it to another time";
+    public const string Verified = "verified by re-run";
+    public const string Branch = "Open as branch";
+    public const string BranchHint = "Opens a branch of this run with only this change";
+    public const string OpenRun = "Open as run";
+    public const string Stop = "Stop";
+    public const string Continue = "Continue";
+    public const string NothingToTry = "Nothing to try: the answer contains no message, action or setting.";
+    public const string Model = "model";
+    public const string StillOpen = " (it may still arrive)";
+    public const string Close = "Close";
+
+    public static string Belief(string node, string subject) => $"Why does {node} believe this about {subject}?";
+
+    public static string Value(string node) => $"Why does {node} hold this value?";
+
+    public static string NotInformed(string node) => $"Why does {node} not hold the newest value yet?";
+
+    public static string NotDead(string node, string subject) => $"Why does {node} not believe {subject} dead?";
+
+    public static string NotCleared(string node, string subject) =>
+        $"Why does {node} not accept the refutation of {subject}?";
+
+    public static string AskedAt(string moment) =>
+        $"Asked at {moment}. The run is replayed separately from the lab.";
+
+    public static string Playing(string share) => $"Replaying the run: {share}";
+
+    public static string Path(string path) => $"The update went {path}.";
+
+    public static string Truth(string moment, string truth) => $"Truth at {moment}: {truth}.";
+
+    public static string Since(string line) => $"Since then: {line}.";
+
+    public static string Tried(string tried, string all, string flips) =>
+        $"{tried} of {all} changes tried, one at a time; {flips} of them prevent it.";
+
+    public static string NoChange(string count) => $"{count} would have changed nothing";
+
+    public static string NoneSoFar(string chance) => $"The chance that none has succeeded so far is {chance}.";
+
+    public static string Opportunities(string count) => $"Events that could have caused it ({count})";
+
     /// <summary>Returns the text of a question.</summary>
     public static string Title(CauseQuestion question)
     {
         var (node, subject) = (question.Node.ToString(), question.Subject.ToString());
         return question.Kind switch
         {
-            CauseQuestionKind.Belief => UiText.Why.Belief(node, subject),
-            CauseQuestionKind.Value => UiText.Why.Value(node),
-            CauseQuestionKind.Event => UiText.Why.Event,
-            CauseQuestionKind.Message => UiText.Why.Message,
-            CauseQuestionKind.NotInformed => UiText.Why.NotInformed(node),
-            CauseQuestionKind.NotDead => UiText.Why.NotDead(node, subject),
-            _ => UiText.Why.NotCleared(node, subject),
+            CauseQuestionKind.Belief => Belief(node, subject),
+            CauseQuestionKind.Value => Value(node),
+            CauseQuestionKind.Event => Event,
+            CauseQuestionKind.Message => Message,
+            CauseQuestionKind.NotInformed => NotInformed(node),
+            CauseQuestionKind.NotDead => NotDead(node, subject),
+            _ => NotCleared(node, subject),
         };
     }
 
@@ -28,7 +86,7 @@ internal static class WhyText
         ? "less than 0.1 %" : (100 * share).ToString("0.#", CultureInfo.InvariantCulture) + " %";
 
     /// <summary>Returns related questions about the same nodes.</summary>
-    public static IReadOnlyList<CauseQuestion> Others(CauseQuestion question)
+    public static IReadOnlyList<CauseQuestion> RelatedTo(CauseQuestion question)
     {
         CauseQuestion[] all = question.Kind switch
         {
@@ -44,4 +102,24 @@ internal static class WhyText
         };
         return [.. all.Where(other => other != question)];
     }
+}
+
+/// <summary>The test ids of the "Why?" dialog.</summary>
+internal static class WhyTestIds
+{
+    public const string Why = "why";
+    public const string Graph = "why-graph";
+    public const string Lines = "why-lines";
+    public const string Path = "why-path";
+    public const string Truth = "why-truth";
+    public const string Unfold = "why-unfold";
+    public const string Not = "why-not";
+    public const string OtherPrefix = "why-other-";
+    public const string Close = "why-close";
+    public const string WhatIf = "what-if";
+    public const string WhatIfStatus = "what-if-status";
+    public const string WhatIfStop = "what-if-stop";
+    public const string WhatIfMore = "what-if-more";
+    public const string WhatIfFlip = "what-if-flip";
+    public const string WhatIfBranch = "what-if-branch";
 }

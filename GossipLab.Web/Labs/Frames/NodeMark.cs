@@ -1,7 +1,6 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
-using GossipLab.Core.Values;
 using GossipLab.Web.Clusters;
 
 namespace GossipLab.Web.Labs.Frames;

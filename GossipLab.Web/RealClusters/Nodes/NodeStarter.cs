@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
-using GossipLab.Core.Hosting;
 using GossipLab.Node.Running;
 using GossipLab.Node.Security;
 using GossipLab.Node.Settings;

@@ -1,6 +1,5 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Web.Clusters;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Frames;
 
 namespace GossipLab.Web.RealClusters.Watching;

@@ -1,0 +1,142 @@
+using System.Globalization;
+using GossipLab.Core.Diagnosis;
+using GossipLab.Core.Protocol;
+
+namespace GossipLab.Web.Features.Diagnose;
+
+/// <summary>The texts of the diagnosis of logs.</summary>
+internal static class DiagnoseText
+{
+    public const string Title = "Diagnose my cluster";
+    public const string Lead =
+        "Healthy members are marked as failed? Open the logs of your Serf, Consul, Nomad, Loki or Mimir cluster, "
+            + "or of any program with memberlist. GossipLab names the likely cause and the lines that show it.";
+
+    public const string Files = "Log files, best one per member (.log, .txt, .json, .gz)";
+    public const string Text = "Or paste log lines";
+    public const string Placeholder =
+        "2026/12/24 12:05:06 [INFO] memberlist: Suspect n3 has failed, no acks received";
+
+    public const string Start = "Find the cause";
+    public const string Example = "Show an example";
+    public const string Cancel = "Cancel";
+    public const string Privacy = "The logs are read in the memory of this server and are not stored.";
+    public const string HowTo = "How to get useful logs";
+    public const string HowToText =
+        "Level DEBUG also shows pings without an answer, so more causes can be told apart. Logs of several members "
+        + "show who accused whom. A few minutes around the problem are enough.";
+
+    public const string Answer = "Likely cause";
+    public const string Others = "Also possible";
+    public const string Next = "What to do";
+    public const string SpeaksFor = "speaks for it";
+    public const string SpeaksAgainst = "speaks against it";
+    public const string Matrix = "Who accused whom";
+    public const string MatrixCorner = "accuser ↓, accused →";
+    public const string Timeline = "Timeline";
+    public const string TimelineLead =
+        "Each line is a member. A gap in its log matters if others suspect it then: healthy members write little.";
+
+    public const string Members = "Members";
+    public const string Member = "Member";
+    public const string Received = "Was suspected";
+    public const string Made = "Suspected others";
+    public const string Unanswered = "Pings it did not answer";
+    public const string GotNone = "Pings it got no answer to";
+    public const string Refutations = "Max refutations per minute";
+    public const string LongestGap = "Longest gap in its log (s)";
+    public const string Confirmations = "Max peer confirmations";
+    public const string HealthScore = "Max health score";
+    public const string MembersKey =
+        "Peer confirmations: further members that suspected it when it was declared failed. Health score: 0 is "
+        + "healthy; an agent writes it to its log only after the signal USR1.";
+
+    public const string HasLog = "Log";
+    public const string Present = "read";
+    public const string Missing = "missing";
+    public const string Suspected = "suspected";
+    public const string Failed = "listed as failed";
+    public const string Restarted = "restart";
+    public const string Refuted = "refutation";
+    public const string Gap = "gap in its log (10 s or more)";
+    public const string Checked = "Checked by simulation";
+    public const string Figure = "Figure";
+    public const string InLogs = "Logs";
+    public const string InSimulation = "Simulation";
+    public const string Differs = "differs";
+    public const string UnknownWarnings = "Other warnings";
+    public const string Replay = "Replay in the lab";
+    public const string Tune = "Find settings";
+    public const string NothingChosen = "Choose a log file, or paste log lines.";
+    public const string Pasted = "pasted text";
+    public const string Canceled = "Canceled.";
+    public const string Broken =
+        "The file could not be read. Is it complete, below 200 MB, and no longer written to? Try a copy of it.";
+
+    public static readonly (string Program, string Command)[] Commands =
+    [
+        ("Consul", "consul monitor -log-level=debug"),
+        ("Serf", "serf monitor -log-level=debug"),
+        ("Nomad", "nomad monitor -log-level=DEBUG"),
+        ("systemd", "journalctl -u consul --since -1h"),
+        ("Kubernetes", "kubectl logs -l app=consul --prefix --timestamps --tail=-1"),
+    ];
+
+    public static string TooLong(long most) => string.Create(CultureInfo.InvariantCulture,
+        $"Only the first {most / 1_000_000:N0} MB were read. Choose the part around the problem.");
+
+    public static string Reading(double share, long lines) => string.Create(
+        CultureInfo.InvariantCulture, $"{100 * share:0} % read, {lines:N0} lines about the cluster");
+
+    public static string Read(ClusterLog log) => string.Create(CultureInfo.InvariantCulture,
+        $"{log.Lines:N0} {(log.Lines == 1 ? "line" : "lines")} read, ") + string.Create(
+        CultureInfo.InvariantCulture,
+        $"{log.KnownLines:N0} of them about the cluster, {log.Members.Count:N0} members.");
+
+    public static string Skipped(long events) => string.Create(CultureInfo.InvariantCulture,
+        $"{events:N0} lines about the cluster were not used, because there are too many.");
+
+    public static string Pair(string accuser, string accused, Accusations count) => string.Create(
+        CultureInfo.InvariantCulture, $"{accuser} suspected {accused} {count.Suspicions:N0} times and got no "
+            + $"answer to {count.FailedPings:N0} pings in time");
+
+    public static string Verdict(DiagnosisVerdict verdict) => verdict switch
+    {
+        DiagnosisVerdict.Healthy => "No problem found",
+        DiagnosisVerdict.Unclear => "The logs do not tell the cause",
+        _ => "This is not a log of a cluster",
+    };
+
+    public static string Outages(int outages, int restarts) => string.Create(
+        CultureInfo.InvariantCulture, $"suspected or failed {outages:N0} times, restarted {restarts:N0} times");
+
+    public static string Period(TimeSpan from, TimeSpan to) => $"{TimeOfDay(from)} to {TimeOfDay(to)}";
+
+    public static string TimeOfDay(TimeSpan time) => time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
+
+    public static string NodeNames(IEnumerable<(string Member, NodeId Node)> names) =>
+        $"In the lab, {string.Join(", ", names.Select(name => $"{name.Member} is node {name.Node}"))}.";
+
+    public static string Hidden(int members) => string.Create(
+        CultureInfo.InvariantCulture, $"{members:N0} members with fewer problems are not shown.");
+}
+
+/// <summary>The test ids of the diagnosis of logs.</summary>
+internal static class DiagnoseTestIds
+{
+    public const string Diagnose = "diagnose";
+    public const string Text = "diagnose-text";
+    public const string Files = "diagnose-files";
+    public const string Submit = "diagnose-submit";
+    public const string Example = "diagnose-example";
+    public const string Cancel = "diagnose-cancel";
+    public const string Progress = "diagnose-progress";
+    public const string Error = "diagnose-error";
+    public const string Answer = "diagnose-answer";
+    public const string Matrix = "diagnose-matrix";
+    public const string Timeline = "diagnose-timeline";
+    public const string Members = "diagnose-members";
+    public const string Check = "diagnose-check";
+    public const string Replay = "diagnose-replay";
+    public const string Tune = "diagnose-tune";
+}

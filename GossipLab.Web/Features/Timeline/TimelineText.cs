@@ -1,0 +1,59 @@
+namespace GossipLab.Web.Features.Timeline;
+
+/// <summary>The texts of the timeline and its branches.</summary>
+internal static class TimelineText
+{
+    public const string RuleBroken = "rule broken";
+
+    public const string Title = "Timeline";
+    public const string Start = "Go to start (Home)";
+    public const string Live = "Live";
+    public const string LiveHint = "Go to the latest moment of this branch (l)";
+    public const string Replay = "Replay";
+    public const string Fork = "Branch";
+    public const string ForkHint = "Create a branch here (f). Actions in the past create one automatically.";
+    public const string Branches = "Branches";
+    public const string Rename = "Rename";
+    public const string Save = "Save";
+    public const string Name = "Branch name";
+    public const string Delete = "Delete";
+    public const string Compare = "Compare";
+    public const string CompareHint = "Find the first difference from the parent branch (Shift+f)";
+    public const string Comparing = "Comparing…";
+    public const string Suspect = "suspected";
+    public const string Dead = "believed dead";
+    public const string Refuted = "refuted";
+    public const string Cancel = "Stop here";
+    public const string Marks = "Marks on the timeline";
+
+    public static string At(string moment, string edge) => $"{moment} of {edge}";
+
+    public static string Replaying(string share) => $"Replaying: {share}";
+
+    public static string More(string count) => $"and {count} more in the file";
+
+    public static string Pin(string act, string moment) => $"{act}, {moment}";
+
+    public static string FirstAt(string what, string moment) => $"{what} at {moment}";
+
+    public static string Branch(string name, string moment) => $"{name}, branched at {moment}";
+}
+
+/// <summary>The test ids of the timeline and its branches.</summary>
+internal static class TimelineTestIds
+{
+    public const string Timeline = "tape";
+    public const string Track = "tape-track";
+    public const string Start = "tape-start";
+    public const string Live = "tape-live";
+    public const string Fork = "tape-fork";
+    public const string Cancel = "tape-cancel";
+    public const string PinPrefix = "tape-pin-";
+    public const string Branches = "lanes";
+    public const string BranchPrefix = "lane-";
+    public const string BranchRename = "lane-rename";
+    public const string BranchName = "lane-name";
+    public const string BranchDelete = "lane-delete";
+    public const string BranchCompare = "lane-compare";
+    public const string BranchDifference = "lane-difference";
+}

@@ -1,0 +1,115 @@
+using System.Globalization;
+using GossipLab.Core.Simulation;
+
+namespace GossipLab.Web.Features.Watch;
+
+/// <summary>The texts of the state of a watched cluster.</summary>
+internal static class WatchText
+{
+    public const string State = "State of the cluster";
+    public const string NoAnswer = "No member has answered yet.";
+    public const string Why = "Why?";
+    public const string WhyHint = "Shows the log lines of the agents about this member";
+    public const string Silent = "does not answer GossipLab";
+    public const string Later = "Detected later than in 95 % of simulated runs:";
+    public const string Earlier = "Detected earlier than in 95 % of simulated runs:";
+    public const string AsExpected = "Detected as in a simulation:";
+    public const string SuspectedBy = "suspected by";
+    public const string DeadTo = "dead to";
+    public const string AliveTo = "alive to";
+    public const string BeforeWatching = "first problem before watching began";
+    public const string Replay = "Replay in the lab";
+    public const string ReplayHint =
+        "A simulated run of this size, in which the same nodes stop and return at the same times as in the last "
+        + "ten minutes";
+
+    public const string FindSettings = "Find settings";
+    public const string FindSettingsHint = "Search settings that detect deaths sooner or with fewer errors";
+    public const string NoLines = "No other member gives a reason.";
+    public const string NoLogs =
+        "Member lists do not tell who accused a member. Serf agents tell it over RPC: enter their addresses when "
+        + "you start watching. For other programs, open their logs in Diagnose.";
+
+    public const string PassedOn =
+        "A member that learns of a suspicion can pass it on in its own name, so the first line counts.";
+
+    public const string HealthHint =
+        "A member refutes the suspicion that it is dead. Members that do so often are overloaded or have a bad "
+        + "network. A change of tags is counted too, because members announce it in the same way.";
+
+    public const string Join = "Join as a member…";
+    public const string JoinEffect =
+        "The cluster will list GossipLab, probe it and send it gossip. Its members must be able to connect to this "
+        + "server, or they list GossipLab as failed. You will see who reports a suspicion, and "
+        + "the events of users, and you can send a value to all members. GossipLab leaves when you stop watching.";
+
+    public const string JoinNow = "Join the cluster";
+    public const string Joining = "Joining…";
+    public const string Leave = "Leave the cluster";
+    public const string Leaving = "Leaving…";
+    public const string Value = "Value";
+    public const string SetValue = "Send value";
+    public const string ValueHint =
+        "Event handlers of Serf agents receive it as the event \"value\"; \"serf event value 7\" sends one";
+
+    public const string Events = "Last events";
+
+    public const string DesignImport = "Draw this cluster";
+    public const string DesignImportHint = "Open a copy with these members and zones in the topology editor";
+
+    public static string IsMember(string name, string address) =>
+        $"Member. The cluster lists GossipLab as {name} at {address}.";
+
+    public static string Refutations(int count, string? most) => count == 0 ? "No refutations in the last minute."
+        : string.Create(CultureInfo.InvariantCulture,
+            $"{count:N0} {(count == 1 ? "refutation" : "refutations")} in the last minute, most by {most}.");
+
+    public static string Versions(IReadOnlyList<(string Version, int Members)> versions) => versions.Count == 1
+        ? $"Version: {versions[0].Version}."
+        : $"Versions: {string.Join(", ", versions.Select(one => $"{one.Members} × {one.Version}"))}.";
+
+    public static string OtherAddress(string member, string address, string other) =>
+        $"{member} answers at {address}, but others list it at {other}.";
+
+    public static string AllAgree(int members) => members == 1 ? "The only member answers." : string.Create(
+        CultureInfo.InvariantCulture, $"All {members:N0} members answer and agree.");
+
+    public static string Down(int down, int members) => string.Create(CultureInfo.InvariantCulture,
+        $"{down:N0} of {members:N0} members {(down == 1 ? "is" : "are")} down");
+
+    public static string Suspected(int suspected, int members) => string.Create(CultureInfo.InvariantCulture,
+        $"{suspected:N0} of {members:N0} members {(suspected == 1 ? "is" : "are")} suspected");
+
+    public static string DoNotAnswer(int silent, int members) => string.Create(CultureInfo.InvariantCulture,
+        $"{silent:N0} of {members:N0} members {(silent == 1 ? "does" : "do")} not answer GossipLab");
+
+    public static string Believers(string belief, int believers, int observers) => believers == observers
+        ? string.Create(CultureInfo.InvariantCulture, $"{belief} all {observers:N0} others")
+        : string.Create(CultureInfo.InvariantCulture, $"{belief} {believers:N0} of {observers:N0} others");
+
+    public static string Began(string time) => $"first problem {time} ago";
+
+    public static string Detection(string time, string from, string to) =>
+        $"{time} after its last answer; simulated: {from} to {to}";
+
+    public static string More(int count) =>
+        string.Create(CultureInfo.InvariantCulture, $"and {count:N0} more, see the members below");
+
+    public static string LogProblem(string address, string problem) => $"No log from {address}: {problem}.";
+}
+
+/// <summary>The test ids of the state of a watched cluster.</summary>
+internal static class WatchTestIds
+{
+    public const string Design = "watch-design";
+    public const string State = "watch-state";
+    public const string Health = "watch-health";
+    public const string Join = "watch-join";
+    public const string JoinNow = "watch-join-now";
+    public const string Leave = "watch-leave";
+    public const string Value = "watch-value";
+    public const string SendValue = "watch-send-value";
+    public const string Replay = "watch-replay";
+    public const string Tune = "watch-tune";
+    public const string ProblemPrefix = "problem-";
+}
