@@ -18,7 +18,7 @@ public sealed class PresentedLab(Lab lab) : IPresentable
     public StepKind Stride { get; private set; } = StepKind.Round;
 
     /// <inheritdoc/>
-    public string Title => ScenarioLibrary.Find(lab.View.Scenario.Name)?.Title ?? PresenterText.OwnRun;
+    public string Title => LibraryText.TitleOf(lab.View.Scenario);
 
     /// <inheritdoc/>
     public string Position => "";
@@ -40,7 +40,7 @@ public sealed class PresentedLab(Lab lab) : IPresentable
             var ahead = view.Scenario.Commands.Where(timed => timed.At > view.Now).Take(MaxAhead)
                 .Select(timed => new SpeakerNote(PresenterText.At(TimeText.Of(timed.At)),
                     CommandText.Of(timed.Command)));
-            var sentence = ScenarioLibrary.Find(view.Scenario.Name)?.Description;
+            var sentence = LibraryText.FindDescription(view.Scenario);
             return
             [
                 .. sentence is null ? [] : new[] { new SpeakerNote(PresenterText.About, sentence) },

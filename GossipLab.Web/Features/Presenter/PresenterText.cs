@@ -17,7 +17,6 @@ internal static class PresenterText
     public const string Notes = "Notes";
     public const string NotesTitle = "Speaker notes";
     public const string Leave = "Leave";
-    public const string OwnRun = "Custom run";
     public const string About = "Description";
     public const string Now = "Now";
     public const string OnScreen = "On screen";

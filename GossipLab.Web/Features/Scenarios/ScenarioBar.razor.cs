@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Simulation;
+using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Scenarios;
@@ -34,7 +35,7 @@ public sealed partial class ScenarioBar
     [Parameter]
     public string? EditAddress { get; set; }
 
-    private string Title => ScenarioLibrary.Find(Scenario.Name)?.Title ?? ScenarioText.Own;
+    private string Title => LibraryText.TitleOf(Scenario);
 
     private string SeedText => Scenario.Seed.ToString(CultureInfo.InvariantCulture);
 

@@ -4,7 +4,6 @@ namespace GossipLab.Web.Features.Scenarios;
 internal static class ScenarioText
 {
     public const string Choose = "Select a scenario";
-    public const string Own = "Custom run";
     public const string Seed = "Seed";
     public const string SeedHint = "The seed of all random draws: the same seed gives the same run, bit for bit";
     public const string SeedRange = "Seed must be a whole number from 0 to 18446744073709551615";
