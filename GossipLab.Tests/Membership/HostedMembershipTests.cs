@@ -80,6 +80,49 @@ public sealed class HostedMembershipTests
         await member.DisposeAsync(); // Can be repeated.
     }
 
+    [Fact]
+    public async Task New_tags_replace_the_old_ones_at_other_members()
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        patience.CancelAfter(Patience.Max);
+        var cancel = patience.Token;
+        await using var first = new GossipMembership(OptionsOf("first"));
+        first.Start();
+        await using var second = new GossipMembership(OptionsOf("second", $"{first.Address}"));
+        second.Start();
+        var before = await second.WatchAsync(cancel).FirstAsync(change => change.Member.Name == "first", cancel);
+        var update = second.WatchAsync(cancel)
+            .FirstAsync(change => change.Kind == GossipMemberChangeKind.Updated, cancel).AsTask();
+
+        await first.SetTagsAsync(new Dictionary<string, string> { ["role"] = "database" }, cancel);
+
+        var after = (await update).Member;
+        Assert.Equal(KeyValuePair.Create("zone", "east"), Assert.Single(before.Member.Tags));
+        Assert.Equal("first", after.Name);
+        Assert.Equal(KeyValuePair.Create("role", "database"), Assert.Single(after.Tags));
+    }
+
+    [Fact]
+    public async Task Tags_of_more_than_512_bytes_are_rejected()
+    {
+        await using var member = new GossipMembership(OptionsOf("first"));
+        member.Start();
+        var tags = new Dictionary<string, string> { ["role"] = new('x', 513) };
+
+        await Assert.ThrowsAnyAsync<ArgumentException>(
+            () => member.SetTagsAsync(tags, TestContext.Current.CancellationToken));
+    }
+
+    private static GossipMembershipOptions OptionsOf(string name, params string[] contacts)
+    {
+        var options = new GossipMembershipOptions
+        {
+            Name = name, BindAddress = "127.0.0.1", Port = 0, Tags = { ["zone"] = "east" },
+        };
+        Array.ForEach(contacts, options.Contacts.Add);
+        return options;
+    }
+
     private static IHost Build(string name, params string[] contacts)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
