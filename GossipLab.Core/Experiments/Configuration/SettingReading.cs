@@ -60,6 +60,10 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     /// <summary>Returns the last, effective entry of a key; null if the key is not set.</summary>
     public FoundSetting? Find(GossipKey key) => _set.FindLast(one => one.Key == key);
 
+    /// <summary>Returns the last entry of a setting under any of its keys; null if it is not set.</summary>
+    public ConfigurationEntry? FindEntry(string setting) =>
+        _set.FindLast(one => one.Key.Setting.Name == setting)?.Entry;
+
     public void AddNote(ConfigurationNoteKind kind, string text) => AddNote(-1, kind, "", text);
 
     public void AddNote(ConfigurationEntry entry, ConfigurationNoteKind kind, string text) =>
@@ -207,12 +211,12 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     /// <summary>Uses a value that a configuration implies without a setting for it.</summary>
     public void Imply(Func<MembershipOptions, MembershipOptions> change) => Options = change(Options);
 
-    /// <summary>Checks settings that depend on each other, after all of them were read.</summary>
-    public void CheckCombinations()
+    /// <summary>Limits the probe timeout to the probe interval, after all settings were read.</summary>
+    public void LimitProbeTimeout()
     {
         var (timeout, interval) = (Options.ProbeTimeout, Options.ProbeInterval);
-        var place = _set.FindLast(one => one.Key.Setting.Name == nameof(MembershipOptions.ProbeTimeout))?.Entry
-            ?? _set.FindLast(one => one.Key.Setting.Name == nameof(MembershipOptions.ProbeInterval))?.Entry;
+        var place = FindEntry(nameof(MembershipOptions.ProbeTimeout))
+            ?? FindEntry(nameof(MembershipOptions.ProbeInterval));
         if (place is not null && timeout >= interval)
         {
             var relation = timeout > interval ? "is longer than" : "is equal to";
@@ -223,18 +227,6 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
 
         var least = TimeSpan.FromMilliseconds(1);
         Options = Options with { ProbeTimeout = timeout > interval ? interval : timeout < least ? least : timeout };
-        if (Options.GossipInterval == TimeSpan.Zero || Options.GossipNodes == 0)
-        {
-            AddNote(ConfigurationNoteKind.Warning,
-                "Gossip is turned off: updates spread only with probes and with full exchanges of the state");
-        }
-
-        if (SuspicionTimeout.For(Options, int.MaxValue).Wanted < 1
-            && _set.FindLast(one => one.Key.Setting.Name == nameof(MembershipOptions.SuspicionMultiplier)) is { } low)
-        {
-            AddNote(low.Entry, ConfigurationNoteKind.Warning,
-                "at 2 or less, a suspicion does not wait for confirmations and always has its minimum duration");
-        }
     }
 
     private int LineOf(ConfigurationEntry entry) => found.Text.PlaceOf(entry.KeyAt).Line;

@@ -37,8 +37,26 @@ internal static class ProgramReader
         }
 
         CheckEnd(reading);
-        reading.CheckCombinations();
+        reading.LimitProbeTimeout();
+        CheckDisabledMechanisms(reading);
         return reading;
+    }
+
+    private static void CheckDisabledMechanisms(SettingReading reading)
+    {
+        var options = reading.Options;
+        if (options.GossipInterval == TimeSpan.Zero || options.GossipNodes == 0)
+        {
+            reading.AddNote(ConfigurationNoteKind.Warning,
+                "Gossip is turned off: updates spread only with probes and with full exchanges of the state");
+        }
+
+        if (SuspicionTimeout.For(options, int.MaxValue).Wanted < 1
+            && reading.FindEntry(nameof(options.SuspicionMultiplier)) is { } low)
+        {
+            reading.AddNote(low, ConfigurationNoteKind.Warning,
+                "at 2 or less, a suspicion does not wait for confirmations and always has its minimum duration");
+        }
     }
 
     private static void AddUnknownKeys(SettingReading reading)
