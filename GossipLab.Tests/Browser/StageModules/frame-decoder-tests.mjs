@@ -1,5 +1,4 @@
-import { decode } from '/js/stage/frame-decoder.mjs';
-import { FrameReader } from '/js/stage/frame-reader.mjs';
+import { decode, FrameReader } from '/js/stage/frame-decoder.mjs';
 import { equal, isTrue, near } from './check.mjs';
 import { frame, scene } from './frames.mjs';
 

@@ -14,17 +14,16 @@ export class Interaction {
    * @param {{ element: HTMLElement, picture: import('./picture.mjs').Picture,
    *   renderer: import('./renderer.mjs').Renderer, picker: import('./picker.mjs').Picker,
    *   redraw: (...layers: string[]) => void, fit: () => void }} parts
-   * @param {import('./stage.mjs').StageOptions} options
    * @param {import('./stage.mjs').StageCallbacks} callbacks
    */
-  constructor(parts, options, callbacks) {
+  constructor(parts, callbacks) {
     this.#picture = parts.picture;
     this.#renderer = parts.renderer;
     this.#picker = parts.picker;
     this.#redraw = parts.redraw;
     this.#fit = parts.fit;
     this.#callbacks = callbacks;
-    this.#pointer = new Pointer(parts.element, this.#gestures(), options);
+    this.#pointer = new Pointer(parts.element, this.#gestures());
   }
 
   /** @param {boolean} isFit whether the whole layout is visible */
@@ -43,7 +42,9 @@ export class Interaction {
       hover: (x, y) => this.#hover(x, y),
       leave: () => this.#hover(NaN, NaN),
       click: (x, y, additive) => this.#click(x, y, additive),
-      doubleClick: (x, y) => this.#doubleClick(x, y),
+      doubleClick: (x, y) => {
+        if (this.#picker.at(x, y).node < 0) this.#fit();
+      },
       context: (x, y, clientX, clientY) => {
         const { node, flight } = this.#picker.at(x, y);
         this.#callbacks.onContext?.(node < 0 ? null : node, clientX, clientY, node < 0 ? flight : null);
@@ -59,21 +60,10 @@ export class Interaction {
     };
   }
 
-  #nodeAt(x, y) {
-    const { node } = this.#picker.at(x, y);
-    return node < 0 ? null : node;
-  }
-
   #click(x, y, additive) {
     const { node, flight } = this.#picker.at(x, y);
     if (node < 0 && flight !== null) this.#callbacks.onFlight?.(flight);
     else this.#callbacks.onSelect?.(node < 0 ? null : node, additive);
-  }
-
-  #doubleClick(x, y) {
-    const node = this.#nodeAt(x, y);
-    if (node === null) this.#fit();
-    else this.#callbacks.onActivate?.(node);
   }
 
   #hover(x, y) {

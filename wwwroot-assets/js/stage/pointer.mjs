@@ -19,7 +19,6 @@ const DoubleClickPx = 14;
 export class Pointer {
   #element;
   #gestures;
-  #wheelNeedsCtrl;
   /** @type {Map<number, { x: number, y: number }>} */
   #down = new Map();
   #start = null;
@@ -31,12 +30,10 @@ export class Pointer {
   /**
    * @param {HTMLElement} element
    * @param {Gestures} gestures
-   * @param {{ wheelNeedsCtrl?: boolean }} options
    */
-  constructor(element, gestures, options = {}) {
+  constructor(element, gestures) {
     this.#element = element;
     this.#gestures = gestures;
-    this.#wheelNeedsCtrl = options.wheelNeedsCtrl === true;
     const on = (type, handler, more = {}) =>
       element.addEventListener(type, handler, { signal: this.#abort.signal, ...more });
     on('pointerdown', event => this.#press(event));
@@ -139,7 +136,6 @@ export class Pointer {
   }
 
   #wheel(event) {
-    if (this.#wheelNeedsCtrl && !event.ctrlKey) return;
     event.preventDefault();
     const at = this.#at(event);
     const lines = event.deltaMode === 1 ? event.deltaY * 16 : event.deltaY;

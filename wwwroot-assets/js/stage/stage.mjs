@@ -4,13 +4,12 @@
 import { Camera } from './camera.mjs';
 import { ClusterState } from './cluster-state.mjs';
 import { Flights } from './flights.mjs';
-import { FrameReader } from './frame-reader.mjs';
+import { FrameReader } from './frame-decoder.mjs';
 import { neighbourOf } from './hit-test.mjs';
 import { Interaction } from './interaction.mjs';
 import { readPalette } from './palette.mjs';
 import { Picker } from './picker.mjs';
 import { Picture } from './picture.mjs';
-import { Playhead } from './playhead.mjs';
 import { Renderer } from './renderer.mjs';
 import { Surface } from './surface.mjs';
 import { Timeline } from './timeline.mjs';
@@ -21,13 +20,10 @@ const ThemeSettlesMs = 300;
  * @typedef {object} StageOptions
  * @property {boolean} [reducedMotion]  default: the system setting
  * @property {string} [layout]          auto | ring | two-rings | rings | squares | cloud | heat
- * @property {boolean} [wheelNeedsCtrl] the wheel zooms only with Ctrl, otherwise it scrolls the page
  * @typedef {object} StageCallbacks
  * @property {(index: number | null, additive: boolean) => void} [onSelect]
- * @property {(index: number) => void} [onActivate]
  * @property {(index: number | null, clientX: number, clientY: number, flight: number | null) => void} [onContext]
  * @property {(id: number) => void} [onFlight]
- * @property {(ms: number, informed: number) => void} [onPlayhead]  at most 4 times a second
  * @property {() => void} [onShown]  called once, when the first frame is drawn
  */
 
@@ -37,37 +33,7 @@ const ThemeSettlesMs = 300;
  * @param {StageCallbacks} [callbacks]
  */
 export function create(root, options = {}, callbacks = {}) {
-  const stage = new Stage(root, options, callbacks);
-  return {
-    /** Takes one frame. @returns {'ok' | 'resync'} resync: only a snapshot will be accepted next */
-    push: bytes => stage.push(bytes),
-    /** Reads the colors again. */
-    setTheme: () => stage.setTheme(),
-    setMotion: reduced => stage.setMotion(reduced),
-    /** Marks nodes as selected; null: none. @param {number | number[] | null} index */
-    select: index => stage.select(index),
-    /** Marks the node with the keyboard focus; null: none. @param {number | null} index */
-    focus: index => stage.focus(index),
-    setLayout: name => stage.setLayout(name),
-    /** @param {import('./picture.mjs').Filter | null} filter the elements to highlight; null: all */
-    setFilter: filter => stage.setFilter(filter),
-    fit: () => stage.fit(),
-    /** @param {number} factor above 1 enlarges */
-    zoom: factor => stage.zoom(factor),
-    /** @returns {{ x: number, y: number, r: number } | null} the position of a node on the stage, CSS px */
-    placeOf: index => stage.placeOf(index),
-    /**
-     * Returns the node to which an arrow key leads.
-     * @param {'left'|'right'|'up'|'down'} direction
-     * @returns {number} or -1
-     */
-    neighbour: (index, direction) => stage.neighbour(index, direction),
-    /** Resets the order of frames; the next frame must be a snapshot. */
-    expectSnapshot: () => stage.expectSnapshot(),
-    /** @returns {{ mode: string, playheadMs: number, informed: number, drawMs: number, draws: number }} */
-    report: () => stage.report(),
-    dispose: () => stage.dispose(),
-  };
+  return new Stage(root, options, callbacks);
 }
 
 class Stage {
@@ -83,7 +49,6 @@ class Stage {
   #renderer;
   #picker;
   #interaction;
-  #playhead;
   #request = 0;
   #themeTimer = 0;
   #lastPlayheadMs = NaN;
@@ -105,12 +70,12 @@ class Stage {
     this.#interaction = new Interaction({
       element: this.#surface.top, picture: this.#picture, renderer: this.#renderer, picker: this.#picker,
       redraw: (...layers) => this.#redraw(...layers), fit: () => this.fit(),
-    }, options, callbacks);
-    this.#playhead = new Playhead((ms, informed) => this.#callbacks.onPlayhead?.(ms, informed));
+    }, callbacks);
     if (options.layout) this.#renderer.setLayout(options.layout);
     this.#resize();
   }
 
+  /** Takes one frame. @returns {'ok' | 'resync'} resync: only a snapshot will be accepted next */
   push(bytes) {
     const read = this.#reader.read(bytes);
     if ('resync' in read) return 'resync';
@@ -123,6 +88,7 @@ class Stage {
     return 'ok';
   }
 
+  /** Reads the colors again. */
   setTheme() {
     this.#readColours();
     // A style sheet that was not active before may take a moment to load.
@@ -135,11 +101,13 @@ class Stage {
     this.#redraw();
   }
 
+  /** Marks nodes as selected; null: none. @param {number | number[] | null} index */
   select(index) {
     this.#picture.selected = index === null ? [] : [index].flat();
     this.#redraw('front');
   }
 
+  /** Marks the node with the keyboard focus; null: none. @param {number | null} index */
   focus(index) {
     this.#picture.focus = index ?? -1;
     this.#redraw('front');
@@ -150,6 +118,7 @@ class Stage {
     this.#redraw();
   }
 
+  /** @param {import('./picture.mjs').Filter | null} filter the elements to highlight; null: all */
   setFilter(filter) {
     this.#picture.filter = filter;
     this.#redraw();
@@ -160,23 +129,22 @@ class Stage {
     this.#redraw();
   }
 
+  /** @param {number} factor above 1 enlarges */
   zoom(factor) {
     const { width, height } = this.#surface.size;
     this.#camera.zoom(factor, width / 2, height / 2);
     this.#redraw();
   }
 
+  /** @returns {{ x: number, y: number, r: number } | null} the position of a node on the stage, CSS px */
   placeOf(index) {
     return this.#picker.placeOf(index);
   }
 
+  /** Returns the node to which an arrow key leads, or -1. @param {'left'|'right'|'up'|'down'} direction */
   neighbour(index, direction) {
     return this.#renderer.mode === 'grid' ? this.#picker.gridNeighbour(index, direction)
       : neighbourOf(this.#picture.layout, index, direction);
-  }
-
-  expectSnapshot() {
-    this.#reader.reset();
   }
 
   report() {
@@ -189,7 +157,6 @@ class Stage {
   dispose() {
     cancelAnimationFrame(this.#request);
     clearTimeout(this.#themeTimer);
-    this.#playhead.dispose();
     this.#interaction.dispose();
     this.#surface.dispose();
   }
@@ -229,7 +196,6 @@ class Stage {
     this.#cluster.catchUp(-Infinity);
     this.#flights.advance(this.#timeline.playheadMs, performance.now());
     this.#flights.endings.length = 0;
-    this.#playhead.tell(this.#timeline.playheadMs, this.#cluster.informed, performance.now());
   }
 
   #wake(isSeen) {
@@ -264,7 +230,6 @@ class Stage {
     if (this.#camera.advance(wallMs)) this.#renderer.invalidate();
     this.#interaction.allowScroll(this.#camera.isFit);
     this.#renderer.draw({ isMoving });
-    this.#playhead.tell(playheadMs, this.#cluster.informed, wallMs);
     if (this.#hasFrame && !this.#isShown) {
       this.#isShown = true;
       this.#callbacks.onShown?.();
