@@ -46,7 +46,7 @@ builder.Services.AddScoped<ContentSecurity>();
 builder.Services.AddSingleton(TimeProvider.System);
 builder.Services.AddSingleton<LabDirectory>();
 builder.Services.AddSingleton(new LessonCatalog(builder.Configuration["lessons"]));
-builder.Services.AddTransient<LessonBandService>();
+builder.Services.AddTransient(services => services.GetRequiredService<VisitorRuns>().CreateWatch());
 builder.Services.AddScoped<LessonProgress>();
 builder.Services.AddScoped<LessonFiles>();
 builder.Services.AddSingleton<PresentationService>();

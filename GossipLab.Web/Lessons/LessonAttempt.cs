@@ -3,6 +3,7 @@ using GossipLab.Core.Simulation;
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Lessons.Questions;
+using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Lessons;
 
@@ -134,6 +135,20 @@ public sealed class LessonAttempt
         Run = LessonRun.Play(Step, Scenario, _evaluator);
         Answer = Question.FindAnswer(Run);
         Phase = LessonPhase.Run;
+    }
+
+    /// <summary>Plays the step with other seeds, and updates <see cref="Band"/>.</summary>
+    /// <param name="catalog">Stores the results, which all learners share.</param>
+    /// <param name="watch">Watches the runs, and no longer those of the previous attempt.</param>
+    /// <param name="changed">Called after every update and at the end.</param>
+    public void FollowBand(LessonCatalog catalog, JobWatch watch, Func<Task> changed)
+    {
+        var series = catalog.RunsOf(Step, Scenario);
+        watch.Start(series, () =>
+        {
+            Band = series.Summary ?? LessonBand.Empty;
+            return changed();
+        });
     }
 
     /// <summary>Switches to the comparison after the run was shown.</summary>

@@ -8,7 +8,8 @@ using Microsoft.AspNetCore.Components;
 namespace GossipLab.Web.Pages;
 
 /// <summary>Two labs side by side at the same simulated time, with their first difference and their results.</summary>
-public sealed partial class ComparePage : IDisposable
+public sealed partial class ComparePage(
+    LabDirectory labs, Visitor visitor, VisitorRuns runs, NavigationManager navigation) : IDisposable
 {
     private ComparePair _pair = ComparePair.BuiltIn[0];
     private LabPair? _duo;
@@ -20,18 +21,6 @@ public sealed partial class ComparePage : IDisposable
     /// <summary>The key of a built-in comparison.</summary>
     [SupplyParameterFromQuery(Name = "pair")]
     public string? PairKey { get; set; }
-
-    [Inject]
-    private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
 
     public void Dispose()
     {
@@ -62,8 +51,8 @@ public sealed partial class ComparePage : IDisposable
         try
         {
             var start = new LabStart { IsPlaying = false, PauseAt = pair.Until };
-            var first = Labs.Open(pair.First.Scenario, start, Visitor);
-            _duo = new LabPair(pair, first, Labs.Open(pair.Second.Scenario, start, Visitor));
+            var first = labs.Open(pair.First.Scenario, start, visitor);
+            _duo = new LabPair(pair, first, labs.Open(pair.Second.Scenario, start, visitor));
         }
         catch (LabLimitException limit)
         {
@@ -71,10 +60,10 @@ public sealed partial class ComparePage : IDisposable
             return;
         }
 
-        _duo.Watch(() => InvokeAsync(RefreshAsync), Visitor);
+        _duo.Watch(() => InvokeAsync(RefreshAsync), visitor);
         await RefreshAsync();
         _comparison = new Comparison(pair);
-        _comparison = await Runs.AnswerAsync(_comparison.Measure, _closing.Token);
+        _comparison = await runs.AnswerAsync(_comparison.Measure, _closing.Token);
     }
 
     private async Task RefreshAsync()
@@ -99,7 +88,7 @@ public sealed partial class ComparePage : IDisposable
     private Task ChooseAsync(ChangeEventArgs change)
     {
         var pair = ComparePair.Find(change.Value?.ToString());
-        Navigation.NavigateTo($"{PageRoutes.Compare}?pair={pair.Key}", replace: true);
+        navigation.NavigateTo($"{PageRoutes.Compare}?pair={pair.Key}", replace: true);
         return _pair.Key == "custom" ? OpenAsync(pair) : Task.CompletedTask;
     }
 

@@ -9,7 +9,8 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Pages;
 
 /// <summary>Draws a cluster and runs it in a lab.</summary>
-public sealed partial class DesignPage : IAsyncDisposable
+public sealed partial class DesignPage(
+    LabDirectory labs, Visitor visitor, NavigationManager navigation, IJSRuntime js) : IAsyncDisposable
 {
     private const int MaxProblems = 3;
 
@@ -24,18 +25,6 @@ public sealed partial class DesignPage : IAsyncDisposable
     [SupplyParameterFromQuery(Name = "c")]
     private string? ClusterId { get; set; }
 
-    [Inject]
-    private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
     public async ValueTask DisposeAsync()
     {
         _editor.Changed -= Refresh;
@@ -44,8 +33,8 @@ public sealed partial class DesignPage : IAsyncDisposable
 
     protected override void OnInitialized()
     {
-        var query = new Uri(Navigation.Uri).Query;
-        _store = new DrawingStore(Js, query);
+        var query = new Uri(navigation.Uri).Query;
+        _store = new DrawingStore(js, query);
         Edit(query.Length > 1 ? FromLink() : TopologyTemplate.All[0].Scenario);
     }
 
@@ -73,10 +62,10 @@ public sealed partial class DesignPage : IAsyncDisposable
 
     private Scenario FromLink()
     {
-        var link = LabLinkReader.Read(new Uri(Navigation.Uri));
+        var link = LabLinkReader.Read(new Uri(navigation.Uri));
         _labId = link.LabId;
         return Clusters.Find(ClusterId) is { } real && MemberList.Of(real.View) is { Count: > 0 } members
-            ? members.ToScenario() : Labs.Find(_labId)?.View.InitialScenario ?? link.Scenario;
+            ? members.ToScenario() : labs.Find(_labId)?.View.InitialScenario ?? link.Scenario;
     }
 
     private void Refresh(object? sender, EventArgs change)
@@ -98,8 +87,8 @@ public sealed partial class DesignPage : IAsyncDisposable
             var link = new LabLink { Scenario = _editor.ScenarioWithLayout };
             try
             {
-                var lab = Labs.Open(link.Scenario, link.Start, Visitor);
-                Navigation.NavigateTo(LabLinkWriter.Open(link, lab.Id));
+                var lab = labs.Open(link.Scenario, link.Start, visitor);
+                navigation.NavigateTo(LabLinkWriter.Open(link, lab.Id));
                 return;
             }
             catch (LabLimitException limit)
@@ -114,13 +103,13 @@ public sealed partial class DesignPage : IAsyncDisposable
     // The run goes on in a branch with the changes of the drawing.
     private async Task ContinueAsync()
     {
-        if (_editor.Problems.Count == 0 && Labs.Find(_labId) is { } lab)
+        if (_editor.Problems.Count == 0 && labs.Find(_labId) is { } lab)
         {
             var changes = TopologyBranch.Find(lab.View.InitialScenario, _editor.Scenario, out _refusal);
             _refusal ??= await lab.ContinueAsync(DesignText.ContinueName, changes, _editor.Scenario.Commands);
             if (_refusal is null)
             {
-                Navigation.NavigateTo(LabLinkWriter.Open(new LabLink { Scenario = lab.View.InitialScenario }, lab.Id));
+                navigation.NavigateTo(LabLinkWriter.Open(new LabLink { Scenario = lab.View.InitialScenario }, lab.Id));
                 return;
             }
         }

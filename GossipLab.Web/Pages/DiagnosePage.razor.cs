@@ -6,7 +6,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Pages;
 
 /// <summary>Reads logs and shows why members were declared failed.</summary>
-public sealed partial class DiagnosePage : IDisposable
+public sealed partial class DiagnosePage(TimeProvider time, VisitorRuns runs) : IDisposable
 {
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromMilliseconds(250);
 
@@ -17,12 +17,6 @@ public sealed partial class DiagnosePage : IDisposable
     private string? _error;
     private long _shownAt;
     private bool _isNew;
-
-    [Inject]
-    private TimeProvider Time { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
 
     private double Share { get; set; }
 
@@ -55,7 +49,7 @@ public sealed partial class DiagnosePage : IDisposable
         (_result, Share) = (null, 0);
         try
         {
-            _result = await LogUpload.DiagnoseAsync(logs, Runs, Report, _reading.Token);
+            _result = await LogUpload.DiagnoseAsync(logs, runs, Report, _reading.Token);
             _error = _result.IsTruncated ? DiagnoseText.TooLong(LogUpload.MaxSize) : null;
             _progress = DiagnoseText.Read(_result.Diagnosis.Log);
             _isNew = true;
@@ -78,9 +72,9 @@ public sealed partial class DiagnosePage : IDisposable
 
     private void Report(double share, long lines)
     {
-        if (Time.GetElapsedTime(_shownAt) >= RefreshInterval)
+        if (time.GetElapsedTime(_shownAt) >= RefreshInterval)
         {
-            _shownAt = Time.GetTimestamp();
+            _shownAt = time.GetTimestamp();
             (Share, _progress) = (share, DiagnoseText.Reading(share, lines));
             StateHasChanged();
         }

@@ -13,7 +13,8 @@ namespace GossipLab.Web.Pages;
 /// address says otherwise, because a slide is shown only when the speaker reaches it. A lesson step stops where its
 /// question is answered; playing again continues the run.
 /// </summary>
-public sealed partial class EmbedPage : IDisposable
+public sealed partial class EmbedPage(
+    LabDirectory labs, Visitor visitor, LessonCatalog catalog, NavigationManager navigation) : IDisposable
 {
     private LabLink _link = null!; // Set before the first render.
     private LessonAttempt? _play;
@@ -22,20 +23,8 @@ public sealed partial class EmbedPage : IDisposable
     private string _fullAddress = PageRoutes.Lab;
     private string? _problem;
 
-    [Inject]
-    private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private LessonCatalog Catalog { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
     // Owned by the directory, so it is not disposed here.
-    private Lab? Shown => Labs.Find(_labId);
+    private Lab? Shown => labs.Find(_labId);
 
     private bool IsLive => Shown?.View.Status is LabStatus.Live or LabStatus.Parked;
 
@@ -43,8 +32,8 @@ public sealed partial class EmbedPage : IDisposable
 
     protected override void OnInitialized()
     {
-        var address = new Uri(Navigation.Uri);
-        var lesson = LessonLink.Read(address, Catalog);
+        var address = new Uri(navigation.Uri);
+        var lesson = LessonLink.Read(address, catalog);
         var plays = QueryHelpers.ParseQuery(address.Query).TryGetValue(LinkKeys.Play, out var play) && play == "1";
         _link = LabLinkReader.Read(address) with { Plays = plays };
         if (lesson is not null)
@@ -65,9 +54,9 @@ public sealed partial class EmbedPage : IDisposable
     {
         try
         {
-            var lab = Labs.Open(_link.Scenario, _link.Start, Visitor);
+            var lab = labs.Open(_link.Scenario, _link.Start, visitor);
             _labId = lab.Id;
-            _subscription = lab.Subscribe(() => InvokeAsync(StateHasChanged), Visitor);
+            _subscription = lab.Subscribe(() => InvokeAsync(StateHasChanged), visitor);
         }
         catch (LabLimitException limit)
         {

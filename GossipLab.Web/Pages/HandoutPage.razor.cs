@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Components;
 namespace GossipLab.Web.Pages;
 
 /// <summary>A printable lesson: the questions, and the answers on a separate page.</summary>
-public sealed partial class HandoutPage
+public sealed partial class HandoutPage(LessonCatalog catalog, VisitorRuns runs)
 {
     private Lesson? _lesson;
     private IReadOnlyList<HandoutAnswer>? _answers;
@@ -14,20 +14,14 @@ public sealed partial class HandoutPage
     [Parameter]
     public string Slug { get; set; } = "";
 
-    [Inject]
-    private LessonCatalog Catalog { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
-
-    protected override void OnParametersSet() => _lesson = Catalog.Find(Slug);
+    protected override void OnParametersSet() => _lesson = catalog.Find(Slug);
 
     // The runs are played after the questions are rendered.
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         if (firstRender && _lesson is { } lesson)
         {
-            _answers = await Runs.AnswerAsync(_ => lesson.Steps.Select(HandoutAnswer.Of).ToList());
+            _answers = await runs.AnswerAsync(_ => lesson.Steps.Select(HandoutAnswer.Of).ToList());
             StateHasChanged();
         }
     }

@@ -13,7 +13,7 @@ namespace GossipLab.Web.Pages;
 /// The start page. The run plays automatically, and captions explain it. A visitor who prefers reduced motion sees a
 /// still picture first.
 /// </summary>
-public sealed partial class HomePage
+public sealed partial class HomePage(LabDirectory labs, Visitor visitor, NavigationManager navigation, IJSRuntime js)
 {
     private LabLink _link = null!; // Set before the first render.
     private Lab? _lab;
@@ -21,21 +21,9 @@ public sealed partial class HomePage
     private string _labAddress = PageRoutes.Lab;
     private bool _waitsForPlay;
 
-    [Inject]
-    private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
     protected override void OnInitialized()
     {
-        _link = LabLinkReader.Read(new Uri(Navigation.Uri));
+        _link = LabLinkReader.Read(new Uri(navigation.Uri));
         if (_link.Scenario.Name == LabLinkReader.Quiet.Name)
         {
             _link = _link with { Scenario = ScenarioLibrary.All[0].Scenario };
@@ -49,7 +37,7 @@ public sealed partial class HomePage
             return;
         }
 
-        await using var motion = await Js.InvokeAsync<IJSObjectReference>("import", "./js/lab/motion.mjs");
+        await using var motion = await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/motion.mjs");
         _waitsForPlay = _link.IsStill || await motion.InvokeAsync<bool>("isReduced");
         if (!_waitsForPlay)
         {
@@ -77,11 +65,11 @@ public sealed partial class HomePage
     {
         try
         {
-            return Labs.Open(_link.Scenario, start, Visitor);
+            return labs.Open(_link.Scenario, start, visitor);
         }
         catch (LabLimitException)
         {
-            return Labs.Share(_link.Scenario, () => start with { RepeatsAfter = HomeCaptions.End });
+            return labs.Share(_link.Scenario, () => start with { RepeatsAfter = HomeCaptions.End });
         }
     }
 }

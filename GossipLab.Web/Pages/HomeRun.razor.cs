@@ -13,7 +13,7 @@ namespace GossipLab.Web.Pages;
 /// The run on the home page, for visitors who see GossipLab for the first time. All other controls are in the lab,
 /// which shows the same run.
 /// </summary>
-public sealed partial class HomeRun : IDisposable
+public sealed partial class HomeRun(Visitor visitor, IDialogService dialogs, ISnackbar snackbar) : IDisposable
 {
     private LabView _view = null!; // Set before the first render.
     private ClusterCommands _commands = null!; // Set before the first render.
@@ -31,15 +31,6 @@ public sealed partial class HomeRun : IDisposable
     [Parameter]
     public bool IsStill { get; set; }
 
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IDialogService Dialogs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private ISnackbar Snackbar { get; set; } = null!; // Set by dependency injection.
-
     private bool IsLive => _view.Status is LabStatus.Live or LabStatus.Parked;
 
     private NodeId Node => _view.Selected?.Id ?? HomeCaptions.SuggestedNode;
@@ -54,8 +45,8 @@ public sealed partial class HomeRun : IDisposable
     protected override void OnInitialized()
     {
         _view = Lab.View;
-        _commands = new ClusterCommands(Lab, Dialogs, Snackbar);
-        _subscription = Lab.Subscribe(() => InvokeAsync(Refresh), Visitor);
+        _commands = new ClusterCommands(Lab, dialogs, snackbar);
+        _subscription = Lab.Subscribe(() => InvokeAsync(Refresh), visitor);
     }
 
     private void Refresh()

@@ -14,7 +14,9 @@ using MudBlazor;
 namespace GossipLab.Web.Pages;
 
 /// <summary>The screen of a lab. It adds what only a simulation has: time control, rules and messages.</summary>
-public sealed partial class LabScreen : IDisposable
+public sealed partial class LabScreen(
+    Visitor visitor, VisitorRuns runs, IDialogService dialogs, ISnackbar snackbar, NavigationManager navigation)
+    : IDisposable
 {
     private LabLink? _led;
     private LabView _view = null!; // Set before the first render.
@@ -39,21 +41,6 @@ public sealed partial class LabScreen : IDisposable
     /// <summary>The address of the presentation view; null to present the current run.</summary>
     [Parameter]
     public string? PresentLink { get; set; }
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IDialogService Dialogs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private ISnackbar Snackbar { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
 
     private IReadOnlyList<Choice<RightTab>> MoreTabs =>
     [
@@ -80,16 +67,16 @@ public sealed partial class LabScreen : IDisposable
     protected override void OnInitialized()
     {
         _view = Lab.View;
-        _state = new LabScreenState(Lab, Link, Dialogs, Snackbar, Navigation)
+        _state = new LabScreenState(Lab, Link, dialogs, snackbar, navigation)
         {
-            Band = new BandService(Runs, new EnsembleBounds()),
+            Band = new BandService(runs, new EnsembleBounds()),
         };
         if (Rail is not null)
         {
             _state.Show(_state.Layout.Showing(PhonePanel.More) with { HasLesson = true });
         }
 
-        _subscription = Lab.Subscribe(() => InvokeAsync(Refresh), Visitor);
+        _subscription = Lab.Subscribe(() => InvokeAsync(Refresh), visitor);
     }
 
     // Each lesson step selects its own panels. The right one is collapsed unless the step needs it.

@@ -5,28 +5,22 @@ using Microsoft.AspNetCore.Components;
 namespace GossipLab.Web.Pages;
 
 /// <summary>The list of lessons with the visitor's progress.</summary>
-public sealed partial class LearnPage
+public sealed partial class LearnPage(LessonCatalog catalog, LessonProgress progress)
 {
     private LessonPath _path = LessonPath.New;
-
-    [Inject]
-    private LessonCatalog Catalog { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private LessonProgress Progress { get; set; } = null!; // Set by dependency injection.
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         if (firstRender)
         {
-            _path = new LessonPath(await Progress.ReadAsync());
+            _path = new LessonPath(await progress.ReadAsync());
             StateHasChanged();
         }
     }
 
     private async Task ForgetAsync()
     {
-        await Progress.DeleteAllAsync();
+        await progress.DeleteAllAsync();
         _path = LessonPath.New;
     }
 }

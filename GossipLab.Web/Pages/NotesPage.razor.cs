@@ -7,47 +7,24 @@ using Microsoft.AspNetCore.Components;
 namespace GossipLab.Web.Pages;
 
 /// <summary>The speaker notes of a presentation, in a window separate from the audience's screen.</summary>
-public sealed partial class NotesPage
+public sealed partial class NotesPage(
+    LabDirectory labs, Visitor visitor, PresentationService presentations, NavigationManager navigation)
 {
     private Presentation? _presentation;
     private IDisposable? _subscription;
 
-    [Inject]
-    private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private PresentationService Presentations { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
-    public void Dispose()
-    {
-        _subscription?.Dispose();
-        if (_presentation is { } presentation)
-        {
-            presentation.Changed -= Refresh;
-            presentation.Talk.Changed -= Refresh;
-        }
-    }
+    public void Dispose() => _subscription?.Dispose();
 
     protected override void OnInitialized()
     {
-        _presentation = Presentations.Find(Labs.Find(LabLinkReader.Read(new Uri(Navigation.Uri)).LabId));
+        _presentation = presentations.Find(labs.Find(LabLinkReader.Read(new Uri(navigation.Uri)).LabId));
         if (_presentation is not { } presentation || !RendererInfo.IsInteractive)
         {
             return;
         }
 
-        presentation.Changed += Refresh;
-        presentation.Talk.Changed += Refresh;
-        _subscription = presentation.Lab.Subscribe(RefreshAsync, Visitor);
+        _subscription = presentation.Subscribe(RefreshAsync, visitor);
     }
-
-    private void Refresh(object? sender, EventArgs change) => _ = RefreshAsync();
 
     private Task RefreshAsync() => InvokeAsync(() =>
     {

@@ -3,8 +3,9 @@ using GossipLab.Web.Features.Presenter;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Lessons;
-using GossipLab.Web.Visitors;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Scheduling;
+using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -29,7 +30,7 @@ public sealed partial class PresentPage : IDisposable
     private LessonCatalog Catalog { get; set; } = null!; // Set by dependency injection.
 
     [Inject]
-    private LessonBandService Service { get; set; } = null!; // Set by dependency injection.
+    private JobWatch Watch { get; set; } = null!; // Set by dependency injection.
 
     [Inject]
     private PresentationService Presentations { get; set; } = null!; // Set by dependency injection.
@@ -44,15 +45,7 @@ public sealed partial class PresentPage : IDisposable
     private string LeaveAddress => _presentation?.Talk is PresentedLesson talk
         ? PageRoutes.Step(talk.Slug, talk.Slide.Index) : LabLinkWriter.Open(_link, _presentation?.Lab.Id ?? "");
 
-    public void Dispose()
-    {
-        _subscription?.Dispose();
-        if (_presentation is { } presentation)
-        {
-            presentation.Changed -= Refresh;
-            presentation.Talk.Changed -= Refresh;
-        }
-    }
+    public void Dispose() => _subscription?.Dispose();
 
     protected override void OnInitialized()
     {
@@ -73,7 +66,7 @@ public sealed partial class PresentPage : IDisposable
         {
             var lab = Labs.Find(_link.LabId) ?? Labs.Open(_link.Scenario, _link.Start, Visitor);
             _presentation = Presentations.Begin(lab, () => lesson is null ? new PresentedLab(lab)
-                : new PresentedLesson(lesson.Lesson, lab, Service, lesson.Index));
+                : new PresentedLesson(lesson.Lesson, lab, Catalog, Watch, lesson.Index));
         }
         catch (LabLimitException limit)
         {
@@ -81,16 +74,12 @@ public sealed partial class PresentPage : IDisposable
             return;
         }
 
-        _presentation.Changed += Refresh;
-        _presentation.Talk.Changed += Refresh;
-        _subscription = _presentation.Lab.Subscribe(RefreshAsync, Visitor);
+        _subscription = _presentation.Subscribe(RefreshAsync, Visitor);
         var id = _presentation.Lab.Id;
         Navigation.NavigateTo(lesson is null ? LabLinkWriter.Open(_link, id, PageRoutes.Present)
             : QueryHelpers.AddQueryString(PageRoutes.PresentLesson(lesson.Lesson.Slug, lesson.Index),
                 LinkKeys.Lab, id), replace: true);
     }
-
-    private void Refresh(object? sender, EventArgs change) => _ = RefreshAsync();
 
     private Task RefreshAsync() => InvokeAsync(() =>
     {

@@ -13,7 +13,9 @@ namespace GossipLab.Web.Pages;
 /// <summary>
 /// Shows the real cluster that the address names, or starts a new one whose identifier is then added to the address.
 /// </summary>
-public sealed partial class RealPage
+public sealed partial class RealPage(
+    RealClusterDirectory clusters, ServerOptions server, Visitor visitor,
+    NavigationManager navigation, ISnackbar snackbar)
 {
     private RealCluster? _cluster;
     private string? _error;
@@ -28,30 +30,15 @@ public sealed partial class RealPage
     [SupplyParameterFromQuery(Name = "c")]
     public string? ClusterId { get; set; }
 
-    [Inject]
-    private RealClusterDirectory Clusters { get; set; } = null!; // Set by dependency injection.
+    private bool MayStart => visitor.IsTeacher && clusters.Limits.MaxClusters > 0;
 
-    [Inject]
-    private ServerOptions Options { get; set; } = null!; // Set by dependency injection.
+    private string WhyNot => clusters.Limits.MaxClusters == 0 ? AccessText.NoReal : AccessText.RealForTeacher;
 
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private ISnackbar Snackbar { get; set; } = null!; // Set by dependency injection.
-
-    private bool MayStart => Visitor.IsTeacher && Clusters.Limits.MaxClusters > 0;
-
-    private string WhyNot => Clusters.Limits.MaxClusters == 0 ? AccessText.NoReal : AccessText.RealForTeacher;
-
-    private IReadOnlyList<RealCluster> Own => [.. Clusters.All.Where(cluster => cluster.CanBeControlledBy(Visitor))];
+    private IReadOnlyList<RealCluster> Own => [.. clusters.All.Where(cluster => cluster.CanBeControlledBy(visitor))];
 
     protected override void OnParametersSet()
     {
-        _cluster = Clusters.Find(ClusterId);
+        _cluster = clusters.Find(ClusterId);
         if (_cluster is null && ClusterId is not null)
         {
             _error = LaunchText.Gone;
@@ -82,7 +69,7 @@ public sealed partial class RealPage
         StateHasChanged();
         try
         {
-            Open(await Clusters.AttachAsync(request, Visitor, looking.Token));
+            Open(await clusters.AttachAsync(request, visitor, looking.Token));
         }
         catch (LabLimitException limit)
         {
@@ -101,7 +88,7 @@ public sealed partial class RealPage
     private void Open(RealCluster cluster)
     {
         _isOpening = true;
-        Navigation.NavigateFrom(PageRoutes.Real, AddressOf(cluster));
+        navigation.NavigateFrom(PageRoutes.Real, AddressOf(cluster));
     }
 
     private async Task StartAsync(RealClusterOptions options)
@@ -110,7 +97,7 @@ public sealed partial class RealPage
         StateHasChanged();
         try
         {
-            Open(await Clusters.OpenAsync(options, Visitor));
+            Open(await clusters.OpenAsync(options, visitor));
         }
         catch (LabLimitException limit)
         {
@@ -126,10 +113,10 @@ public sealed partial class RealPage
     {
         if (_cluster is { } cluster)
         {
-            await Clusters.StopAsync(cluster.Id);
-            Snackbar.Add(
+            await clusters.StopAsync(cluster.Id);
+            snackbar.Add(
                 cluster.Options.Kind == NodeKind.Watched ? AttachText.Stopped : LaunchText.Stopped, Severity.Info);
-            Navigation.NavigateFrom(PageRoutes.Real, PageRoutes.Real);
+            navigation.NavigateFrom(PageRoutes.Real, PageRoutes.Real);
         }
     }
 }

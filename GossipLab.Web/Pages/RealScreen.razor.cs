@@ -5,7 +5,7 @@ using MudBlazor;
 namespace GossipLab.Web.Pages;
 
 /// <summary>The screen of a real cluster. It adds the settings of the nodes and their simulated baseline.</summary>
-public sealed partial class RealScreen : IDisposable
+public sealed partial class RealScreen(IDialogService dialogs, ISnackbar snackbar) : IDisposable
 {
     private RealClusterView _view = null!; // Set before the first render.
     private ClusterScreenState _state = null!; // Set before the first render.
@@ -19,12 +19,6 @@ public sealed partial class RealScreen : IDisposable
     [Parameter]
     public EventCallback Stopped { get; set; }
 
-    [Inject]
-    private IDialogService Dialogs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private ISnackbar Snackbar { get; set; } = null!; // Set by dependency injection.
-
     // The age of the oldest report of a node that answers.
     private long OldestMs => _view.NodeRows.Where(node => node is { IsObserved: true, LastObservedAt: not null })
         .Select(node => (long)(_view.Now - (node.LastObservedAt ?? _view.Now)).TotalMilliseconds)
@@ -36,7 +30,7 @@ public sealed partial class RealScreen : IDisposable
     {
         (_view, _replay) = (Cluster.View, WatchLinks.ToLab(Cluster.View));
         var layout = new ScreenLayout { Right = RightTab.Matrix, PhonePanel = PhonePanel.Node };
-        _state = new ClusterScreenState(Cluster, layout, Dialogs, Snackbar);
+        _state = new ClusterScreenState(Cluster, layout, dialogs, snackbar);
         _subscription = Cluster.Subscribe(() => InvokeAsync(Refresh));
     }
 

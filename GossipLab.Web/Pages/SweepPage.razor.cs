@@ -13,7 +13,8 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Pages;
 
 /// <summary>Starts a sweep, shows its results as they arrive, and links each point to its run.</summary>
-public sealed partial class SweepPage : IDisposable
+public sealed partial class SweepPage(
+    SweepService service, VisitorRuns runs, Visitor visitor, NavigationManager navigation, IJSRuntime js) : IDisposable
 {
     private const int MaxListed = 10;
     private const string Module = "./js/sweep/png.mjs";
@@ -31,24 +32,6 @@ public sealed partial class SweepPage : IDisposable
     [SupplyParameterFromQuery(Name = "id")]
     public string? Id { get; set; }
 
-    [Inject]
-    private SweepService Service { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private RunScheduler Scheduler { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private TimeProvider Time { get; set; } = null!; // Set by dependency injection.
-
     private RunProgress Progress => _run!.Runner.Progress; // Used only while there is a run.
 
     private string ProgressText => Progress.IsComplete
@@ -58,7 +41,7 @@ public sealed partial class SweepPage : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _watch.Dispose();
 
-    protected override void OnInitialized() => _watch = new JobWatch(Scheduler, Visitor.Id, Time);
+    protected override void OnInitialized() => _watch = runs.CreateWatch();
 
     protected override void OnParametersSet()
     {
@@ -67,7 +50,7 @@ public sealed partial class SweepPage : IDisposable
             return;
         }
 
-        _isInMemory = !Service.IsOnDisk;
+        _isInMemory = !service.IsOnDisk;
         if (Id is null && _address is not null)
         {
             Show(null); // The visitor went back to the empty form.
@@ -77,7 +60,7 @@ public sealed partial class SweepPage : IDisposable
         _address = Id;
         if (Id is not null && _run?.Id != Id)
         {
-            Show(Service.Find(Id));
+            Show(service.Find(Id));
             _problem = _run is null ? SweepText.Unknown : null;
         }
 
@@ -98,10 +81,10 @@ public sealed partial class SweepPage : IDisposable
 
     private void Start(SweepPlan plan)
     {
-        if (Service.Start(plan, Visitor.Id, out _problem) is { } run)
+        if (service.Start(plan, visitor.Id, out _problem) is { } run)
         {
             Show(run);
-            Navigation.NavigateTo(PageRoutes.SweepOf(run.Id), replace: Id is not null);
+            navigation.NavigateTo(PageRoutes.SweepOf(run.Id), replace: Id is not null);
         }
     }
 
@@ -123,8 +106,8 @@ public sealed partial class SweepPage : IDisposable
         // The archive is not read at every refresh. The shown sweep knows its own number of runs.
         _kept = _watch.IsRunning && _kept.Count > 0
             ? [.. _kept.Select(kept => kept.Id == _run?.Id ? kept with { Runs = Progress.Done } : kept)]
-            : [.. Service.Stored().Take(MaxListed)];
-        _others = [.. from other in Service.JobsOf(Visitor.Id)
+            : [.. service.Stored().Take(MaxListed)];
+        _others = [.. from other in service.JobsOf(visitor.Id)
                       where other.Run != _run
                       select (NameOf(other.Run.Plan), PageRoutes.SweepOf(other.Run.Id), other.Job)];
     }
@@ -133,7 +116,7 @@ public sealed partial class SweepPage : IDisposable
     {
         if (_run is { } run)
         {
-            await using var module = await Js.InvokeAsync<IJSObjectReference>("import", Module);
+            await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
             await module.InvokeVoidAsync("save", PageRoutes.SweepFile(run.Id, "svg"), $"sweep-{run.Id}.png");
         }
     }

@@ -26,6 +26,20 @@ public sealed class JobWatch(RunScheduler scheduler, VisitorId visitor, TimeProv
     /// </summary>
     public bool IsMeasured => Job is { IsRunning: true, Position: 0 };
 
+    /// <summary>Starts or continues runs for which the visitor waits, and watches them.</summary>
+    /// <inheritdoc cref="Watch" path="/param"/>
+    public void Start(IRunSource source, Func<Task> look)
+    {
+        ArgumentNullException.ThrowIfNull(source);
+        Dispose();
+        if (!source.IsComplete)
+        {
+            scheduler.SubmitAnswer(visitor, source);
+        }
+
+        Watch(source, look);
+    }
+
     /// <summary>Watches the job of a source and stops watching the previous one.</summary>
     /// <param name="source">The source; null for none.</param>
     /// <param name="look">Refreshes the page: called every 400 ms while the job runs, and once after it has

@@ -65,14 +65,11 @@ public sealed class VisitorRuns(RunScheduler scheduler, Visitor visitor, TimePro
     /// <returns>The watch, to be disposed when the page is closed.</returns>
     public JobWatch Start(IRunSource source, Func<Task> look)
     {
-        ArgumentNullException.ThrowIfNull(source);
-        if (!source.IsComplete)
-        {
-            scheduler.SubmitAnswer(visitor.Id, source);
-        }
-
-        var watch = new JobWatch(scheduler, visitor.Id, time);
-        watch.Watch(source, look);
+        var watch = CreateWatch();
+        watch.Start(source, look);
         return watch;
     }
+
+    /// <summary>Creates a watch for one job after another, to be disposed when the page is closed.</summary>
+    public JobWatch CreateWatch() => new(scheduler, visitor.Id, time);
 }

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Components;
 namespace GossipLab.Web.Shell;
 
 /// <summary>The app bar: product name, navigation, content of the current page, and theme switch.</summary>
-public sealed partial class AppBar
+public sealed partial class AppBar(ServerOptions options, Visitor visitor, NavigationManager navigation)
 {
     /// <summary>Raised when the visitor opens the menu on a phone.</summary>
     [Parameter, EditorRequired]
@@ -15,18 +15,9 @@ public sealed partial class AppBar
     [Parameter, EditorRequired]
     public EventCallback ContentWanted { get; set; }
 
-    [Inject]
-    private ServerOptions Options { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
     /// <summary>
     /// The link to the content. It includes the current address, because a fragment alone is resolved against the base
     /// address.
     /// </summary>
-    private string SkipTarget => $"{Navigation.Uri.Split('#')[0]}#{MainLayout.ContentId}";
+    private string SkipTarget => $"{navigation.Uri.Split('#')[0]}#{MainLayout.ContentId}";
 }

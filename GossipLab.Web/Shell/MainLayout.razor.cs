@@ -7,7 +7,7 @@ namespace GossipLab.Web.Shell;
 /// <summary>
 /// The layout of every page: the app bar, the menu on phones, and an error boundary around the content.
 /// </summary>
-public sealed partial class MainLayout
+public sealed partial class MainLayout(NavigationManager navigation)
 {
     internal const string ContentId = "content";
 
@@ -18,12 +18,9 @@ public sealed partial class MainLayout
     private ErrorBoundary? _boundary;
     private ElementReference _content;
 
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
     protected override void OnParametersSet()
     {
-        _currentPage = new Uri(Navigation.Uri).AbsolutePath;
+        _currentPage = new Uri(navigation.Uri).AbsolutePath;
         _boundary?.Recover();
     }
 

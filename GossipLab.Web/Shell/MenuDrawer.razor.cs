@@ -6,7 +6,8 @@ using Microsoft.AspNetCore.Components.Routing;
 namespace GossipLab.Web.Shell;
 
 /// <summary>The navigation menu for screens too narrow for the app bar. It closes after a selection.</summary>
-public sealed partial class MenuDrawer : IDisposable
+public sealed partial class MenuDrawer(
+    ServerOptions options, Visitor visitor, NavigationManager navigation) : IDisposable
 {
     [Parameter]
     public bool Open { get; set; }
@@ -14,18 +15,9 @@ public sealed partial class MenuDrawer : IDisposable
     [Parameter]
     public EventCallback<bool> OpenChanged { get; set; }
 
-    [Inject]
-    private ServerOptions Options { get; set; } = null!; // Set by dependency injection.
+    public void Dispose() => navigation.LocationChanged -= Close;
 
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
-
-    public void Dispose() => Navigation.LocationChanged -= Close;
-
-    protected override void OnInitialized() => Navigation.LocationChanged += Close;
+    protected override void OnInitialized() => navigation.LocationChanged += Close;
 
     private void Close(object? sender, LocationChangedEventArgs location) =>
         _ = InvokeAsync(() => OpenChanged.InvokeAsync(arg: false));

@@ -8,12 +8,9 @@ namespace GossipLab.Web.Shell;
 /// Switches between the light and the dark theme. The browser applies and stores the theme, and style sheets select the
 /// icon, so the server does not need to know the system's preference.
 /// </summary>
-public sealed partial class ThemeToggle : IAsyncDisposable
+public sealed partial class ThemeToggle(IJSRuntime js) : IAsyncDisposable
 {
     private IJSObjectReference? _module;
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     public async ValueTask DisposeAsync()
     {
@@ -24,7 +21,7 @@ public sealed partial class ThemeToggle : IAsyncDisposable
     {
         if (firstRender)
         {
-            _module = await Js.InvokeAsync<IJSObjectReference>("import", "./js/shell/theme.mjs");
+            _module = await js.InvokeAsync<IJSObjectReference>("import", "./js/shell/theme.mjs");
         }
     }
 

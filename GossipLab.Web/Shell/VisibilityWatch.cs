@@ -6,19 +6,13 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Shell;
 
 /// <summary>Reports to the <see cref="Visitor"/> of a circuit whether its page is hidden.</summary>
-public sealed class VisibilityWatch : ComponentBase, IAsyncDisposable
+public sealed class VisibilityWatch(IJSRuntime js, Visitor visitor) : ComponentBase, IAsyncDisposable
 {
     private readonly BrowserObject _watch = new("./js/shell/visibility.mjs");
 
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
     /// <summary>Called by the browser when the page is hidden or shown again.</summary>
     [JSInvokable]
-    public void SetHidden(bool isHidden) => Visitor.IsHidden = isHidden;
+    public void SetHidden(bool isHidden) => visitor.IsHidden = isHidden;
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _watch.DisposeAsync();
@@ -28,7 +22,7 @@ public sealed class VisibilityWatch : ComponentBase, IAsyncDisposable
     {
         if (firstRender)
         {
-            await _watch.CreateAsync(Js, "follow", _watch.ReferenceTo(this));
+            await _watch.CreateAsync(js, "follow", _watch.ReferenceTo(this));
         }
     }
 }

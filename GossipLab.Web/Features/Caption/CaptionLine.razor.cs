@@ -10,7 +10,7 @@ namespace GossipLab.Web.Features.Caption;
 /// A sentence about the current state of the cluster, also read aloud, and a note that explains why a run does not
 /// progress.
 /// </summary>
-public sealed partial class CaptionLine
+public sealed partial class CaptionLine(TimeProvider time)
 {
     // A caption of an older event begins with its time, because the state may have changed since.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
@@ -28,9 +28,6 @@ public sealed partial class CaptionLine
 
     [Parameter]
     public EventCallback<NodeId> NodeChosen { get; set; }
-
-    [Inject]
-    private TimeProvider Time { get; set; } = null!; // Set by dependency injection.
 
     private ClusterSummary Summary => ClusterSummary.Of(View);
 
@@ -51,7 +48,7 @@ public sealed partial class CaptionLine
     // A node that is known to be stopped is not expected to report.
     private int Reporters => View.NodeRows.Count(node => node.IsUp || node.Process == ProcessState.Unknown);
 
-    protected override void OnInitialized() => _announcer = new Announcer(Time);
+    protected override void OnInitialized() => _announcer = new Announcer(time);
 
     protected override void OnParametersSet()
     {

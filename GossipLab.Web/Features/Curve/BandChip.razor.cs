@@ -9,7 +9,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Curve;
 
 /// <summary>The progress of the runs with other seeds, and the percentile of this run among them.</summary>
-public sealed partial class BandChip : IAsyncDisposable
+public sealed partial class BandChip(IJSRuntime js) : IAsyncDisposable
 {
     private IJSObjectReference? _module;
     private bool? _stored; // Null until the browser has returned the stored choice.
@@ -22,9 +22,6 @@ public sealed partial class BandChip : IAsyncDisposable
 
     [Parameter, EditorRequired]
     public BandService Service { get; set; } = null!; // Required parameter.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     private string Runs => Numbers.Of(Service.Band?.Runs ?? 0);
 
@@ -53,7 +50,7 @@ public sealed partial class BandChip : IAsyncDisposable
     {
         if (firstRender)
         {
-            _module = await Js.InvokeAsync<IJSObjectReference>("import", "./js/lab/choices.mjs");
+            _module = await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/choices.mjs");
             var isOn = !_isDisposed && await _module.InvokeAsync<bool>("isOn", BrowserKeys.Band, true);
             if (!_isDisposed)
             {

@@ -5,7 +5,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Curve;
 
 /// <summary>The chart of a curve; its lines are drawn by <see cref="CurvePlot"/>.</summary>
-public sealed partial class CurveChart : IAsyncDisposable
+public sealed partial class CurveChart(IJSRuntime js) : IAsyncDisposable
 {
     private bool _isTable;
     private bool _wasTable;
@@ -44,9 +44,6 @@ public sealed partial class CurveChart : IAsyncDisposable
     [Parameter]
     public RenderFragment? Readings { get; set; }
 
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
     private int Nodes => Plot.Scale.Max;
 
     public ValueTask DisposeAsync() => _pointer.DisposeAsync();
@@ -65,7 +62,7 @@ public sealed partial class CurveChart : IAsyncDisposable
         }
         else
         {
-            await _pointer.CreateAsync(Js, "create", _drawing, _readout);
+            await _pointer.CreateAsync(js, "create", _drawing, _readout);
         }
     }
 }

@@ -11,7 +11,7 @@ namespace GossipLab.Web.Features.Curve;
 /// The estimated time until all nodes are informed. Updated every round and after every action of the visitor. The
 /// estimate uses separate engines and does not affect the lab.
 /// </summary>
-public sealed partial class ForecastChip : IDisposable
+public sealed partial class ForecastChip(VisitorRuns runs) : IDisposable
 {
     private (int Epoch, int Commands, long Round, bool IsOpen) _estimated = (-1, 0, 0, false);
     private CancellationTokenSource _cancellation = new();
@@ -20,9 +20,6 @@ public sealed partial class ForecastChip : IDisposable
 
     [Parameter, EditorRequired]
     public LabView View { get; set; } = null!; // Required parameter.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
 
     public void Dispose()
     {
@@ -83,7 +80,7 @@ public sealed partial class ForecastChip : IDisposable
     {
         try
         {
-            var forecast = await Runs.AnswerAsync(
+            var forecast = await runs.AnswerAsync(
                 isCancelled => Forecaster.Of(view.Scenario, view.Now, new(), isCancelled), cancel);
             await InvokeAsync(() => Show(forecast, cancel));
         }

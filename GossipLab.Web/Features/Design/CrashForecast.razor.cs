@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Components;
 namespace GossipLab.Web.Features.Design;
 
 /// <summary>Shows when each zone of the drawn cluster knows of the first crash.</summary>
-public sealed partial class CrashForecast : IDisposable
+public sealed partial class CrashForecast(VisitorRuns runs) : IDisposable
 {
     private CancellationTokenSource _measuring = new();
     private CrashMeasurement? _result;
@@ -14,9 +14,6 @@ public sealed partial class CrashForecast : IDisposable
     /// <summary>The drawn cluster.</summary>
     [Parameter, EditorRequired]
     public TopologyEditor Editor { get; set; } = null!; // Required parameter.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
 
     /// <inheritdoc/>
     public void Dispose()
@@ -41,7 +38,7 @@ public sealed partial class CrashForecast : IDisposable
         {
             // The last result stays until the next one is known.
             _result = Editor.Problems.Count == 0 && CrashMeasurement.IsPossible(scenario)
-                ? await Runs.AnswerAsync(
+                ? await runs.AnswerAsync(
                     isCancelled => CrashMeasurement.Measure(scenario, isCancelled), _measuring.Token)
                 : null;
             StateHasChanged();

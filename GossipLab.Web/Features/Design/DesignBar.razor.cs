@@ -7,7 +7,7 @@ using MudBlazor;
 namespace GossipLab.Web.Features.Design;
 
 /// <summary>The tools of the topology editor.</summary>
-public sealed partial class DesignBar
+public sealed partial class DesignBar(IJSRuntime js, IDialogService dialogs)
 {
     private MudMenu? _files;
 
@@ -29,18 +29,12 @@ public sealed partial class DesignBar
     [Parameter]
     public EventCallback OpenWanted { get; set; }
 
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IDialogService Dialogs { get; set; } = null!; // Set by dependency injection.
-
     private string Drawing => new TopologyPicture(Editor.Scenario).WriteFile(DesignText.Picture);
 
     private Task SaveAsync() =>
-        Js.SaveAsync($"{Editor.Scenario.Name}.gossiplab.json", ScenarioJson.Write(Editor.Scenario));
+        js.SaveAsync($"{Editor.Scenario.Name}.gossiplab.json", ScenarioJson.Write(Editor.Scenario));
 
-    private Task SaveSvgAsync() => Js.SaveAsync($"{Editor.Scenario.Name}.svg", Drawing, "image/svg+xml");
+    private Task SaveSvgAsync() => js.SaveAsync($"{Editor.Scenario.Name}.svg", Drawing, "image/svg+xml");
 
     // An open menu would stay open until the dialog closes.
     private Task CloseMenuAsync() => _files?.CloseMenuAsync() ?? Task.CompletedTask;
@@ -54,7 +48,7 @@ public sealed partial class DesignBar
     private async Task PasteAsync()
     {
         await CloseMenuAsync();
-        var dialog = await Dialogs.ShowAsync<MemberListDialog>(
+        var dialog = await dialogs.ShowAsync<MemberListDialog>(
             DesignText.MemberTitle, new DialogOptions { MaxWidth = MaxWidth.Small, FullWidth = true });
         if (await dialog.Result is { Canceled: false, Data: Scenario scenario })
         {
@@ -64,7 +58,7 @@ public sealed partial class DesignBar
 
     private async Task SavePngAsync()
     {
-        await using var module = await Js.InvokeAsync<IJSObjectReference>("import", "./js/design/image.mjs");
+        await using var module = await js.InvokeAsync<IJSObjectReference>("import", "./js/design/image.mjs");
         await module.InvokeVoidAsync("savePng", $"{Editor.Scenario.Name}.png", Drawing);
     }
 }

@@ -11,7 +11,7 @@ namespace GossipLab.Web.Features.Design;
 /// <summary>
 /// The drawing of the cluster. On a wide screen it can be edited; on a phone it is a picture.
 /// </summary>
-public sealed partial class DesignCanvas : IAsyncDisposable
+public sealed partial class DesignCanvas(IJSRuntime js, ISnackbar snackbar) : IAsyncDisposable
 {
     private readonly BrowserObject _view = new("./js/design/canvas.mjs");
     private ElementReference _stage;
@@ -22,12 +22,6 @@ public sealed partial class DesignCanvas : IAsyncDisposable
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
     public TopologyEditor Editor { get; set; } = null!; // Required parameter.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private ISnackbar Snackbar { get; set; } = null!; // Set by dependency injection.
 
     /// <summary>Handles a keyboard shortcut.</summary>
     [JSInvokable]
@@ -86,7 +80,7 @@ public sealed partial class DesignCanvas : IAsyncDisposable
 
     /// <inheritdoc/>
     protected override Task OnAfterRenderAsync(bool firstRender) => firstRender
-        ? _view.CreateAsync(Js, "open", _stage, EditorKey.All.Select(key => key.Chord), _view.ReferenceTo(this))
+        ? _view.CreateAsync(js, "open", _stage, EditorKey.All.Select(key => key.Chord), _view.ReferenceTo(this))
         : Task.CompletedTask;
 
     private static int Coordinate(double value) =>
@@ -107,7 +101,7 @@ public sealed partial class DesignCanvas : IAsyncDisposable
     {
         if (refusal is not null)
         {
-            Snackbar.Add(refusal, Severity.Info);
+            snackbar.Add(refusal, Severity.Info);
         }
     }
 

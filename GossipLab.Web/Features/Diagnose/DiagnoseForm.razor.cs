@@ -4,7 +4,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Diagnose;
 
 /// <summary>The form for logs: files, or pasted lines.</summary>
-public sealed partial class DiagnoseForm
+public sealed partial class DiagnoseForm(IJSRuntime js)
 {
     private ElementReference _files;
     private ElementReference _text;
@@ -17,12 +17,9 @@ public sealed partial class DiagnoseForm
     [Parameter, EditorRequired]
     public EventCallback<IReadOnlyList<LogUpload>> Chosen { get; set; }
 
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
     private Task ShowExampleAsync() => Chosen.InvokeAsync([LogUpload.Example]);
 
-    private async Task OpenAsync() => await Chosen.InvokeAsync(await BrowserLogs.FilesAsync(Js, _files));
+    private async Task OpenAsync() => await Chosen.InvokeAsync(await BrowserLogs.FilesAsync(js, _files));
 
-    private async Task SubmitAsync() => await Chosen.InvokeAsync(await BrowserLogs.TextAsync(Js, _text));
+    private async Task SubmitAsync() => await Chosen.InvokeAsync(await BrowserLogs.TextAsync(js, _text));
 }

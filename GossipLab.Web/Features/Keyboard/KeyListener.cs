@@ -11,7 +11,7 @@ namespace GossipLab.Web.Features.Keyboard;
 public readonly record struct KeyPress(KeyAction Action, NodeId? Node);
 
 /// <summary>Receives the lab's keyboard shortcuts wherever the focus is. Renders nothing.</summary>
-public sealed class KeyListener : ComponentBase, IAsyncDisposable
+public sealed class KeyListener(IJSRuntime js) : ComponentBase, IAsyncDisposable
 {
     /// <summary>
     /// Element id of the panel with the tabs for the node, the log, the messages, the matrix and the rules.
@@ -26,9 +26,6 @@ public sealed class KeyListener : ComponentBase, IAsyncDisposable
     /// <summary>Raised when the key of a shortcut is pressed.</summary>
     [Parameter]
     public EventCallback<KeyPress> Pressed { get; set; }
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     /// <summary>Handles a key pressed in the browser.</summary>
     /// <returns>The id of the panel that the key opens, which then gets the focus; null for other keys.</returns>
@@ -53,7 +50,7 @@ public sealed class KeyListener : ComponentBase, IAsyncDisposable
         if (firstRender)
         {
             var chords = Shortcut.All.Select(shortcut => shortcut.Chord);
-            await _keys.CreateAsync(Js, "create", chords, _keys.ReferenceTo(this));
+            await _keys.CreateAsync(js, "create", chords, _keys.ReferenceTo(this));
         }
     }
 

@@ -7,7 +7,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Lessons;
 
 /// <summary>A printable lesson: the questions on the first pages, the answers on separate pages after them.</summary>
-public sealed partial class LessonHandout
+public sealed partial class LessonHandout(IJSRuntime js)
 {
     private IReadOnlyList<HandoutStep> _steps = [];
 
@@ -17,9 +17,6 @@ public sealed partial class LessonHandout
     /// <summary>The answer of each step; null while the runs are played.</summary>
     [Parameter]
     public IReadOnlyList<HandoutAnswer>? Answers { get; set; }
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     protected override void OnParametersSet()
     {
@@ -38,7 +35,7 @@ public sealed partial class LessonHandout
 
     private async Task PrintAsync()
     {
-        await using var module = await Js.InvokeAsync<IJSObjectReference>("import", "./js/lab/print.mjs");
+        await using var module = await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/print.mjs");
         await module.InvokeVoidAsync("print");
     }
 

@@ -2,6 +2,7 @@ using GossipLab.Web.Labs;
 using GossipLab.Web.Lessons;
 using GossipLab.Web.Lessons.Questions;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -11,7 +12,8 @@ namespace GossipLab.Web.Features.Lessons;
 /// <summary>
 /// The lesson beside a live lab: the question, the run, the comparison of the answers, and the explanation.
 /// </summary>
-public sealed partial class LessonPanel : IDisposable
+public sealed partial class LessonPanel(
+    Visitor visitor, LessonCatalog catalog, JobWatch watch, IJSRuntime js) : IDisposable
 {
     private const string HeadingId = "lesson-step";
     private const string FormId = "lesson-answer";
@@ -46,15 +48,6 @@ public sealed partial class LessonPanel : IDisposable
     [Parameter]
     public EventCallback<int> Answered { get; set; }
 
-    [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private LessonBandService Service { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
     private Dictionary<string, object> FieldParameters =>
         new() { [nameof(AnswerField.Attempt)] = _attempt, [nameof(AnswerField.Lab)] = Lab };
 
@@ -62,12 +55,12 @@ public sealed partial class LessonPanel : IDisposable
 
     public void Dispose()
     {
-        Service.Dispose(); // Each panel has its own.
+        watch.Dispose(); // Each panel has its own.
         _subscription?.Dispose();
     }
 
     protected override void OnInitialized() =>
-        _subscription = Lab.Subscribe(() => InvokeAsync(FollowAsync), Visitor);
+        _subscription = Lab.Subscribe(() => InvokeAsync(FollowAsync), visitor);
 
     protected override async Task OnParametersSetAsync()
     {
@@ -87,7 +80,7 @@ public sealed partial class LessonPanel : IDisposable
         if (_focusTarget is { } id)
         {
             _focusTarget = null;
-            await Js.MoveFocusAsync(id);
+            await js.MoveFocusAsync(id);
         }
     }
 
@@ -96,7 +89,7 @@ public sealed partial class LessonPanel : IDisposable
         _attempt = attempt;
         _error = null;
         _focusTarget = HeadingId;
-        Service.Follow(attempt, () => InvokeAsync(StateHasChanged));
+        attempt.FollowBand(catalog, watch, () => InvokeAsync(StateHasChanged));
         await Lab.RestartAsync(attempt.Scenario, attempt.LabStart);
     }
 

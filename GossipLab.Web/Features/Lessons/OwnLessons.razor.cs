@@ -11,7 +11,7 @@ namespace GossipLab.Web.Features.Lessons;
 /// Lessons that the visitor has opened from files. The files stay in the browser. An invalid file is not opened; its
 /// errors are listed by line.
 /// </summary>
-public sealed partial class OwnLessons
+public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, LessonFiles files)
 {
     private const int MaxFiles = 10;
 
@@ -25,20 +25,11 @@ public sealed partial class OwnLessons
     [Parameter]
     public LessonPath Path { get; set; } = LessonPath.New;
 
-    [Inject]
-    private LessonCatalog Catalog { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private LessonFiles Files { get; set; } = null!; // Set by dependency injection.
-
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         if (firstRender)
         {
-            foreach (var text in await Files.ReadAsync())
+            foreach (var text in await files.ReadAsync())
             {
                 // A file that was valid may be rejected by a newer server. Such a lesson is not shown.
                 if (await ImportAsync(text) is { Lesson: { } lesson })
@@ -71,7 +62,7 @@ public sealed partial class OwnLessons
             {
                 // The file is stored before it is shown, because the visitor may close the page as soon as the lesson
                 // is visible.
-                await Files.SaveAsync(text, FormerOf(lesson)?.File);
+                await files.SaveAsync(text, FormerOf(lesson)?.File);
                 Put(lesson);
             }
         }
@@ -87,7 +78,7 @@ public sealed partial class OwnLessons
 
     private async Task<(IReadOnlyList<LessonError> Errors, Lesson? Lesson)> ImportAsync(string text)
     {
-        var (errors, lesson) = await Runs.AnswerAsync(_ => (Catalog.Imported.Import(text, out var read), read));
+        var (errors, lesson) = await runs.AnswerAsync(_ => (catalog.Imported.Import(text, out var read), read));
         return lesson is null || FormerOf(lesson) is not null || _lessons.Count < MaxFiles
             ? (errors, lesson) : ([new LessonError(1, LessonText.Own.TooMany(MaxFiles))], null);
     }
@@ -109,7 +100,7 @@ public sealed partial class OwnLessons
 
     private async Task ForgetAsync()
     {
-        await Files.DeleteAllAsync();
+        await files.DeleteAllAsync();
         _lessons.Clear();
     }
 }

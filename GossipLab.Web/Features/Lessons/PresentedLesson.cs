@@ -2,6 +2,7 @@ using GossipLab.Web.Labs;
 using GossipLab.Web.Lessons;
 using GossipLab.Web.Lessons.Questions;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Lessons;
 
@@ -15,18 +16,20 @@ public sealed class PresentedLesson : IPresentable
     private readonly Lock _gate = new();
     private readonly Lesson _lesson;
     private readonly Lab _lab;
-    private readonly LessonBandService _service;
+    private readonly LessonCatalog _catalog;
+    private readonly JobWatch _watch;
     private LessonAttempt _attempt = null!; // Set by Prepare.
 
     /// <summary>Creates the presentation of a lesson.</summary>
     /// <param name="lesson">The lesson.</param>
     /// <param name="lab">The lab that shows the runs.</param>
-    /// <param name="service">Plays the runs with other seeds.</param>
+    /// <param name="catalog">Stores the results of runs with other seeds.</param>
+    /// <param name="watch">Watches the runs with other seeds.</param>
     /// <param name="index">The index of the first step, from 0.</param>
-    public PresentedLesson(Lesson lesson, Lab lab, LessonBandService service, int index)
+    public PresentedLesson(Lesson lesson, Lab lab, LessonCatalog catalog, JobWatch watch, int index)
     {
         ArgumentNullException.ThrowIfNull(lesson);
-        (_lesson, _lab, _service) = (lesson, lab, service);
+        (_lesson, _lab, _catalog, _watch) = (lesson, lab, catalog, watch);
         Prepare(Math.Clamp(index, 0, lesson.Steps.Count - 1));
     }
 
@@ -121,7 +124,7 @@ public sealed class PresentedLesson : IPresentable
             _attempt = attempt;
             Slide = slide with { Answer = attempt.AnswerText, Explanation = attempt.Explanation };
             Notes = NotesOf(attempt, Slide);
-            _service.Follow(attempt, NotifyChanged); // Runs while the audience thinks.
+            attempt.FollowBand(_catalog, _watch, NotifyChanged); // Runs while the audience thinks.
         }
     }
 

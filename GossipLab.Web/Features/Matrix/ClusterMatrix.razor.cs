@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Components;
 namespace GossipLab.Web.Features.Matrix;
 
 /// <summary>The belief matrix of a cluster. It is read again when time passes, one read at a time.</summary>
-public sealed partial class ClusterMatrix
+public sealed partial class ClusterMatrix(TimeProvider time)
 {
     // For 1,000 nodes one read copies a million beliefs; four reads a second would slow down the run.
     private const int MaxAtOnce = 200;
@@ -43,9 +43,6 @@ public sealed partial class ClusterMatrix
     [Parameter]
     public EventCallback<MatrixChoice> CellChosen { get; set; }
 
-    [Inject]
-    private TimeProvider Time { get; set; } = null!; // Set by dependency injection.
-
     protected override async Task OnParametersSetAsync()
     {
         var wanted = View;
@@ -68,13 +65,13 @@ public sealed partial class ClusterMatrix
             _isReading = false;
         }
 
-        (_read, _readAt) = (wanted, Time.GetTimestamp());
+        (_read, _readAt) = (wanted, time.GetTimestamp());
         Draw();
     }
 
     private bool IsTooSoon => _read is not null && View.Nodes > MaxAtOnce
         && View is not LabView { Status: not LabStatus.Live }
-        && Time.GetElapsedTime(_readAt) < LargeEvery;
+        && time.GetElapsedTime(_readAt) < LargeEvery;
 
     private void Draw()
     {

@@ -9,7 +9,7 @@ namespace GossipLab.Web.Features.Matrix;
 /// <summary>
 /// The matrix of what nodes believe about each other, for simulated and real nodes, with keyboard navigation.
 /// </summary>
-public sealed partial class MatrixPanel : IAsyncDisposable
+public sealed partial class MatrixPanel(IJSRuntime js) : IAsyncDisposable
 {
     private const int MaxDisputes = 4;
 
@@ -40,9 +40,6 @@ public sealed partial class MatrixPanel : IAsyncDisposable
     /// <summary>Raised when a cell was selected.</summary>
     [Parameter]
     public EventCallback<MatrixChoice> CellChosen { get; set; }
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     private string TableClass => (Grid.Columns.Count > MaxWide ? "dense" : "")
         + (Grid.Names.Labels.Any(name => name.Length > MaxLevelName) ? " named" : "");
@@ -85,7 +82,7 @@ public sealed partial class MatrixPanel : IAsyncDisposable
     {
         if (firstRender)
         {
-            await _walk.CreateAsync(Js, "create", _table, _walk.ReferenceTo(this));
+            await _walk.CreateAsync(js, "create", _table, _walk.ReferenceTo(this));
         }
     }
 }

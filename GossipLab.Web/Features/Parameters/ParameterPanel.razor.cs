@@ -8,7 +8,7 @@ namespace GossipLab.Web.Features.Parameters;
 /// <summary>
 /// The settings of the run. Changes take effect when they are applied. Errors are shown beside the fields.
 /// </summary>
-public sealed partial class ParameterPanel
+public sealed partial class ParameterPanel(LabLimits limits)
 {
     private ParameterDraft _draft = null!; // Made before the first render.
     private int _draftedEpoch;
@@ -25,9 +25,6 @@ public sealed partial class ParameterPanel
     /// <summary>Raised when the settings are applied; the run then restarts.</summary>
     [Parameter]
     public EventCallback<Scenario> Applied { get; set; }
-
-    [Inject]
-    private LabLimits Limits { get; set; } = null!; // Set by the framework before first use.
 
     protected override void OnParametersSet()
     {
@@ -63,7 +60,7 @@ public sealed partial class ParameterPanel
 
     private void Undo()
     {
-        _draft = new ParameterDraft(Scenario, Limits);
+        _draft = new ParameterDraft(Scenario, limits);
         _isStale = true;
     }
 

@@ -1,5 +1,6 @@
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Visitors;
 
 namespace GossipLab.Web.Features.Presenter;
 
@@ -32,6 +33,9 @@ public sealed class Presentation(Lab lab, IPresentable talk, TimeProvider time)
     /// <summary>Time since the timer was started.</summary>
     public TimeSpan Elapsed => time.GetElapsedTime(StartedAt);
 
+    /// <summary>Calls back when the lab, the content or the screen changes, until the result is disposed.</summary>
+    public IDisposable Subscribe(Func<Task> changed, Visitor visitor) => new Subscription(this, changed, visitor);
+
     /// <summary>Restarts the timer.</summary>
     public void RestartClock()
     {
@@ -56,6 +60,29 @@ public sealed class Presentation(Lab lab, IPresentable talk, TimeProvider time)
             _ => lab.View.Status is LabStatus.Live or LabStatus.Parked
                 ? lab.PauseAsync().AsTask() : lab.PlayAsync().AsTask(),
         };
+    }
+
+    private sealed class Subscription : IDisposable
+    {
+        private readonly Presentation _presentation;
+        private readonly EventHandler _changed;
+        private readonly IDisposable _toLab;
+
+        public Subscription(Presentation presentation, Func<Task> changed, Visitor visitor)
+        {
+            _presentation = presentation;
+            _changed = (_, _) => _ = changed();
+            presentation.Changed += _changed;
+            presentation.Talk.Changed += _changed;
+            _toLab = presentation.Lab.Subscribe(changed, visitor);
+        }
+
+        public void Dispose()
+        {
+            _toLab.Dispose();
+            _presentation.Changed -= _changed;
+            _presentation.Talk.Changed -= _changed;
+        }
     }
 }
 

@@ -5,7 +5,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Presenter;
 
 /// <summary>The duration of a presentation. The browser counts; each window starts from the server's time.</summary>
-public sealed partial class PresentationTimer : IAsyncDisposable
+public sealed partial class PresentationTimer(IJSRuntime js) : IAsyncDisposable
 {
     private ElementReference _clock;
     private readonly BrowserObject _count = new("./js/lab/talk-clock.mjs");
@@ -13,9 +13,6 @@ public sealed partial class PresentationTimer : IAsyncDisposable
 
     [Parameter, EditorRequired]
     public Presentation Presentation { get; set; } = null!; // Required parameter.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     public async ValueTask DisposeAsync()
     {
@@ -30,7 +27,7 @@ public sealed partial class PresentationTimer : IAsyncDisposable
         if (_counted != Presentation.StartedAt)
         {
             _counted = Presentation.StartedAt;
-            await _count.CreateAsync(Js, "count", _clock, Presentation.Elapsed.TotalMilliseconds);
+            await _count.CreateAsync(js, "count", _clock, Presentation.Elapsed.TotalMilliseconds);
         }
     }
 

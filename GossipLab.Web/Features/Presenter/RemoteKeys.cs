@@ -5,7 +5,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Presenter;
 
 /// <summary>Receives the keys of a presenter's remote, wherever the focus is. Renders nothing.</summary>
-public sealed class RemoteKeys : ComponentBase, IAsyncDisposable
+public sealed class RemoteKeys(IJSRuntime js) : ComponentBase, IAsyncDisposable
 {
     private static readonly Dictionary<string, RemoteAction> Acts = new(StringComparer.Ordinal)
     {
@@ -26,9 +26,6 @@ public sealed class RemoteKeys : ComponentBase, IAsyncDisposable
     [Parameter]
     public EventCallback Ready { get; set; }
 
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
     /// <summary>Handles a key pressed in the browser.</summary>
     [JSInvokable]
     public Task KeyPressed(string chord, int? node) =>
@@ -40,7 +37,7 @@ public sealed class RemoteKeys : ComponentBase, IAsyncDisposable
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (firstRender && await _keys.CreateAsync(Js, "create", Acts.Keys, _keys.ReferenceTo(this)))
+        if (firstRender && await _keys.CreateAsync(js, "create", Acts.Keys, _keys.ReferenceTo(this)))
         {
             await Ready.InvokeAsync();
         }

@@ -6,7 +6,7 @@ using MudBlazor;
 namespace GossipLab.Web.Features.Scenarios;
 
 /// <summary>Shows a link to a run, selected for copying.</summary>
-public sealed partial class ShareDialog
+public sealed partial class ShareDialog(IJSRuntime js)
 {
     private string _status = "";
 
@@ -21,9 +21,6 @@ public sealed partial class ShareDialog
     [CascadingParameter]
     private IMudDialogInstance Dialog { get; set; } = null!; // A dialog is always shown by its provider.
 
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by the framework before first use.
-
     private async Task CopyAsync(string link) =>
-        _status = await Js.CopyAsync(link) ? ScenarioText.Copied : ScenarioText.NotCopied;
+        _status = await js.CopyAsync(link) ? ScenarioText.Copied : ScenarioText.NotCopied;
 }

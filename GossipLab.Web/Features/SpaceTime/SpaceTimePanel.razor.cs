@@ -10,7 +10,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.SpaceTime;
 
 /// <summary>The space-time diagram: nodes as lines, messages between them, and causes and effects of events.</summary>
-public sealed partial class SpaceTimePanel : IAsyncDisposable
+public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IAsyncDisposable
 {
     private const string SelectCall = "select";
 
@@ -39,12 +39,6 @@ public sealed partial class SpaceTimePanel : IAsyncDisposable
     /// <summary>Raised when the visitor selects a time at which to show the run.</summary>
     [Parameter]
     public EventCallback<Instant> MomentChosen { get; set; }
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     private string Hint => _run.Recorder.DiscardedCount > 0
         ? SpaceTimeText.Latest(Numbers.Of(_count), Numbers.Of(_run.Recorder.DiscardedCount)) : SpaceTimeText.Hint;
@@ -76,7 +70,7 @@ public sealed partial class SpaceTimePanel : IAsyncDisposable
     {
         if (firstRender)
         {
-            _feed = new SpaceTimeFeed(Js);
+            _feed = new SpaceTimeFeed(js);
             await _feed.OpenAsync(_canvas, this);
             await FollowAsync();
         }
@@ -99,7 +93,7 @@ public sealed partial class SpaceTimePanel : IAsyncDisposable
             do
             {
                 followed = View;
-                await Runs.PlayAsync(
+                await runs.PlayAsync(
                     goesOn => !feed.IsOpen || _run.Follow(followed, goesOn), () => followed = View);
                 await feed.SendAsync(_run, followed);
             }

@@ -11,7 +11,7 @@ namespace GossipLab.Web.Features.Stage;
 /// The stage of a cluster. The browser draws it from the frames of its session; this component creates it, marks the
 /// selected nodes and handles clicks.
 /// </summary>
-public sealed partial class StageHost : IAsyncDisposable
+public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
 {
     private const double ZoomFactor = 1.4;
 
@@ -67,9 +67,6 @@ public sealed partial class StageHost : IAsyncDisposable
     [Parameter]
     public RenderFragment? ChildContent { get; set; }
 
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
-
     private string SummaryId => $"stage-summary-{Session.WatchId}";
 
     public ValueTask DisposeAsync() => _bridge?.DisposeAsync() ?? default;
@@ -102,7 +99,7 @@ public sealed partial class StageHost : IAsyncDisposable
         {
             Shown = () => Session.BeginAsync().AsTask(),
         });
-        _isDrawn = await _bridge.BeginAsync(Js, _root, _frame, new StageFeed(Session.WatchId, StageHub.Route, IsStill));
+        _isDrawn = await _bridge.BeginAsync(js, _root, _frame, new StageFeed(Session.WatchId, StageHub.Route, IsStill));
         if (!_isDrawn)
         {
             _isUnavailable = true;

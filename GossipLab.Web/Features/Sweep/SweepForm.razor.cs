@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Components.Routing;
 namespace GossipLab.Web.Features.Sweep;
 
 /// <summary>The form for a sweep; it can also open a sweep file.</summary>
-public sealed partial class SweepForm : IDisposable
+public sealed partial class SweepForm(NavigationManager navigation) : IDisposable
 {
     private SweepDraft _draft = new();
     private SweepPlan? _taken;
@@ -24,16 +24,13 @@ public sealed partial class SweepForm : IDisposable
     [Parameter]
     public SweepPlan? Shown { get; set; }
 
-    [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by the framework before first use.
-
     /// <inheritdoc/>
-    public void Dispose() => Navigation.LocationChanged -= OnLocationChanged;
+    public void Dispose() => navigation.LocationChanged -= OnLocationChanged;
 
     protected override void OnInitialized()
     {
-        Read(Navigation.Uri);
-        Navigation.LocationChanged += OnLocationChanged;
+        Read(navigation.Uri);
+        navigation.LocationChanged += OnLocationChanged;
     }
 
     protected override void OnParametersSet()

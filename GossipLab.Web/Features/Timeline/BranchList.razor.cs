@@ -12,7 +12,7 @@ using Microsoft.AspNetCore.Components.Web;
 namespace GossipLab.Web.Features.Timeline;
 
 /// <summary>The branches of a run, on the same scale as the timeline above.</summary>
-public sealed partial class BranchList : IDisposable
+public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 {
     private const int MaxDrawn = 6;
     private static readonly TimeSpan MaxSearchTime = TimeSpan.FromSeconds(10);
@@ -41,9 +41,6 @@ public sealed partial class BranchList : IDisposable
     /// <summary>Returns the description of an event.</summary>
     [Parameter, EditorRequired]
     public Func<TraceEntry, string> Describe { get; set; } = null!; // Required of every user.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
 
     // The displayed branch is always included.
     private List<BranchView> Drawn =>
@@ -86,7 +83,7 @@ public sealed partial class BranchList : IDisposable
         StateHasChanged();
         var start = Stopwatch.GetTimestamp();
         var until = pair.Branch.Edge > pair.ParentEdge ? pair.Branch.Edge : pair.ParentEdge;
-        var found = await Runs.AnswerAsync(isCancelled => RunDifference.Find(
+        var found = await runs.AnswerAsync(isCancelled => RunDifference.Find(
             pair.Run, pair.ParentRun, pair.Branch.ForkedAt, until,
             () => !isCancelled() && Stopwatch.GetElapsedTime(start) < MaxSearchTime), _gone.Token);
         _isComparing = false;

@@ -10,7 +10,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Timeline;
 
 /// <summary>The timeline of a run with its events. The displayed moment can be moved.</summary>
-public sealed partial class TimelinePanel : IAsyncDisposable
+public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
 {
     private const int MaxPins = 40;
 
@@ -35,9 +35,6 @@ public sealed partial class TimelinePanel : IAsyncDisposable
     /// <summary>Returns the description of an event.</summary>
     [Parameter, EditorRequired]
     public Func<TraceEntry, string> Describe { get; set; } = null!; // Required of every user.
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by the framework before first use.
 
     private string Position => TimelineText.At(TimeText.Of(View.Now), TimeText.Of(View.Timeline.Branch.Edge));
 
@@ -73,7 +70,7 @@ public sealed partial class TimelinePanel : IAsyncDisposable
     {
         if (firstRender)
         {
-            await _hand.CreateAsync(Js, "create", _track, _hand.ReferenceTo(this));
+            await _hand.CreateAsync(js, "create", _track, _hand.ReferenceTo(this));
         }
     }
 

@@ -12,7 +12,7 @@ namespace GossipLab.Web.Features.Why;
 /// <summary>
 /// A question about the run, the explanation as a drawing and a list, and changes that would have altered the result.
 /// </summary>
-public sealed partial class WhyDialog : IDisposable
+public sealed partial class WhyDialog(VisitorRuns runs) : IDisposable
 {
     private WhyRun _run = null!; // Set before the first render.
     private string? _error;
@@ -27,9 +27,6 @@ public sealed partial class WhyDialog : IDisposable
     /// <summary>Returns the address of a run, or null if the scenario is too long for an address.</summary>
     [Parameter, EditorRequired]
     public Func<Scenario, Instant, string?> LinkTo { get; set; } = null!; // Required parameter.
-
-    [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
 
     [CascadingParameter]
     private IMudDialogInstance Dialog { get; set; } = null!; // Set by the dialog provider.
@@ -53,7 +50,7 @@ public sealed partial class WhyDialog : IDisposable
     private Task AnswerAsync(WhyMoment moment, CauseQuestion question)
     {
         _error = null;
-        _run = new WhyRun(Runs, moment, question, () => _ = InvokeAsync(StateHasChanged));
+        _run = new WhyRun(runs, moment, question, () => _ = InvokeAsync(StateHasChanged));
         return _run.AnswerAsync();
     }
 

@@ -9,7 +9,7 @@ namespace GossipLab.Web.Lessons.Questions;
 /// The field in which a learner draws a curve: in one stroke of a mouse, pen or finger, or point by point with the
 /// arrow keys.
 /// </summary>
-public sealed partial class CurveField : IAsyncDisposable
+public sealed partial class CurveField(IJSRuntime js) : IAsyncDisposable
 {
     private const double Steps = 100;
 
@@ -22,9 +22,6 @@ public sealed partial class CurveField : IAsyncDisposable
 
     /// <inheritdoc/>
     public override LessonAnswer? Answer => _isDrawn ? new LessonAnswer([.. _heights]) : null;
-
-    [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
 
     // A hundredth of the maximum, rounded to a whole number if the maximum is above 1.
     private double Step => _plot.Max > 1 ? Math.Max(1, Math.Round(_plot.Max / Steps)) : _plot.Max / Steps;
@@ -47,7 +44,7 @@ public sealed partial class CurveField : IAsyncDisposable
         {
             try
             {
-                _module = await Js.InvokeAsync<IJSObjectReference>("import", "./js/lab/curve-drawing.mjs");
+                _module = await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/curve-drawing.mjs");
                 if (!_isGone)
                 {
                     await _module.InvokeVoidAsync("attach", _field);

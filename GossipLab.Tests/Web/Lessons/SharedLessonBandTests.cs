@@ -1,11 +1,10 @@
 using GossipLab.Tests.Web.Scheduling;
-using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Lessons;
 
 namespace GossipLab.Tests.Web.Lessons;
 
 /// <summary>The answers with other seeds, which all learners share.</summary>
-public sealed class LessonBandServiceTests : IDisposable
+public sealed class SharedLessonBandTests : IDisposable
 {
     private readonly SchedulerRig _server = new();
 
@@ -29,8 +28,8 @@ public sealed class LessonBandServiceTests : IDisposable
     {
         var bands = new List<LessonBand>();
         var isComplete = new TaskCompletionSource();
-        using var service = new LessonBandService(catalog, _server.Runs);
-        service.Follow(attempt, () =>
+        using var watch = _server.Runs.CreateWatch();
+        attempt.FollowBand(catalog, watch, () =>
         {
             bands.Add(attempt.Band);
             if (attempt.Band.Answers.Count == LessonBand.Seeds)
