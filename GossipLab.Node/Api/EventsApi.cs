@@ -45,9 +45,6 @@ public sealed class EventsApi
         host.EventReported += OnEvent;
     }
 
-    /// <summary>Current number of listeners.</summary>
-    public int Listeners => _listeners.Count;
-
     /// <summary>Adds the route of the event stream.</summary>
     /// <param name="routes">Builder that receives the route.</param>
     public void Map(IEndpointRouteBuilder routes) => routes.MapGet(Path, (Delegate)StreamAsync).WithName("GetEvents")

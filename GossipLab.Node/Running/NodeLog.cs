@@ -33,9 +33,6 @@ internal static partial class NodeLog
     [LoggerMessage(13, LogLevel.Information, "Writing the state to disk works again")]
     public static partial void KeepsAgain(ILogger log);
 
-    [LoggerMessage(8, LogLevel.Information, "Leaving the cluster")]
-    public static partial void Leaves(ILogger log);
-
     [LoggerMessage(9, LogLevel.Information, "{Subject} is {State} (incarnation {Incarnation}; {Rule})")]
     public static partial void Believes(
         ILogger log, string? subject, MemberState state, long incarnation, string rule);

@@ -33,9 +33,6 @@ public sealed class RequestGate(NodeSettings settings, RequestSigner? signer, Ti
     /// <summary>Number of rejected requests.</summary>
     public long Refused => Interlocked.Read(ref _refused);
 
-    /// <summary>Number of bytes in the bodies of all current requests.</summary>
-    public long HeldBytes => Interlocked.Read(ref _held);
-
     /// <summary>
     /// Authorizes a client that sets the value, with a token or a signature. Writes an error response if it is
     /// rejected.

@@ -6,7 +6,7 @@ using GossipLab.Core.Simulation.Checkpoints;
 namespace GossipLab.Web.Labs;
 
 /// <summary>Stores the latest events of a run for captions.</summary>
-public sealed class LatestEvents : IRewindable, IMessageObserver
+public sealed class LatestEvents : IRewindable
 {
     // Nodes that learn a value in shorter succession are counted together, as the steps of the curve show them.
     private static readonly TimeSpan MaxGapOfLearners = TimeSpan.FromMilliseconds(250);
@@ -50,16 +50,12 @@ public sealed class LatestEvents : IRewindable, IMessageObserver
     /// <summary>The moment when this command was applied.</summary>
     public Instant CommandAt { get; private set; }
 
-    /// <summary>The last message that was lost in the network since <see cref="Clear"/>.</summary>
-    public (Flight Flight, Message Message, LossReason Reason)? Loss { get; private set; }
-
     /// <summary>Removes the stored events.</summary>
     public void Clear()
     {
         _hasNewLearner = false;
         Report = null;
         Command = null;
-        Loss = null;
     }
 
     /// <inheritdoc/>
@@ -87,25 +83,6 @@ public sealed class LatestEvents : IRewindable, IMessageObserver
         {
             Report = (stamp.Node, what, stamp.At);
         }
-    }
-
-    /// <inheritdoc/>
-    public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
-    {
-        if (reason is LossReason.Network or LossReason.Partition or LossReason.Cut)
-        {
-            Loss = (flight, message, reason);
-        }
-    }
-
-    /// <inheritdoc/>
-    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
-    {
-    }
-
-    /// <inheritdoc/>
-    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message)
-    {
     }
 
     /// <inheritdoc/>

@@ -152,16 +152,6 @@ public sealed class SweepArchive : IDisposable
         return list;
     }
 
-    /// <summary>Deletes a sweep and its runs.</summary>
-    /// <param name="id">The id of the sweep; an unknown id is ignored.</param>
-    public void Delete(string id)
-    {
-        lock (_turn)
-        {
-            Run("DELETE FROM runs WHERE sweep = $id; DELETE FROM sweeps WHERE id = $id", ("$id", id));
-        }
-    }
-
     /// <inheritdoc/>
     public void Dispose() => _connection.Dispose();
 

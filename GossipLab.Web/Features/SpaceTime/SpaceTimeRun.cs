@@ -22,9 +22,6 @@ public sealed class SpaceTimeRun
     /// <summary>Number of times the simulation was restarted.</summary>
     public int RestartCount { get; private set; }
 
-    /// <summary>The current simulated time.</summary>
-    public Instant Now => _cluster?.Now ?? Instant.Zero;
-
     /// <summary>Plays the simulation up to the current event of a lab.</summary>
     /// <param name="view">The view of the lab.</param>
     /// <param name="goesOn">Returns whether to continue; called every 500 events.</param>

@@ -4,7 +4,7 @@ using GossipLab.Core.Simulation.Causes;
 namespace GossipLab.Web.Features.Why;
 
 /// <summary>A box of the cause graph.</summary>
-internal sealed record PlotBox(int Id, CauseForm Form, string Mark, string Title)
+internal sealed record PlotBox(int Id, string Mark, string Title)
 {
     /// <summary>The lines of text in the box.</summary>
     public required IReadOnlyList<string> Lines { get; init; }
@@ -113,7 +113,7 @@ internal sealed class CausePlot
     {
         if (!_boxes.TryGetValue(node.Id, out var box))
         {
-            box = new PlotBox(node.Id, node.Form, MarkOf(node), text) { Lines = Wrap(text) };
+            box = new PlotBox(node.Id, MarkOf(node), text) { Lines = Wrap(text) };
             _boxes.Add(node.Id, box);
         }
 

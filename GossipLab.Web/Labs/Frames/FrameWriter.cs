@@ -9,9 +9,6 @@ public sealed class FrameWriter
     private byte[] _bytes = new byte[1024];
     private int _length;
 
-    /// <summary>Number of bytes written.</summary>
-    public int Length => _length;
-
     /// <summary>Removes all written bytes.</summary>
     public void Clear() => _length = 0;
 

@@ -8,8 +8,7 @@ namespace GossipLab.Web.RealClusters.SimulatedBaseline;
 /// </summary>
 /// <param name="From">Only 5 % of the runs are faster.</param>
 /// <param name="To">Only 5 % of the runs are slower.</param>
-/// <param name="Runs">Number of simulated runs.</param>
-public sealed record ExpectedDetection(TimeSpan From, TimeSpan To, int Runs)
+public sealed record ExpectedDetection(TimeSpan From, TimeSpan To)
 {
     // A death is counted from the last answer of the member, and the others are asked in turn.
     private static readonly TimeSpan Uncertainty = TimeSpan.FromSeconds(1);
@@ -28,7 +27,7 @@ public sealed record ExpectedDetection(TimeSpan From, TimeSpan To, int Runs)
         var slowest = band.Points.Where(point => point.Low == all).Select(point => (TimeSpan?)point.After)
             .FirstOrDefault();
         return all > 0 && slowest is { } to
-            ? new ExpectedDetection(band.Points.First(point => point.High == all).After, to, band.Runs) : null;
+            ? new ExpectedDetection(band.Points.First(point => point.High == all).After, to) : null;
     }
 
     /// <summary>
