@@ -28,8 +28,9 @@ public sealed partial class LanguageTests
     public void Texts_on_screen_use_standard_terms()
     {
         var texts = from file in SourceFile.Of("GossipLab.Web")
-                    where file.Path.EndsWith("Text.cs")
-                    from token in file.Syntax.DescendantTokens()
+                    from type in file.Types
+                    where NameOf(type).EndsWith("Text")
+                    from token in type.DescendantTokens()
                     where token.Kind() is SyntaxKind.StringLiteralToken or SyntaxKind.InterpolatedStringTextToken
                     from match in RetiredTerms().Matches(token.Text)
                     select $"{file.At(token.Parent!)} {match.Value}"; // A token of a file has a parent.
