@@ -1,4 +1,4 @@
-using GossipLab.Web.Shell;
+using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 

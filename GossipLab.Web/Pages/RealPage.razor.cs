@@ -60,7 +60,7 @@ public sealed partial class RealPage(
     private static string AddressOf(RealCluster cluster) => $"{PageRoutes.Real}?c={cluster.Id}";
 
     private static string Describe(RealCluster cluster) =>
-        LaunchText.Title(cluster.Options.Nodes, KindText.Of(cluster.Options.Kind));
+        LaunchText.Title(cluster.Options.Nodes, ProcessText.KindOf(cluster.Options.Kind));
 
     private async Task AttachAsync(WatchRequest request)
     {

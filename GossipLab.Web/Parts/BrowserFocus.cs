@@ -6,21 +6,18 @@ namespace GossipLab.Web.Parts;
 /// <summary>Moves the keyboard focus in the visitor's browser.</summary>
 internal static class BrowserFocus
 {
-    /// <summary>The path of the JavaScript module.</summary>
-    public const string Module = "./js/lab/focus.mjs";
+    private const string Module = "./js/lab/focus.mjs";
 
     /// <summary>
     /// Moves the focus to the next part of an article and scrolls it into view, unless the focus is elsewhere on the
     /// page.
     /// </summary>
-    public static Task MoveFocusAsync(this IJSRuntime js, string id) => CallModuleAsync(js, "follow", id);
-
-    private static async Task CallModuleAsync(IJSRuntime js, string function, string id)
+    public static async Task MoveFocusAsync(this IJSRuntime js, string id)
     {
         try
         {
             await using var focus = await js.InvokeAsync<IJSObjectReference>("import", Module);
-            await focus.InvokeVoidAsync(function, $"#{id}");
+            await focus.InvokeVoidAsync("follow", $"#{id}");
         }
         catch (Exception error) when (BrowserObjects.IsPageClosed(error))
         {

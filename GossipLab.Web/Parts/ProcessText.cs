@@ -1,4 +1,5 @@
 using GossipLab.Web.Clusters;
+using GossipLab.Web.RealClusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Parts;
@@ -41,4 +42,12 @@ internal static class ProcessText
             yield return UiText.Nodes.ForgottenBy(node.NotListing);
         }
     }
+
+    /// <summary>Returns the text for a kind, for example <c>processes</c>.</summary>
+    public static string KindOf(NodeKind kind) => kind switch
+    {
+        NodeKind.Processes => UiText.Real.Processes.ToLowerInvariant(),
+        NodeKind.InProcess => UiText.Real.InProcess.ToLowerInvariant(),
+        _ => UiText.Real.Watched,
+    };
 }

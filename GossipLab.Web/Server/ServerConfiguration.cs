@@ -3,6 +3,9 @@ namespace GossipLab.Web.Server;
 /// <summary>Reads <see cref="ServerOptions"/> from flags, environment variables and appsettings.json.</summary>
 internal static class ServerConfiguration
 {
+    private const string DefaultAddress = "http://localhost:5080";
+    private static readonly string[] AddressSettings = ["urls", "http_ports", "https_ports"];
+
     /// <summary>The exit code of the program when a setting is invalid.</summary>
     public const int WrongSetting = 2;
 
@@ -54,13 +57,24 @@ internal static class ServerConfiguration
         return error ?? options.Teacher.FindError() ?? WorkerServices.FindError(options);
     }
 
+    /// <summary>Uses the addresses from the configuration, or http://localhost:5080 if none are set.</summary>
+    public static void UseConfiguredAddresses(this IWebHostBuilder host, IConfiguration configuration)
+    {
+        var isTold = configuration.GetSection("Kestrel:Endpoints").Exists()
+            || Array.Exists(AddressSettings, name => !string.IsNullOrEmpty(configuration[name]));
+        if (!isTold)
+        {
+            host.UseUrls(DefaultAddress);
+        }
+    }
+
     // The configuration provider ignores a flag without a value, so "--public" is replaced by "--public=true".
     private static IEnumerable<string> Complete(string[] arguments) => arguments.Select((argument, index) =>
         ServerSetting.All.Any(setting => setting.IsSwitch && setting.Flag == argument)
         && (index + 1 == arguments.Length || arguments[index + 1].StartsWith("--", StringComparison.Ordinal))
             ? $"{argument}=true" : argument);
 
-    // A flag with a colon is a configuration key that any component may use, such as --Logging:LogLevel:Default.
+    // A flag with a colon is a configuration key that any component may use, such as --Logging:LogLevel:DefaultAddress.
     private static string? FindUnknownFlag(string argument)
     {
         var flag = argument.Split('=')[0];

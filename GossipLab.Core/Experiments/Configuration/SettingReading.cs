@@ -167,12 +167,12 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         string? why;
         if (key.IsDuration)
         {
-            if (EntryDuration.TryRead(entry, Syntax, allowsNumbers, out var span, out why))
+            if (EntryValue.TryReadDuration(entry, Syntax, allowsNumbers, out var span, out why))
             {
                 return span;
             }
         }
-        else if (EntryCount.TryRead(entry, Syntax, found.Program, out var count, out why))
+        else if (EntryValue.TryReadCount(entry, Syntax, found.Program, out var count, out why))
         {
             return count;
         }

@@ -39,17 +39,17 @@ public sealed class SpeedTests
     [InlineData(31.4, "31 s of protocol = 1 s here")]
     [InlineData(4321, "4320 s of protocol = 1 s here")]
     public void The_relation_uses_a_number_of_at_least_one(double speed, string expected) =>
-        Assert.Equal(expected, SpeedText.Relation(speed));
+        Assert.Equal(expected, PlaybackText.Relation(speed));
 
     [Fact]
     public void A_speed_limited_by_the_processor_is_marked()
     {
         var view = new LabView { Status = LabStatus.Live, IsCpuLimited = true, CurrentSpeed = 3.14 };
 
-        Assert.Equal("limited by CPU, 3.1x", SpeedText.Of(view));
+        Assert.Equal("limited by CPU, 3.1x", PlaybackText.SpeedOf(view));
     }
 
     [Fact]
     public void A_paused_run_has_no_speed() =>
-        Assert.Equal("paused", SpeedText.Of(new LabView { Status = LabStatus.Paused, CurrentSpeed = 1 }));
+        Assert.Equal("paused", PlaybackText.SpeedOf(new LabView { Status = LabStatus.Paused, CurrentSpeed = 1 }));
 }

@@ -1,4 +1,3 @@
-using GossipLab.Core.Primitives;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Labs;
 

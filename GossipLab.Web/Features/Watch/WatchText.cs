@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Simulation;
+using GossipLab.Web.RealClusters;
 
 namespace GossipLab.Web.Features.Watch;
 
@@ -96,6 +97,29 @@ internal static class WatchText
         string.Create(CultureInfo.InvariantCulture, $"and {count:N0} more, see the members below");
 
     public static string LogProblem(string address, string problem) => $"No log from {address}: {problem}.";
+
+    /// <summary>Returns one short sentence per fact, and whether it needs attention.</summary>
+    public static IEnumerable<(string Text, bool IsUnusual)> HealthOf(RealClusterView view)
+    {
+        var health = view.Health;
+        if (view.Options.Watched is { UsesSwim: true } && view.ObservedNodes > 0)
+        {
+            yield return (Refutations(
+                health.Refutations, health.MostRefuting is { } most ? view.Names.Of(most) : null),
+                health.Refutations > 0);
+        }
+
+        if (health.Versions.Count > 0)
+        {
+            yield return (Versions(health.Versions), health.Versions.Count > 1);
+        }
+
+        foreach (var (member, address) in health.OtherAddresses.Take(1))
+        {
+            yield return (OtherAddress(
+                view.Names.Of(member), view.NodeRows[member.Index].Address ?? "", address), true);
+        }
+    }
 }
 
 /// <summary>The test ids of the state of a watched cluster.</summary>

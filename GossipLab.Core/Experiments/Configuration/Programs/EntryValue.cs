@@ -5,13 +5,14 @@ using GossipLab.Core.Experiments.Configuration.Syntax;
 namespace GossipLab.Core.Experiments.Configuration.Programs;
 
 /// <summary>
-/// Parses a value as a duration: a Go duration text or, where Go decodes numbers, a number of nanoseconds.
+/// Parses the value of an entry. A duration is a Go duration text or, where Go decodes numbers, a number of
+/// nanoseconds. A count is a whole number; Consul also accepts a fraction, and drops it.
 /// </summary>
-internal static class EntryDuration
+internal static class EntryValue
 {
     private const long MinNanoseconds = 1_000_000;
 
-    public static bool TryRead(
+    public static bool TryReadDuration(
         ConfigurationEntry entry, ConfigurationSyntax syntax, bool allowsNumbers, out TimeSpan span,
         [NotNullWhen(false)] out string? why)
     {
@@ -40,6 +41,30 @@ internal static class EntryDuration
         else
         {
             span = TimeSpan.FromTicks(nanoseconds / 100);
+        }
+
+        return why is null;
+    }
+
+    public static bool TryReadCount(
+        ConfigurationEntry entry, ConfigurationSyntax syntax, GossipProgram program, out int count,
+        [NotNullWhen(false)] out string? why)
+    {
+        count = 0;
+        var isNumber = entry.Kind == ConfigurationKind.Number || syntax == ConfigurationSyntax.Flags;
+        if (isNumber && int.TryParse(entry.Value, CultureInfo.InvariantCulture, out count))
+        {
+            why = null;
+        }
+        else if (isNumber && program == GossipProgram.Consul
+            && double.TryParse(entry.Value, CultureInfo.InvariantCulture, out var number))
+        {
+            count = (int)Math.Clamp(number, int.MinValue, int.MaxValue);
+            why = null;
+        }
+        else
+        {
+            why = "must be a whole number without quotes";
         }
 
         return why is null;
