@@ -1,5 +1,8 @@
+using System.Collections.Concurrent;
 using GossipLab.Tests.Browser;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.RealClusters;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 
 [assembly: AssemblyFixture(typeof(BrowserFixture))]
@@ -8,12 +11,14 @@ namespace GossipLab.Tests.Browser;
 
 /// <summary>
 /// One server and one browser for all browser tests, started by the first test that needs them. Every visit has its own
-/// profile, so that tests can run in parallel.
+/// profile without cookies or stored data, so that tests can run in parallel.
 /// </summary>
 public sealed class BrowserFixture : IAsyncDisposable
 {
     private readonly Lazy<LabServer> _server = new();
     private readonly Lazy<Task<(IPlaywright Playwright, IBrowser Browser)>> _browser = new(LaunchAsync);
+    private readonly ConcurrentStack<IPage> _freeWithMouse = new();
+    private readonly ConcurrentStack<IPage> _freeWithTouch = new();
 
     /// <summary>The server that tests use unless they start their own.</summary>
     public LabServer Server => _server.Value;
@@ -33,17 +38,54 @@ public sealed class BrowserFixture : IAsyncDisposable
         }
     }
 
-    /// <summary>Opens an empty page with a new profile.</summary>
-    internal Task<Visit> VisitAsync(VisitOptions? options = null) => VisitAsync(Server.Address, options);
+    /// <summary>Opens an empty page, whose cache may be filled.</summary>
+    internal async Task<Visit> VisitAsync(VisitOptions? options = null)
+    {
+        options ??= new();
+        var free = options.HasTouch ? _freeWithTouch : _freeWithMouse;
+        if (free.TryPop(out var page))
+        {
+            await Tab.ApplyAsync(page, options);
+        }
+
+        page ??= await Tab.OpenAsync((await _browser.Value).Browser, options);
+        return new Visit(page, Server.Address, visit => ReleaseAsync(visit, free));
+    }
+
+    /// <summary>
+    /// Opens an empty page with a new profile: for tests of the first load, and for tests that change the page in ways
+    /// that outlast the visit, such as routes, clocks and scripts.
+    /// </summary>
+    internal Task<Visit> VisitFirstTimeAsync(VisitOptions? options = null) => VisitAsync(Server.Address, options);
 
     /// <summary>Opens an empty page with a new profile, for another server.</summary>
-    internal async Task<Visit> VisitAsync(Uri server, VisitOptions? options = null) =>
-        await Visit.BeginAsync((await _browser.Value).Browser, server, options ?? new());
+    internal async Task<Visit> VisitAsync(Uri server, VisitOptions? options = null) => new(
+        await Tab.OpenAsync((await _browser.Value).Browser, options ?? new()), server,
+        static visit => visit.Page.Context.CloseAsync());
+
+    /// <summary>Starts a second browser with additional flags.</summary>
+    internal async Task<IBrowser> LaunchOtherAsync(params string[] flags) =>
+        await Chromium.LaunchAsync((await _browser.Value).Playwright, flags);
+
+    private async Task ReleaseAsync(Visit visit, ConcurrentStack<IPage> free)
+    {
+        // The server keeps a real cluster for a visitor who returns, and has places for only a few.
+        await Task.WhenAll(visit.Clusters.Select(Server.Services.GetRequiredService<RealClusterDirectory>().StopAsync));
+        var page = visit.Page;
+        if (page.Context.Pages is not [var only] || only != page)
+        {
+            await page.Context.CloseAsync();
+            return;
+        }
+
+        await Tab.ClearAsync(page, Server.Address);
+        free.Push(page);
+    }
 
     private static async Task<(IPlaywright Playwright, IBrowser Browser)> LaunchAsync()
     {
         Assertions.SetDefaultExpectTimeout(Patience.MaxMs);
         var playwright = await Playwright.CreateAsync();
-        return (playwright, await Chromium.LaunchAsync(playwright));
+        return (playwright, await Chromium.LaunchAsync(playwright, "--host-resolver-rules=MAP *.example 127.0.0.1"));
     }
 }

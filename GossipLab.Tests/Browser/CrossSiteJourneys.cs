@@ -10,7 +10,7 @@ namespace GossipLab.Tests.Browser;
 /// sites resolve to this machine, as those of an attacker can.
 /// </summary>
 [RealTime]
-public sealed class CrossSiteJourneys : IAsyncLifetime
+public sealed class CrossSiteJourneys(BrowserFixture browser) : IAsyncLifetime
 {
     // The image request was answered with text, which the browser withholds from the page.
     private const string Refused = "net::ERR_BLOCKED_BY_ORB";
@@ -28,22 +28,18 @@ public sealed class CrossSiteJourneys : IAsyncLifetime
 
     private readonly NodeServers _servers = new();
     private readonly List<string> _outcomes = [];
-    private IPlaywright? _playwright;
     private IBrowser? _browser;
 
     public async ValueTask InitializeAsync()
     {
-        _playwright = await Playwright.CreateAsync();
-
         // Without the browser's own protection of local addresses, which not every browser has.
-        _browser = await Chromium.LaunchAsync(_playwright, "--host-resolver-rules=MAP *.test 127.0.0.1",
+        _browser = await browser.LaunchOtherAsync("--host-resolver-rules=MAP *.test 127.0.0.1",
             "--disable-features=LocalNetworkAccessChecks,BlockInsecurePrivateNetworkRequests");
     }
 
     public async ValueTask DisposeAsync()
     {
         await (_browser?.DisposeAsync() ?? default);
-        _playwright?.Dispose();
         await _servers.DisposeAsync();
     }
 

@@ -136,7 +136,7 @@ public sealed class DesignJourneys(BrowserFixture browser)
     public async Task The_first_picture_costs_less_than_200_KB_a_move_2_KB_and_a_free_mouse_nothing()
     {
         const int moves = 50;
-        await using var visit = await browser.VisitAsync();
+        await using var visit = await browser.VisitFirstTimeAsync();
         var traffic = new Traffic(visit.Page);
         await visit.GoAsync("/design");
         await Expect(visit.Find("design-canvas")).ToHaveAttributeAsync("data-mode", "diagram");

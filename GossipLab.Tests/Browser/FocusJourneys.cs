@@ -179,7 +179,7 @@ public sealed class FocusJourneys(BrowserFixture browser)
     [Fact]
     public async Task Keys_pressed_before_the_page_is_interactive_are_not_lost()
     {
-        await using var visit = await browser.VisitAsync();
+        await using var visit = await browser.VisitFirstTimeAsync();
         var learn = visit.Find("app-bar").GetByRole(AriaRole.Link, new() { Name = "Learn" });
         var isPressed = new TaskCompletionSource();
         await visit.Page.RouteAsync("**/blazor.web*.js", async route =>

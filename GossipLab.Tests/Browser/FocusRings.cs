@@ -15,6 +15,9 @@ internal static class FocusRings
     // the focus to a heading, which the Tab key does not reach.
     private const string Watch = """
         () => {
+          const still = new CSSStyleSheet();
+          still.replaceSync("*, ::before, ::after { transition: none !important; animation: none !important; }");
+          document.adoptedStyleSheets = [still];
           window.stops = [];
           window.isRound = false;
           document.addEventListener("focusin", ({ target }) => {
@@ -94,9 +97,9 @@ internal static class FocusRings
         var found = (await page.EvaluateAsync<JsonElement>(Arrange))
             .Deserialize<Stops>(JsonSerializerOptions.Web)!; // Written by the script above.
         Assert.InRange(found.Count, 10, MaxStops);
-        var before = await ShootAsync(page);
         var missing = new List<string>(found.Hidden);
-        var tools = await page.Context.NewCDPSessionAsync(page);
+        await using var tools = await page.Context.NewCDPSessionAsync(page);
+        var before = await ShootAsync(tools);
         await tools.SendAsync("DOM.enable");
         await tools.SendAsync("CSS.enable");
         var document = await AskAsync(tools, "DOM.getDocument", new() { ["depth"] = 0 });
@@ -106,8 +109,9 @@ internal static class FocusRings
             var (elements, fields) = ($"[data-ring='{group}']", $":has(> input[data-ring='{group}'])");
             await ForceAsync(tools, root, elements, "focus", "focus-visible");
             await ForceAsync(tools, root, fields, "focus-within");
-            var after = await ShootAsync(page);
+            var after = await ShootAsync(tools);
             missing.AddRange(await page.EvaluateAsync<string[]>(Compare, new { before, after, group }));
+            before = null; // The page keeps it.
 
             // The rings of this group would cover those of the next one.
             await ForceAsync(tools, root, elements);
@@ -117,8 +121,10 @@ internal static class FocusRings
         return missing;
     }
 
-    private static async Task<string> ShootAsync(IPage page) => Convert.ToBase64String(
-        await page.ScreenshotAsync(new() { Animations = ScreenshotAnimations.Disabled }));
+    // Playwright's screenshots take most of their time for compression.
+    private static async Task<string?> ShootAsync(ICDPSession tools) =>
+        (await AskAsync(tools, "Page.captureScreenshot", new() { ["optimizeForSpeed"] = true }))
+        .GetProperty("data").GetString();
 
     // Requesting the document again would reset the states that were forced before.
     private static async Task ForceAsync(ICDPSession tools, int root, string selector, params string[] states)

@@ -16,7 +16,7 @@ public sealed class LabJourneys(BrowserFixture browser)
     [Fact]
     public async Task A_visitor_who_touches_nothing_sees_all_nodes_informed()
     {
-        await using var visit = await browser.VisitAsync();
+        await using var visit = await browser.VisitFirstTimeAsync();
 
         await visit.GoAsync("/");
 
@@ -27,7 +27,7 @@ public sealed class LabJourneys(BrowserFixture browser)
     [Fact]
     public async Task The_poster_and_the_clock_wait_for_the_first_frame()
     {
-        await using var visit = await browser.VisitAsync();
+        await using var visit = await browser.VisitFirstTimeAsync();
         await visit.Page.AddInitScriptAsync("""
             window.moments = [];
             new MutationObserver(() => {
@@ -51,7 +51,7 @@ public sealed class LabJourneys(BrowserFixture browser)
     [Fact]
     public async Task A_hidden_page_causes_less_than_a_kilobyte_a_second()
     {
-        await using var visit = await browser.VisitAsync();
+        await using var visit = await browser.VisitFirstTimeAsync();
         var traffic = new Traffic(visit.Page);
         await visit.GoAsync("/lab?s=hello");
         await visit.Page.Locator("[data-shown]").WaitForAsync();

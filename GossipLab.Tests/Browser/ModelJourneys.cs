@@ -1,6 +1,5 @@
 using GossipLab.Core.Experiments.Models;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Features.Models;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
@@ -23,13 +22,5 @@ public sealed class ModelJourneys(BrowserFixture browser)
             Assert.Equal(0, await visit.OverflowAsync());
             Faults.AssertNone(visit.Errors);
         }
-    }
-
-    [Fact]
-    public void Each_measurement_belongs_to_a_formula()
-    {
-        var named = Formula.All.Select(formula => formula.Check).OfType<string>().Order();
-
-        Assert.Equal(ModelChecks.All.Select(measure => measure().Model).Distinct().Order(), named);
     }
 }

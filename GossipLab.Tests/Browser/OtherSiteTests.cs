@@ -1,7 +1,5 @@
 using System.Text.Json;
-using GossipLab.Benchmarks.Trust;
 using GossipLab.Tests.TestKit;
-using Microsoft.Playwright;
 
 namespace GossipLab.Tests.Browser;
 
@@ -10,7 +8,7 @@ namespace GossipLab.Tests.Browser;
 /// anything there, whatever host name they use for it.
 /// </summary>
 [RealTime]
-public sealed class OtherSiteTests
+public sealed class OtherSiteTests(BrowserFixture browser, DashboardFixture shared) : IClassFixture<DashboardFixture>
 {
     // Tries to read, to write, and to open the sockets that control everything.
     private const string Attempts = """
@@ -39,7 +37,7 @@ public sealed class OtherSiteTests
     [Fact]
     public async Task A_page_of_another_site_reaches_nothing()
     {
-        using var dashboard = await DashboardProcess.StartAsync();
+        var dashboard = await shared.Process;
         await using var site = await OtherSite.StartAsync();
 
         var found = await TryAsync(
@@ -53,7 +51,7 @@ public sealed class OtherSiteTests
     [Fact]
     public async Task A_host_name_that_resolves_to_this_machine_reaches_nothing()
     {
-        using var dashboard = await DashboardProcess.StartAsync();
+        var dashboard = await shared.Process;
         var rebound = $"http://rebound.example:{dashboard.Address.Port}";
 
         var found = await TryAsync(rebound + "/real", rebound);
@@ -69,7 +67,7 @@ public sealed class OtherSiteTests
     [InlineData("127.0.0.1")]
     public async Task The_dashboards_own_page_reaches_all_of_it(string host)
     {
-        using var dashboard = await DashboardProcess.StartAsync();
+        var dashboard = await shared.Process;
         var own = $"http://{host}:{dashboard.Address.Port}";
 
         var found = await TryAsync(own + "/healthz", own);
@@ -78,14 +76,11 @@ public sealed class OtherSiteTests
         Assert.All(["circuit", "stage"], what => Assert.Equal("open", found[what]));
     }
 
-    private static async Task<Dictionary<string, string>> TryAsync(string page, string server)
+    private async Task<Dictionary<string, string>> TryAsync(string page, string server)
     {
-        using var playwright = await Playwright.CreateAsync();
-        await using var browser = await Chromium.LaunchAsync(
-            playwright, "--host-resolver-rules=MAP *.example 127.0.0.1");
-        var tab = await browser.NewPageAsync();
-        await tab.GotoAsync(page);
-        var found = await tab.EvaluateAsync<JsonElement>(Attempts, server);
+        await using var visit = await browser.VisitAsync(new Uri(page));
+        await visit.Page.GotoAsync(page);
+        var found = await visit.Page.EvaluateAsync<JsonElement>(Attempts, server);
         return found.EnumerateObject().ToDictionary(one => one.Name, one => one.Value.GetString()!); // All are strings.
     }
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using GossipLab.Benchmarks.Trust;
 using GossipLab.Tests.TestKit;
+using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Routing;
@@ -93,13 +94,11 @@ public sealed partial class PublicServerTests(BrowserFixture browser)
     private async Task UsePagesAsync(DashboardProcess dashboard, RouteEndpoint[] endpoints, string address)
     {
         await using var visit = await browser.VisitAsync(dashboard.Address);
-        foreach (var page in endpoints.Where(one => one.Metadata.GetMetadata<ComponentTypeMetadata>() is not null))
+        foreach (var page in endpoints.Where(one => one.Metadata.GetMetadata<ComponentTypeMetadata>() is not null
+            && one.Metadata.GetMetadata<ExcludeFromInteractiveRoutingAttribute>() is null))
         {
-            await visit.Page.GotoAsync(new Uri(dashboard.Address, PathOf(page, address)).ToString());
-            if (await visit.Page.Locator("main[data-interactive]").CountAsync() > 0)
-            {
-                await visit.Page.EvaluateAsync(TryAll, address);
-            }
+            await visit.GoAsync(PathOf(page, address));
+            await visit.Page.EvaluateAsync(TryAll, address);
         }
     }
 

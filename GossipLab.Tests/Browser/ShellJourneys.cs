@@ -19,7 +19,7 @@ public sealed class ShellJourneys(BrowserFixture browser)
     [InlineData("/lab", true)]
     public async Task A_page_is_accessible_has_no_errors_and_contacts_no_other_host(string path, bool isDark)
     {
-        await using var visit = await browser.VisitAsync(new() { IsDark = isDark });
+        await using var visit = await browser.VisitFirstTimeAsync(new() { IsDark = isDark });
 
         await visit.GoAsync(path);
 
@@ -78,9 +78,29 @@ public sealed class ShellJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task The_theme_changes_also_if_its_script_arrives_after_the_click()
+    {
+        await using var visit = await browser.VisitFirstTimeAsync(VisitOptions.Phone);
+        var isHandled = new TaskCompletionSource();
+        await visit.Page.RouteAsync("**/theme*.mjs", async route =>
+        {
+            await isHandled.Task;
+            await route.ContinueAsync();
+        });
+        await visit.GoAsync("/learn");
+
+        await visit.Find("theme-toggle").ClickAsync();
+        await visit.Find("menu").ClickAsync();
+        await Expect(visit.Find("menu-drawer")).ToBeInViewportAsync(); // The server handles the clicks in order.
+        isHandled.SetResult();
+
+        await Expect(visit.Page.Locator("body")).ToHaveCSSAsync("background-color", DarkPage);
+    }
+
+    [Fact]
     public async Task A_page_is_painted_dark_before_any_script_ran()
     {
-        await using var visit = await browser.VisitAsync(new() { IsDark = true });
+        await using var visit = await browser.VisitFirstTimeAsync(new() { IsDark = true });
         await visit.Page.RouteAsync("**/*.{js,mjs}*", route => route.AbortAsync());
 
         await visit.Page.GotoAsync(new Uri(browser.Server.Address, "/lab").ToString());

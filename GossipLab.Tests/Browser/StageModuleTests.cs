@@ -30,7 +30,7 @@ public sealed class StageModuleTests(BrowserFixture browser)
     [MemberData(nameof(Modules))]
     public async Task The_tests_of_a_module_pass(string module)
     {
-        await using var visit = await browser.VisitAsync();
+        await using var visit = await browser.VisitFirstTimeAsync();
         await visit.Page.RouteAsync("**/stage-tests/*.mjs", route => route.FulfillAsync(new()
         {
             ContentType = "text/javascript",

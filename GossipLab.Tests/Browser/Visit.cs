@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using GossipLab.Tests.TestKit;
+using System.Web;
 using Microsoft.Playwright;
 
 namespace GossipLab.Tests.Browser;
@@ -7,38 +7,18 @@ namespace GossipLab.Tests.Browser;
 /// <summary>A visitor with one page. Records all errors that a visitor should never see.</summary>
 internal sealed class Visit : IAsyncDisposable
 {
-    // Without a graphics card, a running lab takes 0.4 cores at 60 frames per second. Pages get 8, as on a slow device.
-    private const string SlowFrames = """
-        {
-          const request = requestAnimationFrame, waiting = new Map();
-          let last = 0, nextAt = 0, isPlanned = false;
-          const draw = now => {
-            [isPlanned, nextAt] = [false, now + 125];
-            for (const [id, callback] of [...waiting]) if (waiting.delete(id)) callback(now);
-          };
-          window.cancelAnimationFrame = id => waiting.delete(id);
-          window.requestAnimationFrame = callback => {
-            if (!isPlanned) setTimeout(() => request(draw), nextAt - performance.now());
-            isPlanned = true;
-            waiting.set(++last, callback);
-            return last;
-          };
-        }
-        """;
-
-    private readonly IBrowserContext _context;
     private readonly Uri _server;
+    private readonly Func<Visit, Task> _release;
     private readonly ConcurrentQueue<string> _errors = new();
+    private readonly ConcurrentQueue<string> _addresses = new();
 
-    private Visit(IBrowserContext context, IPage page, Uri server)
+    public Visit(IPage page, Uri server, Func<Visit, Task> release)
     {
-        _context = context;
-        _server = server;
-        Page = page;
-        page.SetDefaultTimeout(Patience.MaxMs);
-        page.Console += (_, message) => Note(message.Type == "error", $"console: {message.Text}");
-        page.PageError += (_, error) => Note(isFault: true, $"script: {error}");
-        page.Request += (_, request) => Note(IsForeign(request.Url), $"asks another host: {request.Url}");
+        (Page, _server, _release) = (page, server, release);
+        page.Console += OnConsole;
+        page.PageError += OnError;
+        page.Request += OnRequest;
+        page.FrameNavigated += OnNavigated;
     }
 
     public IPage Page { get; }
@@ -46,14 +26,18 @@ internal sealed class Visit : IAsyncDisposable
     /// <summary>Console errors, script errors and requests to other hosts, in order of time.</summary>
     public IReadOnlyCollection<string> Errors => _errors;
 
-    public static async Task<Visit> BeginAsync(IBrowser browser, Uri server, VisitOptions options)
-    {
-        var context = await browser.NewContextAsync(options.ToContext());
-        await context.AddInitScriptAsync(SlowFrames);
-        return new Visit(context, await context.NewPageAsync(), server);
-    }
+    /// <summary>The ids of the real clusters that the page has shown.</summary>
+    public IEnumerable<string> Clusters => _addresses.Where(url => url.Contains("/real?", StringComparison.Ordinal))
+        .Select(url => HttpUtility.ParseQueryString(new Uri(url).Query)["c"]).OfType<string>();
 
-    public ValueTask DisposeAsync() => _context.DisposeAsync();
+    public async ValueTask DisposeAsync()
+    {
+        Page.Console -= OnConsole;
+        Page.PageError -= OnError;
+        Page.Request -= OnRequest;
+        Page.FrameNavigated -= OnNavigated;
+        await _release(this);
+    }
 
     /// <summary>Loads a page and waits until it is interactive.</summary>
     public async Task GoAsync(string path)
@@ -89,6 +73,16 @@ internal sealed class Visit : IAsyncDisposable
         "() => document.documentElement.scrollWidth - document.documentElement.clientWidth");
 
     private Task BecomeInteractiveAsync() => Page.Locator("main[data-interactive]").WaitForAsync();
+
+    private void OnConsole(object? page, IConsoleMessage message) =>
+        Note(message.Type == "error", $"console: {message.Text}");
+
+    private void OnError(object? page, string error) => Note(isFault: true, $"script: {error}");
+
+    private void OnRequest(object? page, IRequest request) =>
+        Note(IsForeign(request.Url), $"asks another host: {request.Url}");
+
+    private void OnNavigated(object? page, IFrame frame) => _addresses.Enqueue(frame.Url);
 
     private bool IsForeign(string url) =>
         url.StartsWith("http", StringComparison.Ordinal) && new Uri(url).Authority != _server.Authority;

@@ -52,7 +52,7 @@ public sealed class WatchJourneys(BrowserFixture browser)
     [Fact]
     public async Task A_server_that_accepts_and_never_answers_counts_as_lost_after_ten_seconds()
     {
-        await using var visit = await browser.VisitAsync();
+        await using var visit = await browser.VisitFirstTimeAsync();
         await visit.Page.Clock.InstallAsync();
         await visit.Page.GotoAsync(new Uri(browser.Server.Address, "/healthz").ToString());
         await visit.Page.RouteAsync("**/negotiate*", _ => Task.CompletedTask);

@@ -34,6 +34,20 @@ public sealed partial class SourceTextTests
         Faults.AssertNone(waits);
     }
 
+    [Fact]
+    public void A_page_that_later_tests_use_gets_no_lasting_changes()
+    {
+        string[] changes = [".RouteAsync(", ".AddInitScriptAsync(", ".Clock.", "new Traffic(", ".Context."];
+
+        var changed = from file in SourceFile.Of("GossipLab.Tests/Browser")
+                      from method in file.Syntax.DescendantNodes().OfType<MethodDeclarationSyntax>()
+                      let text = method.ToString()
+                      where text.Contains("browser.VisitAsync(") && changes.Any(text.Contains)
+                      select $"{file.At(method)} must use VisitFirstTimeAsync";
+
+        Faults.AssertNone(changed);
+    }
+
     /// <summary>
     /// While another thread renders, bUnit only queues an event, and the test would read the page before it changes.
     /// </summary>

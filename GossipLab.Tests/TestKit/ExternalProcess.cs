@@ -37,6 +37,7 @@ internal static class ExternalProcess
     /// </summary>
     public static void StartFaster()
     {
+        Environment.SetEnvironmentVariable("DOTNET_GCgen0size", null); // From launchSettings.json, for this process.
         Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
         Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "4000"); // hexadecimal

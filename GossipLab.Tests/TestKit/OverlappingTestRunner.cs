@@ -14,6 +14,7 @@ internal sealed class OverlappingTestRunner : XunitTestAssemblyRunnerBase<
     public async Task RunAsync(Context context)
     {
         await context.InitializeAsync();
+        context.QueueClasses();
         await Run(context);
     }
 
@@ -27,23 +28,33 @@ internal sealed class OverlappingTestRunner : XunitTestAssemblyRunnerBase<
         private const int MaxWaiting = 3;
 
         private readonly SemaphoreSlim _waiting = new(MaxWaiting);
+        private readonly Dictionary<string, Task> _turns = [];
         private SemaphoreSlim? _busy;
 
         // One more class than processors, because a page and its test wait for each other now and then.
         private SemaphoreSlim Busy => _busy ??= new(MaxParallelThreads + 1);
 
+        /// <summary>Decides the order. The threads that start the classes would reach the queue in any order.</summary>
+        public void QueueClasses()
+        {
+            var classes = TestCases.Select(test => test.TestCollection).DistinctBy(one => one.UniqueID).ToList();
+            foreach (var one in new WaitingTestsFirst().OrderTestCollections(classes))
+            {
+                _turns[one.UniqueID] = PlacesOf(one).WaitAsync(CancellationTokenSource.Token);
+            }
+        }
+
         public override async ValueTask<RunSummary> RunTestCollection(
             IXunitTestCollection testCollection, IReadOnlyCollection<IXunitTestCase> testCases)
         {
-            var places = WaitingTestsFirst.Waits(testCollection) ? _waiting : Busy;
-            await places.WaitAsync(CancellationTokenSource.Token);
+            await _turns[testCollection.UniqueID];
             try
             {
                 return await base.RunTestCollection(testCollection, testCases);
             }
             finally
             {
-                places.Release();
+                PlacesOf(testCollection).Release();
             }
         }
 
@@ -55,5 +66,8 @@ internal sealed class OverlappingTestRunner : XunitTestAssemblyRunnerBase<
         }
 
         protected override ExecutionScheduler CreateScheduler() => ExecutionScheduler.CreateUnlimited();
+
+        private SemaphoreSlim PlacesOf(ITestCollection collection) =>
+            WaitingTestsFirst.Waits(collection) ? _waiting : Busy;
     }
 }

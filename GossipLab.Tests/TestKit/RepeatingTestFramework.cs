@@ -26,6 +26,9 @@ public sealed class RepeatingTestFramework(string? configFile) : XunitTestFramew
             ITestFrameworkExecutionOptions options, CancellationToken cancellationToken)
         {
             ExternalProcess.StartFaster();
+
+            // Browsers may cache the files of every dashboard of this run, as they do for a published one.
+            Environment.SetEnvironmentVariable("EnableStaticAssetsDevelopmentCaching", "true");
             var attempts = new SecondAttempts(MaxSecondAttempts);
             IReadOnlyCollection<IXunitTestCase> tests = [.. testCases.Select(one => IsRealTime(one)
                 ? new RepeatableTestCase((XunitTestCase)one, attempts) : one)];

@@ -14,6 +14,9 @@ public sealed class WaitingTestsFirst : ITestCollectionOrderer
 {
     private const string Browser = "GossipLab.Tests.Browser.";
 
+    // These tests run last. They keep the syntax trees of all files, which make every full garbage collection slow.
+    private const string Conventions = "GossipLab.Tests.Conventions.";
+
     private static readonly string[] Waiting =
     [
         "GossipLab.Tests.Deploy.", "GossipLab.Tests.Membership.", "GossipLab.Tests.Node.",
@@ -22,21 +25,19 @@ public sealed class WaitingTestsFirst : ITestCollectionOrderer
     ];
 
     /// <summary>Returns whether the tests of a class wait for other processes most of the time.</summary>
-    public static bool Waits(ITestCollection collection)
-    {
-        ArgumentNullException.ThrowIfNull(collection);
-        return PlaceOf(collection) < Waiting.Length;
-    }
+    internal static bool Waits(ITestCollection collection) => PlaceOf(collection) < Waiting.Length;
 
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(
         IReadOnlyCollection<TTestCollection> testCollections)
-        where TTestCollection : ITestCollection => [.. testCollections.OrderBy(collection => PlaceOf(collection))];
+        where TTestCollection : ITestCollection =>
+        [.. testCollections.OrderBy(one => PlaceOf(one)).ThenBy(one => one.TestCollectionDisplayName)];
 
     // The display name of a collection contains the name of its class.
     private static int PlaceOf(ITestCollection collection)
     {
-        var name = collection.TestCollectionDisplayName;
-        var place = Array.FindIndex(Waiting, part => name.Contains(part, StringComparison.Ordinal));
-        return place >= 0 ? place : Waiting.Length + (name.Contains(Browser, StringComparison.Ordinal) ? 0 : 1);
+        bool IsIn(string space) => collection.TestCollectionDisplayName.Contains(space, StringComparison.Ordinal);
+
+        var place = Array.FindIndex(Waiting, IsIn);
+        return place >= 0 ? place : Waiting.Length + (IsIn(Browser) ? 0 : IsIn(Conventions) ? 2 : 1);
     }
 }

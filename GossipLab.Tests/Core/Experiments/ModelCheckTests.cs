@@ -1,24 +1,33 @@
 using GossipLab.Core.Experiments.Models;
+using GossipLab.Web.Features.Models;
 
 namespace GossipLab.Tests.Core.Experiments;
 
 /// <summary>Checks that the errors of the models stay within their expected ranges.</summary>
 public sealed class ModelCheckTests
 {
+    private static readonly ModelCheck[] Checks = [.. ModelChecks.All.Select(measure => measure())];
+
     [Fact]
     public void Each_model_has_at_most_its_expected_error()
     {
-        var checks = ModelChecks.All.Select(measure => measure()).ToList();
-
-        Assert.All(checks, check => Assert.True(IsAsNearAsClaimed(check),
+        Assert.All(Checks, check => Assert.True(IsAsNearAsClaimed(check),
             $"{check.Model}, {check.Case}: {check.Expected} expected, {check.Measured} measured"));
-        Assert.Equal(12, checks.Select(check => check.Model).Distinct().Count());
+        Assert.Equal(12, Checks.Select(check => check.Model).Distinct().Count());
     }
 
     [Fact]
     public void Every_measurement_gives_the_same_result()
     {
-        Assert.Equal(ModelChecks.All[6](), ModelChecks.All[6]());
+        Assert.Equal(Checks[6], ModelChecks.All[6]());
+    }
+
+    [Fact]
+    public void Each_measurement_belongs_to_a_formula()
+    {
+        var named = Formula.All.Select(formula => formula.Check).OfType<string>().Order();
+
+        Assert.Equal(Checks.Select(check => check.Model).Distinct().Order(), named);
     }
 
     private static bool IsAsNearAsClaimed(ModelCheck check)
