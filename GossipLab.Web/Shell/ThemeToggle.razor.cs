@@ -1,5 +1,4 @@
 using GossipLab.Web.Resources;
-using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Shell;
@@ -8,28 +7,11 @@ namespace GossipLab.Web.Shell;
 /// Switches between the light and the dark theme. The browser applies and stores the theme, and style sheets select the
 /// icon, so the server does not need to know the system's preference.
 /// </summary>
-public sealed partial class ThemeToggle(IJSRuntime js) : IAsyncDisposable
+public sealed partial class ThemeToggle(IJSRuntime js)
 {
-    private IJSObjectReference? _module;
-
-    public async ValueTask DisposeAsync()
-    {
-        await BrowserObjects.ReleaseAsync(_module);
-    }
-
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        if (firstRender)
-        {
-            _module = await js.InvokeAsync<IJSObjectReference>("import", "./js/shell/theme.mjs");
-        }
-    }
-
     private async Task ToggleAsync()
     {
-        if (_module is not null)
-        {
-            await _module.InvokeVoidAsync("toggle", BrowserKeys.Theme);
-        }
+        await using var module = await js.InvokeAsync<IJSObjectReference>("import", "./js/shell/theme.mjs");
+        await module.InvokeVoidAsync("toggle", BrowserKeys.Theme);
     }
 }
