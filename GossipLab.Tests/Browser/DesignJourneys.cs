@@ -119,7 +119,6 @@ public sealed class DesignJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);
         await visit.GoAsync("/design");
 
-        // The picture and the forecast appear after the button and above it, so an earlier tap can miss.
         await Expect(visit.Find("design-picture")).ToBeVisibleAsync();
         await Expect(visit.Page.GetByText("Detected by all nodes")).ToBeVisibleAsync();
         await visit.Find("design-add-zone").TapAsync();
@@ -130,6 +129,22 @@ public sealed class DesignJourneys(BrowserFixture browser)
 
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-nodes", "14");
         Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task On_a_phone_the_picture_and_the_forecast_do_not_move_the_tables()
+    {
+        const string top = "button => button.getBoundingClientRect().top";
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/design");
+        await Expect(visit.Find("design-picture")).ToBeVisibleAsync();
+        await Expect(visit.Find("design-forecast")).ToBeVisibleAsync();
+        var withBoth = await visit.Find("design-add-zone").EvaluateAsync<double>(top);
+
+        await visit.Find("design-picture").EvaluateAsync("picture => picture.remove()");
+        await visit.Find("design-forecast").EvaluateAsync("forecast => forecast.remove()");
+
+        Assert.Equal(withBoth, await visit.Find("design-add-zone").EvaluateAsync<double>(top));
     }
 
     [Fact]
