@@ -19,7 +19,7 @@ internal static class BenchmarkCommands
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
-            Workers(), Trust(),
+            Workers(), Trust(), Memory(),
         };
         return root.Parse(words).InvokeAsync();
     }
@@ -28,6 +28,13 @@ internal static class BenchmarkCommands
     {
         var command = new Command("models", "Compares every formula that the product shows with simulated runs.");
         command.SetAction(_ => ModelReport.Print());
+        return command;
+    }
+
+    private static Command Memory()
+    {
+        var command = new Command("memory", "Lists the bytes per simulated node by type, for 10,000 nodes.");
+        command.SetAction(_ => MemoryCensus.Run());
         return command;
     }
 

@@ -43,11 +43,9 @@ public struct Disseminator
 
     /// <summary>Starts the periodic tick.</summary>
     /// <param name="turn">The turn.</param>
-    /// <param name="isWritten">Whether the node's value, restored from its disk, was ever set by a client.</param>
-    public void Start<TEffects>(in Turn<TEffects> turn, bool isWritten)
+    public void Start<TEffects>(in Turn<TEffects> turn)
         where TEffects : struct, IEffects
     {
-        turn.SetTimerActive(TimerKind.ValueTick, HasWork(isWritten));
         var interval = _options.Interval.Ticks / TimeSpan.TicksPerMicrosecond;
         var delay = _options.Phase == TickPhase.LockStep
             ? interval - turn.Now.Microseconds % interval
@@ -68,7 +66,6 @@ public struct Disseminator
         var isWritten = values[0].Generation != Generation.Zero;
         if (!HasWork(isWritten))
         {
-            turn.SetTimerActive(TimerKind.ValueTick, isActive: false);
             return;
         }
 
@@ -98,7 +95,6 @@ public struct Disseminator
         _useless = 0;
         _rounds = 0;
         (_served, _wasNeeded) = (false, false);
-        turn.SetTimerActive(TimerKind.ValueTick, isActive: true);
         if (!IsSpreading)
         {
             IsSpreading = true;
@@ -147,7 +143,7 @@ public struct Disseminator
     }
 
     // Pull and push-pull always have work. Push needs a value that is still spreading.
-    private readonly bool HasWork(bool isWritten) =>
+    internal readonly bool HasWork(bool isWritten) =>
         _options.Mode != DisseminationMode.Push || (IsSpreading && (isWritten || _options.PushUnwritten));
 
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>

@@ -16,13 +16,10 @@ public sealed class RumorQueue
     // No packet of the maximum size holds more updates. For larger requests, an array is allocated.
     private const int MaxOnStack = 48;
 
-    /// <summary>Approximate number of updates that fit into a packet.</summary>
-    private const int MaxPerPacket = 32;
-
     // Up to about this length, a scan of the queue is faster than an index.
     private const int MaxUnindexed = 64;
 
-    private readonly UpdateStore _updates;
+    private UpdateStore _updates;
     private RumorOrder _order;
     private long _lastOrder;
 
@@ -53,14 +50,8 @@ public sealed class RumorQueue
 
     /// <summary>Returns the rumor at a position of the send order, for views. Position 0 is sent first.</summary>
     /// <param name="place">0 to <see cref="Count"/>-1.</param>
-    public Rumor this[int place]
-    {
-        get
-        {
-            ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)place, (uint)Count, nameof(place));
-            return ToArray()[place];
-        }
-    }
+    public Rumor this[int place] =>
+        (uint)place < (uint)Count ? ToArray()[place] : throw new ArgumentOutOfRangeException(nameof(place));
 
     /// <summary>
     /// Returns how often each node sends an update: the multiplier times log10(n+1) rounded up, which is the number of
@@ -96,8 +87,8 @@ public sealed class RumorQueue
     /// <param name="subject">The member.</param>
     public bool Holds(NodeId subject) => PlaceOf(subject) >= 0;
 
-    /// <summary>The entries that are sent next, at most one packet.</summary>
-    internal (RumorOrder.Entry[]? Array, int First, int End) NextEntries => _order.Next(MaxPerPacket);
+    /// <summary>The entries that are sent next, about one packet.</summary>
+    internal (RumorOrder.Entry[]? Array, int First, int End) NextEntries => _order.Next(most: 32);
 
     /// <summary>Calls a function for each queued update.</summary>
     /// <param name="see">Receives the number of the update in the update store.</param>
@@ -234,6 +225,13 @@ public sealed class RumorQueue
 
         _order.Truncate(most);
         ReleaseIfEmpty();
+    }
+
+    /// <summary>Returns to the state of a new queue with the given store, or with its own.</summary>
+    internal void Reset(UpdateStore? updates)
+    {
+        _order.Truncate(0);
+        (_updates, _subjects, FinishedCount) = (updates ?? new PrivateUpdateStore(), default, 0);
     }
 
     /// <summary>Writes a queue, or null, to a serializer, or reads it from one.</summary>

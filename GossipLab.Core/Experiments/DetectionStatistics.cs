@@ -14,21 +14,21 @@ internal sealed class DetectionStatistics
     private readonly BeliefCensus? _beliefs;
     private readonly CrashDetectionTimes? _crash;
 
-    public DetectionStatistics(Scenario scenario, IClusterObserver[] others)
+    public DetectionStatistics(Scenario scenario, IClusterObserver[] others, ClusterPool pool)
     {
         var crash = scenario.Commands.FirstOrDefault(timed => timed.Command is KillNode);
         HasCrash = crash is not null;
         if (scenario.Node.MembershipKind == MembershipKind.Static)
         {
             // Without a failure detector there are no beliefs, and a census would only cost time.
-            Cluster = new SimulatedCluster(scenario, others);
+            Cluster = pool.Start(scenario, others);
             return;
         }
 
         SimulatedCluster? cluster = null;
         _beliefs = new BeliefCensus(id => cluster!.Condition(id).IsUp); // No events before the cluster exists.
         _crash = crash?.Command is KillNode kill ? new CrashDetectionTimes(_beliefs, kill.Node, crash.At) : null;
-        Cluster = cluster = new SimulatedCluster(scenario, [_beliefs, .. others]);
+        Cluster = cluster = pool.Start(scenario, [_beliefs, .. others]);
     }
 
     /// <summary>The cluster that is observed.</summary>

@@ -23,9 +23,14 @@ public sealed class MeasuredRun
     /// <param name="scenario">Scenario of the run.</param>
     /// <param name="others">Additional observers of the run.</param>
     public MeasuredRun(Scenario scenario, params IClusterObserver[] others)
+        : this(scenario, others, new ClusterPool())
+    {
+    }
+
+    private MeasuredRun(Scenario scenario, IClusterObserver[] others, ClusterPool pool)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        _detection = new DetectionStatistics(scenario, others);
+        _detection = new DetectionStatistics(scenario, others, pool);
     }
 
     /// <summary>The cluster that is measured.</summary>
@@ -47,38 +52,45 @@ public sealed class MeasuredRun
     /// <param name="limit">Maximum duration, in simulated time.</param>
     /// <param name="isCancelled">Returns whether the result is no longer needed; called every 256 events.</param>
     /// <param name="atLeast">Minimum duration, in simulated time; default 0.</param>
+    /// <param name="pool">Provides the memory of earlier runs; null for new memory.</param>
     /// <returns>The results, or null if the measurement was canceled.</returns>
     public static RunResult? Measure(
-        Scenario scenario, TimeSpan limit, Func<bool> isCancelled, TimeSpan atLeast = default)
+        Scenario scenario, TimeSpan limit, Func<bool> isCancelled, TimeSpan atLeast = default, ClusterPool? pool = null)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(isCancelled);
-        var run = new MeasuredRun(scenario);
-        var end = Instant.Zero + limit;
+        var run = new MeasuredRun(scenario, [], pool ?? new ClusterPool());
         var notBefore = Instant.Zero + atLeast;
         if (scenario.Commands.Count > 0 && scenario.Commands[^1].At > notBefore)
         {
             notBefore = scenario.Commands[^1].At;
         }
 
-        for (var events = 1L; run.Cluster.NextDue <= end; events++)
+        var result = run.Finish(notBefore, Instant.Zero + limit, isCancelled);
+        pool?.Return(run.Cluster);
+        return result;
+    }
+
+    private RunResult? Finish(Instant notBefore, Instant end, Func<bool> isCancelled)
+    {
+        for (var events = 1L; Cluster.NextDue <= end; events++)
         {
             if (events % EventsBetweenLooks == 0 && isCancelled())
             {
                 return null;
             }
 
-            run.Step();
+            Step();
 
             // All events due at the last moment belong to the run, as in a lab that is paused at that time.
-            var last = run.Cluster.Now > notBefore ? run.Cluster.Now : notBefore;
-            if (run.IsSettled && run.Cluster.NextDue > last)
+            var last = Cluster.Now > notBefore ? Cluster.Now : notBefore;
+            if (IsSettled && Cluster.NextDue > last)
             {
-                return run.Read(last);
+                return Read(last);
             }
         }
 
-        return isCancelled() ? null : run.Read(end);
+        return isCancelled() ? null : Read(end);
     }
 
     /// <summary>Processes the next event of the run.</summary>

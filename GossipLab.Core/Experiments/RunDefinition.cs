@@ -47,14 +47,15 @@ public sealed record RunDefinition
             throw new FormatException($"invalid definition of runs: {broken.Message}", broken);
         }
 
+        var pool = new ClusterPool();
         if (definition is { Sweep: { } text })
         {
             var sweep = SweepJson.Read(text, out var error) ?? throw new FormatException(error);
-            return (cell, isCancelled) => Write(sweep.Measure(cell, isCancelled));
+            return (cell, isCancelled) => Write(sweep.Measure(cell, isCancelled, pool));
         }
 
         var search = definition?.Search ?? throw new FormatException("the definition has neither a sweep nor a search");
-        return (cell, isCancelled) => Write(search.Measure(cell, isCancelled));
+        return (cell, isCancelled) => Write(search.Measure(cell, isCancelled, pool));
     }
 
     /// <summary>Returns the definition as JSON.</summary>
@@ -77,7 +78,8 @@ public sealed record SearchedRuns(
     /// <summary>Simulates and measures a run.</summary>
     /// <param name="cell">The run to simulate.</param>
     /// <param name="isCancelled">Returns whether the result is no longer needed; called every 256 events.</param>
+    /// <param name="pool">Provides the memory of earlier runs; null for new memory.</param>
     /// <returns>The results, or null if the run was canceled.</returns>
-    public TuningRun? Measure(RunCell cell, Func<bool> isCancelled) =>
-        Plan.Measure(Candidates[cell.Point], cell.Run, isCancelled);
+    public TuningRun? Measure(RunCell cell, Func<bool> isCancelled, ClusterPool? pool = null) =>
+        Plan.Measure(Candidates[cell.Point], cell.Run, isCancelled, pool);
 }

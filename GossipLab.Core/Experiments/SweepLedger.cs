@@ -1,3 +1,5 @@
+using GossipLab.Core.Simulation;
+
 namespace GossipLab.Core.Experiments;
 
 /// <summary>
@@ -8,6 +10,7 @@ namespace GossipLab.Core.Experiments;
 public sealed class SweepLedger : RunLedger<RunResult>
 {
     private const int Batch = 20;
+    private readonly ClusterPool _pool = new();
     private readonly int[] _judged;
     private RunDefinition? _definition;
 
@@ -36,7 +39,7 @@ public sealed class SweepLedger : RunLedger<RunResult>
     public override RunDefinition Definition => _definition ??= new() { Sweep = SweepJson.Write(Plan) };
 
     /// <inheritdoc/>
-    public override RunResult? Measure(RunCell cell, Func<bool> isCancelled) => Plan.Measure(cell, isCancelled);
+    public override RunResult? Measure(RunCell cell, Func<bool> isCancelled) => Plan.Measure(cell, isCancelled, _pool);
 
     /// <inheritdoc/>
     public override void Add(RunCell cell, RunResult result)

@@ -83,9 +83,10 @@ public sealed record SweepPlan
     /// <summary>Simulates and measures one run of the sweep.</summary>
     /// <param name="cell">The run to simulate.</param>
     /// <param name="isCancelled">Returns whether the result is no longer needed; called every 256 events.</param>
+    /// <param name="pool">Provides the memory of earlier runs; null for new memory.</param>
     /// <returns>The results, or null if the run was canceled.</returns>
-    public RunResult? Measure(RunCell cell, Func<bool> isCancelled) =>
-        MeasuredRun.Measure(ScenarioOf(cell.Point, cell.Run), Limit, isCancelled, MinDuration);
+    public RunResult? Measure(RunCell cell, Func<bool> isCancelled, ClusterPool? pool = null) =>
+        MeasuredRun.Measure(ScenarioOf(cell.Point, cell.Run), Limit, isCancelled, MinDuration, pool);
 
     // A point can be invalid although each value is valid, for example if a probe waits longer than its interval.
     private string? FindErrorOfPoint()

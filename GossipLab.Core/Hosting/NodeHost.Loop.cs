@@ -161,11 +161,6 @@ public sealed partial class NodeHost
 
         public void After(TimeSpan delay, in Protocol.Timer timer) => host._timers.Add(delay, timer);
 
-        public void SetTimerActive(TimerKind kind, bool isActive)
-        {
-            // Not needed: all timers are passed to the node.
-        }
-
         public void Report(in NodeEvent what)
         {
             host.Counters.FarAhead += what.Rule == Rule.ValueFarAhead ? 1 : 0;

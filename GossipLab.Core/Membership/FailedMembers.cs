@@ -1,3 +1,4 @@
+using System.Numerics;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -9,52 +10,51 @@ namespace GossipLab.Core.Membership;
 /// </summary>
 internal struct FailedMembers
 {
-    // Stored as int, because a search of an int array is vectorized.
-    private int[]? _ids;
-    private Instant[]? _since;
+    // Member numbers are below 2^20. The other bits of an entry hold the time of the failure in microseconds. It wraps
+    // around, so times are comparable within 101 days; the longest reconnect timeout is 30 days.
+    private const int IdBits = 20;
+    private const long IdMask = (1 << IdBits) - 1;
+
+    private long[]? _entries;
 
     public int Count { get; private set; }
 
-    public readonly NodeId this[int place] => new(_ids![place]);
+    private readonly Span<long> Entries => _entries.AsSpan(0, Count);
 
-    public readonly bool Contains(NodeId id) => _ids.AsSpan(0, Count).Contains(id.Index);
+    public readonly NodeId this[int place] => new((int)(Entries[place] & IdMask));
+
+    public readonly bool Contains(NodeId id) => PlaceOf(id) >= 0;
 
     public void Add(NodeId id, Instant since)
     {
         Remove(id);
-        if (_ids is null || Count == _ids.Length)
+        if (_entries is null || Count == _entries.Length)
         {
-            Array.Resize(ref _ids, Math.Max(2, 2 * Count));
-            Array.Resize(ref _since, _ids.Length);
+            Array.Resize(ref _entries, Count + 4 + Count / 4);
         }
 
-        (_ids[Count], _since![Count]) = (id.Index, since);
-        Count++;
+        _entries[Count++] = since.Microseconds << IdBits | (uint)id.Index;
     }
 
     public void Remove(NodeId id)
     {
-        var place = _ids.AsSpan(0, Count).IndexOf(id.Index);
-        if (place >= 0)
+        if (PlaceOf(id) is >= 0 and var place)
         {
+            Entries[place] = Entries[^1];
             Count--;
-            (_ids![place], _since![place]) = (_ids[Count], _since[Count]);
         }
     }
+
+    public void Clear() => Count = 0;
 
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     public void SyncState(StateSerializer state)
     {
         Count = state.Sync(Count);
-        if (state.IsReading)
+        _entries = state.IsReading && Count > 0 ? new long[Count] : _entries;
+        foreach (ref var entry in Entries)
         {
-            (_ids, _since) = Count == 0 ? (null, null) : (new int[Count], new Instant[Count]);
-        }
-
-        for (var place = 0; place < Count; place++)
-        {
-            // Both arrays exist if there are any members.
-            (_ids![place], _since![place]) = (state.Sync(_ids[place]), state.Sync(_since[place]));
+            entry = state.Sync(entry);
         }
     }
 
@@ -63,10 +63,27 @@ internal struct FailedMembers
     {
         for (var place = Count - 1; place >= 0; place--)
         {
-            if (_since![place] < before)
+            if (unchecked(Entries[place] - (before.Microseconds << IdBits)) < 0)
             {
                 Remove(this[place]);
             }
         }
+    }
+
+    private readonly int PlaceOf(NodeId id)
+    {
+        var rest = Entries;
+        while (rest.Length >= Vector<long>.Count
+            && !Vector.Any(new Vector<long>(rest) & new Vector<long>(IdMask), id.Index))
+        {
+            rest = rest[Vector<long>.Count..];
+        }
+
+        while (!rest.IsEmpty && (rest[0] & IdMask) != id.Index)
+        {
+            rest = rest[1..];
+        }
+
+        return rest.IsEmpty ? -1 : Count - rest.Length;
     }
 }

@@ -9,21 +9,24 @@ namespace GossipLab.Core.Membership;
 /// <param name="maxMultiplier">The maximum score plus one.</param>
 internal struct LocalHealth(int maxMultiplier)
 {
-    public int Score { get; private set; }
+    private readonly byte _worstScore = (byte)(maxMultiplier - 1);
+    private byte _score;
 
-    public int WorstScore { get; } = maxMultiplier - 1;
+    public readonly int Score => _score;
+
+    public readonly int WorstScore => _worstScore;
 
     /// <summary>Adds to the score and limits it to its range.</summary>
     /// <returns>Whether the score changed.</returns>
     public bool Add(int delta)
     {
         var before = Score;
-        Score = Math.Clamp(Score + delta, 0, WorstScore);
+        _score = (byte)Math.Clamp(Score + delta, 0, WorstScore);
         return Score != before;
     }
 
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
-    public void SyncState(StateSerializer state) => Score = state.Sync(Score);
+    public void SyncState(StateSerializer state) => _score = (byte)state.Sync(Score);
 
     /// <summary>Returns a duration multiplied by the score plus one.</summary>
     public readonly TimeSpan Scale(TimeSpan span) => new(span.Ticks * (Score + 1));

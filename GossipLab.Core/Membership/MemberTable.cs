@@ -12,8 +12,8 @@ namespace GossipLab.Core.Membership;
 /// </summary>
 public abstract class MemberTable : IRoster
 {
-    private CountByMark _countByMark;
-    private readonly int _maxMembers;
+    private CountByState _countByState;
+    private int _maxMembers;
 
     /// <summary>Creates an empty table.</summary>
     /// <param name="maxMembers">Member numbers must be lower than this; at least 1.</param>
@@ -38,7 +38,7 @@ public abstract class MemberTable : IRoster
 
     /// <summary>Returns the number of members in a state.</summary>
     /// <param name="state">The state.</param>
-    public int CountOf(MemberState state) => _countByMark[(int)state + 1];
+    public int CountOf(MemberState state) => _countByState[(int)state];
 
     /// <summary>Returns whether the number of a member is within the limit of the table.</summary>
     /// <param name="id">Any number, or <see cref="NodeId.None"/>.</param>
@@ -193,13 +193,17 @@ public abstract class MemberTable : IRoster
         }
     }
 
+    /// <summary>Sets the counters to those of an empty table.</summary>
+    private protected void ResetCounts(int maxMembers) =>
+        (_maxMembers, _countByState, Count, PlaceCount) = (maxMembers, default, 0, 0);
+
     /// <summary>Writes the counters to a serializer, or reads them from one.</summary>
     private protected void SyncCounts(StateSerializer state)
     {
         (Count, PlaceCount) = (state.Sync(Count), state.Sync(PlaceCount));
-        for (var mark = 0; mark < (int)MemberState.Left + 2; mark++)
+        for (var index = 0; index <= (int)MemberState.Left; index++)
         {
-            _countByMark[mark] = state.Sync(_countByMark[mark]);
+            _countByState[index] = state.Sync(_countByState[index]);
         }
     }
 
@@ -224,7 +228,7 @@ public abstract class MemberTable : IRoster
     /// <summary>Adds members to the counters that are alive and whose records are stored elsewhere.</summary>
     private protected void AddAlive(int count, int places)
     {
-        _countByMark[(int)MemberState.Alive + 1] += count;
+        _countByState[(int)MemberState.Alive] += count;
         Count += count;
         PlaceCount = Math.Max(PlaceCount, places);
     }
@@ -237,18 +241,18 @@ public abstract class MemberTable : IRoster
 
     private void CountIn(MemberState state)
     {
-        _countByMark[(int)state + 1]++;
+        _countByState[(int)state]++;
         Count++;
     }
 
     private void CountOut(MemberState state)
     {
-        _countByMark[(int)state + 1]--;
+        _countByState[(int)state]--;
         Count--;
     }
 
-    [InlineArray((int)MemberState.Left + 2)]
-    private struct CountByMark
+    [InlineArray((int)MemberState.Left + 1)]
+    private struct CountByState
     {
         private int _count;
     }

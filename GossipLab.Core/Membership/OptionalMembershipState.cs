@@ -1,10 +1,10 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Membership;
 
 /// <summary>
-/// Membership state that most nodes of a stable cluster never need. Allocated on first use, so that it costs the other
-/// nodes no memory.
+/// Membership state that most nodes of a stable cluster never need. Created on first use.
 /// </summary>
 internal sealed class OptionalMembershipState
 {
@@ -23,6 +23,18 @@ internal sealed class OptionalMembershipState
     /// <summary>The members that reported implausibly high incarnations.</summary>
     public IncarnationClaims Claims;
 
+    /// <summary>The accusers of suspects that have more than three.</summary>
+    public NumberMap<NodeId> FurtherAccusers;
+
+    /// <summary>Returns to the state of a new instance.</summary>
+    public void Reset()
+    {
+        (Join, UnverifiedMembers, Claims) = (default, default, default);
+        Relays.Clear();
+        Failed.Clear();
+        FurtherAccusers.Clear();
+    }
+
     /// <summary>Writes the state, or null, to a serializer, or reads it from one.</summary>
     public static OptionalMembershipState? SyncState(StateSerializer state, OptionalMembershipState? used)
     {
@@ -37,6 +49,7 @@ internal sealed class OptionalMembershipState
         used.Failed.SyncState(state);
         used.UnverifiedMembers.SyncState(state);
         used.Claims.SyncState(state);
+        used.FurtherAccusers.SyncState(state, static (state, accuser) => new NodeId(state.Sync(accuser.Index)));
         return used;
     }
 }

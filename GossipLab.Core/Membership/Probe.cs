@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -19,102 +20,114 @@ public enum ProbePhase : byte
 /// <summary>The current probe of a node. A node runs one probe at a time.</summary>
 internal struct Probe
 {
-    private NodeId[]? _helpers;
-    private NodeId _subject;
-    private Incarnation _incarnation;
-    private NodeAddress _address;
-    private ProtocolVersions _versions;
-    private int _helperCount;
-    private uint _nacked;
-    private uint _nacksWanted;
+    private IndirectPart? _indirect;
+    private uint _host;
+    private ushort _port;
+    private LocalHealth _health;
 
     public ProbePhase Phase { get; private set; }
 
     public readonly bool IsRunning => Phase != ProbePhase.Idle;
 
-    /// <summary>The probed member as it was when the probe started. An accusation refers to this incarnation.</summary>
-    public readonly Member Subject => new(_subject, default, _incarnation, default)
-    {
-        Address = _address,
-        Versions = _versions,
-    };
+    /// <summary>The member that is probed.</summary>
+    public NodeId Subject { get; private set; }
+
+    /// <summary>Incarnation of the subject when the probe started. An accusation refers to it.</summary>
+    public Incarnation Incarnation { get; private set; }
+
+    /// <summary>The address that was pinged.</summary>
+    public readonly NodeAddress Address => new(_host, _port);
+
+    /// <summary>Whether the protocol version of the subject has pings over a stream.</summary>
+    public bool CanUseStream { get; private set; }
 
     public uint Sequence { get; private set; }
 
     public Instant Began { get; private set; }
 
-    /// <summary>Time until the direct ping times out.</summary>
-    public TimeSpan Timeout { get; private set; }
-
-    /// <summary>Maximum duration of the whole probe.</summary>
-    public TimeSpan Span { get; private set; }
-
     /// <summary>Whether the subject answered over a stream.</summary>
     public bool HasStreamAnswer { get; set; }
 
-    public readonly ReadOnlySpan<NodeId> Helpers => _helpers.AsSpan(0, _helperCount);
+    public readonly ReadOnlySpan<NodeId> Helpers => Indirect is { } part ? part.Helpers[..part.Count] : default;
 
-    public readonly int NacksWanted => int.PopCount((int)_nacksWanted);
+    public readonly int NacksWanted => int.PopCount(Indirect?.NacksWanted ?? 0);
 
-    public readonly int NacksHeard => int.PopCount((int)_nacked);
+    public readonly int NacksHeard => int.PopCount(Indirect?.Nacked ?? 0);
 
-    public void Begin(in Member subject, uint sequence, Instant now, TimeSpan timeout, TimeSpan span)
+    private readonly IndirectPart? Indirect => Phase == ProbePhase.Indirect ? _indirect : null;
+
+    /// <summary>Returns the time until the direct ping times out.</summary>
+    public readonly TimeSpan Timeout(MembershipOptions options) =>
+        options.ScaleTimeoutWithHealth ? _health.Scale(options.ProbeTimeout) : options.ProbeTimeout;
+
+    /// <summary>Returns the maximum duration of the whole probe.</summary>
+    public readonly TimeSpan Span(MembershipOptions options) => _health.Scale(options.ProbeInterval);
+
+    public void Begin(in Member subject, uint sequence, Instant now, LocalHealth health)
     {
-        Phase = ProbePhase.Direct;
-        (_subject, _incarnation) = (subject.Id, subject.Incarnation);
-        (_address, _versions) = (subject.Address, subject.Versions);
-        Sequence = sequence;
-        Began = now;
-        Timeout = timeout;
-        Span = span;
-        HasStreamAnswer = false;
-        _helperCount = 0;
-        _nacked = 0;
-        _nacksWanted = 0;
+        (Phase, Subject, Incarnation) = (ProbePhase.Direct, subject.Id, subject.Incarnation);
+        (_host, _port, CanUseStream) = (subject.Address.Host, subject.Address.Port, subject.Versions.AnswersStreamPing);
+        (Sequence, Began, _health, HasStreamAnswer) = (sequence, now, health, false);
     }
 
-    public void StartIndirect() => Phase = ProbePhase.Indirect;
-
-    public void AddHelper(NodeId helper, bool wantsNack)
+    public void StartIndirect()
     {
-        _helpers ??= new NodeId[MembershipSettings.MaxPeers];
-        _nacksWanted |= wantsNack ? 1u << _helperCount : 0;
-        _helpers[_helperCount++] = helper;
+        Phase = ProbePhase.Indirect;
+        _indirect ??= new IndirectPart();
+        _indirect.Count = _indirect.Nacked = _indirect.NacksWanted = 0;
+    }
+
+    public readonly void AddHelper(NodeId helper, bool wantsNack)
+    {
+        var part = _indirect!; // StartIndirect has created it.
+        part.NacksWanted |= wantsNack ? 1 << part.Count : 0;
+        part.Helpers[part.Count++] = helper;
     }
 
     /// <summary>Records the nack of a helper.</summary>
     /// <returns>Whether a nack was requested from this helper and had not arrived before.</returns>
-    public bool AddNack(NodeId from)
+    public readonly bool AddNack(NodeId from)
     {
-        var helper = Helpers.IndexOf(from);
-        var bit = helper < 0 ? 0 : 1u << helper;
-        var isNew = (_nacksWanted & bit) != 0 && (_nacked & bit) == 0;
-        _nacked |= isNew ? bit : 0;
-        return isNew;
+        var bit = Helpers.IndexOf(from) is >= 0 and var helper ? 1 << helper : 0;
+        if (Indirect is not { } part || (part.NacksWanted & ~part.Nacked & bit) == 0)
+        {
+            return false;
+        }
+
+        part.Nacked |= bit;
+        return true;
     }
 
     /// <summary>Writes the state to a serializer, or reads it from one. A finished probe has no state.</summary>
     public void SyncState(StateSerializer state)
     {
-        Phase = (ProbePhase)state.Sync((int)Phase);
-        if (!IsRunning)
+        if (state.Sync(IsRunning))
         {
-            _helpers = state.IsReading ? null : _helpers;
-            return;
+            this = state.SyncValue(this, static probe => probe with { _indirect = probe.Indirect?.Copy() });
         }
-
-        _subject = new NodeId(state.Sync(_subject.Index));
-        _incarnation = new Incarnation(state.Sync(_incarnation.Number));
-        _address = new NodeAddress(state.Sync(_address.Host), (ushort)state.Sync(_address.Port));
-        _versions = new ProtocolVersions(
-            (byte)state.Sync(_versions.Min), (byte)state.Sync(_versions.Max), (byte)state.Sync(_versions.Spoken));
-        (Sequence, Began, Timeout, Span) =
-            (state.Sync(Sequence), state.Sync(Began), state.Sync(Timeout), state.Sync(Span));
-        HasStreamAnswer = state.Sync(HasStreamAnswer);
-        (_helperCount, _nacked, _nacksWanted) =
-            (state.Sync(_helperCount), state.Sync(_nacked), state.Sync(_nacksWanted));
-        _helpers = state.Sync(_helperCount == 0 ? null : _helpers, static helpers => [.. helpers]);
+        else
+        {
+            End();
+        }
     }
 
     public void End() => Phase = ProbePhase.Idle;
+
+    private sealed class IndirectPart
+    {
+        public HelperArray Helpers;
+        public int Count;
+
+        // One bit for each helper.
+        public int Nacked;
+        public int NacksWanted;
+
+        public IndirectPart Copy() => (IndirectPart)MemberwiseClone();
+    }
+
+    [InlineArray(MembershipSettings.MaxPeers)]
+    private struct HelperArray
+    {
+        private NodeId _helper;
+    }
 }

@@ -16,13 +16,15 @@ internal struct ProbeOrder
 {
     private const int Group = 8;
 
-    private Permutation _order;
-    private int _length;
+    private ulong _key;
     private int _next;
 
     // The numbers of the group of places that the next one belongs to, if they were computed.
     private Numbers _numbers;
     private bool _hasNumbers;
+
+    // The logarithm of the length plus one; 0 before the first order.
+    private byte _lengthBits;
 
     /// <summary>
     /// Whether a probe tick is pending because it came while a probe was running. One tick is kept and further ones are
@@ -30,19 +32,20 @@ internal struct ProbeOrder
     /// </summary>
     public bool HasPendingTick { get; set; }
 
+    private readonly int Length => 1 << _lengthBits >> 1;
+
     /// <summary>
     /// Returns whether the order covers all numbers below a bound. If not, a new order must be started.
     /// </summary>
-    public readonly bool HasRoomFor(int places) => places <= _length;
+    public readonly bool HasRoomFor(int places) => places <= Length;
 
     /// <summary>Starts a new order.</summary>
     /// <param name="key">The random key of the permutation.</param>
     /// <param name="places">The order covers at least the numbers below this, with room for some more.</param>
     public void Begin(ulong key, int places)
     {
-        _length = (int)BitOperations.RoundUpToPowerOf2((uint)(places + places / 4));
-        _order = new Permutation(key, _length);
-        _next = 0;
+        var length = BitOperations.RoundUpToPowerOf2((uint)(places + places / 4));
+        (_key, _lengthBits, _next) = (key, (byte)(BitOperations.Log2(length) + 1), 0);
     }
 
     /// <summary>
@@ -50,19 +53,13 @@ internal struct ProbeOrder
     /// same number of steps.
     /// </summary>
     /// <param name="key">The random key of the permutation.</param>
-    public void Shuffle(ulong key)
-    {
-        if (_length > 0)
-        {
-            (_order, _hasNumbers) = (new Permutation(key, _length), false);
-        }
-    }
+    public void Shuffle(ulong key) => (_key, _hasNumbers) = (key, false);
 
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     public void SyncState(StateSerializer state)
     {
-        (_order, _hasNumbers) = (_order.SyncState(state), false);
-        (_length, _next, HasPendingTick) = (state.Sync(_length), state.Sync(_next), state.Sync(HasPendingTick));
+        (_key, _lengthBits, _hasNumbers) = ((ulong)state.Sync((long)_key), (byte)state.Sync(_lengthBits), false);
+        (_next, HasPendingTick) = (state.Sync(_next), state.Sync(HasPendingTick));
     }
 
     /// <summary>Takes the next known member from the order.</summary>
@@ -72,7 +69,7 @@ internal struct ProbeOrder
     /// <returns>Whether there was another member; false at the end of the order.</returns>
     public bool TryTake(MemberTable table, ReadOnlySpan<int> neighbors, out NodeId id)
     {
-        while (_next < _length)
+        while (_next < Length)
         {
             var place = TakeNumber();
             id = neighbors.IsEmpty ? new NodeId(place)
@@ -89,14 +86,14 @@ internal struct ProbeOrder
 
     private int TakeNumber()
     {
-        if (_length < Group)
+        if (Length < Group)
         {
-            return _order[_next++];
+            return new Permutation(_key, Length)[_next++];
         }
 
         if (_next % Group == 0 || !_hasNumbers)
         {
-            _order.Eight(_next - _next % Group).CopyTo(_numbers);
+            new Permutation(_key, Length).Eight(_next - _next % Group).CopyTo(_numbers);
             _hasNumbers = true;
         }
 

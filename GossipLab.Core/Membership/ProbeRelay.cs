@@ -59,6 +59,8 @@ internal struct ProbeRelay
         _relays![place] = _relays[--Count];
     }
 
+    public void Clear() => Count = 0;
+
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     public void SyncState(StateSerializer state)
     {

@@ -1,16 +1,18 @@
-using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Membership;
 
 /// <summary>A running suspicion of one member, with its accusers and its deadline.</summary>
+[StructLayout(LayoutKind.Auto)]
 internal struct Suspicion
 {
     // Enough for the LAN settings. The accusers after these are in a table that all suspicions of a node share.
     private const int FewAccusers = 3;
+    private const int AccuserBits = 20;
 
-    private FirstAccusers _first;
+    private long _first;
     private ushort _scale;
     private byte _wanted;
     private byte _confirmations;
@@ -22,7 +24,7 @@ internal struct Suspicion
     /// <param name="members">The number of known members. Later changes do not affect the timeout.</param>
     public Suspicion(NodeId accuser, Instant started, MembershipOptions options, int members)
     {
-        _first[0] = accuser;
+        _first = accuser.Index;
         _scale = (ushort)SuspicionTimeout.ScaleFor(members);
         _wanted = (byte)SuspicionTimeout.WantedFor(options, members);
         Started = started;
@@ -44,15 +46,17 @@ internal struct Suspicion
     /// <summary>Returns one of the accusers.</summary>
     /// <param name="subject">The suspect.</param>
     /// <param name="index">0 to <see cref="Confirmations"/>, in the order of the accusations.</param>
-    /// <param name="further">The node's table of further accusers.</param>
-    public readonly NodeId Accuser(NodeId subject, int index, in NumberMap<NodeId> further) =>
-        index < FewAccusers ? _first[index] : further.Find(KeyOf(subject, index));
+    /// <param name="further">Holds the node's table of further accusers.</param>
+    public readonly NodeId Accuser(NodeId subject, int index, OptionalMembershipState? further) =>
+        index < FewAccusers
+            ? new NodeId((int)(_first >> AccuserBits * index) & ((1 << AccuserBits) - 1))
+            : further!.FurtherAccusers.Find(KeyOf(subject, index)); // Confirm has created it.
 
     /// <summary>Adds a confirmation by another accuser.</summary>
     /// <param name="suspect">The accusation.</param>
-    /// <param name="further">The node's table of further accusers.</param>
+    /// <param name="further">Holds the node's table of further accusers.</param>
     /// <returns>Whether it counted: the accuser is new and confirmations still shorten the suspicion.</returns>
-    public bool Confirm(in MemberUpdate suspect, ref NumberMap<NodeId> further)
+    public bool Confirm(in MemberUpdate suspect, ref OptionalMembershipState? further)
     {
         if (Confirmations >= Wanted)
         {
@@ -69,22 +73,22 @@ internal struct Suspicion
 
         if (++_confirmations < FewAccusers)
         {
-            _first[Confirmations] = suspect.From;
+            _first |= (long)suspect.From.Index << AccuserBits * Confirmations;
         }
         else
         {
-            further.Put(KeyOf(suspect.Subject, Confirmations), suspect.From);
+            (further ??= new()).FurtherAccusers.Put(KeyOf(suspect.Subject, Confirmations), suspect.From);
         }
 
         return true;
     }
 
     /// <summary>Removes the accusers of a suspicion that ends from the node's table of further accusers.</summary>
-    public readonly void RemoveAccusers(NodeId subject, ref NumberMap<NodeId> further)
+    public readonly void RemoveAccusers(NodeId subject, OptionalMembershipState? further)
     {
         for (var index = FewAccusers; index <= Confirmations; index++)
         {
-            further.Remove(KeyOf(subject, index));
+            further?.FurtherAccusers.Remove(KeyOf(subject, index));
         }
     }
 
@@ -95,20 +99,10 @@ internal struct Suspicion
         passed._scale = (ushort)state.Sync(_scale);
         (passed.Started, passed.Token) = (state.Sync(Started), state.Sync(Token));
         (passed._wanted, passed._confirmations) = ((byte)state.Sync(_wanted), (byte)state.Sync(_confirmations));
-        foreach (ref var accuser in (Span<NodeId>)passed._first)
-        {
-            accuser = new NodeId(state.Sync(accuser.Index));
-        }
-
+        passed._first = state.Sync(_first);
         return passed;
     }
 
     // Member numbers are below 2^20.
     private static int KeyOf(NodeId subject, int index) => subject.Index << 8 | index;
-
-    [InlineArray(FewAccusers)]
-    private struct FirstAccusers
-    {
-        private NodeId _accuser;
-    }
 }

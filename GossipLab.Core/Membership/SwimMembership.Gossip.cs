@@ -11,7 +11,7 @@ namespace GossipLab.Core.Membership;
 public sealed partial class SwimMembership
 {
     private Instant _firstGossip;
-    private Instant _nextGossip = Instant.Max;
+    private Instant _nextGossip;
 
     private bool HasUpdates => _rumors is { Count: > 0 };
 

@@ -69,10 +69,7 @@ public sealed partial class SwimMembership
     private void BeginProbe<TEffects>(in Turn<TEffects> turn, in Member member)
         where TEffects : struct, IEffects
     {
-        var timeout = _options.ProbeTimeout;
-        timeout = _options.ScaleTimeoutWithHealth ? _health.Scale(timeout) : timeout;
-        _probe.Begin(member, ++_sequence, turn.Now, timeout, _health.Scale(_options.ProbeInterval));
-        turn.SetTimerActive(TimerKind.ProbeTimeout, isActive: true);
+        _probe.Begin(member, ++_sequence, turn.Now, _health);
         turn.Report(NodeEvent.Of(NodeEventKind.Probe, Rule.ProbeStarted, member.Id, _sequence));
         if (member.State != MemberState.Alive && _options.BuddySystem)
         {
@@ -86,7 +83,7 @@ public sealed partial class SwimMembership
             SendWithUpdates(turn, member.Id, Message.Ping(member.Id, _sequence));
         }
 
-        turn.After(timeout, new Timer(TimerKind.ProbeTimeout, _sequence, member.Id));
+        turn.After(_probe.Timeout(_options), new Timer(TimerKind.ProbeTimeout, _sequence, member.Id));
     }
 
     private void StartIndirectProbe<TEffects>(in Turn<TEffects> turn, uint sequence)
@@ -98,7 +95,7 @@ public sealed partial class SwimMembership
         }
 
         var subject = _probe.Subject;
-        if (!_table.TryFind(subject.Id, out var now) || now.Address != subject.Address)
+        if (!_table.TryFind(subject, out var now) || now.Address != _probe.Address)
         {
             // The member is no longer the one that was pinged. As in foca, there is no indirect probe if the probed
             // member disappears.
@@ -107,13 +104,14 @@ public sealed partial class SwimMembership
         }
 
         _probe.StartIndirect();
-        AskHelpers(turn, subject.Id);
-        if (_options.UseStreamPing && subject.Versions.AnswersStreamPing)
+        AskHelpers(turn, subject);
+        if (_options.UseStreamPing && _probe.CanUseStream)
         {
-            turn.Send(subject.Id, Message.StreamPing(subject.Id, sequence));
+            turn.Send(subject, Message.StreamPing(subject, sequence));
         }
 
-        turn.After(_probe.Span - _probe.Timeout, new Timer(TimerKind.ProbeDeadline, sequence, subject.Id));
+        turn.After(
+            _probe.Span(_options) - _probe.Timeout(_options), new Timer(TimerKind.ProbeDeadline, sequence, subject));
     }
 
     private void AskHelpers<TEffects>(in Turn<TEffects> turn, NodeId subject)
@@ -159,14 +157,14 @@ public sealed partial class SwimMembership
     {
         if (_probe.IsRunning && _probe.Sequence == sequence && _probe.AddNack(from))
         {
-            turn.Report(NodeEvent.Of(NodeEventKind.Probe, Rule.ProbeNacked, _probe.Subject.Id, sequence, from));
+            turn.Report(NodeEvent.Of(NodeEventKind.Probe, Rule.ProbeNacked, _probe.Subject, sequence, from));
         }
     }
 
     // A stream ack does not end the probe. As in memberlist, an ack that arrives before the deadline still counts.
     private void HandleStreamAck(NodeId from, uint sequence)
     {
-        if (_probe.Phase == ProbePhase.Indirect && _probe.Sequence == sequence && _probe.Subject.Id == from)
+        if (_probe.Phase == ProbePhase.Indirect && _probe.Sequence == sequence && _probe.Subject == from)
         {
             _probe.HasStreamAnswer = true;
         }
@@ -182,21 +180,21 @@ public sealed partial class SwimMembership
 
         if (_probe.HasStreamAnswer)
         {
-            Succeed(turn, Rule.ProbeStreamAcked, _probe.Subject.Id);
+            Succeed(turn, Rule.ProbeStreamAcked, _probe.Subject);
             return;
         }
 
         var subject = _probe.Subject;
-        turn.Report(NodeEvent.Of(NodeEventKind.Probe, Rule.ProbeFailed, subject.Id, sequence));
+        turn.Report(NodeEvent.Of(NodeEventKind.Probe, Rule.ProbeFailed, subject, sequence));
         ChangeHealth(turn, _probe.NacksWanted > 0 ? _probe.NacksWanted - _probe.NacksHeard : 1);
-        HandleSuspect(turn, MemberUpdate.Suspect(subject.Id, subject.Incarnation, _self));
+        HandleSuspect(turn, MemberUpdate.Suspect(subject, _probe.Incarnation, _self));
         FinishProbe(turn);
     }
 
     private void Succeed<TEffects>(in Turn<TEffects> turn, Rule rule, NodeId from)
         where TEffects : struct, IEffects
     {
-        turn.Report(NodeEvent.Of(NodeEventKind.Probe, rule, _probe.Subject.Id, _probe.Sequence, from));
+        turn.Report(NodeEvent.Of(NodeEventKind.Probe, rule, _probe.Subject, _probe.Sequence, from));
         ChangeHealth(turn, -1);
         FinishProbe(turn);
     }
@@ -217,7 +215,6 @@ public sealed partial class SwimMembership
         where TEffects : struct, IEffects
     {
         _probe.End();
-        turn.SetTimerActive(TimerKind.ProbeTimeout, isActive: false);
         if (_order.HasPendingTick)
         {
             _order.HasPendingTick = false;

@@ -7,7 +7,6 @@ namespace GossipLab.Core.Membership;
 /// <content>Handling of suspicions: memberlist's suspectNode, and the end of a suspicion.</content>
 public sealed partial class SwimMembership
 {
-    private NumberMap<NodeId> _furtherAccusers;
     private uint _lastSuspicionToken;
 
     private void HandleSuspect<TEffects>(in Turn<TEffects> turn, in MemberUpdate suspect)
@@ -58,7 +57,7 @@ public sealed partial class SwimMembership
     private void Confirm<TEffects>(in Turn<TEffects> turn, ref Suspicion suspicion, in MemberUpdate suspect)
         where TEffects : struct, IEffects
     {
-        if (!suspicion.Confirm(suspect, ref _furtherAccusers))
+        if (!suspicion.Confirm(suspect, ref _optional))
         {
             return;
         }
@@ -90,7 +89,7 @@ public sealed partial class SwimMembership
             return null;
         }
 
-        suspicion.RemoveAccusers(subject, ref _furtherAccusers);
+        suspicion.RemoveAccusers(subject, _optional);
         _table.RemoveSuspicion(subject);
         return suspicion.Started;
     }

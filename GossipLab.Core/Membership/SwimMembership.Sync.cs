@@ -12,8 +12,8 @@ public sealed partial class SwimMembership
     // The token of the first timer, which only marks the random phase. No exchange takes place.
     private const uint BeforeFirstSync = 1;
 
-    private Instant _nextSync = Instant.Max;
-    private Instant _nextReconnect = Instant.Max;
+    private Instant _nextSync;
+    private Instant _nextReconnect;
 
     /// <summary>
     /// Returns the factor by which the interval between push/pull exchanges grows: 1 up to 32 members, then 1 more with

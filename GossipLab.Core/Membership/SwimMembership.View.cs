@@ -49,7 +49,6 @@ public sealed partial class SwimMembership
         _order.SyncState(state);
         _probe.SyncState(state);
         _lastSuspicionToken = state.Sync(_lastSuspicionToken);
-        _furtherAccusers.SyncState(state, static (state, accuser) => new NodeId(state.Sync(accuser.Index)));
         _rumors = RumorQueue.SyncState(state, _rumors, _table.Updates);
         _optional = OptionalMembershipState.SyncState(state, _optional);
         _table = withTable ? state.Sync((DenseTable)_table, static table => table.Copy())! : _table; // never null
@@ -73,7 +72,7 @@ public sealed partial class SwimMembership
         var accusers = new NodeId[suspicion.Confirmations + 1];
         for (var index = 0; index < accusers.Length; index++)
         {
-            accusers[index] = suspicion.Accuser(subject, index, _furtherAccusers);
+            accusers[index] = suspicion.Accuser(subject, index, _optional);
         }
 
         return new SuspicionView(
@@ -82,12 +81,12 @@ public sealed partial class SwimMembership
 
     private ProbeView? ViewOfProbe() => !_probe.IsRunning ? null : new ProbeView
     {
-        Subject = _probe.Subject.Id,
+        Subject = _probe.Subject,
         Sequence = _probe.Sequence,
         Phase = _probe.Phase,
         Began = _probe.Began,
-        Timeout = _probe.Began + _probe.Timeout,
-        Deadline = _probe.Began + _probe.Span,
+        Timeout = _probe.Began + _probe.Timeout(_options),
+        Deadline = _probe.Began + _probe.Span(_options),
         Helpers = _probe.Helpers.ToArray(),
         NacksHeard = _probe.NacksHeard,
         NacksWanted = _probe.NacksWanted,

@@ -17,7 +17,7 @@ namespace GossipLab.Core.Membership;
 public sealed partial class SwimMembership
 {
     private readonly NodeId _self;
-    private readonly MembershipOptions _options;
+    private MembershipOptions _options;
     private MemberTable _table;
     private LocalHealth _health;
     private RumorQueue? _rumors;
@@ -39,11 +39,8 @@ public sealed partial class SwimMembership
         }
 
         _self = self;
-        Address = address;
-        _options = options;
-        _table = table ?? new DenseTable(options.MaxMembers);
+        Reset(address, options, table);
         ArgumentOutOfRangeException.ThrowIfEqual(_table.IsInRange(self), false, nameof(self));
-        _health = new LocalHealth(options.HealthAwareProbe ? options.HealthMaxMultiplier : 1);
     }
 
     /// <summary>The known members, the node itself included.</summary>
@@ -118,8 +115,16 @@ public sealed partial class SwimMembership
             Meta = meta,
             Versions = ProtocolVersions.Current,
         };
-        _table.Add(self);
         _table.AddFounders(known, turn.Now);
+        if (_table.Contains(_self))
+        {
+            _table.Set(self);
+        }
+        else
+        {
+            _table.Add(self);
+        }
+
         _order.Begin(turn.Draw(DrawPurpose.ProbePlacement).Next(), ProbePlaceCount);
         StartTimers(turn);
         if (!together || last != Incarnation.Zero)

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
@@ -12,8 +13,8 @@ namespace GossipLab.Core.Nodes;
 /// </summary>
 public sealed partial class GossipNode
 {
-    private readonly GossipNodeOptions _options;
-    private readonly SwimMembership? _swim;
+    private GossipNodeOptions _options;
+    private SwimMembership? _swim;
     private OptionalNodeState? _optional;
     private IRoster _roster;
     private Disseminator _disseminator;
@@ -28,38 +29,20 @@ public sealed partial class GossipNode
     /// <param name="kept">The content of the node's disk, or null for a new disk.</param>
     /// <param name="table">An empty member table; null to create one for this node only.</param>
     public GossipNode(
-        NodeId id, GossipNodeOptions options, StaticRoster list, NodeDisk? kept = null, MemberTable? table = null)
-    {
-        Id = id;
-        _options = options;
-        var incarnation = kept?.Incarnation ?? default;
-        _store = new ValueStore(id, options.Value, kept?.Value);
-        _disseminator = new Disseminator(options.Dissemination);
-        _swim = options.MembershipKind == MembershipKind.Swim
-            ? new SwimMembership(id, NodeAddress.Of(id), options.Membership, table) : null;
-        var isBeating = options.MembershipKind == MembershipKind.Heartbeat;
-        if (isBeating || options.Value.NeedsMajority || incarnation != default)
-        {
-            _optional = new OptionalNodeState
-            {
-                Heartbeat = isBeating ? new HeartbeatMembership(id, NodeAddress.Of(id), options.Membership) : null,
-                Quorum = options.Value.NeedsMajority ? new QuorumWrite() : null,
-                Kept = incarnation,
-            };
-        }
-
-        _roster = _swim?.Roster ?? Heartbeat?.Roster ?? list;
-        Restrict(list);
-    }
+        NodeId id, GossipNodeOptions options, StaticRoster list, NodeDisk? kept = null, MemberTable? table = null) =>
+        Reset(id, options, list, kept, table);
 
     /// <summary>The number of the node.</summary>
-    public NodeId Id { get; }
+    public NodeId Id => _store.Self;
 
     /// <summary>The value that the node holds, with its version.</summary>
     public ref readonly ValueStore Store => ref _store;
 
     /// <summary>Whether the node still sends the newest value that it knows.</summary>
     public bool IsSpreading => _disseminator.IsSpreading;
+
+    /// <summary>Whether the node sends or requests the value at its next tick.</summary>
+    internal bool ContactsPeers => _disseminator.HasWork(_store.IsWritten);
 
     /// <summary>The members that the node knows.</summary>
     public IRoster Roster => _roster;
@@ -86,7 +69,7 @@ public sealed partial class GossipNode
         var kept = _optional?.Kept ?? default;
         _swim?.Start(turn, known, kept, together);
         Heartbeat?.Start(turn, known, kept, together);
-        _disseminator.Start(turn, _store.IsWritten);
+        _disseminator.Start(turn);
     }
 
     /// <summary>Asks a contact to join the cluster, and repeats the request until a contact answers.</summary>
@@ -201,6 +184,32 @@ public sealed partial class GossipNode
         Neighbors = _optional?.Neighbors is { } all ? [.. Enumerable.Range(0, all.Count).Select(at => all[at])] : null,
         Membership = _swim?.View() ?? Heartbeat?.View(),
     };
+
+    /// <summary>Returns to the state of a new node with the same number; see the constructor.</summary>
+    [MemberNotNull(nameof(_options), nameof(_roster))]
+    internal void Reset(NodeId id, GossipNodeOptions options, StaticRoster list, NodeDisk? kept, MemberTable? table)
+    {
+        (_options, _optional) = (options, null);
+        var incarnation = kept?.Incarnation ?? default;
+        _store = new ValueStore(id, options.Value, kept?.Value);
+        _disseminator = new Disseminator(options.Dissemination);
+        _swim?.Reset(NodeAddress.Of(id), options.Membership, table);
+        _swim = options.MembershipKind == MembershipKind.Swim
+            ? _swim ?? new SwimMembership(id, NodeAddress.Of(id), options.Membership, table) : null;
+        var isBeating = options.MembershipKind == MembershipKind.Heartbeat;
+        if (isBeating || options.Value.NeedsMajority || incarnation != default)
+        {
+            _optional = new OptionalNodeState
+            {
+                Heartbeat = isBeating ? new HeartbeatMembership(id, NodeAddress.Of(id), options.Membership) : null,
+                Quorum = options.Value.NeedsMajority ? new QuorumWrite() : null,
+                Kept = incarnation,
+            };
+        }
+
+        _roster = _swim?.Roster ?? Heartbeat?.Roster ?? list;
+        Restrict(list);
+    }
 
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     /// <param name="state">The serializer.</param>

@@ -5,7 +5,7 @@ using GossipLab.Core.Values;
 
 namespace GossipLab.Core.Nodes;
 
-/// <summary>State that most nodes do not need. Stored in a separate object, so that a node takes less memory.</summary>
+/// <summary>State that most nodes do not need. Created on first use.</summary>
 internal sealed class OptionalNodeState
 {
     /// <summary>The heartbeat membership, if the node uses it.</summary>

@@ -99,6 +99,21 @@ internal sealed class StateSerializer
         return thing;
     }
 
+    /// <summary>Writes or reads a struct by copying it.</summary>
+    /// <param name="value">The struct.</param>
+    /// <param name="copy">Returns a copy that shares no mutable state with the original.</param>
+    public T SyncValue<T>(T value, Func<T, T> copy)
+        where T : struct
+    {
+        if (IsReading)
+        {
+            return copy((T)_objects[_object++]);
+        }
+
+        _objects.Add(copy(value));
+        return value;
+    }
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ulong Read()
     {

@@ -18,16 +18,6 @@ public interface IEffects
     void After(TimeSpan delay, in Timer timer);
 
     /// <summary>
-    /// Tells the driver whether timers of a kind currently have an effect on the node. This is a hint. While a kind is
-    /// inactive, a timer of this kind does nothing when it fires, except that a periodic timer requests itself again
-    /// after its interval. A driver may therefore reschedule it without calling the node, or ignore the hint. When a
-    /// node starts, all kinds are active.
-    /// </summary>
-    /// <param name="kind">The kind of the timers.</param>
-    /// <param name="isActive">Whether the node does something when a timer of this kind fires.</param>
-    void SetTimerActive(TimerKind kind, bool isActive);
-
-    /// <summary>
     /// Reports an event and the protocol rule that allowed it. For observers only; the protocol must not depend on it.
     /// </summary>
     /// <param name="what">The event.</param>

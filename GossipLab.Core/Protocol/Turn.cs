@@ -49,9 +49,6 @@ public readonly ref struct Turn<TEffects>
     /// <inheritdoc cref="IEffects.After"/>
     public void After(TimeSpan delay, in Timer timer) => _effects.After(delay, timer);
 
-    /// <inheritdoc cref="IEffects.SetTimerActive"/>
-    public void SetTimerActive(TimerKind kind, bool isActive) => _effects.SetTimerActive(kind, isActive);
-
     /// <inheritdoc cref="IEffects.Report"/>
     public void Report(in NodeEvent what) => _effects.Report(what);
 }

@@ -26,8 +26,6 @@ internal sealed record ClusterState
 
     public required List<SimulatedCluster.FollowUp> FollowUps { get; init; }
 
-    public required HashSet<(long Flight, Instant Due)> RemovedMessages { get; init; }
-
     public required HashSet<long> ToHold { get; init; }
 
     public required SortedDictionary<long, ScheduledEvent> Held { get; init; }
@@ -42,10 +40,8 @@ internal sealed record ClusterState
 
     public required SharedTables? Tables { get; init; }
 
-    /// <summary>The nodes, their processes and tables. Immutable once recorded.</summary>
+    /// <summary>The nodes, their tables, timers and messages. Immutable once recorded.</summary>
     public required StateSerializer Nodes { get; init; }
-
-    public required WaitingEvents Waiting { get; init; }
 
     /// <summary>Returns an independent copy of the state.</summary>
     public ClusterState Copy()
@@ -54,26 +50,13 @@ internal sealed record ClusterState
         {
             Commands = [.. Commands],
             FollowUps = [.. FollowUps],
-            RemovedMessages = [.. RemovedMessages],
             ToHold = [.. ToHold],
-            Held = CopyOfHeld(),
+            Held = new(Held),
             Network = Network.Copy(),
             Census = Census.Copy(),
             Counters = Counters.Copy(),
             Roster = new StaticRoster(Roster.Count, Roster.Overlay),
             Tables = Tables?.Copy(),
-            Waiting = Waiting.Copy(),
         };
-    }
-
-    private SortedDictionary<long, ScheduledEvent> CopyOfHeld()
-    {
-        var copy = new SortedDictionary<long, ScheduledEvent>();
-        foreach (var (flight, held) in Held)
-        {
-            copy.Add(flight, held.Copy());
-        }
-
-        return copy;
     }
 }

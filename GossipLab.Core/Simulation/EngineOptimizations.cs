@@ -36,9 +36,9 @@ internal sealed record EngineOptimizations
 
     /// <summary>
     /// Number of membership updates written since the last cleanup after which the ones no longer in use are dropped.
-    /// The default of 524,288 updates takes 16 MB.
+    /// The default of 65,536 updates takes 2 MB.
     /// </summary>
-    public int MaxOldUpdates { get; init; } = 1 << 19;
+    public int MaxOldUpdates { get; init; } = 1 << 16;
 
     /// <summary>
     /// Whether every message is encoded to bytes and decoded again, as on a real network. Default off: it costs time

@@ -8,19 +8,19 @@ public sealed partial class SimulatedCluster
     private bool _hasMovedNodes;
 
     private LossReason? FindObstacle(NodeId from, NodeId to, MessageKind kind) =>
-        _hasMovedNodes && !kind.IsAnswer() && UsesOldAddress(from, _nodes[to.Index])
+        _hasMovedNodes && !kind.IsAnswer() && UsesOldAddress(from, _nodes.FindMachine(to.Index))
             ? LossReason.OldAddress : Network.Obstacle(from, to);
 
     // A node sends to the address in its member table. Contacts are found by name, and the name service returns the old
     // address for a while.
-    private bool UsesOldAddress(NodeId from, SimulatedNode receiver)
+    private bool UsesOldAddress(NodeId from, SimulatedNode? receiver)
     {
-        if (receiver.Moves == 0)
+        if (receiver is not { Moves: > 0 })
         {
             return false;
         }
 
-        var swim = _nodeArray[from.Index].Swim;
+        var swim = _nodes.ProcessOf(from.Index).Swim;
         var known = swim is null || swim.IsAsking(receiver.Id) ? default : swim.AddressOf(receiver.Id);
         return known == default
             ? Now < receiver.MovedAt + _scenario.Network.DnsDelay

@@ -19,12 +19,12 @@ namespace GossipLab.Core.Simulation;
 public sealed partial class SimulatedCluster
 {
     // One entry for each node as the sender; empty if all pings are queued.
-    private AnsweredPing[] _pings = [];
+    private AnsweredPing[] _pings;
 
     // For each node, when the last of these pings arrives there, and who sent it. Separate, because the pinged node is
     // chosen at random: small arrays stay in the cache.
-    private Instant[] _pingedAt = [];
-    private int[] _pingedBy = [];
+    private Instant[] _pingedAt;
+    private int[] _pingedBy;
 
     // All nodes that have updates to send, and some that had some until their last gossip tick.
     private NumberSet _mayHaveUpdates;
@@ -36,8 +36,16 @@ public sealed partial class SimulatedCluster
         var isPossible = switches.SkipAnsweredPings && _scenario.Node.MembershipKind == MembershipKind.Swim
             && membership.GossipInterval > TimeSpan.Zero && membership.ProbeTimeout < membership.ProbeInterval
             && !membership.AccusersRaiseIncarnation;
-        GrowPings(isPossible && _skipsKnownGossip ? _scenario.Nodes : 0);
+        ResetPings(isPossible && _skipsKnownGossip ? _scenario.Nodes : 0);
         ChooseWhetherToSkipQuietTime(switches);
+    }
+
+    private void ResetPings(int nodes)
+    {
+        GrowPings(nodes);
+        Array.Clear(_pings);
+        Array.Clear(_pingedAt);
+        Array.Clear(_pingedBy);
     }
 
     private void GrowPings(int nodes)
@@ -50,11 +58,10 @@ public sealed partial class SimulatedCluster
     // Called after a restore: no ping is pending, and only nodes with a gossip tick can have updates.
     private void RestartPings()
     {
-        var nodes = _pings.Length == 0 ? 0 : _nodes.Count;
-        GrowPings(0);
-        GrowPings(nodes);
+        ResetPings(_pings.Length == 0 ? 0 : _nodes.Count);
         _mayHaveUpdates = default;
-        foreach (var waiting in _pings.Length == 0 ? [] : _queue.Waiting().Concat(_nodes.SelectMany(BacklogOf)))
+        var backlogs = _nodes.Machines.SelectMany(static node => node.Backlog);
+        foreach (var waiting in _pings.Length == 0 ? [] : _queue.Waiting().Concat(backlogs))
         {
             if (!waiting.IsMessage && waiting.Timer.Kind == TimerKind.GossipTick)
             {
@@ -63,13 +70,11 @@ public sealed partial class SimulatedCluster
         }
     }
 
-    private static IEnumerable<ScheduledEvent> BacklogOf(SimulatedNode node) => node.IsPaused ? node.Backlog : [];
-
     private bool TrySkipPing(int sender, NodeId to, in Message ping, int placeInTurn)
     {
         if (_timer != TimerKind.ProbeTick || ping.Updates.Count > 0 || ping.Flag || Network.MaxDelay is null
             || _hasMovedNodes || _mayHaveUpdates.Contains(to.Index) || _pingedAt[to.Index] >= Now
-            || _nodeArray.UndisturbedLifeOf(to.Index) < 0 || _nodeArray.UndisturbedLifeOf(sender) < 0)
+            || _nodes.UndisturbedLifeOf(to.Index) < 0 || _nodes.UndisturbedLifeOf(sender) < 0)
         {
             return false;
         }
@@ -115,11 +120,11 @@ public sealed partial class SimulatedCluster
     }
 
     /// <summary>Brings a node up to date before one of its events.</summary>
-    private void SettlePings(in EventKey next)
+    private void SettlePings(in ScheduledEvent next)
     {
         if (_pingedAt[next.Target] >= Now && _pingedBy[next.Target] is var sender
             && _pings[sender] is { IsPending: true } ping && ping.Target.Index == next.Target
-            && !KeyOfPing(sender, ping).IsBefore(next))
+            && !ArrivalOf(sender, ping).IsBefore(next))
         {
             QueuePing(sender, hasArrived: false);
         }
@@ -144,7 +149,7 @@ public sealed partial class SimulatedCluster
     {
         if (node < _pings.Length && _pings[node].IsPending)
         {
-            SettleOwnPing(node, new EventKey(now.Microseconds, int.MaxValue, int.MaxValue, 0, 0));
+            SettleOwnPing(node, new ScheduledEvent(now.Microseconds, int.MaxValue, int.MaxValue, 0));
         }
     }
 
@@ -175,22 +180,22 @@ public sealed partial class SimulatedCluster
         }
     }
 
-    private void SettleOwnPing(int node, in EventKey next)
+    private void SettleOwnPing(int node, in ScheduledEvent next)
     {
         ref readonly var ping = ref _pings[node];
-        var answer = new EventKey(ping.AnsweredAt.Microseconds, node, ping.Target.Index, ping.Ordinal + 1, 0);
+        var answer = new ScheduledEvent(ping.AnsweredAt.Microseconds, node, ping.Target.Index, ping.Ordinal + 1);
         if (answer.IsBefore(next))
         {
             HandleAnswer(node);
         }
         else
         {
-            QueuePing(node, hasArrived: KeyOfPing(node, ping).IsBefore(next));
+            QueuePing(node, hasArrived: ArrivalOf(node, ping).IsBefore(next));
         }
     }
 
-    private static EventKey KeyOfPing(int sender, in AnsweredPing ping) =>
-        new(ping.ArrivesAt.Microseconds, ping.Target.Index, sender, ping.Ordinal, 0);
+    private static ScheduledEvent ArrivalOf(int sender, in AnsweredPing ping) =>
+        new(ping.ArrivesAt.Microseconds, ping.Target.Index, sender, ping.Ordinal);
 
     // The same turn as for an answer from the queue, at the same virtual time.
     private void HandleAnswer(int node)
@@ -206,7 +211,7 @@ public sealed partial class SimulatedCluster
             (ping.AnsweredAt, CauseKind.Message, ++_lastEvent, default, _lastEvent);
         var effects = new SimulationEffects(this, node);
         var turn = new Turn<SimulationEffects>(new NodeId(node), Now, RandomOf(node), ref effects);
-        _nodeArray[node].Receive(turn, ping.Target, answer);
+        _nodes.ProcessOf(node).Receive(turn, ping.Target, answer);
         (Now, _causeKind, _cause, _timer, _latest) = interrupted;
     }
 
@@ -234,17 +239,10 @@ public sealed partial class SimulatedCluster
             (due, ordinal, flight, sentAt) = (ping.AnsweredAt, ordinal + 1, flight + 1, ping.ArrivesAt);
         }
 
-        _queue.Add(new ScheduledEvent
+        _queue.Add(new ScheduledEvent(due.Microseconds, to, from, ordinal)
         {
-            Due = due,
-            Target = to,
-            Source = from,
-            Ordinal = ordinal,
             Cause = hasArrived ? _lastEvent : ping.Cause,
-            IsMessage = true,
-            FlightId = flight,
-            SentAt = sentAt,
-            Message = message,
+            Place = _messages.Add(flight, sentAt, message),
         });
         QueueTimeout(node, ping);
     }
@@ -253,20 +251,18 @@ public sealed partial class SimulatedCluster
     {
         _pings[node].TimeoutAt = Instant.Zero;
         var timer = new Timer(TimerKind.ProbeTimeout, ping.Sequence, ping.Target);
-        var key = new EventKey(ping.TimeoutAt.Microseconds, node, node, ping.Ordinal + 2, 0);
-        foreach (var queue in _queues)
+        var timeout = new ScheduledEvent(ping.TimeoutAt.Microseconds, node, ping.Ordinal + 2, timer)
         {
-            if (queue.Kind == TimerKind.ProbeTimeout && ping.TimeoutAt == ping.SentAt + queue.Delay)
-            {
-                var waiting = default(FixedDelayTimer);
-                Fill(ref waiting, key, LifeOf(node), timer);
-                waiting.Cause = ping.Cause;
-                _queue.Insert(queue, waiting);
-                return;
-            }
+            Cause = ping.Cause,
+            Life = _nodes.LifeOf(node),
+        };
+        if (FindQueue(TimerKind.ProbeTimeout) is { } queue && ping.TimeoutAt == ping.SentAt + queue.Delay)
+        {
+            _queue.Insert(queue, timeout);
         }
-
-        ref var other = ref _queue.AddTimer(key.Due, node, key.Ordinal);
-        (other.Cause, other.Life, other.Timer) = (ping.Cause, LifeOf(node), timer);
+        else
+        {
+            _queue.Add(timeout);
+        }
     }
 }

@@ -82,7 +82,7 @@ public sealed partial class SimulatedCluster
     private void Kill(SimulatedNode node)
     {
         node.Disk = node.Process.Disk;
-        node.Table?.Freeze();
+        TableOf(node.Process)?.Freeze();
         node.IsUp = false;
         node.IsPaused = false;
         node.Condition++;
@@ -104,9 +104,10 @@ public sealed partial class SimulatedCluster
             _hasMovedNodes = true;
         }
 
-        BeginLife(node, disk);
+        BeginLife(node.Id, disk);
+        (node.IsUp, node.HasLeft) = (true, false);
         Census.Change(node.Id, node.Process.Store);
-        Start(node, [], together: false);
+        Start(node.Id, [], together: false);
         Join(node, ContactsOf(node.Id));
     }
 
@@ -127,11 +128,11 @@ public sealed partial class SimulatedCluster
             }
         }
 
-        foreach (var node in _nodes)
+        for (var node = 0; node < _nodes.Count; node++)
         {
-            if (node.Id != self && node.IsUp)
+            if (node != self.Index && _nodes[node].IsUp)
             {
-                return node.Id;
+                return new NodeId(node);
             }
         }
 
@@ -185,7 +186,7 @@ public sealed partial class SimulatedCluster
         var id = new NodeId(_nodes.Count);
         _roster.Add(command.Contact);
         var node = AddNode(id);
-        Start(node, [], together: false);
+        Start(node.Id, [], together: false);
         Join(node, command.Contacts);
     }
 
@@ -225,10 +226,9 @@ public sealed partial class SimulatedCluster
     {
         if (found is { } message)
         {
-            RemoveFromFlight(message);
             var target = _nodes[message.Target];
-            target.Waiting -= message.WasProcessed && message.Life == target.Life ? 1 : 0;
-            Lose(message.Cause, message.Flight, message.Message, LossReason.Dropped, Now);
+            target.Waiting -= _messages[message.Place].WasProcessed && message.Life == target.Life ? 1 : 0;
+            Lose(RemoveFromFlight(message), LossReason.Dropped);
         }
     }
 
@@ -236,9 +236,7 @@ public sealed partial class SimulatedCluster
     {
         if (found is { } message)
         {
-            RemoveFromFlight(message);
-            message.Due = Now;
-            Handle(ref message);
+            Wait(RemoveFromFlight(message), Now);
         }
     }
 
@@ -247,8 +245,8 @@ public sealed partial class SimulatedCluster
         if (found is { } message)
         {
             _recyclesUpdates = false;
-            Launch(message.Source, new NodeId(message.Target), message.Message,
-                (message.Due > Now ? message.Due - Now : TimeSpan.Zero) + TimeSpan.FromMicroseconds(1), null);
+            Launch(message.Source, new NodeId(message.Target), _messages[message.Place].Message,
+                TimeSpan.FromMicroseconds(Math.Max(0, message.Due - Now.Microseconds) + 1), null);
         }
     }
 

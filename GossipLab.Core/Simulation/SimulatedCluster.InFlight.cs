@@ -7,8 +7,6 @@ namespace GossipLab.Core.Simulation;
 /// <content>Messages on their way, which commands can find, hold and remove.</content>
 public sealed partial class SimulatedCluster
 {
-    // Messages removed by a command whose delivery event is still in the queue.
-    private HashSet<(long Flight, Instant Due)> _removedMessages = [];
     private HashSet<long> _toHold = [];
     private SortedDictionary<long, ScheduledEvent> _held = [];
 
@@ -17,51 +15,37 @@ public sealed partial class SimulatedCluster
     public bool IsHeld(long flight) => _held.ContainsKey(flight) || _toHold.Contains(flight);
 
     /// <summary>Returns the messages on their way, in no particular order.</summary>
-    public IEnumerable<(Flight Flight, Message Message)> InFlight()
+    public IEnumerable<(Flight Flight, Message Message)> InFlight() =>
+        [.. Arrivals().Select(arrival => (FlightOf(arrival), _messages[arrival.Place].Message))];
+
+    private IEnumerable<ScheduledEvent> Arrivals()
     {
         Settle();
-        foreach (var waiting in _queue.Waiting())
-        {
-            if (waiting.IsMessage && !IsGone(waiting))
-            {
-                yield return (waiting.Flight, waiting.Message);
-            }
-        }
-
-        foreach (var held in _held.Values)
-        {
-            yield return (held.Flight, held.Message);
-        }
+        return QueuedArrivals().Concat(_held.Values);
     }
 
-    private ScheduledEvent? FindInFlight(long flight)
+    private IEnumerable<ScheduledEvent> QueuedArrivals() =>
+        _queue.Wheel.Waiting().Where(waiting => waiting.IsMessage && !_messages[waiting.Place].IsRemoved);
+
+    private Flight FlightOf(in ScheduledEvent arrival) => new(
+        _messages[arrival.Place].FlightId, new NodeId(arrival.Source), new NodeId(arrival.Target),
+        _messages[arrival.Place].SentAt, new Instant(arrival.Due));
+
+    private ScheduledEvent? FindInFlight(long flight) => Arrivals()
+        .Where(arrival => _messages[arrival.Place].FlightId == flight).Cast<ScheduledEvent?>().FirstOrDefault();
+
+    // Returns an event with the message. A queued event stays in the queue without it, and is ignored when it is due.
+    private ScheduledEvent RemoveFromFlight(ScheduledEvent found)
     {
-        Settle();
-        if (_held.TryGetValue(flight, out var held))
+        var envelope = _messages[found.Place];
+        if (!_held.Remove(envelope.FlightId))
         {
-            return held;
+            _toHold.Remove(envelope.FlightId);
+            _messages[found.Place] = new() { FlightId = envelope.FlightId, IsRemoved = true };
+            found.Place = _messages.Add(envelope.FlightId, envelope.SentAt, envelope.Message);
+            _messages[found.Place].WasProcessed = envelope.WasProcessed;
         }
 
-        foreach (var waiting in _queue.Waiting())
-        {
-            if (waiting.IsMessage && waiting.FlightId == flight && !IsGone(waiting))
-            {
-                return waiting;
-            }
-        }
-
-        return null;
+        return found;
     }
-
-    // Removes a message that is in flight. Its event stays in the queue and is ignored when it is due.
-    private void RemoveFromFlight(in ScheduledEvent found)
-    {
-        if (!_held.Remove(found.FlightId))
-        {
-            _removedMessages.Add((found.FlightId, found.Due));
-            _toHold.Remove(found.FlightId);
-        }
-    }
-
-    private bool IsGone(in ScheduledEvent due) => _removedMessages.Contains((due.FlightId, due.Due));
 }

@@ -91,17 +91,11 @@ public sealed partial class SimulatedCluster
             return;
         }
 
-        ref var flying = ref _queue.AddMessage(due.Microseconds, to.Index, sender, ++_lastOrdinal);
-        (flying.Cause, flying.FlightId, flying.SentAt) = (sent, flight, Now);
-        (flying.Life, flying.WasProcessed) = (0, false);
-        if (_wire is null)
-        {
-            flying.Message.Assign(message);
-        }
-        else
-        {
-            flying.Message = OverTheWire(new NodeId(sender), to, message);
-        }
+        var place = _wire is null
+            ? _messages.Add(flight, Now, message)
+            : _messages.Add(flight, Now, OverTheWire(new NodeId(sender), to, message));
+        _queue.Add(
+            new ScheduledEvent(due.Microseconds, to.Index, sender, ++_lastOrdinal) { Cause = sent, Place = place });
     }
 
     // The answer to a ping has the number after that of the ping, even if other messages are sent in between.
@@ -131,29 +125,31 @@ public sealed partial class SimulatedCluster
         _ => flight.DueAt,
     };
 
-    private void Arrive(SimulatedNode node, ref ScheduledEvent due)
+    private void Arrive(SimulatedNode node, in ScheduledEvent due)
     {
-        if (_toHold.Count > 0 && _toHold.Remove(due.FlightId))
+        var envelope = _messages[due.Place];
+        if (_toHold.Count > 0 && _toHold.Remove(envelope.FlightId))
         {
-            _held[due.FlightId] = due;
+            _held[envelope.FlightId] = due;
             return;
         }
 
         if (LossOnArrival(node, due) is { } reason)
         {
-            Lose(due.Cause, due.Flight, due.Message, reason, Now);
+            Lose(due, reason);
             if (reason is LossReason.Partition or LossReason.Cut)
             {
-                ConnectLater(due.Source, node.Id, due.Message, attempts: 0);
+                ConnectLater(due.Source, node.Id, envelope.Message, attempts: 0);
             }
         }
-        else if (node.ProcessingDelay > TimeSpan.Zero && !due.WasProcessed)
+        else if (node.ProcessingDelay > TimeSpan.Zero && !envelope.WasProcessed)
         {
             Delay(node, due);
         }
         else
         {
-            Deliver(node, due);
+            node.Waiting -= envelope.WasProcessed ? 1 : 0;
+            Deliver(due);
         }
     }
 
@@ -165,7 +161,7 @@ public sealed partial class SimulatedCluster
             return LossReason.ReceiverDown;
         }
 
-        if (due.WasProcessed)
+        if (_messages[due.Place].WasProcessed)
         {
             return due.Life == node.Life ? null : LossReason.ReceiverDown;
         }
@@ -177,8 +173,10 @@ public sealed partial class SimulatedCluster
     private LossReason? ObstacleTo(NodeId receiver, in ScheduledEvent due)
     {
         var from = new NodeId(due.Source);
-        return Network.Obstacle(from, receiver) is { } obstacle && !IsProtected(from, receiver, due.SentAt)
-            ? obstacle : null;
+        var sentAt = _messages[due.Place].SentAt;
+        return Network.Obstacle(from, receiver) is { } obstacle && !IsProtected(from, receiver, sentAt)
+            ? obstacle
+            : null;
     }
 
     private void Delay(SimulatedNode node, ScheduledEvent due)
@@ -186,8 +184,8 @@ public sealed partial class SimulatedCluster
         var start = node.BusyUntil > Now ? node.BusyUntil : Now;
         node.BusyUntil = start + node.ProcessingDelay;
         node.Waiting++;
-        due.Due = node.BusyUntil;
-        due.WasProcessed = true;
+        due.Due = node.BusyUntil.Microseconds;
+        _messages[due.Place].WasProcessed = true;
         due.Life = node.Life;
         _queue.Add(due);
     }
@@ -198,41 +196,38 @@ public sealed partial class SimulatedCluster
     {
         QueueSkippedTimeout(node.Id.Index);
         node.ProcessingDelay = slowness;
-        var waiting = _queue.Waiting().Where(due => due.WasProcessed && due.Target == node.Id.Index
-            && due.Life == node.Life && !IsGone(due)).OrderBy(due => due.Due).ToArray();
-        node.BusyUntil = waiting.Length > 0 && slowness > TimeSpan.Zero ? waiting[0].Due - slowness : Now;
+        var waiting = QueuedArrivals()
+            .Where(due => due.Target == node.Id.Index && _messages[due.Place].WasProcessed && due.Life == node.Life)
+            .OrderBy(due => due.Due).ToArray();
+        node.BusyUntil = waiting.Length > 0 && slowness > TimeSpan.Zero ? new Instant(waiting[0].Due) - slowness : Now;
         foreach (var entry in waiting)
         {
             node.BusyUntil += slowness;
-            if (entry.Due != node.BusyUntil)
+            if (entry.Due != node.BusyUntil.Microseconds)
             {
-                RemoveFromFlight(entry);
-                Wait(entry, node.BusyUntil);
+                Wait(RemoveFromFlight(entry), node.BusyUntil);
             }
         }
     }
 
     private void Wait(ScheduledEvent due, Instant until)
     {
-        due.Due = until;
+        due.Due = until.Microseconds;
         if (until > Now)
         {
             _queue.Add(due);
         }
         else
         {
-            Handle(ref due);
+            Handle(due);
         }
     }
 
-    private void Deliver(SimulatedNode node, in ScheduledEvent due)
+    private void Lose(in ScheduledEvent due, LossReason reason)
     {
-        if (due.WasProcessed)
-        {
-            node.Waiting--;
-        }
-
-        Deliver(due.Key, due.Flying);
+        Lose(due.Cause, FlightOf(due), _messages[due.Place].Message, reason, Now);
+        Recycle(_messages[due.Place].Message.Updates);
+        _messages.Free(due.Place);
     }
 
     private void Lose(long cause, in Flight flight, in Message message, LossReason reason, Instant lostAt)
@@ -259,19 +254,17 @@ public sealed partial class SimulatedCluster
             return;
         }
 
-        Lose(due.Cause, due.Flight, due.Message, LossReason.BufferFull, Now);
+        Lose(due, LossReason.BufferFull);
     }
 
     private void ReleaseBacklog(SimulatedNode node)
     {
-        var backlog = node.Backlog.ToArray();
-        node.Backlog.Clear();
-        foreach (var waiting in backlog)
+        foreach (var waiting in node.Backlog)
         {
-            var due = waiting;
-            due.Due = Now;
-            Handle(ref due);
+            Wait(waiting, Now);
         }
+
+        node.Backlog.Clear();
     }
 
     private void DropBacklog(SimulatedNode node)
@@ -280,7 +273,7 @@ public sealed partial class SimulatedCluster
         {
             if (waiting.IsMessage)
             {
-                Lose(waiting.Cause, waiting.Flight, waiting.Message, LossReason.ReceiverDown, Now);
+                Lose(waiting, LossReason.ReceiverDown);
             }
         }
 

@@ -22,13 +22,13 @@ public sealed partial class SimulatedCluster
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private void ShowArrived(in EventKey key, in FlyingMessage flying)
+    private void ShowArrived(in ScheduledEvent due)
     {
-        var stamp = StampOfLatest(new NodeId(key.Target));
-        var way = new Flight(flying.FlightId, new NodeId(key.Source), new NodeId(key.Target), flying.SentAt, Now);
+        var stamp = StampOfLatest(new NodeId(due.Target));
+        var way = FlightOf(due);
         foreach (var observer in _messageObservers)
         {
-            observer.OnArrived(stamp, way, flying.Message);
+            observer.OnArrived(stamp, way, _messages[due.Place].Message);
         }
     }
 

@@ -26,7 +26,7 @@ public sealed partial class SimulatedCluster
 
     // Cache lines of a node without membership and with it. Its table is created immediately before it.
     private const int ValueLines = 3;
-    private const int MemberLines = 8;
+    private const int MemberLines = 7;
     private const int QueueLines = 2;
     private const int EntriesPerLine = 4;
 
@@ -42,7 +42,7 @@ public sealed partial class SimulatedCluster
     private static bool IsNextBatch(int place) => (place & (Batch - 1)) == 0;
 
     private void ChooseWhetherToPrefetch() => _prefetches =
-        _mayPrefetch && (_scenario.Nodes >= MinNodesForPrefetch || _queue.TimerCount >= MinTimersForPrefetch);
+        _mayPrefetch && (_scenario.Nodes >= MinNodesForPrefetch || _queue.Wheel.Count >= MinTimersForPrefetch);
 
     // A separate method, so that the loop that handles events stays small enough to be compiled in one piece.
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -50,24 +50,24 @@ public sealed partial class SimulatedCluster
     {
         for (var stage = 0; stage < Stages; stage++)
         {
-            foreach (ref readonly var key in _queue.Open.TakeForPrefetch(stage, (1 + Stages - stage) * Batch))
+            foreach (ref readonly var next in _queue.Wheel.Open.TakeForPrefetch(stage, (1 + Stages - stage) * Batch))
             {
-                if (PrefetchEvent(key, stage))
+                if (PrefetchEvent(next, stage))
                 {
-                    PrefetchNode(key.Target, stage);
+                    PrefetchNode(next.Target, stage);
                 }
             }
         }
     }
 
     // Returns whether the node is likely to be called. Most timers of suspicions are no longer needed.
-    private bool PrefetchEvent(in EventKey key, int stage)
+    private bool PrefetchEvent(in ScheduledEvent next, int stage)
     {
-        if (stage == 0)
+        if (next.IsMessage && stage == 0)
         {
-            _queue.Prefetch(key);
+            CacheLine.FetchAll(_messages.Places.Slice(next.Place, 1));
         }
-        else if (key.IsMessage && _queue.MessageOf(key).Message.Updates.Source is { } updates)
+        else if (next.IsMessage && _messages[next.Place].Message.Updates.Source is { } updates)
         {
             if (stage == 1)
             {
@@ -75,14 +75,14 @@ public sealed partial class SimulatedCluster
             }
             else if (stage == 2 && updates is PacketUpdates packet)
             {
-                _tables?.Prefetch(key.Target, packet);
+                _tables?.Prefetch(next.Target, packet);
             }
         }
-        else if (!key.IsMessage && _queue.TimerOf(key).Timer is { Kind: TimerKind.Suspicion } timer)
+        else if (!next.IsMessage && next.Timer is { Kind: TimerKind.Suspicion } timer)
         {
             if (stage == 1)
             {
-                _tables?.Prefetch(key.Target, timer.Subject);
+                _tables?.Prefetch(next.Target, timer.Subject);
             }
 
             return false;
@@ -124,7 +124,7 @@ public sealed partial class SimulatedCluster
     {
         if (stage == 0)
         {
-            CacheLine.Fetch(ref _nodeArray[node]);
+            CacheLine.Fetch(ref _nodes.ProcessOf(node));
             if (_pings.Length > 0)
             {
                 CacheLine.FetchElement(_pings, node);
@@ -133,13 +133,13 @@ public sealed partial class SimulatedCluster
         }
         else if (stage == 1 && _tables is null)
         {
-            CacheLine.FetchObject(_nodeArray[node], ValueLines);
+            CacheLine.FetchObject(_nodes.ProcessOf(node), ValueLines);
         }
         else if (stage == 1)
         {
-            CacheLine.FetchObject(_nodeArray[node], MemberLines, SharedTable.Lines);
+            CacheLine.FetchObject(_nodes.ProcessOf(node), MemberLines, SharedTable.Lines);
         }
-        else if (_mayHaveUpdates.Contains(node) && _nodeArray[node].Swim?.QueuedUpdates is { } updates)
+        else if (_mayHaveUpdates.Contains(node) && _nodes.ProcessOf(node).Swim?.QueuedUpdates is { } updates)
         {
             if (stage == 2)
             {

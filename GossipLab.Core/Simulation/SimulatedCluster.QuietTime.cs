@@ -32,7 +32,7 @@ public sealed partial class SimulatedCluster
     private void RunThroughQuietTime()
     {
         var (interval, timeout) = (_scenario.Node.Membership.ProbeInterval, _scenario.Node.Membership.ProbeTimeout);
-        var ticks = Array.Find(_queues, static queue => queue.Kind == TimerKind.ProbeTick)!; // SWIM has one.
+        var ticks = FindQueue(TimerKind.ProbeTick)!; // SWIM has one.
 
         // A message that opens a stream takes three times the latency.
         var isPossible = Network.IsCalm && 3 * Network.MaxDelay < timeout && !_hasMovedNodes;
@@ -60,22 +60,29 @@ public sealed partial class SimulatedCluster
     private bool IsQuiet(FixedDelayQueue ticks)
     {
         if (_tables is not { } tables || !tables.AreEqual(_nodes.Count) || _mayHaveUpdates.After(-1) >= 0
-            || ticks.Count != _nodes.Count || _held.Count + _toHold.Count + _removedMessages.Count > 0)
+            || ticks.Count != _nodes.Count || _held.Count + _toHold.Count > 0)
         {
             return false;
         }
 
         for (var index = 0; index < _nodes.Count; index++)
         {
-            if (_nodeArray.UndisturbedLifeOf(ticks.PeekAt(index).Target) != ticks.PeekAt(index).Life
-                || _nodeArray[index].Swim?.OnlyProbesSince(_changedAt) != true)
+            if (_nodes.UndisturbedLifeOf(ticks.PeekAt(index).Target) != ticks.PeekAt(index).Life
+                || _nodes.ProcessOf(index).Swim?.OnlyProbesSince(_changedAt) != true)
             {
                 return false;
             }
         }
 
-        return _queue.AllMessages(tables, static (tables, message) =>
-            message.Kind != MessageKind.PingRequest && tables.IsKnownToAll(message.Updates));
+        foreach (ref readonly var envelope in _messages.Places)
+        {
+            if (envelope.Message.Kind == MessageKind.PingRequest || !tables.IsKnownToAll(envelope.Message.Updates))
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private void SkipProbes(FixedDelayQueue ticks, Instant end)
@@ -96,7 +103,8 @@ public sealed partial class SimulatedCluster
 
     private void RunProbes(int node, Instant end)
     {
-        var (id, random, swim) = (new NodeId(node), RandomOf(node), _nodeArray[node].Swim!); // IsQuiet checked it.
+        var (id, random) = (new NodeId(node), RandomOf(node));
+        var swim = _nodes.ProcessOf(node).Swim!; // IsQuiet checked it.
         var effects = new QuietEffects(this, id);
         var tick = Timer.Of(TimerKind.ProbeTick);
         while (swim.NextProbe <= end)
@@ -132,10 +140,6 @@ public sealed partial class SimulatedCluster
         }
 
         public readonly void After(TimeSpan delay, in Timer timer)
-        {
-        }
-
-        public readonly void SetTimerActive(TimerKind kind, bool isActive)
         {
         }
 

@@ -18,7 +18,7 @@ namespace GossipLab.Core.Simulation;
 public sealed partial class SimulatedCluster
 {
     // Redundant messages on their way, in the order in which they were sent.
-    private readonly List<RedundantMessage> _redundant = new(64);
+    private readonly List<RedundantMessage> _redundant;
 
     // The updates of the gossip messages among them, in the same order.
     private readonly Queue<PacketUpdates> _redundantUpdates = [];
@@ -45,7 +45,7 @@ public sealed partial class SimulatedCluster
     {
         var from = new NodeId(sender);
         if (!IsRedundant(from, to, message) || Network.MaxDelay is not { } longest
-            || _nodeArray.UndisturbedLifeOf(to.Index) < 0
+            || _nodes.UndisturbedLifeOf(to.Index) < 0
             || (!Network.IsCalm && Network.IsLostAtRandom(from, to, Now, placeInTurn)))
         {
             return false;
@@ -155,8 +155,12 @@ public sealed partial class SimulatedCluster
             }
             else
             {
-                _queue.Add(message.ToEvent(due, packet is null
-                    ? Message.Push(_redundantValue) : Message.Gossip(new MemberUpdates(packet))));
+                var content = packet is null ? Message.Push(_redundantValue) : Message.Gossip(new(packet));
+                _queue.Add(new ScheduledEvent(due.Microseconds, message.Target, message.Source, message.Ordinal)
+                {
+                    Cause = message.Cause,
+                    Place = _messages.Add(message.FlightId, message.SentAt, content),
+                });
             }
         }
 

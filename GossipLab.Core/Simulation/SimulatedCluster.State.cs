@@ -26,14 +26,12 @@ public sealed partial class SimulatedCluster
         (Now, _lastEvent, _lastFlight, _lastOrdinal) =
             (state.Now, state.LastEvent, state.LastFlight, state.LastOrdinal);
         (_nextCommand, _commands, _followUps) = (state.NextCommand, state.Commands, state.FollowUps);
-        (_removedMessages, _toHold, _held) = (state.RemovedMessages, state.ToHold, state.Held);
+        (_toHold, _held) = (state.ToHold, state.Held);
         (Network, Census, _counters) = (state.Network, state.Census, state.Counters);
         (_roster, _tables, _tidyAt) = (state.Roster, state.Tables, state.TidyAt);
         UseTables();
-        DeserializeNodes(state.Nodes.CreateReader());
-        _queues = state.Waiting.Queues;
-        _queue = NewQueue();
-        _queue.Add(state.Waiting);
+        ResetEngine();
+        SyncNodes(state.Nodes.CreateReader());
         _changedAt = Now;
         _redundant.Clear();
         RestartPings();
@@ -62,7 +60,6 @@ public sealed partial class SimulatedCluster
         TidyAt = _tidyAt,
         Commands = _commands,
         FollowUps = _followUps,
-        RemovedMessages = _removedMessages,
         ToHold = _toHold,
         Held = _held,
         Network = Network,
@@ -71,42 +68,38 @@ public sealed partial class SimulatedCluster
         Roster = _roster,
         Tables = _tables,
         Nodes = SerializeNodes(),
-        Waiting = _queue.ToWaiting(IsTimerActive),
     };
 
     private StateSerializer SerializeNodes()
     {
         var state = new StateSerializer();
-        state.Sync(_nodes.Count);
-        _tables?.SyncState(state);
-        foreach (var node in _nodes)
-        {
-            node.SyncState(state);
-            node.Table = node.Table is { } table // SharedTables creates all tables.
-                ? _tables!.SyncTable(state, table, node.Id.Index) : null;
-            node.Process.SyncState(state, withTable: node.Table is null);
-        }
-
+        SyncNodes(state);
         state.TrimExcess();
         return state;
     }
 
-    private void DeserializeNodes(StateSerializer state)
+    private void SyncNodes(StateSerializer state)
     {
-        var count = state.Sync(0);
-        (_nodeArray, _nodes, _hasMovedNodes) = (new NodeArray(), new List<SimulatedNode>(count), false);
-
-        _nodeArray.Grow(count);
+        _nodes.Resize(state.Sync(_nodes.Count));
+        _hasMovedNodes = state.Sync(_hasMovedNodes);
         _tables?.SyncState(state);
-        for (var index = 0; index < count; index++)
+        for (var node = 0; node < _nodes.Count; node++)
         {
-            var node = new SimulatedNode(new NodeId(index), _nodeArray);
-            _nodes.Add(node);
-            node.SyncState(state);
-            node.Table = _tables?.SyncTable(state, null, index);
-            node.Process = new GossipNode(node.Id, _scenario.Node, _roster, null, node.Table);
-            _hasMovedNodes |= node.Moves > 0;
-            node.Process.SyncState(state, withTable: node.Table is null);
+            if (state.Sync(_nodes.HasChanged(node)))
+            {
+                _nodes[node].SyncState(state);
+            }
+
+            var table = _tables?.SyncTable(state, state.IsReading ? null : TableOf(_nodes.ProcessOf(node)), node);
+            if (state.IsReading)
+            {
+                CreateProcess(new NodeId(node), null, table);
+            }
+
+            _nodes.ProcessOf(node).SyncState(state, withTable: table is null);
         }
+
+        _messages.SyncState(state);
+        _queue.SyncState(state, IsNeeded);
     }
 }

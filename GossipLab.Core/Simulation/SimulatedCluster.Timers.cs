@@ -13,119 +13,104 @@ public sealed partial class SimulatedCluster
 {
     private const int FewTimers = 1_000;
 
+    private readonly FixedDelayQueue?[] _queueOfKind = new FixedDelayQueue?[Enum.GetValues<TimerKind>().Length];
     private int _maxTimers = FewTimers;
 
     // Nodes that start together schedule their first ticks out of order. The fixed-delay queues are sorted after the
     // last node has started.
     private bool _isFounding;
 
+    /// <summary>Number of waiting timers that are not in fixed-delay queues.</summary>
+    internal int WheelTimerCount => _queue.Wheel.Waiting().Count(static waiting => !waiting.IsMessage);
+
     internal void Schedule(int node, TimeSpan delay, in Timer timer)
     {
+        var queue = FindQueue(timer.Kind);
         if (timer.Kind == TimerKind.GossipTick)
         {
             _mayHaveUpdates.Add(node);
         }
-        else if (timer.Kind == TimerKind.ProbeTimeout && TrySkipTimeout(node, delay))
+        else if (timer.Kind == TimerKind.ProbeTimeout)
         {
-            return;
-        }
-
-        var due = (Now + delay).Microseconds;
-        var (ordinal, life) = (++_lastOrdinal, LifeOf(node));
-        foreach (var queue in _queues)
-        {
-            if (queue.Kind == timer.Kind && _isFounding)
+            queue?.SetTimerActive(node, isActive: true);
+            if (TrySkipTimeout(node, delay))
             {
-                Fill(ref queue.AddLast(), new EventKey(due, node, node, ordinal, 0), life, timer);
-                return;
-            }
-
-            if (queue.Kind == timer.Kind && queue.Delay == delay)
-            {
-                AddToQueue(queue, new EventKey(due, node, node, ordinal, 0), life, timer);
                 return;
             }
         }
 
-        ref var waiting = ref _queue.AddTimer(due, node, ordinal);
-        (waiting.Cause, waiting.Life, waiting.Timer) = (_latest, life, timer);
-    }
-
-    internal void SetTimerActive(int node, TimerKind kind, bool heeds)
-    {
-        foreach (var queue in _queues)
+        var due = new ScheduledEvent((Now + delay).Microseconds, node, ++_lastOrdinal, timer)
         {
-            if (queue.Kind == kind)
-            {
-                queue.SetTimerActive(node, heeds);
-            }
+            Cause = _latest,
+            Life = _nodes.LifeOf(node),
+        };
+        if (queue is not null && _isFounding)
+        {
+            queue.AddLast().Assign(due);
+        }
+        else if (queue is not null && queue.Delay == delay)
+        {
+            _queue.Add(queue, due);
+        }
+        else
+        {
+            _queue.Add(due);
         }
     }
+
+    private FixedDelayQueue? FindQueue(TimerKind kind) => _queueOfKind[(int)kind];
+
+    // Without a value to send or request, the tick of a node only requests the next tick.
+    private void NoteWhetherValueTicks(int node) =>
+        FindQueue(TimerKind.ValueTick)?.SetTimerActive(node, _nodes.ProcessOf(node).ContactsPeers);
 
     // A suspicion that ended or was shortened leaves timers behind that would wait for minutes. Only nodes with SWIM
     // have suspicions.
-    private bool IsTimerActive(EventKey key, WaitingTimer timer) => !_skipsTimers
-        || (timer.Life == LifeOf(key.Target) && (timer.Timer.Kind != TimerKind.Suspicion
-            || (_tables?.IsCurrent(key.Target, timer.Timer) ?? _nodeArray[key.Target].Swim!.IsCurrent(timer.Timer))));
+    private bool IsNeeded(ScheduledEvent due) =>
+        !_skipsTimers || due.IsMessage
+        || (due.Life == _nodes.LifeOf(due.Target) && (due.Timer.Kind != TimerKind.Suspicion
+            || (_tables?.IsCurrent(due.Target, due.Timer) ?? _nodes.ProcessOf(due.Target).Swim!.IsCurrent(due.Timer))));
 
-    private int LifeOf(int node) => _nodeArray.UndisturbedLifeOf(node) is >= 0 and var life ? life : _nodes[node].Life;
-
-    // Called when the number of waiting timers has doubled since the last cleanup, so the cost for each timer is small.
+    // Called when the number of waiting timers has grown by at least an eighth, so the cost for each timer is small.
     // Timers of shortened suspicions wait longest. Timers due before the minimum suspicion timeout has passed are kept:
     // nearly all of them are needed, and they fire soon.
     private void DropStaleTimers()
     {
         var later = Now + SuspicionTimeout.For(_scenario.Node.Membership, _nodes.Count).Min;
-        _queue.RemoveTimers(later.Microseconds, IsTimerActive);
-        _maxTimers = Math.Max(FewTimers, _queue.TimerCount * 2);
-    }
+        var before = _queue.Wheel.Count;
+        _queue.Wheel.RemoveUnneeded(later.Microseconds, IsNeeded);
 
-    private void AddToQueue(FixedDelayQueue queue, in EventKey key, int life, in Timer timer)
-    {
-        if (key.Due > queue.LastDue)
-        {
-            Fill(ref _queue.AddLast(queue, key), key, life, timer);
-            return;
-        }
-
-        var early = default(FixedDelayTimer);
-        Fill(ref early, key, life, timer);
-        _queue.Add(queue, early);
-    }
-
-    private void Fill(ref FixedDelayTimer place, in EventKey key, int life, in Timer timer)
-    {
-        (place.Due, place.Target, place.Ordinal) = (key.Due, key.Target, key.Ordinal);
-        (place.Cause, place.Life) = (_latest, life);
-        (place.Token, place.Subject) = (timer.Token, timer.Subject);
+        // In a partition, their number rises fast and most of them are needed.
+        var isRisingFast = before > _maxTimers + _maxTimers / 4;
+        _maxTimers = Math.Max(FewTimers, _queue.Wheel.Count + _queue.Wheel.Count / (isRisingFast ? 1 : 8));
     }
 
     // Without contacts, the nodes form a cluster from the start. Otherwise each starts alone and asks its contacts.
-    private void StartFirstNodes(NodeId[] all)
+    private void StartFirstNodes(NodeId[] all, EventSorter sorter)
     {
         var isFormed = _scenario.Contacts.Count == 0 || _scenario.Node.MembershipKind == MembershipKind.Static;
-        StartTogether(isFormed ? all : [], isFormed);
+        StartTogether(isFormed ? all : [], isFormed, sorter);
         foreach (var (node, contact) in isFormed ? [] : _scenario.Contacts)
         {
             Join(_nodes[node.Index], [contact]);
         }
     }
 
-    private void StartTogether(NodeId[] known, bool isFormed)
+    private void StartTogether(NodeId[] known, bool isFormed, EventSorter sorter)
     {
         _isFounding = true;
-        foreach (var queue in _queues.Where(branch => branch.IsPeriodic))
+        foreach (var queue in _queues.Where(queue => queue.IsPeriodic))
         {
             queue.MakeRoomFor(_nodes.Count);
         }
 
-        foreach (var node in _nodes)
+        for (var node = 0; node < _nodes.Count; node++)
         {
-            Start(node, known, isFormed);
+            Start(new NodeId(node), known, isFormed);
         }
 
         _isFounding = false;
-        Array.ForEach(_queues, static branch => branch.Sort());
+        Array.ForEach(_queues, queue => queue.Sort(sorter));
         _queue.RefreshQueues();
     }
 
@@ -161,32 +146,24 @@ public sealed partial class SimulatedCluster
 
         if (_pings.Length > 0 && queue.Kind == TimerKind.ProbeTimeout)
         {
-            SettlePings(queue.First.Key);
+            var first = queue.First;
+            SettlePings(first);
         }
 
-        ref var first = ref queue.First;
-        if (!queue.IsTimerActive(first.Target) && _nodeArray.UndisturbedLifeOf(first.Target) == first.Life
-            && _skipsTimers)
+        var due = queue.First;
+        _queue.RemoveFirst(queue);
+        if (queue.IsTimerActive(due.Target) || _nodes.UndisturbedLifeOf(due.Target) != due.Life || !_skipsTimers)
         {
-            SkipTimer(queue);
+            Expire(due);
             return;
         }
 
-        var due = _queue.TakeFirst(queue);
-        Fire(due.Key, due.Life, due.Cause, new Timer(queue.Kind, due.Token, due.Subject));
-    }
-
-    // The node would do nothing except schedule a periodic timer again.
-    private void SkipTimer(FixedDelayQueue queue)
-    {
+        // The node would do nothing except schedule a periodic timer again.
         _counters.TimersSkipped++;
         if (queue.IsPeriodic)
         {
-            _queue.RepeatFirst(queue, ++_lastOrdinal);
-        }
-        else
-        {
-            _queue.TakeFirst(queue);
+            (due.Due, due.Ordinal) = (due.Due + queue.Interval, ++_lastOrdinal);
+            _queue.Add(queue, due);
         }
     }
 }

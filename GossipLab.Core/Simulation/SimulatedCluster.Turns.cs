@@ -16,9 +16,9 @@ public sealed partial class SimulatedCluster
 {
     private const long TidyInterval = 1_000_000;
 
-    private EventQueue _queue;
-    private FixedDelayQueue[] _queues;
-    private NodeArray _nodeArray = new();
+    private readonly EventQueue _queue;
+    private FixedDelayQueue[] _queues = [];
+    private readonly MessageStore _messages;
     private readonly WireRoundTrip? _wire;
     private readonly bool _skipsTimers;
     private bool _recyclesUpdates;
@@ -38,8 +38,13 @@ public sealed partial class SimulatedCluster
     {
         if (what.Kind == NodeEventKind.ValueChanged)
         {
-            Census.Change(new NodeId(node), _nodeArray[node].Store);
+            Census.Change(new NodeId(node), _nodes.ProcessOf(node).Store);
             _counters.ValuesAccepted += what.Rule == Rule.ValueSet ? 0 : 1;
+            FindQueue(TimerKind.ValueTick)?.SetTimerActive(node, isActive: true);
+        }
+        else if (what.Rule == Rule.ProbeAcked)
+        {
+            FindQueue(TimerKind.ProbeTimeout)?.SetTimerActive(node, isActive: false);
         }
         else if (what.Kind == NodeEventKind.ValueIgnored)
         {
@@ -57,9 +62,17 @@ public sealed partial class SimulatedCluster
         }
     }
 
-    // More nodes cause more events per millisecond, so the slots are shorter: 16, 4 or 1 ms.
-    private EventQueue NewQueue() => new(
-        _scenario.Nodes switch { <= 2_000 => 14, <= 20_000 => 12, _ => 10 }, _queues);
+    // Removes all events and all faults of machines.
+    private void ResetEngine()
+    {
+        _queues = QueuesFor(_scenario.Node);
+        Array.ForEach(_queues, queue => _queueOfKind[(int)queue.Kind] = queue);
+
+        // More nodes cause more events per millisecond, so the slots are shorter: 16, 4 or 1 ms.
+        _queue.Reset(_scenario.Nodes switch { <= 2_000 => 14, <= 20_000 => 12, _ => 10 }, _queues);
+        _messages.Clear();
+        _nodes.ResetMachines();
+    }
 
     private KeyedRandom RandomOf(int node) => KeyedRandom.OfNode(_randomKey, node);
 
@@ -77,26 +90,21 @@ public sealed partial class SimulatedCluster
             return;
         }
 
-        if (_prefetches && IsNextBatch(_queue.Open.Place))
+        if (_prefetches && IsNextBatch(_queue.Wheel.Open.Place))
         {
             Prefetch();
         }
 
-        var key = _queue.TakeFirst();
-        if (key.IsMessage)
+        var next = _queue.Wheel.First;
+        _queue.Wheel.RemoveFirst();
+        if (next.IsMessage)
         {
-            Arrive(key, _queue.MessageOf(key));
+            Arrive(next);
         }
-        else
+        else if (next.Timer.Kind != TimerKind.Suspicion || IsNeeded(next))
         {
-            ref var waiting = ref _queue.TimerOf(key);
-            if (waiting.Timer.Kind != TimerKind.Suspicion || IsTimerActive(key, waiting))
-            {
-                Fire(key, waiting.Life, waiting.Cause, waiting.Timer);
-            }
+            Expire(next);
         }
-
-        _queue.Free(key);
     }
 
     private void Tidy()
@@ -107,56 +115,45 @@ public sealed partial class SimulatedCluster
         _tables?.Tidy(new Instant(second));
         DropOldUpdates();
         ChooseWhetherToPrefetch();
-        if (_queue.TimerCount > _maxTimers)
+        if (_queue.Wheel.Count > _maxTimers)
         {
             DropStaleTimers();
         }
     }
 
-    private void Fire(in EventKey key, int life, long cause, in Timer timer)
+    private void Expire(in ScheduledEvent due)
     {
-        if (_nodeArray.UndisturbedLifeOf(key.Target) == life)
+        if (_nodes.UndisturbedLifeOf(due.Target) == due.Life)
         {
-            Fire(key, cause, timer);
+            Fire(due);
             return;
         }
 
-        Handle(key, new WaitingTimer { Cause = cause, Life = life, Timer = timer });
+        Handle(due);
     }
 
-    private void Arrive(in EventKey key, in FlyingMessage flying)
+    private void Arrive(in ScheduledEvent due)
     {
-        if (_nodeArray.UndisturbedLifeOf(key.Target) >= 0 && !flying.WasProcessed && _removedMessages.Count == 0
-            && _toHold.Count == 0
-            && (Network.IsOpen || Network.Obstacle(new NodeId(key.Source), new NodeId(key.Target)) is null))
+        ref readonly var envelope = ref _messages[due.Place];
+        if (envelope.IsRemoved)
         {
-            Deliver(key, flying);
-            return;
+            _messages.Free(due.Place);
         }
-
-        Handle(key, flying);
-    }
-
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void Handle(in EventKey key, in WaitingTimer waiting)
-    {
-        var due = waiting.ToEvent(key);
-        Handle(ref due);
-    }
-
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void Handle(in EventKey key, in FlyingMessage flying)
-    {
-        var due = flying.ToEvent(key);
-        if (_removedMessages.Count == 0 || !_removedMessages.Remove((due.FlightId, due.Due)))
+        else if (_nodes.UndisturbedLifeOf(due.Target) >= 0 && !envelope.WasProcessed && _toHold.Count == 0
+            && (Network.IsOpen || Network.Obstacle(new NodeId(due.Source), new NodeId(due.Target)) is null))
         {
-            Handle(ref due);
+            Deliver(due);
+        }
+        else
+        {
+            Handle(due);
         }
     }
 
     // Handles an event at a node that may be down, paused or slow, or whose messages may meet a partition or a cut
     // link.
-    private void Handle(ref ScheduledEvent due)
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void Handle(in ScheduledEvent due)
     {
         var node = _nodes[due.Target];
         if (node.IsPaused && node.IsUp)
@@ -165,35 +162,31 @@ public sealed partial class SimulatedCluster
         }
         else if (due.IsMessage)
         {
-            Arrive(node, ref due);
+            Arrive(node, due);
         }
         else if (node.IsUp && due.Life == node.Life)
         {
-            Fire(due.Key, due.Cause, due.Timer);
+            Fire(due);
         }
     }
 
-    private void Start(SimulatedNode node, ReadOnlySpan<NodeId> known, bool together)
+    private void Start(NodeId node, ReadOnlySpan<NodeId> known, bool together)
     {
-        _mayHaveUpdates.Remove(node.Id.Index);
-        foreach (var queue in _queues)
-        {
-            queue.SetTimerActive(node.Id.Index, heeds: true);
-        }
-
-        var effects = new SimulationEffects(this, node.Id.Index);
-        var turn = new Turn<SimulationEffects>(node.Id, Now, RandomOf(node.Id.Index), ref effects);
-        node.Process.Start(turn, known, together);
+        _mayHaveUpdates.Remove(node.Index);
+        var effects = new SimulationEffects(this, node.Index);
+        var turn = new Turn<SimulationEffects>(node, Now, RandomOf(node.Index), ref effects);
+        _nodes.ProcessOf(node.Index).Start(turn, known, together);
+        NoteWhetherValueTicks(node.Index);
     }
 
-    private void Fire(in EventKey key, long cause, in Timer timer)
+    private void Fire(in ScheduledEvent due)
     {
         if (_pings.Length > 0)
         {
-            SettlePings(key);
+            SettlePings(due);
         }
 
-        var node = key.Target;
+        var (node, cause, timer) = (due.Target, due.Cause, due.Timer);
         if (timer.Kind == TimerKind.GossipTick)
         {
             _mayHaveUpdates.Remove(node);
@@ -204,7 +197,11 @@ public sealed partial class SimulatedCluster
         (_attempts, _answerFlight) = ((int)(timer.Token / 2), 0);
         var effects = new SimulationEffects(this, node);
         var turn = new Turn<SimulationEffects>(new NodeId(node), Now, RandomOf(node), ref effects);
-        _nodeArray[node].Fire(turn, timer);
+        _nodes.ProcessOf(node).Fire(turn, timer);
+        if (timer.Kind == TimerKind.ValueTick && !_nodes.ProcessOf(node).IsSpreading)
+        {
+            NoteWhetherValueTicks(node);
+        }
     }
 
     // Observers may keep messages, and duplicates share their updates; in both cases the memory is not reused.
@@ -217,32 +214,38 @@ public sealed partial class SimulatedCluster
     }
 
     // Whether the receiver already holds the pushed value. What it would report is then known without a turn.
-    private bool IsRedundantPush(in EventKey key, in FlyingMessage flying) => _ignoresKnownPushes
-        && flying.Message.Kind == MessageKind.Push && Census.Knows(key.Target, flying.Message.Value);
+    private bool IsRedundantPush(in ScheduledEvent due, in MessageStore.Envelope envelope) => _ignoresKnownPushes
+        && envelope.Message.Kind == MessageKind.Push && Census.Knows(due.Target, envelope.Message.Value);
 
     // Whether the receiver has already received all updates of the message. Gossip messages have no other effect.
     private bool HasOnlyKnownUpdates(NodeId from, NodeId to, in Message message) => message.Kind == MessageKind.Gossip
         && _tables is { } tables && tables.HasHeard(to.Index, from, message.Updates);
 
-    private void Deliver(in EventKey key, in FlyingMessage flying)
+    private void Deliver(in ScheduledEvent due)
     {
-        (_causeKind, _cause, _timer) = (CauseKind.Message, flying.Cause, default);
+        Deliver(due, _messages[due.Place]);
+        _messages.Free(due.Place);
+    }
+
+    private void Deliver(in ScheduledEvent due, in MessageStore.Envelope envelope)
+    {
+        (_causeKind, _cause, _timer) = (CauseKind.Message, due.Cause, default);
         _counters.Delivered++;
         _latest = ++_lastEvent;
         if (_messageObservers.Length > 0)
         {
-            ShowArrived(key, flying);
+            ShowArrived(due);
         }
 
         _cause = _latest;
-        if (IsRedundantPush(key, flying))
+        if (IsRedundantPush(due, envelope))
         {
-            Report(key.Target, GossipNode.KnownPushEvent(new NodeId(key.Source), flying.Message.Value));
+            Report(due.Target, GossipNode.KnownPushEvent(new NodeId(due.Source), envelope.Message.Value));
             return;
         }
 
-        var updates = flying.Message.Updates;
-        if (HasOnlyKnownUpdates(new NodeId(key.Source), new NodeId(key.Target), flying.Message))
+        var updates = envelope.Message.Updates;
+        if (HasOnlyKnownUpdates(new NodeId(due.Source), new NodeId(due.Target), envelope.Message))
         {
             Recycle(updates);
             return;
@@ -250,13 +253,13 @@ public sealed partial class SimulatedCluster
 
         if (_pings.Length > 0)
         {
-            SettlePings(key);
+            SettlePings(due);
         }
 
-        _answerFlight = flying.Message.Kind == MessageKind.Ping ? flying.FlightId + 1 : 0;
-        var effects = new SimulationEffects(this, key.Target);
-        var turn = new Turn<SimulationEffects>(new NodeId(key.Target), Now, RandomOf(key.Target), ref effects);
-        _nodeArray[key.Target].Receive(turn, new NodeId(key.Source), flying.Message);
+        _answerFlight = envelope.Message.Kind == MessageKind.Ping ? envelope.FlightId + 1 : 0;
+        var effects = new SimulationEffects(this, due.Target);
+        var turn = new Turn<SimulationEffects>(new NodeId(due.Target), Now, RandomOf(due.Target), ref effects);
+        _nodes.ProcessOf(due.Target).Receive(turn, new NodeId(due.Source), envelope.Message);
         Recycle(updates);
     }
 }

@@ -21,45 +21,41 @@ public sealed partial class SimulatedCluster
         }
     }
 
+    // Ends the run: its messages return their packets.
+    private void RecycleMessages()
+    {
+        SettleRedundant();
+        foreach (ref readonly var envelope in _messages.Places)
+        {
+            Recycle(envelope.Message.Updates);
+        }
+    }
+
     private void DropOldUpdates()
     {
         if (_tables is { } tables && tables.Updates.WrittenSinceCleanup > _maxOldUpdates)
         {
             SettleRedundant();
-            tables.Updates.DropUnused(UpdatesHeld());
+            var held = new HashSet<int>();
+            ForEachUpdateInUse(number => held.Add(number));
+            tables.Updates.DropUnused(held);
         }
     }
 
-    private List<int> UpdatesHeld()
+    private void ForEachUpdateInUse(Action<int> see)
     {
-        var held = new List<int>();
-        foreach (var node in _nodes)
+        foreach (var process in _nodes.Processes)
         {
-            node.Process.Swim?.ForEachUpdateNumber(held.Add);
-            if (node.IsPaused)
+            process.Swim?.ForEachUpdateNumber(see);
+        }
+
+        foreach (ref readonly var envelope in _messages.Places)
+        {
+            var packet = envelope.Message.Updates.Records as PacketUpdates;
+            for (var place = 0; place < packet?.Count; place++)
             {
-                AddAll(held, node.Backlog);
+                see(packet[place]);
             }
-        }
-
-        AddAll(held, _queue.Waiting());
-        AddAll(held, _held.Values);
-        return held;
-    }
-
-    private static void AddAll(List<int> held, IEnumerable<ScheduledEvent> waiting)
-    {
-        foreach (var due in waiting)
-        {
-            Add(held, due.Message.Updates);
-        }
-    }
-
-    private static void Add(List<int> held, in MemberUpdates updates)
-    {
-        for (var place = 0; updates.Records is PacketUpdates numbered && place < numbered.Count; place++)
-        {
-            held.Add(numbered[place]);
         }
     }
 }

@@ -3,6 +3,7 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Engine;
 using GossipLab.Core.Simulation.Engine.Tables;
 using GossipLab.Core.Simulation.Topology;
 
@@ -17,7 +18,7 @@ public sealed partial class SimulatedCluster
     private readonly Scenario _scenario;
     private readonly IClusterObserver[] _observers;
     private readonly IMessageObserver[] _messageObservers;
-    private List<SimulatedNode> _nodes = [];
+    private readonly NodeArray _nodes;
     private List<TimedCommand> _commands;
     private StaticRoster _roster;
     private SharedTables? _tables;
@@ -36,6 +37,13 @@ public sealed partial class SimulatedCluster
     }
 
     internal SimulatedCluster(Scenario scenario, EngineOptimizations switches, params IClusterObserver[] observers)
+        : this(scenario, switches, observers, finished: null)
+    {
+    }
+
+    // Takes over the memory of a finished cluster, if there is one.
+    internal SimulatedCluster(
+        Scenario scenario, EngineOptimizations switches, IClusterObserver[] observers, SimulatedCluster? finished)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         if (ScenarioValidator.Validate(scenario) is [var error, ..])
@@ -44,6 +52,10 @@ public sealed partial class SimulatedCluster
         }
 
         _scenario = scenario;
+        finished?.RecycleMessages();
+        (_queue, _messages) = (finished?._queue ?? new(slotBits: 0), finished?._messages ?? new());
+        (_nodes, _redundant) = (finished?._nodes ?? new(), finished?._redundant ?? new(capacity: 64));
+        (_pings, _pingedAt, _pingedBy) = (finished?._pings ?? [], finished?._pingedAt ?? [], finished?._pingedBy ?? []);
         _observers = observers;
         _messageObservers = [.. observers.OfType<IMessageObserver>().Where(observer => observer.WatchesMessages)];
         _commands = [.. scenario.Commands];
@@ -57,29 +69,26 @@ public sealed partial class SimulatedCluster
         ChooseWhetherToQueuePings(switches);
         _recyclesUpdates = _messageObservers.Length == 0 && scenario.Network.Duplicate.IsZero;
         _tables = switches.ShareTables && scenario.Node.MembershipKind == MembershipKind.Swim
-            ? new SharedTables(scenario.Node.Membership) : null;
+            ? new SharedTables(scenario.Node.Membership, finished?._tables) : null;
         _maxOldUpdates = switches.MaxOldUpdates;
         UseTables();
         _randomKey = KeyedRandom.KeyOf(scenario.Seed);
-        _queues = QueuesFor(scenario.Node);
-        _queue = NewQueue();
+        ResetEngine();
         ChooseWhetherToPrefetch();
         var known = scenario.FirstNodes();
-        _nodeArray.Grow(known.Length);
-        _nodes.Capacity = known.Length;
+        _nodes.Resize(known.Length);
         foreach (var id in known)
         {
-            _nodes.Add(new SimulatedNode(id, _nodeArray));
+            ref var process = ref _nodes.ProcessOf(id.Index);
+            var table = _tables?.Add(id.Index, TableOf(process));
+            process?.Reset(id, scenario.Node, _roster, null, table);
+            process ??= new GossipNode(id, scenario.Node, _roster, null, table);
         }
 
-        // In a separate loop, so that data that is read together is allocated together.
-        foreach (var node in _nodes)
-        {
-            BeginLife(node, null);
-        }
+        Census.Begin(_nodes.Count, _nodes.ProcessOf(0).Store);
 
-        Census.Begin(_nodes.Count, _nodes[0].Process.Store);
-        StartFirstNodes(known);
+        // A single run does not keep the memory for sorting a timer of each node.
+        StartFirstNodes(known, finished is null ? new EventSorter() : _queue.Wheel.Open.Sorter);
     }
 
     /// <summary>The current virtual time of the run.</summary>
@@ -172,34 +181,38 @@ public sealed partial class SimulatedCluster
     /// <param name="id">The node's identifier.</param>
     public GossipNode Node(NodeId id)
     {
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)id.Index, (uint)NodeCount, nameof(id));
         SettlePing(id.Index, Now);
-        return _nodes[id.Index].Process;
+        return _nodes.Processes[id.Index];
     }
 
     /// <summary>Returns the actual condition of a node's machine, which no node can see.</summary>
     /// <param name="id">The node's identifier.</param>
     public NodeCondition Condition(NodeId id)
     {
-        var node = _nodes[id.Index];
-        return new NodeCondition(node.IsUp, node.HasLeft, node.IsPaused, node.ProcessingDelay, node.Life);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)id.Index, (uint)NodeCount, nameof(id));
+        return _nodes.FindMachine(id.Index) is { } node
+            ? new NodeCondition(node.IsUp, node.HasLeft, node.IsPaused, node.ProcessingDelay, node.Life)
+            : new NodeCondition { IsUp = true };
     }
 
     private SimulatedNode AddNode(NodeId id)
     {
-        _nodeArray.Grow(id.Index + 1);
+        _nodes.Resize(id.Index + 1);
         GrowPings(_pings.Length == 0 ? 0 : Math.Max(id.Index + 1, _pings.Length));
-        var node = new SimulatedNode(id, _nodeArray);
-        _nodes.Add(node);
-        BeginLife(node, null);
+        var node = _nodes[id.Index];
+        BeginLife(id, null);
         Census.Change(id, node.Process.Store);
         return node;
     }
 
-    private void BeginLife(SimulatedNode node, NodeDisk? disk)
+    private void BeginLife(NodeId id, NodeDisk? disk) => CreateProcess(id, disk, _tables?.Add(id.Index));
+
+    private void CreateProcess(NodeId id, NodeDisk? disk, SharedTable? table)
     {
-        node.Table = _tables?.Add(node.Id.Index);
-        node.Process = new GossipNode(node.Id, _scenario.Node, _roster, disk, node.Table);
-        node.IsUp = true;
-        node.HasLeft = false;
+        var process = _nodes.ProcessOf(id.Index) = new GossipNode(id, _scenario.Node, _roster, disk, table);
+        process.Swim?.Address = NodeAddress.Of(id, _nodes.FindMachine(id.Index)?.Moves ?? 0);
     }
+
+    private static SharedTable? TableOf(GossipNode? process) => process?.Roster as SharedTable;
 }

@@ -11,7 +11,5 @@ internal struct SimulationEffects(SimulatedCluster cluster, int node) : IEffects
 
     public readonly void After(TimeSpan delay, in Timer timer) => cluster.Schedule(node, delay, timer);
 
-    public readonly void SetTimerActive(TimerKind kind, bool heeds) => cluster.SetTimerActive(node, kind, heeds);
-
     public readonly void Report(in NodeEvent what) => cluster.Report(node, what);
 }

@@ -6,8 +6,8 @@ namespace GossipLab.Core.Values;
 
 /// <summary>
 /// The value of the database as one node holds it. It compares and sets in one step. The race in the article's program,
-/// which checks a generation outside the lock, cannot occur in a single-threaded state machine. A struct, so that it is
-/// stored inside its node: large simulations are limited by memory latency. A copy is independent of the original.
+/// which checks a generation outside the lock, cannot occur in a single-threaded state machine. A struct that is part
+/// of its node. A copy is independent of the original.
 /// </summary>
 public partial struct ValueStore
 {
@@ -80,6 +80,9 @@ public partial struct ValueStore
             return hash;
         }
     }
+
+    /// <summary>The node that owns the store.</summary>
+    internal readonly NodeId Self => _self;
 
     /// <summary>Whether any client has ever set the value, as far as this node knows.</summary>
     public readonly bool IsWritten => Current.Generation != Generation.Zero;

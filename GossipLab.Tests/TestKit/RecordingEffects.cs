@@ -11,11 +11,6 @@ internal readonly struct RecordingEffects(
 
     public void After(TimeSpan delay, in Timer timer) => timers.Add((delay, timer));
 
-    public void SetTimerActive(TimerKind kind, bool heeds)
-    {
-        // This is a hint that a driver may ignore. The tests fire every timer.
-    }
-
     public void Report(in NodeEvent what) => reports.Add(what);
 }
 

@@ -75,10 +75,6 @@ internal static class StatementStrength
         {
         }
 
-        public void SetTimerActive(TimerKind kind, bool heeds)
-        {
-        }
-
         public void Report(in NodeEvent what)
         {
         }

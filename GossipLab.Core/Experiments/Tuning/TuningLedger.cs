@@ -1,4 +1,5 @@
 using GossipLab.Core.Membership;
+using GossipLab.Core.Simulation;
 
 namespace GossipLab.Core.Experiments.Tuning;
 
@@ -19,6 +20,7 @@ public sealed class TuningLedger : RunLedger<TuningRun>
     // Candidates may cause up to this many times as many deaths of overloaded nodes as the original settings.
     private const double MaxSlowDeathRatio = 2;
 
+    private readonly ClusterPool _pool = new();
     private TuningCandidate[] _candidates = []; // Replaced as a whole, because runs read it on other threads.
 
     /// <summary>Creates a search without results.</summary>
@@ -63,7 +65,7 @@ public sealed class TuningLedger : RunLedger<TuningRun>
 
     /// <inheritdoc/>
     public override TuningRun? Measure(RunCell cell, Func<bool> isCancelled) =>
-        Plan.Measure(_candidates[cell.Point].Options, cell.Run, isCancelled);
+        Plan.Measure(_candidates[cell.Point].Options, cell.Run, isCancelled, _pool);
 
     /// <summary>Returns an open run. Starts the next round if all runs of this one are done.</summary>
     /// <returns>The run, or null if all runs of the round are done or in progress.</returns>

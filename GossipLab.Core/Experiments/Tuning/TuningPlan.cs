@@ -150,16 +150,20 @@ public sealed record TuningPlan
     /// <param name="run">Index of the run.</param>
     /// <param name="isCancelled">Returns whether the result is no longer needed; called every 256 events.</param>
     /// <returns>The results, or null if the run was canceled.</returns>
-    public TuningRun? Measure(MembershipOptions options, int run, Func<bool> isCancelled)
+    public TuningRun? Measure(MembershipOptions options, int run, Func<bool> isCancelled) =>
+        Measure(options, run, isCancelled, pool: null);
+
+    internal TuningRun? Measure(MembershipOptions options, int run, Func<bool> isCancelled, ClusterPool? pool)
     {
         ArgumentNullException.ThrowIfNull(isCancelled);
         var watch = new TuningObserver(Cluster, Instant.Zero + CountingStart(options));
-        return Measure(ScenarioOf(options, run), watch, DurationOf(options), isCancelled);
+        return Measure(ScenarioOf(options, run), watch, DurationOf(options), isCancelled, pool);
     }
 
-    internal static TuningRun? Measure(Scenario scenario, TuningObserver watch, TimeSpan lasts, Func<bool> isCancelled)
+    internal static TuningRun? Measure(
+        Scenario scenario, TuningObserver watch, TimeSpan lasts, Func<bool> isCancelled, ClusterPool? pool = null)
     {
-        var cluster = new SimulatedCluster(scenario, watch);
+        var cluster = pool?.Start(scenario, watch) ?? new SimulatedCluster(scenario, watch);
         var end = Instant.Zero + lasts;
         while (!cluster.RunUntil(end, EventsBetweenLooks))
         {
@@ -169,6 +173,8 @@ public sealed record TuningPlan
             }
         }
 
+        var traffic = SteadyTraffic.BytesPerNodeSecond(cluster, lasts);
+        pool?.Return(cluster);
         return new TuningRun
         {
             ToFirst = watch.ToFirst,
@@ -177,7 +183,7 @@ public sealed record TuningPlan
             FirstFalseDeathAt = watch.FirstFalseDeathAt,
             FalseSuspicions = watch.FalseSuspicions,
             SlowDeaths = watch.SlowDeaths,
-            BytesPerNodeSecond = SteadyTraffic.BytesPerNodeSecond(cluster, lasts),
+            BytesPerNodeSecond = traffic,
         };
     }
 

@@ -168,11 +168,6 @@ public sealed partial class MemberlistHost
 
         public void After(TimeSpan delay, in Timer timer) => host._timers.Add(delay, timer);
 
-        public void SetTimerActive(TimerKind kind, bool isActive)
-        {
-            // Not needed: all timers are passed to the protocol.
-        }
-
         public void Report(in NodeEvent what) => host.Report(what);
     }
 }

@@ -11,6 +11,9 @@ public sealed partial class RunHistory
     private RunPosition _from;
     private long _fromEvent;
 
+    // Cost of the checkpoint from which the jump continues, if it may be too close to the destination.
+    private long? _restoredAt;
+
     /// <summary>Whether a jump is in progress. The cluster is then at an intermediate position.</summary>
     public bool IsTraveling => _to is not null;
 
@@ -48,13 +51,10 @@ public sealed partial class RunHistory
         var isNear = branch == Branch && best == _checkpoints.Find(branch, Destination.To(Position.At));
         Branch = branch;
         _checkpointInterval = CostBetween;
-        if (!isOnWay && best is not null && _checkpoints.Find(branch, to, best.Cost - Lookback) is { } start)
+        _restoredAt = isOnWay ? null : best?.Cost;
+        if (!isOnWay)
         {
-            RestoreCheckpoint(start);
-        }
-        else if (!isOnWay)
-        {
-            ReturnToStart(branch);
+            ReturnTo(best);
         }
 
         Cluster.ReplaceCommands(branch.Commands);
@@ -90,6 +90,15 @@ public sealed partial class RunHistory
             Step(next);
         }
 
+        if (_restoredAt is { } start && _cost - start < Lookback)
+        {
+            _restoredAt = null;
+            ReturnTo(_checkpoints.Find(Branch, to, _cost - Lookback));
+            Cluster.ReplaceCommands(Branch.Commands);
+            (_from, _fromEvent) = (Position, Cluster.EventCount);
+            return ContinueTravel(goesOn);
+        }
+
         if (to.At < Instant.Max)
         {
             AdvanceTo(to.At);
@@ -104,6 +113,18 @@ public sealed partial class RunHistory
     {
         _to = null;
         (_checkpointInterval, _nextCheckpointAt) = (CostBetween, Math.Min(_nextCheckpointAt, _cost + CostBetween));
+    }
+
+    private void ReturnTo(Checkpoint? checkpoint)
+    {
+        if (checkpoint is null)
+        {
+            ReturnToStart(Branch);
+        }
+        else
+        {
+            RestoreCheckpoint(checkpoint);
+        }
     }
 
     private static double Share(double done, double all) => all <= 0 ? 1 : Math.Clamp(done / all, 0, 1);

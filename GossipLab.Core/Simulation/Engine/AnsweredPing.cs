@@ -20,7 +20,7 @@ internal struct AnsweredPing
     /// </summary>
     public uint Ordinal;
 
-    /// <inheritdoc cref="ScheduledEvent.FlightId"/>
+    /// <inheritdoc cref="Flight.Id"/>
     public long FlightId;
 
     /// <inheritdoc cref="ScheduledEvent.Cause"/>

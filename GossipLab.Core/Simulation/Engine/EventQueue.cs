@@ -4,229 +4,101 @@ using GossipLab.Core.Primitives;
 namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
-/// The scheduled events in one total order: by time, target, source, and the order in which the source scheduled them.
-/// The order of insertion does not matter, so any data structure gives the same run. This one combines a timing wheel
-/// with a queue for each timer of constant delay; the next event is the earliest of their first events.
+/// The scheduled events in their total order. The order of insertion does not matter, so any data structure gives the
+/// same run. This one combines a timing wheel with a queue for each timer of constant delay; the next event is the
+/// earliest of their first events.
 /// </summary>
-/// <param name="slotBits">See <see cref="TimingWheel(int)"/>.</param>
-/// <param name="queues">The queues for timers of constant delay.</param>
-internal sealed partial class EventQueue(int slotBits, params FixedDelayQueue[] queues)
+internal sealed class EventQueue
 {
-    private readonly TimingWheel _wheel = new(slotBits);
-    private readonly Slab<FlyingMessage> _messages = new();
-    private readonly Slab<WaitingTimer> _timers = new();
+    private readonly TimingWheel _wheel = new();
+    private FixedDelayQueue[] _queues = [];
 
-    // The fixed-delay queue with the earliest timer, and the time of that timer. Null if all are empty.
-    private FixedDelayQueue? _queue;
-    private long _queueDue = long.MaxValue;
+    // Index of the fixed-delay queue with the earliest timer, and the time of that timer.
+    private int _earliest;
+    private long _earliestDue;
+
+    /// <inheritdoc cref="Reset"/>
+    public EventQueue(int slotBits, params FixedDelayQueue[] queues) => Reset(slotBits, queues);
 
     /// <summary>Number of waiting events.</summary>
-    public int Count
-    {
-        get
-        {
-            var count = _wheel.Count;
-            foreach (var queue in queues)
-            {
-                count += queue.Count;
-            }
+    public int Count => _wheel.Count + _queues.Sum(static queue => queue.Count);
 
-            return count;
-        }
-    }
-
-    /// <summary>Number of waiting timers that are not in fixed-delay queues.</summary>
-    public int TimerCount { get; private set; }
+    /// <summary>The events that are not in fixed-delay queues.</summary>
+    public TimingWheel Wheel => _wheel;
 
     /// <summary>Time of the next event; <see cref="Instant.Max"/> if the queue is empty.</summary>
     public Instant NextDue => new(NextDueWithin(long.MaxValue));
 
-    /// <summary>
-    /// The fixed-delay queue that holds the next event; null if the next event is <see cref="First"/>. Valid only if
-    /// the next event is known to be due.
-    /// </summary>
-    public FixedDelayQueue? QueueOfFirst(long due)
+    /// <summary>Starts without events at time zero.</summary>
+    /// <param name="slotBits">See <see cref="TimingWheel.Reset"/>.</param>
+    /// <param name="queues">Empty queues for timers of constant delay. They get the memory of the old ones.</param>
+    public void Reset(int slotBits, FixedDelayQueue[] queues)
     {
-        if (due < _queueDue)
+        for (var index = 0; index < Math.Min(queues.Length, _queues.Length); index++)
         {
-            return null;
+            queues[index].TakeMemoryOf(_queues[index]);
         }
 
-        var isFirst = _wheel.NextDue(_queueDue) > _queueDue || _queue!.First.Key.IsBefore(_wheel.First);
-        return isFirst ? _queue : null; // not null: it has a timer that is due
+        (_queues, _earliestDue) = (queues, long.MaxValue);
+        _wheel.Reset(slotBits);
     }
 
-    /// <summary>Key of the next event if it is not in a fixed-delay queue.</summary>
-    public ref readonly EventKey First => ref _wheel.First;
-
-    /// <summary>
-    /// The current slot of the wheel: the next events outside the fixed-delay queues, as far as they are sorted.
-    /// </summary>
-    public CurrentSlot Open => _wheel.Open;
-
-    /// <summary>
-    /// Returns the time of the next event in microseconds. If that is after the limit, the result may be any time after
-    /// the limit.
-    /// </summary>
+    /// <inheritdoc cref="TimingWheel.NextDue"/>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public long NextDueWithin(long limit) =>
-        Math.Min(_queueDue, _wheel.NextDue(Math.Min(limit, _queueDue)));
+    public long NextDueWithin(long limit) => Math.Min(_earliestDue, _wheel.NextDue(Math.Min(limit, _earliestDue)));
 
-    /// <summary>Returns the message of a key. It stays readable until it is freed.</summary>
+    /// <summary>Returns the fixed-delay queue that holds the next event; null if the wheel holds it.</summary>
+    /// <param name="due">The time of the next event.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public ref FlyingMessage MessageOf(in EventKey key) => ref _messages[key.Body];
+    public FixedDelayQueue? QueueOfFirst(long due) =>
+        due >= _earliestDue && (_wheel.NextDue(due) > due || _queues[_earliest].First.IsBefore(_wheel.First))
+            ? _queues[_earliest]
+            : null;
 
-    /// <summary>Returns the timer of a key.</summary>
-    public ref WaitingTimer TimerOf(in EventKey key) => ref _timers[~key.Body];
+    /// <summary>Adds a message or a timer.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Add(in ScheduledEvent scheduled) => _wheel.Add(scheduled);
 
-    /// <summary>Prefetches the message or timer of a key.</summary>
-    public void Prefetch(in EventKey key)
+    /// <summary>Adds a timer to its fixed-delay queue; to the wheel if it is due before the last timer there.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Add(FixedDelayQueue queue, in ScheduledEvent timer)
     {
-        if (key.IsMessage)
+        if (queue.Count > 0 && !timer.IsBefore(queue.Last))
         {
-            CacheLine.FetchAll(new ReadOnlySpan<FlyingMessage>(ref MessageOf(key)));
+            queue.AddLast().Assign(timer);
+        }
+        else if (queue.Count > 0)
+        {
+            _wheel.Add(timer);
         }
         else
         {
-            CacheLine.Fetch(ref TimerOf(key));
+            Insert(queue, timer);
         }
     }
 
-    /// <summary>Adds the arrival of a message.</summary>
-    /// <returns>The message's place, to be filled by the caller.</returns>
-    public ref FlyingMessage AddMessage(long due, int target, int source, uint ordinal)
-    {
-        var place = _messages.Rent();
-        _wheel.Add(due, target, source, ordinal, place);
-        return ref _messages[place];
-    }
-
-    /// <summary>Adds the expiry of a timer.</summary>
-    /// <returns>The timer's place, to be filled by the caller.</returns>
-    public ref WaitingTimer AddTimer(long due, int target, uint ordinal)
-    {
-        TimerCount++;
-        var place = _timers.Rent();
-        _wheel.Add(due, target, target, ordinal, ~place);
-        return ref _timers[place];
-    }
-
-    /// <summary>Adds a timer to its fixed-delay queue, before those that are due later.</summary>
-    public void Insert(FixedDelayQueue queue, in FixedDelayTimer timer)
+    /// <inheritdoc cref="FixedDelayQueue.Insert"/>
+    public void Insert(FixedDelayQueue queue, in ScheduledEvent timer)
     {
         queue.Insert(timer);
         ChooseQueue(queue);
     }
 
-    /// <summary>
-    /// Adds a timer to its fixed-delay queue; to the wheel if it is not due after the timers in that queue.
-    /// </summary>
-    public void Add(FixedDelayQueue queue, in FixedDelayTimer timer)
-    {
-        if (!queue.TryAdd(timer))
-        {
-            Add(queue.ToEvent(timer));
-        }
-        else if (queue.Count == 1)
-        {
-            ChooseQueue(queue);
-        }
-    }
-
-    /// <summary>Adds a timer to its fixed-delay queue. It must be due after all timers there.</summary>
-    /// <returns>The timer's place, to be filled by the caller except for time, target and ordinal.</returns>
-    public ref FixedDelayTimer AddLast(FixedDelayQueue queue, in EventKey key)
-    {
-        ref var timer = ref queue.AddLast();
-        (timer.Due, timer.Target, timer.Ordinal) = (key.Due, key.Target, key.Ordinal);
-        if (queue.Count == 1)
-        {
-            ChooseQueue(queue);
-        }
-
-        return ref timer;
-    }
-
     /// <summary>Updates the next event after the fixed-delay queues were changed from outside.</summary>
-    public void RefreshQueues() => Array.ForEach(queues, ChooseQueue);
-
-    /// <summary>Adds a message or a timer.</summary>
-    public void Add(in ScheduledEvent scheduled)
+    public void RefreshQueues()
     {
-        var due = scheduled.Due.Microseconds;
-        if (!scheduled.IsMessage)
+        foreach (var queue in _queues)
         {
-            ref var timer = ref AddTimer(due, scheduled.Target, scheduled.Ordinal);
-            (timer.Cause, timer.Life, timer.Timer) = (scheduled.Cause, scheduled.Life, scheduled.Timer);
-            return;
+            ChooseQueue(queue);
         }
-
-        ref var message = ref AddMessage(due, scheduled.Target, scheduled.Source, scheduled.Ordinal);
-        (message.Cause, message.FlightId, message.SentAt) = (scheduled.Cause, scheduled.FlightId, scheduled.SentAt);
-        (message.Life, message.WasProcessed) = (scheduled.Life, scheduled.WasProcessed);
-        message.Message = scheduled.Message;
     }
 
-    /// <summary>
-    /// Removes and returns the first key of the wheel. Its message or timer stays readable until <see cref="Free"/>.
-    /// </summary>
+    /// <summary>Removes the next event.</summary>
+    /// <param name="queue">The result of <see cref="QueueOfFirst"/>.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public EventKey TakeFirst()
+    public void RemoveFirst(FixedDelayQueue queue)
     {
-        var key = _wheel.First;
-        _wheel.RemoveFirst();
-        return key;
-    }
-
-    /// <summary>Frees the message or timer of a key that was removed.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Free(in EventKey key)
-    {
-        if (!key.IsMessage)
-        {
-            TimerCount--;
-            _timers.Return(~key.Body);
-            return;
-        }
-
-        ref var message = ref _messages[key.Body];
-        if (message.Message.Updates.Count > 0)
-        {
-            message.Message = default; // so that the updates can be garbage-collected
-        }
-
-        _messages.Return(key.Body);
-    }
-
-    /// <summary>Removes and returns the first timer of the fixed-delay queue that holds the next event.</summary>
-    public FixedDelayTimer TakeFirst(FixedDelayQueue queue)
-    {
-        var timer = queue.First;
         queue.RemoveFirst();
-        ChooseQueue(queue);
-        return timer;
-    }
-
-    /// <summary>Schedules the first timer of a periodic queue again, one interval later.</summary>
-    public void RepeatFirst(FixedDelayQueue queue, uint ordinal)
-    {
-        ref var first = ref queue.First;
-        var due = first.Due + queue.Interval;
-        if (due > queue.LastDue)
-        {
-            queue.RepeatFirst(due, ordinal);
-        }
-        else
-        {
-            var timer = first;
-            (timer.Due, timer.Ordinal) = (due, ordinal);
-            queue.RemoveFirst();
-            if (!queue.TryAdd(timer))
-            {
-                Add(queue.ToEvent(timer));
-            }
-        }
-
         ChooseQueue(queue);
     }
 
@@ -239,34 +111,58 @@ internal sealed partial class EventQueue(int slotBits, params FixedDelayQueue[] 
             throw new InvalidOperationException("the queue is empty");
         }
 
-        if (QueueOfFirst(NextDue.Microseconds) is { } queue)
+        var queue = QueueOfFirst(NextDue.Microseconds);
+        var first = queue?.First ?? _wheel.First;
+        if (queue is null)
         {
-            return queue.ToEvent(TakeFirst(queue));
+            _wheel.RemoveFirst();
+        }
+        else
+        {
+            RemoveFirst(queue);
         }
 
-        var key = TakeFirst();
-        var first = ToEvent(key);
-        Free(key);
         return first;
     }
 
-    private ScheduledEvent ToEvent(in EventKey key) =>
-        key.IsMessage ? MessageOf(key).ToEvent(key) : TimerOf(key).ToEvent(key);
+    /// <summary>Returns all waiting events in no particular order. The queue must not change meanwhile.</summary>
+    public IEnumerable<ScheduledEvent> Waiting() =>
+        _wheel.Waiting().Concat(_queues.SelectMany(static queue => queue.Waiting()));
+
+    /// <summary>Writes the events to a serializer, or reads them from one into an empty queue.</summary>
+    /// <param name="state">The serializer.</param>
+    /// <param name="isNeeded">Returns whether to write an event of the wheel.</param>
+    public void SyncState(StateSerializer state, Func<ScheduledEvent, bool> isNeeded)
+    {
+        foreach (var waiting in _wheel.Waiting().Where(isNeeded))
+        {
+            state.Sync(true);
+            waiting.SyncState(state);
+        }
+
+        while (state.Sync(false))
+        {
+            Add(default(ScheduledEvent).SyncState(state));
+        }
+
+        Array.ForEach(_queues, queue => queue.SyncState(state));
+        RefreshQueues();
+    }
 
     private void ChooseQueue(FixedDelayQueue changed)
     {
         changed.NoteFirst();
-        FixedDelayQueue? first = null;
-        var firstDue = long.MaxValue;
-        foreach (var queue in queues)
+        var (queues, first, firstDue) = (_queues, 0, _queues[0].FirstDue);
+        for (var index = 1; index < queues.Length; index++)
         {
-            var due = queue.FirstDue;
-            if (due < firstDue || (due == firstDue && first is not null && queue.First.IsBefore(first.First)))
+            var due = queues[index].FirstDue;
+            if (due < firstDue
+                || (due == firstDue && due < long.MaxValue && queues[index].First.IsBefore(queues[first].First)))
             {
-                (first, firstDue) = (queue, due);
+                (first, firstDue) = (index, due);
             }
         }
 
-        (_queue, _queueDue) = (first, firstDue);
+        (_earliest, _earliestDue) = (first, firstDue);
     }
 }

@@ -14,7 +14,10 @@ namespace GossipLab.Core.Simulation.Engine;
 /// <param name="isPeriodic">Whether each timer is scheduled again when it fires.</param>
 internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPeriodic)
 {
-    private FixedDelayTimer[] _ring = new FixedDelayTimer[64];
+    // Longer than the distance at which timers are prefetched.
+    private const int MinLength = 64;
+
+    private ScheduledEvent[] _ring = [];
     private NumberSet _inactiveNodes;
     private int _first;
 
@@ -33,7 +36,7 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
     public int Place => _first;
 
     /// <summary>The first timer. Valid only if the queue is not empty.</summary>
-    public ref FixedDelayTimer First => ref _ring[_first];
+    public ref ScheduledEvent First => ref _ring[_first];
 
     /// <summary>
     /// Time of the first timer in microseconds; <see cref="long.MaxValue"/> if the queue is empty. Valid after
@@ -45,79 +48,33 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
     public void NoteFirst() => FirstDue = Count == 0 ? long.MaxValue : _ring[_first].Due;
 
     /// <summary>Returns the timer at a distance after the first. If there are fewer timers, it is an old one.</summary>
-    public ref readonly FixedDelayTimer PeekAt(int places) => ref _ring[PlaceOf(places)];
+    public ref readonly ScheduledEvent PeekAt(int places) => ref _ring[PlaceOf(places)];
 
-    /// <summary>Time of the last timer in microseconds; <see cref="long.MinValue"/> if the queue is empty.</summary>
-    public long LastDue => Count == 0 ? long.MinValue : Last.Due;
+    /// <summary>The last timer. Valid only if the queue is not empty.</summary>
+    public ref ScheduledEvent Last => ref _ring[PlaceOf(Count - 1)];
 
-    private ref FixedDelayTimer Last => ref _ring[PlaceOf(Count - 1)];
+    /// <summary>Uses the memory of a queue that is no longer needed. This queue must be empty.</summary>
+    public void TakeMemoryOf(FixedDelayQueue old)
+    {
+        (_ring, _inactiveNodes) = (old._ring, old._inactiveNodes);
+        Array.Clear(_ring);
+        _inactiveNodes.Clear();
+    }
 
     /// <summary>
     /// Makes room for one timer for each node and no more. A periodic timer then reuses its own place, which is still
     /// in the cache.
     /// </summary>
-    public void MakeRoomFor(int nodes) => Array.Resize(ref _ring, Math.Max(_ring.Length, nodes));
+    public void MakeRoomFor(int nodes) => Array.Resize(ref _ring, Math.Max(_ring.Length, Math.Max(MinLength, nodes)));
 
     /// <summary>
     /// Sorts timers that were added out of order: the first timers of all nodes, which are due at random phases. Call
     /// before the first removal.
     /// </summary>
-    public void Sort()
-    {
-        var (from, to) = (long.MaxValue, 0L);
-        var isSorted = true;
-        for (var place = 0; place < Count; place++)
-        {
-            (from, to) = (Math.Min(from, _ring[place].Due), Math.Max(to, _ring[place].Due));
-            isSorted &= place == 0 || _ring[place - 1].IsBefore(_ring[place]);
-        }
-
-        if (!isSorted)
-        {
-            Group(from, to - from + 1);
-            SortNearlySorted(_ring.AsSpan(0, Count));
-        }
-    }
-
-    // Counting sort with one group for each timer: the phases are spread evenly.
-    private void Group(long from, long span)
-    {
-        var timers = _ring.AsSpan(0, Count);
-        var starts = new int[Count + 1];
-        foreach (ref readonly var timer in timers)
-        {
-            starts[(timer.Due - from) * Count / span + 1]++;
-        }
-
-        for (var group = 1; group < starts.Length; group++)
-        {
-            starts[group] += starts[group - 1];
-        }
-
-        var ring = new FixedDelayTimer[_ring.Length];
-        foreach (ref readonly var timer in timers)
-        {
-            ring[starts[(timer.Due - from) * Count / span]++] = timer;
-        }
-
-        _ring = ring;
-    }
-
-    /// <summary>Adds a timer at the end.</summary>
-    /// <returns>Whether the timer was added; false if it is due before the last one.</returns>
-    public bool TryAdd(in FixedDelayTimer timer)
-    {
-        if (Count > 0 && timer.IsBefore(Last))
-        {
-            return false;
-        }
-
-        AddLast() = timer;
-        return true;
-    }
+    public void Sort(EventSorter sorter) => sorter.Sort(_ring.AsSpan(0, Count));
 
     /// <summary>Adds a timer before those that are due later. They are moved, so there should be few.</summary>
-    public void Insert(in FixedDelayTimer timer)
+    public void Insert(in ScheduledEvent timer)
     {
         AddLast();
         var place = Count - 1;
@@ -131,7 +88,7 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
 
     /// <summary>Adds a place at the end for a timer that is due after all others.</summary>
     /// <returns>The timer's place, to be filled by the caller.</returns>
-    public ref FixedDelayTimer AddLast()
+    public ref ScheduledEvent AddLast()
     {
         if (Count == _ring.Length)
         {
@@ -142,21 +99,10 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
         return ref Last;
     }
 
-    /// <summary>Moves the first timer to the end with a new time, which must be after that of all others.</summary>
-    public void RepeatFirst(long due, uint ordinal)
-    {
-        ref var first = ref First;
-        RemoveFirst();
-        ref var last = ref AddLast();
-        (last.Cause, last.Target, last.Life) = (first.Cause, first.Target, first.Life);
-        (last.Token, last.Subject) = (first.Token, first.Subject);
-        (last.Due, last.Ordinal) = (due, ordinal);
-    }
-
     /// <summary>Moves periodic timers to their first repetition after a time by which all of them are due.</summary>
     public void PostponeUntilAfter(long end)
     {
-        var delay = ((end - LastDue) / Interval + 1) * Interval;
+        var delay = ((end - Last.Due) / Interval + 1) * Interval;
         for (var place = 0; place < Count; place++)
         {
             _ring[PlaceOf(place)].Due += delay;
@@ -164,7 +110,9 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
 
         while (First.Due <= end)
         {
-            RepeatFirst(First.Due + Interval, First.Ordinal);
+            var repeated = First with { Due = First.Due + Interval };
+            RemoveFirst();
+            AddLast() = repeated;
         }
     }
 
@@ -186,9 +134,9 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
     /// <summary>
     /// Sets whether these timers are active for a node. An inactive timer would do nothing when it fires.
     /// </summary>
-    public void SetTimerActive(int node, bool heeds)
+    public void SetTimerActive(int node, bool isActive)
     {
-        if (heeds)
+        if (isActive)
         {
             _inactiveNodes.Remove(node);
         }
@@ -200,33 +148,25 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
 
     public bool IsTimerActive(int node) => !_inactiveNodes.Contains(node);
 
-    /// <summary>Returns all timers as events, for views.</summary>
+    /// <summary>Returns all timers in order.</summary>
     public IEnumerable<ScheduledEvent> Waiting()
     {
         for (var place = 0; place < Count; place++)
         {
-            yield return ToEvent(_ring[PlaceOf(place)]);
+            yield return _ring[PlaceOf(place)];
         }
     }
 
-    /// <summary>Converts a timer of this queue to an event.</summary>
-    public ScheduledEvent ToEvent(in FixedDelayTimer timer) => new()
+    /// <summary>Writes the timers to a serializer, or reads them from one into an empty queue.</summary>
+    public void SyncState(StateSerializer state)
     {
-        Due = new Instant(timer.Due),
-        Target = timer.Target,
-        Source = timer.Target,
-        Ordinal = timer.Ordinal,
-        Cause = timer.Cause,
-        Life = timer.Life,
-        Timer = new Timer(Kind, timer.Token, timer.Subject),
-    };
-
-    /// <summary>Returns an independent copy of the queue.</summary>
-    public FixedDelayQueue Copy()
-    {
-        var copy = (FixedDelayQueue)MemberwiseClone();
-        (copy._ring, copy._inactiveNodes) = ([.. _ring], _inactiveNodes.Copy());
-        return copy;
+        _inactiveNodes.SyncState(state);
+        Count = state.Sync(Count);
+        MakeRoomFor(Count);
+        for (var place = 0; place < Count; place++)
+        {
+            _ring[PlaceOf(place)] = _ring[PlaceOf(place)].SyncState(state);
+        }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -236,21 +176,9 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
         return place < _ring.Length ? place : place - _ring.Length;
     }
 
-    // Insertion sort: each timer is at most a few places away from its sorted position.
-    private static void SortNearlySorted(Span<FixedDelayTimer> timers)
-    {
-        for (var index = 1; index < timers.Length; index++)
-        {
-            for (var place = index; place > 0 && timers[place].IsBefore(timers[place - 1]); place--)
-            {
-                (timers[place], timers[place - 1]) = (timers[place - 1], timers[place]);
-            }
-        }
-    }
-
     private void Grow()
     {
-        var ring = new FixedDelayTimer[_ring.Length + _ring.Length / 2];
+        var ring = new ScheduledEvent[Math.Max(MinLength, _ring.Length + _ring.Length / 4)];
         var tail = _ring.AsSpan(_first);
         tail.CopyTo(ring);
         _ring.AsSpan(0, _first).CopyTo(ring.AsSpan(tail.Length));

@@ -8,10 +8,10 @@ namespace GossipLab.Core.Simulation.Engine;
 /// </summary>
 internal readonly record struct RedundantMessage
 {
-    /// <inheritdoc cref="ScheduledEvent.SentAt"/>
+    /// <inheritdoc cref="Flight.SentAt"/>
     public required Instant SentAt { get; init; }
 
-    /// <inheritdoc cref="ScheduledEvent.FlightId"/>
+    /// <inheritdoc cref="Flight.Id"/>
     public required long FlightId { get; init; }
 
     /// <inheritdoc cref="ScheduledEvent.Cause"/>
@@ -31,20 +31,4 @@ internal readonly record struct RedundantMessage
 
     /// <summary>Kind of the message: a push or gossip.</summary>
     public required MessageKind Kind { get; init; }
-
-    /// <summary>Converts the message to an event of the queue.</summary>
-    /// <param name="due">Time at which the message arrives.</param>
-    /// <param name="message">The content of the message.</param>
-    public ScheduledEvent ToEvent(Instant due, in Message message) => new()
-    {
-        Due = due,
-        Target = Target,
-        Source = Source,
-        Ordinal = Ordinal,
-        Cause = Cause,
-        IsMessage = true,
-        FlightId = FlightId,
-        SentAt = SentAt,
-        Message = message,
-    };
 }

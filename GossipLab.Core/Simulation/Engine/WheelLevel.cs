@@ -4,44 +4,41 @@ using System.Runtime.CompilerServices;
 namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
-/// A ring of 1,024 slots of unsorted keys. One bit for each slot tells whether it holds keys, so that empty slots cost
-/// nothing.
+/// A ring of 1,024 slots of unsorted events. One bit for each slot tells whether it holds events, so that empty slots
+/// cost nothing.
 /// </summary>
-internal sealed class WheelLevel
+/// <param name="spare">The unused chunks, which all levels share.</param>
+internal sealed class WheelLevel(Stack<WheelLevel.Chunk> spare)
 {
     public const int Bits = 10;
     public const int Slots = 1 << Bits;
 
     private const int WordBits = 6;
+    private const int ChunkSize = 16;
 
-    private readonly KeyChunks _chunks;
     private readonly ulong[] _filled = new ulong[Slots >> WordBits];
     private readonly int[] _counts = new int[Slots];
-    private readonly int[] _first = new int[Slots];
 
-    public WheelLevel(KeyChunks chunks)
-    {
-        _chunks = chunks;
-        Array.Fill(_first, KeyChunks.None);
-    }
+    // For each slot, its newest chunk. The chunks that follow it are full.
+    private readonly Chunk?[] _first = new Chunk?[Slots];
 
-    /// <summary>Adds a place for a key to a slot.</summary>
+    /// <summary>Adds a place for an event to a slot.</summary>
     /// <returns>The place, to be filled by the caller.</returns>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public ref EventKey Add(long slot)
+    public ref ScheduledEvent Add(long slot)
     {
         var index = (int)slot & (Slots - 1);
-        var place = _counts[index]++ & (KeyChunks.Size - 1);
+        var place = _counts[index]++ & (ChunkSize - 1);
         if (place == 0)
         {
             Lengthen(index);
         }
 
-        return ref _chunks.At(_first[index], place);
+        return ref _first[index]!.Events[place]; // Lengthen has added the chunk.
     }
 
     /// <summary>
-    /// Returns the first slot with keys among the 1,024 slots after the given one; -1 if all are empty.
+    /// Returns the first slot with events among the 1,024 slots after the given one; -1 if all are empty.
     /// </summary>
     public long FirstAfter(long slot)
     {
@@ -65,151 +62,96 @@ internal sealed class WheelLevel
 
     public int CountOf(long slot) => _counts[(int)slot & (Slots - 1)];
 
-    /// <summary>Returns the first chunk of a slot, or <see cref="KeyChunks.None"/>.</summary>
-    public int ChunksOf(long slot) => _first[(int)slot & (Slots - 1)];
-
-    /// <summary>Returns the number of keys in the first chunk of a slot. Its other chunks are full.</summary>
-    public int CountInFirst(long slot) => ((CountOf(slot) - 1) & (KeyChunks.Size - 1)) + 1;
-
-    /// <summary>Returns all chunks of a slot to the pool.</summary>
-    public void Clear(long slot)
+    /// <summary>Empties a slot and returns its events chunk by chunk. Events may be added meanwhile.</summary>
+    public RemovedChunks Remove(long slot)
     {
         var index = (int)slot & (Slots - 1);
-        for (var chunk = _first[index]; chunk != KeyChunks.None;)
-        {
-            chunk = _chunks.Return(chunk);
-        }
-
-        _first[index] = KeyChunks.None;
-        _counts[index] = 0;
+        var removed = new RemovedChunks(_first[index], CountInFirst(index), spare);
+        (_first[index], _counts[index]) = (null, 0);
         _filled[index >> WordBits] &= ~(1ul << index);
+        return removed;
     }
 
-    /// <summary>
-    /// Removes the keys that are no longer needed. This may change the order of the remaining keys, which are unsorted
-    /// anyway.
-    /// </summary>
-    /// <param name="from">The first slot to check.</param>
-    /// <param name="to">The last slot to check.</param>
-    /// <param name="isNeeded">Returns whether a key is needed; called once for each.</param>
-    /// <returns>The number of keys removed.</returns>
-    public int RemoveUnneeded(long from, long to, Func<EventKey, bool> isNeeded)
+    /// <summary>Removes the events that are no longer needed from a range of slots, and returns their number.</summary>
+    public int RemoveUnneeded(long from, long to, Func<ScheduledEvent, bool> isNeeded)
     {
         var removed = 0;
-        for (var slot = from; slot <= to; slot++)
+        for (var slot = FirstAfter(from - 1); slot >= 0 && slot <= to; slot = FirstAfter(slot))
         {
-            var index = (int)slot & (Slots - 1);
-            var count = _counts[index];
-
-            // Goes backward from the last key: a removed key is replaced by the last one, which was already checked.
-            for (var (chunk, place) = (_first[index], (count - 1) & (KeyChunks.Size - 1)); chunk != KeyChunks.None;)
+            removed += CountOf(slot);
+            foreach (var events in Remove(slot))
             {
-                var before = _chunks.After(chunk);
-                for (; place >= 0; place--)
+                foreach (ref readonly var one in events)
                 {
-                    if (!isNeeded(_chunks.At(chunk, place)))
+                    if (isNeeded(one))
                     {
-                        var last = (_counts[index] - 1) & (KeyChunks.Size - 1);
-                        _chunks.At(chunk, place) = _chunks.At(_first[index], last);
-                        RemoveLast(index);
+                        Add(slot) = one;
+                        removed--;
                     }
                 }
-
-                (chunk, place) = (before, KeyChunks.Size - 1);
             }
-
-            removed += count - _counts[index];
         }
 
         return removed;
     }
 
-    private void RemoveLast(int index)
+    /// <summary>Returns all events in no particular order.</summary>
+    public IEnumerable<ScheduledEvent> Waiting()
     {
-        if ((--_counts[index] & (KeyChunks.Size - 1)) == 0)
+        for (var index = 0; index < Slots; index++)
         {
-            _first[index] = _chunks.Return(_first[index]);
-            _filled[index >> WordBits] &= _counts[index] == 0 ? ~(1ul << index) : ulong.MaxValue;
+            var count = CountInFirst(index);
+            for (var chunk = _first[index]; chunk is not null; (chunk, count) = (chunk.Next, ChunkSize))
+            {
+                while (count > 0)
+                {
+                    yield return chunk.Events[--count];
+                }
+            }
         }
     }
+
+    private int CountInFirst(int index) => ((_counts[index] - 1) & (ChunkSize - 1)) + 1;
 
     private void Lengthen(int index)
     {
-        _first[index] = _chunks.Rent(_first[index]);
+        var chunk = spare.TryPop(out var unused) ? unused : new Chunk();
+        (chunk.Next, _first[index]) = (_first[index], chunk);
         _filled[index >> WordBits] |= 1ul << index;
     }
 
-    /// <summary>Copies all keys, in no particular order.</summary>
-    /// <returns>The number of keys copied.</returns>
-    public int CopyTo(Span<EventKey> keys)
+    /// <summary>A part of the events of a slot.</summary>
+    internal sealed class Chunk
     {
-        var copied = 0;
-        for (var slot = 0; slot < Slots; slot++)
-        {
-            var count = CountOf(slot) == 0 ? 0 : CountInFirst(slot);
-            for (var chunk = ChunksOf(slot); chunk != KeyChunks.None; chunk = _chunks.After(chunk))
-            {
-                _chunks[chunk][..count].CopyTo(keys[copied..]);
-                (copied, count) = (copied + count, KeyChunks.Size);
-            }
-        }
-
-        return copied;
-    }
-}
-
-/// <summary>
-/// A pool of chunks of 16 keys for the slots of a timing wheel. The chunk returned last is rented first.
-/// </summary>
-internal sealed class KeyChunks
-{
-    public const int Size = 16;
-    public const int None = -1;
-
-    private EventKey[] _keys = new EventKey[64 * Size];
-    private int[] _next = new int[64];
-    private int _free = None;
-    private int _used;
-
-    /// <summary>Returns the keys of a chunk.</summary>
-    public Span<EventKey> this[int chunk] => _keys.AsSpan(chunk * Size, Size);
-
-    /// <summary>Returns the next chunk of the same slot.</summary>
-    public int After(int chunk) => _next[chunk];
-
-    /// <summary>Returns a key of a chunk by reference.</summary>
-    public ref EventKey At(int chunk, int place) => ref _keys[chunk * Size + place];
-
-    /// <summary>Rents a chunk from the pool.</summary>
-    /// <param name="before">The chunk that follows it in its slot, or <see cref="None"/>.</param>
-    public int Rent(int before)
-    {
-        var chunk = _free;
-        if (chunk != None)
-        {
-            _free = _next[chunk];
-        }
-        else
-        {
-            chunk = _used++;
-            if (chunk == _next.Length)
-            {
-                Array.Resize(ref _next, _used + _used / 2);
-                Array.Resize(ref _keys, (_used + _used / 2) * Size);
-            }
-        }
-
-        _next[chunk] = before;
-        return chunk;
+        public Chunk? Next;
+        public ChunkEvents Events;
     }
 
-    /// <summary>Returns a chunk to the pool.</summary>
-    /// <returns>The chunk that followed it in its slot.</returns>
-    public int Return(int chunk)
+    [InlineArray(ChunkSize)]
+    internal struct ChunkEvents
     {
-        var next = _next[chunk];
-        _next[chunk] = _free;
-        _free = chunk;
-        return next;
+        private ScheduledEvent _event;
+    }
+
+    /// <summary>Enumerates chunks, and makes each one spare after it was read.</summary>
+    internal ref struct RemovedChunks(Chunk? next, int count, Stack<Chunk> spare)
+    {
+        private Chunk? _read;
+
+        public ReadOnlySpan<ScheduledEvent> Current { get; private set; }
+
+        public readonly RemovedChunks GetEnumerator() => this;
+
+        public bool MoveNext()
+        {
+            if (_read is not null)
+            {
+                spare.Push(_read);
+            }
+
+            Current = next is null ? default : next.Events[..count];
+            (_read, next, count) = (next, next?.Next, ChunkSize);
+            return _read is not null;
+        }
     }
 }

@@ -21,7 +21,7 @@ public sealed class DisseminatorTests
     {
         _spread = new Disseminator(new DisseminationOptions { Phase = TickPhase.LockStep });
 
-        _recording.Turn(Self, Instant.FromMilliseconds(4_500), (in turn) => _spread.Start(turn, isWritten: false));
+        _recording.Turn(Self, Instant.FromMilliseconds(4_500), (in turn) => _spread.Start(turn));
 
         var timer = Assert.Single(_recording.Timers);
         Assert.Equal(TimeSpan.FromMilliseconds(1_500), timer.Delay);
@@ -34,7 +34,7 @@ public sealed class DisseminatorTests
         _spread = new Disseminator(new DisseminationOptions());
         for (var node = 0; node < 500; node++)
         {
-            _recording.Turn(new NodeId(node), Instant.Zero, (in turn) => _spread.Start(turn, isWritten: false));
+            _recording.Turn(new NodeId(node), Instant.Zero, (in turn) => _spread.Start(turn));
         }
 
         var delays = _recording.Timers.Select(timer => timer.Delay.TotalMilliseconds).ToArray();

@@ -44,6 +44,20 @@ public sealed class FailedMembersTests
         Assert.Equal([2], Ids());
     }
 
+    [Theory]
+    [InlineData(1L << 43)]
+    [InlineData(1L << 44)]
+    public void Times_are_exact_in_a_node_that_has_run_for_months(long now)
+    {
+        _failed.Clear();
+        _failed.Add(new NodeId(999_999), new Instant(now - 1));
+        _failed.Add(new NodeId(999_998), new Instant(now));
+
+        _failed.RemoveFailedBefore(new Instant(now));
+
+        Assert.Equal([999_998], Ids());
+    }
+
     private IEnumerable<int> Ids() =>
         Enumerable.Range(0, _failed.Count).Select(place => _failed[place].Index).Order();
 }

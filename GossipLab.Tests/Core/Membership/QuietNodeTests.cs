@@ -61,11 +61,6 @@ public sealed class QuietNodeTests
             // The test fires the timers.
         }
 
-        public readonly void SetTimerActive(TimerKind kind, bool heeds)
-        {
-            // The test fires the timers.
-        }
-
         public readonly void Report(in NodeEvent what)
         {
             // Events are not observed.

@@ -7,7 +7,7 @@ namespace GossipLab.Tests.Core.Membership;
 /// <summary>Timeouts of suspicions (Lifeguard's LHA-Suspicion; memberlist's suspicion.go and util.go).</summary>
 public sealed class SuspicionTimeoutTests
 {
-    private NumberMap<NodeId> _further;
+    private OptionalMembershipState? _further;
 
     [Theory]
     [Trait("row", "Q8")]
@@ -137,10 +137,10 @@ public sealed class SuspicionTimeoutTests
         var suspicion = Begin(new SuspicionTimeout(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(6), Wanted: 8));
 
         var counted = Array.FindAll([1, 2, 3, 4, 3, 5, 4, 0], accuser => Confirm(ref suspicion, accuser));
-        suspicion.RemoveAccusers(new NodeId(9), ref _further);
+        suspicion.RemoveAccusers(new NodeId(9), _further);
 
         Assert.Equal([1, 2, 3, 4, 5], counted);
-        Assert.Equal(0, _further.Count);
+        Assert.Equal(0, _further?.FurtherAccusers.Count);
     }
 
     private bool Confirm(ref Suspicion suspicion, int accuser) => suspicion.Confirm(

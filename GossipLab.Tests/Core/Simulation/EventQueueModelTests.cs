@@ -132,14 +132,9 @@ public sealed class EventQueueModelTests
         public void AddMessage(long delay, int node)
         {
             var ordinal = ++_ordinal;
-            var scheduled = new ScheduledEvent
+            var scheduled = new ScheduledEvent(_now + delay, node, (int)(ordinal % Nodes), ordinal)
             {
-                Due = new Instant(_now + delay),
-                Target = node,
-                Source = (int)(ordinal % Nodes),
-                Ordinal = ordinal,
-                IsMessage = true,
-                FlightId = ordinal,
+                Place = (int)ordinal,
             };
             _queue.Add(scheduled);
             _expected.Add((_now + delay, node, scheduled.Source, ordinal));
@@ -148,20 +143,19 @@ public sealed class EventQueueModelTests
         public void AddTimer(long delay, int node)
         {
             var ordinal = ++_ordinal;
-            ref var timer = ref _queue.AddTimer(_now + delay, node, ordinal);
-            timer.Timer = Timer.Of(TimerKind.Suspicion, ordinal);
+            _queue.Add(new ScheduledEvent(_now + delay, node, ordinal, Timer.Of(TimerKind.Suspicion, ordinal)));
             _expected.Add((_now + delay, node, node, ordinal));
         }
 
         /// <summary>Removes the timers of a third of the ordinals, except those due next.</summary>
         public void RemoveTimers(int third, long after = 0)
         {
-            _queue.RemoveTimers(
+            _queue.Wheel.RemoveUnneeded(
                 _now + after,
-                (key, timer) =>
+                key =>
                 {
-                    Assert.Equal(key.Ordinal, timer.Timer.Token);
-                    return key.Ordinal % 3 != third
+                    Assert.Equal(key.Ordinal, key.IsMessage ? (uint)key.Place : key.Timer.Token);
+                    return key.IsMessage || key.Ordinal % 3 != third
                         || !_expected.Remove((key.Due, key.Target, key.Source, key.Ordinal));
                 });
             Look();
@@ -186,7 +180,7 @@ public sealed class EventQueueModelTests
         }
 
         private static (long, int, int, uint) KeyOf(ScheduledEvent due) =>
-            (due.Due.Microseconds, due.Target, due.Source, due.Ordinal);
+            (due.Due, due.Target, due.Source, due.Ordinal);
 
         // Most delays are short, some are zero, and a few are long.
         private static long Delay(ref Rng rng) => rng.Below(20) switch
@@ -209,8 +203,7 @@ public sealed class EventQueueModelTests
             _expected.Remove(expected);
             var taken = _queue.Take();
             Assert.Equal(expected, KeyOf(taken));
-            Assert.Equal(taken.IsMessage ? expected.Ordinal : 0, taken.FlightId);
-            Assert.Equal(taken.IsMessage ? 0 : expected.Ordinal, taken.Timer.Token);
+            Assert.Equal(expected.Ordinal, taken.IsMessage ? (uint)taken.Place : taken.Timer.Token);
             _now = expected.Due;
         }
 
@@ -225,7 +218,7 @@ public sealed class EventQueueModelTests
         {
             var ordinal = ++_ordinal;
             var due = _now + queue.Interval;
-            _queue.Add(queue, new FixedDelayTimer { Due = due, Target = node, Ordinal = ordinal, Token = ordinal });
+            _queue.Add(queue, new ScheduledEvent(due, node, ordinal, Timer.Of(queue.Kind, ordinal)));
             _expected.Add((due, node, node, ordinal));
         }
     }

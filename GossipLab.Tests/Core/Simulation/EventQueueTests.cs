@@ -1,5 +1,6 @@
 using CsCheck;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Engine;
 
@@ -10,10 +11,7 @@ public sealed class EventQueueTests
 {
     private static readonly Gen<ScheduledEvent> Events = Gen.Select(
         Gen.Long[0, 20], Gen.Int[0, 3], Gen.Int[0, 3], Gen.UInt[0, 1_000],
-        (due, target, source, ordinal) => new ScheduledEvent
-        {
-            Due = new Instant(due), Target = target, Source = source, Ordinal = ordinal, IsMessage = true,
-        });
+        (due, target, source, ordinal) => new ScheduledEvent(due, target, source, ordinal));
 
     [Fact]
     public void Events_are_ordered_by_time_target_source_and_ordinal() => Events.Array[0, 200].Sample(
@@ -33,7 +31,7 @@ public sealed class EventQueueTests
             var first = queue.Take();
             foreach (var late in events[(events.Length / 2)..])
             {
-                queue.Add(late with { Due = late.Due + TimeSpan.FromMicroseconds(21) });
+                queue.Add(late with { Due = late.Due + 21 });
             }
 
             var taken = TakeAll(queue);
@@ -65,11 +63,22 @@ public sealed class EventQueueTests
     [Fact]
     public void It_lists_waiting_events_without_removing_them()
     {
-        var queue = Filled([new ScheduledEvent { Due = new Instant(5) }, new ScheduledEvent { Due = new Instant(3) }]);
+        var queue = Filled([new ScheduledEvent { Due = 5 }, new ScheduledEvent { Due = 3 }]);
 
         Assert.Equal(2, queue.Waiting().Count());
         Assert.Equal((2, new Instant(3)), (queue.Count, queue.NextDue));
     }
+
+    [Fact]
+    public void An_event_keeps_every_kind_of_timer_with_the_highest_cause_and_life() =>
+        Assert.All(Enum.GetValues<TimerKind>(), kind =>
+        {
+            var timer = GossipLab.Core.Protocol.Timer.Of(kind);
+
+            var due = new ScheduledEvent(1, 2, 3, timer) { Cause = 0xFF_FFFF_FFFF, Life = 0xFFFFF };
+
+            Assert.Equal((false, kind, 0xFF_FFFF_FFFF, 0xFFFFF), (due.IsMessage, due.Timer.Kind, due.Cause, due.Life));
+        });
 
     private static EventQueue Filled(IEnumerable<ScheduledEvent> events)
     {
@@ -94,5 +103,5 @@ public sealed class EventQueueTests
     }
 
     private static (long, int, int, uint) Key(ScheduledEvent scheduled) =>
-        (scheduled.Due.Microseconds, scheduled.Target, scheduled.Source, scheduled.Ordinal);
+        (scheduled.Due, scheduled.Target, scheduled.Source, scheduled.Ordinal);
 }

@@ -68,7 +68,9 @@ public sealed class SkippedTimerTests
         cluster.RunUntil(Instant.FromMilliseconds(30_000));
         all.RunUntil(Instant.FromMilliseconds(30_000));
 
-        Assert.True(all.Save().Waiting.Timers.Length > 2 * cluster.Save().Waiting.Timers.Length);
+        all.Restore(all.Save());
+        cluster.Restore(cluster.Save());
+        Assert.True(all.WheelTimerCount > 2 * cluster.WheelTimerCount);
         AssertSameEitherWay(scenario, seconds: 60);
     }
 

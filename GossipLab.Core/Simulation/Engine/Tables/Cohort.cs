@@ -60,6 +60,8 @@ internal sealed class Cohort
         _tables.RemoveAt(_tables.Count - 1);
     }
 
+    public void TrimExcess() => _tables.TrimExcess();
+
     public void CountDifference(int id, int change)
     {
         if (id >= _differing.Length)
@@ -136,7 +138,7 @@ internal sealed class Cohort
     public void Rebase(int id, in MemberBelief common)
     {
         var before = Baseline[id];
-        Baseline = Baseline.With(id, common);
+        Baseline = before.Agrees(common) && before.Since == common.Since ? Baseline : Baseline.With(id, common);
         for (var place = 0; place < _tables.Count; place++)
         {
             PrefetchNext(place);

@@ -106,6 +106,22 @@ internal sealed class MemberColumns<T>
         }
     }
 
+    /// <summary>Removes all rows, and keeps some arrays for another run.</summary>
+    public void Reset()
+    {
+        for (var member = -1; (member = _members.After(member)) >= 0;)
+        {
+            if (_columns[member]?.All is { } all)
+            {
+                Keep(_spareArrays, all);
+            }
+        }
+
+        Array.Clear(_columns);
+        _members.Clear();
+        _nodes = 0;
+    }
+
     /// <summary>Writes all entries to a serializer, or reads them from one into an empty matrix.</summary>
     /// <param name="state">The serializer.</param>
     /// <param name="sync">Writes or reads one entry.</param>

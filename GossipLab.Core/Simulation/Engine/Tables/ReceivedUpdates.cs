@@ -15,6 +15,9 @@ internal sealed class ReceivedUpdates
     private const int MinWords = 16;
     private const int MaxWords = 128;
 
+    // The facts of a partition of a large cluster would not fit anyway. This is enough for churn.
+    private const int NodesPerWordWhenLarge = 512;
+
     // Up to this number of nodes, the words of a node are adjacent: a packet can then have facts of many words, as in a
     // partition. In larger clusters, only the current words of all nodes fit into the cache, so these are adjacent.
     private const int MaxNodesByNode = 4_096;
@@ -39,8 +42,9 @@ internal sealed class ReceivedUpdates
     {
         if (node >= _nodes)
         {
-            (_nodes, _received) = (Math.Max(node + 1, 2 * _nodes), []);
-            _words = (int)BitOperations.RoundUpToPowerOf2((uint)(_nodes / NodesPerWord));
+            (_nodes, _received) = (Math.Max(node + 1, _nodes + _nodes / 8), []);
+            var wanted = _nodes / (_nodes <= MaxNodesByNode ? NodesPerWord : NodesPerWordWhenLarge);
+            _words = (int)BitOperations.RoundUpToPowerOf2((uint)wanted);
             _words = Math.Clamp(_words, MinWords, MaxWords);
             (_nodeStride, _wordStride) = _nodes <= MaxNodesByNode ? (_words + Padding, 1) : (1, _nodes + Padding);
         }
@@ -94,6 +98,13 @@ internal sealed class ReceivedUpdates
         {
             WordOf(node, word) = 0;
         }
+    }
+
+    /// <summary>Forgets all facts, for another run.</summary>
+    public void Reset()
+    {
+        Array.Clear(_received);
+        _latest = 0;
     }
 
     private ref ulong WordOf(int node, int word) =>

@@ -47,7 +47,7 @@ internal sealed class SharedRecords : MemberRecords
         _places = table.PlaceCount;
         _count = table.Count;
         IsPlain = table.IsPlain;
-        _bytes = (int)Math.Min(int.MaxValue, table.RecordBytes);
+        _bytes = table.RecordBytes;
     }
 
     public bool TryRead(int id, out MemberUpdate record)

@@ -12,12 +12,13 @@ namespace GossipLab.Core.Simulation.Engine.Tables;
 /// </content>
 internal sealed partial class SharedTable
 {
-    private NumberMap<MemberBelief> _own;
-    private NumberMap<Suspicion> _frozenSuspicions;
+    private PrivatePart? _private;
     private bool _usesColumns;
 
     /// <summary>Number of members about which the node believes something else than the baseline.</summary>
     public int DifferenceCount { get; private set; }
+
+    private PrivatePart Private => _private ??= new PrivatePart();
 
     /// <summary>Adds the members about which the node differs from the baseline to a list, in any order.</summary>
     public void AddDifferences(List<int> members)
@@ -27,7 +28,7 @@ internal sealed partial class SharedTable
             members.Add(member = _shared.Beliefs.NextMember(Node, member));
         }
 
-        _own.AddNumbers(members);
+        _private?.Beliefs.AddNumbers(members);
     }
 
     /// <summary>Replaces the content of a hash table by the node's differences.</summary>
@@ -35,7 +36,7 @@ internal sealed partial class SharedTable
     {
         if (!_usesColumns)
         {
-            copy.CopyFrom(_own);
+            copy.CopyFrom(Private.Beliefs);
             return;
         }
 
@@ -48,7 +49,7 @@ internal sealed partial class SharedTable
     }
 
     internal override ref Suspicion FindSuspicion(NodeId id) =>
-        ref IsFrozen ? ref _frozenSuspicions.Find(id.Index) : ref _shared.Suspicions.Find(Node, id.Index);
+        ref IsFrozen ? ref Private.Suspicions.Find(id.Index) : ref _shared.Suspicions.Find(Node, id.Index);
 
     internal override void AddSuspicion(NodeId id, in Suspicion suspicion) =>
         _shared.Suspicions.Add(Node, id.Index, suspicion);
@@ -57,7 +58,7 @@ internal sealed partial class SharedTable
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ref MemberBelief FindDifference(int id) =>
-        ref _usesColumns ? ref _shared.Beliefs.Find(Node, id) : ref _own.Find(id);
+        ref _usesColumns ? ref _shared.Beliefs.Find(Node, id) : ref Private.Beliefs.Find(id);
 
     private void PutIfDifferent(int id, in MemberBelief belief)
     {
@@ -90,7 +91,7 @@ internal sealed partial class SharedTable
         }
         else
         {
-            _own.Put(id, belief);
+            Private.Beliefs.Put(id, belief);
         }
     }
 
@@ -111,7 +112,7 @@ internal sealed partial class SharedTable
         }
         else
         {
-            _own.Remove(id);
+            Private.Beliefs.Remove(id);
         }
     }
 
@@ -120,7 +121,7 @@ internal sealed partial class SharedTable
     {
         for (var member = -1; (member = _shared.Suspicions.NextMember(Node, member)) >= 0;)
         {
-            _frozenSuspicions.Put(member, _shared.Suspicions.Find(Node, member));
+            Private.Suspicions.Put(member, _shared.Suspicions.Find(Node, member));
             _shared.Suspicions.Remove(Node, member);
         }
     }
@@ -134,15 +135,23 @@ internal sealed partial class SharedTable
             return;
         }
 
-        CopyDifferences(ref _own);
+        CopyDifferences(ref Private.Beliefs);
         _usesColumns = false;
-        for (var place = 0; place < _own.Length; place++)
+        for (var place = 0; place < Private.Beliefs.Length; place++)
         {
-            if (_own.TryRead(place, out var id))
+            if (Private.Beliefs.TryRead(place, out var id))
             {
                 _shared.Beliefs.Remove(Node, id);
                 _cohort.CountDifference(id, -1);
             }
         }
+    }
+
+    // Only for nodes that join or are down.
+    private sealed class PrivatePart
+    {
+        public NumberMap<MemberBelief> Beliefs;
+        public NumberMap<Suspicion> Suspicions;
+        public Baseline? Frozen;
     }
 }

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -15,18 +16,17 @@ internal sealed partial class SharedTable : MemberTable
     /// <summary>Number of cache lines that the object takes.</summary>
     public const int Lines = 2;
 
-    private readonly SharedTables _shared;
+    private SharedTables _shared;
     private Cohort _cohort;
-    private Baseline? _frozen;
     private int _customDetailsCount;
-    private long _recordBytes;
+    private int _recordBytes;
 
     public SharedTable(SharedTables shared, Cohort cohort, int maxMembers, Baseline? frozen = null)
         : base(maxMembers)
     {
         _shared = shared;
         _cohort = cohort;
-        _frozen = frozen;
+        _private = frozen is null ? null : new PrivatePart { Frozen = frozen };
         if (frozen is null)
         {
             cohort.Enter(this);
@@ -40,15 +40,15 @@ internal sealed partial class SharedTable : MemberTable
 
     public Cohort Cohort => _cohort;
 
-    public Baseline Baseline => _frozen ?? _cohort.Baseline;
+    public Baseline Baseline => _private?.Frozen ?? _cohort.Baseline;
 
-    public bool IsFrozen => _frozen is not null;
+    public bool IsFrozen => _private?.Frozen is not null;
 
     /// <summary>Whether all members it knows have the default details.</summary>
     public bool IsPlain => _customDetailsCount == 0 && Baseline.CustomDetailsCount == 0;
 
     /// <summary>Total size of its records in a message, in bytes.</summary>
-    public long RecordBytes => _recordBytes;
+    public int RecordBytes => _recordBytes;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public MemberBelief BeliefOf(int id)
@@ -81,13 +81,13 @@ internal sealed partial class SharedTable : MemberTable
 
     public override void AddFounders(ReadOnlySpan<NodeId> known, Instant now)
     {
-        if (Count != 1 || !_shared.TryFindFounders(known, now, out var cohort))
+        if (Count > 1 || !_shared.TryFindFounders(known, now, out var cohort))
         {
             base.AddFounders(known, now);
             return;
         }
 
-        AddAlive(known.Length - 1, cohort.Baseline.Places);
+        AddAlive(known.Length - Count, cohort.Baseline.Places);
         _recordBytes = _shared.FounderBytes;
         MoveTo(cohort, changed: []);
     }
@@ -100,15 +100,24 @@ internal sealed partial class SharedTable : MemberTable
     internal override bool AreVersionsCompatible(in MemberUpdates records) =>
         (records.Records is SharedRecords { IsPlain: true } && IsPlain) || base.AreVersionsCompatible(records);
 
+    /// <summary>Turns a table of a finished run into an empty one.</summary>
+    public void Reset(SharedTables shared, Cohort cohort, int maxMembers)
+    {
+        ResetCounts(maxMembers);
+        (_shared, _cohort, _private, _usesColumns) = (shared, cohort, null, false);
+        _customDetailsCount = _recordBytes = DifferenceCount = 0;
+        cohort.Enter(this);
+    }
+
     /// <summary>
     /// Freezes the table when the node's process ends. Its last beliefs stay readable but no longer count in the
     /// cohort.
     /// </summary>
     public void Freeze()
     {
-        if (_frozen is null)
+        if (!IsFrozen)
         {
-            _frozen = _cohort.Baseline;
+            Private.Frozen = _cohort.Baseline;
             LeaveCohort();
             FreezeSuspicions();
         }
@@ -140,20 +149,24 @@ internal sealed partial class SharedTable : MemberTable
         SyncCounts(state);
         (_customDetailsCount, _recordBytes) = (state.Sync(_customDetailsCount), state.Sync(_recordBytes));
         (DifferenceCount, _usesColumns) = (state.Sync(DifferenceCount), state.Sync(_usesColumns));
-        _frozenSuspicions.SyncState(state, static (state, suspicion) => suspicion.SyncState(state));
-        _own.SyncState(state, static (state, belief) => belief.SyncState(state));
+        if (state.Sync(_private is not null))
+        {
+            Private.Suspicions.SyncState(state, static (state, suspicion) => suspicion.SyncState(state));
+            Private.Beliefs.SyncState(state, static (state, belief) => belief.SyncState(state));
+        }
     }
 
     /// <summary>Moves the table to another cohort. The node's beliefs stay the same.</summary>
     public void MoveTo(Cohort cohort) =>
-        MoveTo(cohort, _shared.DifferencesOf(_cohort.Baseline, cohort.Baseline));
+        MoveTo(cohort, CollectionsMarshal.AsSpan(
+        _shared.DifferencesOf(_cohort.Baseline, cohort.Baseline)));
 
-    private void MoveTo(Cohort cohort, List<int> changed)
+    private void MoveTo(Cohort cohort, ReadOnlySpan<int> changed)
     {
         var from = _cohort.Baseline;
         LeaveCohort();
-        var own = _own;
-        (_own, _usesColumns, DifferenceCount, _customDetailsCount) = (default, true, 0, 0);
+        var own = _private?.Beliefs ?? default;
+        (_private, _usesColumns, DifferenceCount, _customDetailsCount) = (null, true, 0, 0);
         _cohort = cohort;
         cohort.Enter(this);
         foreach (var id in changed)

@@ -10,7 +10,7 @@ namespace GossipLab.Core.Simulation.Engine.Tables;
 /// nodes that agree share a baseline, and what nearly all nodes have learned becomes part of it (<see cref="Cohort"/>).
 /// Each side of a partition has its own baseline. Sharing never changes what a node believes.
 /// </summary>
-internal sealed class SharedTables(MembershipOptions options)
+internal sealed partial class SharedTables(MembershipOptions options)
 {
     private readonly List<Cohort> _cohorts = [];
     private readonly Stack<SharedRecords> _spare = [];
@@ -23,6 +23,19 @@ internal sealed class SharedTables(MembershipOptions options)
 
     private NodeId[] _founders = [];
     private Cohort? _founderCohort;
+
+    /// <summary>Creates empty tables, in the memory of those of a finished run if there are any.</summary>
+    public SharedTables(MembershipOptions options, SharedTables? finished)
+        : this(options)
+    {
+        if (finished is not null)
+        {
+            (Beliefs, Suspicions, Updates) = (finished.Beliefs, finished.Suspicions, finished.Updates);
+            Beliefs.Reset();
+            Suspicions.Reset();
+            Updates.Reset();
+        }
+    }
 
     public MemberDetails Details { get; private init; } = new();
 
@@ -39,7 +52,7 @@ internal sealed class SharedTables(MembershipOptions options)
     public UpdateNumbers UpdateNumbers => Updates.UpdateNumbers;
 
     /// <summary>Total size of the records of all founders in a message, in bytes.</summary>
-    public long FounderBytes { get; private set; }
+    public int FounderBytes { get; private set; }
 
     /// <summary>Rules treat all members that died or left before this time alike.</summary>
     public Instant Settled { get; private set; }
@@ -47,12 +60,13 @@ internal sealed class SharedTables(MembershipOptions options)
     public IReadOnlyList<Cohort> Cohorts => _cohorts;
 
     /// <summary>Creates the table of a node that starts. Its earlier table must be frozen.</summary>
-    public SharedTable Add(int node)
+    public SharedTable Add(int node, SharedTable? ofFinishedRun = null)
     {
         UpdateNumbers.Begin(node);
         Beliefs.MakeRoomFor(node);
         Suspicions.MakeRoomFor(node);
-        return new SharedTable(this, _newcomers, options.MaxMembers) { Node = node };
+        ofFinishedRun?.Reset(this, _newcomers, options.MaxMembers);
+        return ofFinishedRun ?? new SharedTable(this, _newcomers, options.MaxMembers) { Node = node };
     }
 
     /// <summary>Returns <see cref="SwimMembership.IsCurrent"/> without reading the node.</summary>
@@ -115,82 +129,6 @@ internal sealed class SharedTables(MembershipOptions options)
             && (known[0], known[^1]) == (_founders[0], _founders[^1]);
     }
 
-    /// <summary>Returns an independent copy without any tables.</summary>
-    public SharedTables Copy()
-    {
-        var copy = new SharedTables(options)
-        {
-            Details = Details.Copy(),
-            Updates = Updates.ForCopy(),
-            FounderBytes = FounderBytes,
-            Settled = Settled,
-            _founders = _founders,
-            _matching = _matching.Copy(),
-        };
-        copy.UpdateNumbers.Common = UpdateNumbers.Common;
-        copy._newcomers = _newcomers.Copy();
-        foreach (var cohort in _cohorts)
-        {
-            copy._cohorts.Add(cohort.Copy());
-            copy._founderCohort = cohort == _founderCohort ? copy._cohorts[^1] : copy._founderCohort;
-        }
-
-        return copy;
-    }
-
-    /// <summary>
-    /// Reads or writes the tables in use with a serializer, in the order of their cohorts. Read them into a result of
-    /// <see cref="Copy()"/>.
-    /// </summary>
-    public void SyncState(StateSerializer state)
-    {
-        Beliefs.SyncState(state, static (state, belief) => belief.SyncState(state));
-        Suspicions.SyncState(state, static (state, suspicion) => suspicion.SyncState(state));
-        SyncState(state, _newcomers);
-        _cohorts.ForEach(cohort => SyncState(state, cohort));
-    }
-
-    /// <summary>
-    /// Reads or writes with a serializer which table a node has, and the whole table if it is frozen.
-    /// </summary>
-    public SharedTable SyncTable(StateSerializer state, SharedTable? table, int node)
-    {
-        UpdateNumbers.Received.MakeRoomFor(node);
-        var place = _cohorts.Count; // the index of the newcomers
-        if (table is not null)
-        {
-            place = table.IsFrozen ? -1 : table.Cohort == _newcomers ? place : _cohorts.IndexOf(table.Cohort);
-        }
-
-        place = state.Sync(place);
-        if (place >= 0)
-        {
-            var inCohort = state.Sync(table?.PlaceInCohort ?? 0);
-            table = (place == _cohorts.Count ? _newcomers : _cohorts[place]).Tables[inCohort];
-            table.Node = node;
-            return table;
-        }
-
-        var frozen = state.Sync(table?.Baseline, static baseline => baseline);
-        table ??= new SharedTable(this, _newcomers, options.MaxMembers, frozen) { Node = node };
-        table.SyncState(state);
-        return table;
-    }
-
-    private void SyncState(StateSerializer state, Cohort cohort)
-    {
-        var count = state.Sync(cohort.Tables.Count);
-        while (cohort.Tables.Count < count)
-        {
-            _ = new SharedTable(this, cohort, options.MaxMembers);
-        }
-
-        foreach (var table in cohort.Tables)
-        {
-            table.SyncState(state);
-        }
-    }
-
     public SharedRecords Copy(SharedTable table, NodeId from)
     {
         var records = _spare.TryPop(out var spare) ? spare : new SharedRecords(this);
@@ -238,6 +176,7 @@ internal sealed class SharedTables(MembershipOptions options)
 
         UpdateNumbers.Common = largest.Baseline;
 
+        _newcomers.TrimExcess();
         _matching.AddNewNodes(_newcomers, _cohorts);
         _matching.Match(_cohorts, now, Settled);
     }

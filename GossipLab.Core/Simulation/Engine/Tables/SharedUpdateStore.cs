@@ -131,6 +131,14 @@ internal sealed class SharedUpdateStore : UpdateStore
             ? fact : fact = UpdateNumbers.NumberOf(this[number]);
     }
 
+    /// <summary>Removes all updates, for another run.</summary>
+    public void Reset()
+    {
+        (_pages, _count, _keptBefore, Current, _latestPacket) = ([], 0, 0, -1, null);
+        Array.Clear(_numbers);
+        UpdateNumbers.Reset();
+    }
+
     /// <summary>
     /// Returns a store with the same updates for a copy of the cluster. Updates written later are only in one of them.
     /// </summary>

@@ -63,7 +63,7 @@ internal sealed class UpdateNumbers
             return Alive;
         }
 
-        if (_facts.Length == 0)
+        if (_facts.Length < PlacesPerFact * Received.MinRemembered)
         {
             _facts = new Fact[BitOperations.RoundUpToPowerOf2((uint)(PlacesPerFact * Received.MinRemembered))];
         }
@@ -104,6 +104,15 @@ internal sealed class UpdateNumbers
     {
         Received.MakeRoomFor(node);
         Received.Forget(node);
+    }
+
+    /// <summary>Forgets all facts, for another run.</summary>
+    public void Reset()
+    {
+        (_last, Common) = (0, Baseline.Empty);
+        Array.Clear(_facts);
+        Array.Clear(_lastAbout);
+        Received.Reset();
     }
 
     private void NoteLatestAbout(int subject)

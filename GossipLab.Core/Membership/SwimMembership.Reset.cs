@@ -1,0 +1,24 @@
+using System.Diagnostics.CodeAnalysis;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+
+namespace GossipLab.Core.Membership;
+
+/// <content>The state before the start.</content>
+public sealed partial class SwimMembership
+{
+    /// <summary>Returns to the state of a new membership. The arguments are those of the constructor.</summary>
+    [MemberNotNull(nameof(_options), nameof(_table))]
+    internal void Reset(NodeAddress address, MembershipOptions options, MemberTable? table)
+    {
+        (Address, _options, _table) = (address, options, table ?? new DenseTable(options.MaxMembers));
+        _health = new LocalHealth(options.HealthAwareProbe ? options.HealthMaxMultiplier : 1);
+        (Incarnation, _sequence, _lastSuspicionToken) = (Incarnation.Zero, 0, 0);
+        (IsLeaving, HasLeft, _list, _order) = (false, false, null, default);
+        _firstGossip = _nextProbe = Instant.Zero;
+        _nextGossip = _nextSync = _nextReconnect = Instant.Max;
+        _probe.End();
+        _rumors?.Reset(_table.Updates);
+        _optional?.Reset();
+    }
+}
