@@ -73,14 +73,14 @@ public sealed class MeasuredRun
 
     private RunResult? Finish(Instant notBefore, Instant end, Func<bool> isCancelled)
     {
-        for (var events = 1L; Cluster.NextDue <= end; events++)
+        for (var events = 1L; Cluster.NextDue is var next && next <= end; events++)
         {
             if (events % EventsBetweenLooks == 0 && isCancelled())
             {
                 return null;
             }
 
-            Step();
+            Step(next);
 
             // All events due at the last moment belong to the run, as in a lab that is paused at that time.
             var last = Cluster.Now > notBefore ? Cluster.Now : notBefore;
@@ -94,9 +94,11 @@ public sealed class MeasuredRun
     }
 
     /// <summary>Processes the next event of the run.</summary>
-    public void Step()
+    public void Step() => Step(Cluster.NextDue);
+
+    private void Step(Instant next)
     {
-        Cluster.Step();
+        Cluster.Step(next);
         _spread.Update(Cluster.Now, Cluster.Census);
         _detection.Update();
     }
@@ -108,9 +110,9 @@ public sealed class MeasuredRun
     public bool Play(Instant until, Func<bool> shouldContinue)
     {
         ArgumentNullException.ThrowIfNull(shouldContinue);
-        for (var events = 1L; Cluster.NextDue <= until; events++)
+        for (var events = 1L; Cluster.NextDue is var next && next <= until; events++)
         {
-            Step();
+            Step(next);
             if (events % EventsBetweenLooks == 0 && !shouldContinue())
             {
                 return false;

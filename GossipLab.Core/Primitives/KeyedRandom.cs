@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace GossipLab.Core.Primitives;
 
 /// <summary>Purpose of a random draw. Draws for one purpose never change the draws for another.</summary>
@@ -94,6 +96,7 @@ public readonly struct KeyedRandom
 
     /// <summary>Mixes 64 bits with a bijective function (the finalizer of SplitMix64).</summary>
     /// <param name="bits">Any bits.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static ulong Mix(ulong bits)
     {
         bits = (bits ^ bits >> 30) * 0xBF58476D1CE4E5B9;

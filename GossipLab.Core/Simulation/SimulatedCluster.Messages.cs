@@ -196,7 +196,7 @@ public sealed partial class SimulatedCluster
     {
         QueueSkippedTimeout(node.Id.Index);
         node.ProcessingDelay = slowness;
-        var waiting = QueuedArrivals()
+        var waiting = node.Waiting == 0 ? [] : QueuedArrivals()
             .Where(due => due.Target == node.Id.Index && _messages[due.Place].WasProcessed && due.Life == node.Life)
             .OrderBy(due => due.Due).ToArray();
         node.BusyUntil = waiting.Length > 0 && slowness > TimeSpan.Zero ? new Instant(waiting[0].Due) - slowness : Now;

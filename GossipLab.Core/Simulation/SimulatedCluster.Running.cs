@@ -48,6 +48,7 @@ public sealed partial class SimulatedCluster
                 RunThroughQuietTime();
             }
 
+            SkipStaleTimers(_stopAfter);
             for (long due; (due = _queue.NextDueWithin(_stopAfter)) <= _stopAfter; HandleNext(due))
             {
                 if (budget-- <= 0)

@@ -71,6 +71,19 @@ public sealed partial class SimulatedCluster
         || (due.Life == _nodes.LifeOf(due.Target) && (due.Timer.Kind != TimerKind.Suspicion
             || (_tables?.IsCurrent(due.Target, due.Timer) ?? _nodes.ProcessOf(due.Target).Swim!.IsCurrent(due.Timer))));
 
+    // Returns the time of the next event. Stale timers must not count as steps, because checkpoints omit them.
+    private long SkipStaleTimers(long limit)
+    {
+        long due;
+        while ((due = _queue.NextDueWithin(limit)) <= limit && due < long.MaxValue
+            && _queue.QueueOfFirst(due) is null && !_queue.Wheel.First.IsMessage && !IsNeeded(_queue.Wheel.First))
+        {
+            _queue.Wheel.RemoveFirst();
+        }
+
+        return due;
+    }
+
     // Called when the number of waiting timers has grown by at least an eighth, so the cost for each timer is small.
     // Timers of shortened suspicions wait longest. Timers due before the minimum suspicion timeout has passed are kept:
     // nearly all of them are needed, and they fire soon.

@@ -132,7 +132,7 @@ public sealed partial class SimulatedCluster
         get
         {
             var planned = NextPlannedAt;
-            var queued = new Instant(_queue.NextDueWithin(planned.Microseconds));
+            var queued = new Instant(SkipStaleTimers(planned.Microseconds));
             if (planned == Instant.Max && queued == Instant.Max)
             {
                 Settle();

@@ -51,7 +51,7 @@ public sealed partial class RunHistory
         var isNear = branch == Branch && best == _checkpoints.Find(branch, Destination.To(Position.At));
         Branch = branch;
         _checkpointInterval = CostBetween;
-        _restoredAt = isOnWay ? null : best?.Cost;
+        _restoredAt = isOnWay ? _restoredAt : best?.Cost;
         if (!isOnWay)
         {
             ReturnTo(best);
@@ -111,7 +111,7 @@ public sealed partial class RunHistory
     /// <summary>Ends a jump at its current position, which is a valid position of the branch.</summary>
     public void EndTravel()
     {
-        _to = null;
+        (_to, _restoredAt) = (null, null);
         (_checkpointInterval, _nextCheckpointAt) = (CostBetween, Math.Min(_nextCheckpointAt, _cost + CostBetween));
     }
 

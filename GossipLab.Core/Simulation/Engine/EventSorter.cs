@@ -22,7 +22,8 @@ internal sealed class EventSorter
         SortNearlySorted(events);
     }
 
-    // Counting sort by time, with about one group for each event.
+    // Counting sort by time, with about one group for each event. Nodes in lockstep have one time for all events,
+    // which are then sorted by target.
     private void Group(Span<ScheduledEvent> events)
     {
         if (events.Length > _unsorted.Length)
@@ -31,18 +32,20 @@ internal sealed class EventSorter
             _starts = new int[2 * _unsorted.Length];
         }
 
-        var (from, to) = (long.MaxValue, 0L);
+        var (from, to, targets) = (long.MaxValue, 0L, 0);
         foreach (ref readonly var one in events)
         {
-            (from, to) = (Math.Min(from, one.Due), Math.Max(to, one.Due));
+            (from, to, targets) = (Math.Min(from, one.Due), Math.Max(to, one.Due), targets | one.Target);
         }
 
-        var shift = BitOperations.Log2((ulong)((to - from) / events.Length));
-        var starts = _starts.AsSpan(0, (int)((to - from) >> shift) + 1);
+        var targetMask = from == to ? targets : 0;
+        var range = to - from + targetMask;
+        var shift = BitOperations.Log2((ulong)(range / events.Length));
+        var starts = _starts.AsSpan(0, (int)(range >> shift) + 1);
         starts.Clear();
         foreach (ref readonly var one in events)
         {
-            starts[(int)((one.Due - from) >> shift)]++;
+            starts[(int)((one.Due - from + (one.Target & targetMask)) >> shift)]++;
         }
 
         var start = 0;
@@ -54,11 +57,11 @@ internal sealed class EventSorter
         events.CopyTo(_unsorted);
         foreach (ref readonly var one in _unsorted.AsSpan(0, events.Length))
         {
-            events[starts[(int)((one.Due - from) >> shift)]++] = one;
+            events[starts[(int)((one.Due - from + (one.Target & targetMask)) >> shift)]++] = one;
         }
     }
 
-    // The groups leave events of the same microsecond unordered. Nodes that tick in lockstep have thousands of them.
+    // The events within a group are unordered, and uneven times can put thousands into one group.
     private static void SortNearlySorted(Span<ScheduledEvent> events)
     {
         var moves = 0L;

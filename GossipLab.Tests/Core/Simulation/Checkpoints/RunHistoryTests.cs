@@ -1,3 +1,4 @@
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
@@ -10,6 +11,32 @@ namespace GossipLab.Tests.Core.Simulation.Checkpoints;
 public sealed class RunHistoryTests
 {
     private static readonly Instant Later = Instant.FromMilliseconds(20_000);
+
+    /// <summary>Checkpoints omit timers that would do nothing, so these must not count as steps.</summary>
+    [Fact]
+    public void A_jump_reaches_the_same_position_as_the_first_run()
+    {
+        var history = new RunHistory(new Scenario
+        {
+            Nodes = 200,
+            Node = GossipNodeOptions.Swim,
+            Commands = [.. Enumerable.Range(0, 12).Select(index => new TimedCommand(
+                Instant.FromMilliseconds(7_300 * index),
+                index % 2 == 0 ? new KillNode(new NodeId(index)) : new RestartNode(new NodeId(index - 1), true)))],
+        }, []);
+        var visited = new Stack<RunPosition>();
+        for (var seconds = 3; seconds <= 120; seconds += 3)
+        {
+            history.RunUntil(Instant.FromMilliseconds(1_000 * seconds));
+            visited.Push(history.Position);
+        }
+
+        foreach (var expected in visited)
+        {
+            history.Travel(history.Branch, Destination.To(expected.At));
+            Assert.Equal(expected, history.Position);
+        }
+    }
 
     [Fact]
     public void A_step_back_by_events_is_the_inverse_of_each_step_forward()
