@@ -88,10 +88,7 @@ internal static class FocusRings
         await page.EvaluateAsync(Watch);
         for (var stop = 0; stop < MaxStops && !await page.EvaluateAsync<bool>("() => isRound"); stop += 10)
         {
-            for (var press = 0; press < 10; press++)
-            {
-                await page.Keyboard.PressAsync("Tab");
-            }
+            await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => page.Keyboard.PressAsync("Tab")));
         }
 
         var found = (await page.EvaluateAsync<JsonElement>(Arrange))
@@ -130,14 +127,10 @@ internal static class FocusRings
     private static async Task ForceAsync(ICDPSession tools, int root, string selector, params string[] states)
     {
         var found = await AskAsync(tools, "DOM.querySelectorAll", new() { ["nodeId"] = root, ["selector"] = selector });
-        foreach (var node in found.GetProperty("nodeIds").EnumerateArray())
-        {
-            await AskAsync(tools, "CSS.forcePseudoState", new()
-            {
-                ["nodeId"] = node.GetInt32(),
-                ["forcedPseudoClasses"] = states,
-            });
-        }
+
+        // All at once: the browser would draw the page between two requests.
+        await Task.WhenAll(found.GetProperty("nodeIds").EnumerateArray().Select(node => AskAsync(
+            tools, "CSS.forcePseudoState", new() { ["nodeId"] = node.GetInt32(), ["forcedPseudoClasses"] = states })));
     }
 
     private static async Task<JsonElement> AskAsync(ICDPSession tools, string what, Dictionary<string, object> with) =>

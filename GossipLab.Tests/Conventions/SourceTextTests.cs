@@ -113,7 +113,7 @@ public sealed partial class SourceTextTests
         Faults.AssertNone(left);
     }
 
-    [GeneratedRegex(@"\b[\w.-]*(nuget|npmjs|pypi)\.(org|com|io)\b|(?<![\w.])/(home|root|Users)/\w+")]
+    [GeneratedRegex(@"(nuget|npmjs|pypi)\.(org|com|io)\b|(?<![\w.])/(home|root|Users)/\w+")]
     private static partial Regex PlacesOfOneMachine();
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b")]

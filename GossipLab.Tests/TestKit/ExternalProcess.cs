@@ -39,6 +39,7 @@ internal static class ExternalProcess
     {
         Environment.SetEnvironmentVariable("DOTNET_GCgen0size", null); // From launchSettings.json, for this process.
         Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
+        Environment.SetEnvironmentVariable("DOTNET_EnableDiagnostics", "0");
         Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "4000"); // hexadecimal
         Environment.SetEnvironmentVariable("DOTNET_ThreadPool_UnfairSemaphoreSpinLimit", "0");
