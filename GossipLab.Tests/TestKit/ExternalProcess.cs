@@ -38,6 +38,7 @@ internal static class ExternalProcess
     public static void StartFaster()
     {
         Environment.SetEnvironmentVariable("DOTNET_GCgen0size", null); // From launchSettings.json, for this process.
+        Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", null);
         Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
         Environment.SetEnvironmentVariable("DOTNET_EnableDiagnostics", "0");
         Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");

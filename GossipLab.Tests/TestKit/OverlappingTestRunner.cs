@@ -25,14 +25,14 @@ internal sealed class OverlappingTestRunner : XunitTestAssemblyRunnerBase<
         : XunitTestAssemblyRunnerBaseContext<IXunitTestAssembly, IXunitTestCollection, IXunitTestCase>(
             assembly, tests, sink, run.Options, run.Cancel)
     {
-        private const int MaxWaiting = 3;
+        private const int MaxWaiting = 2;
 
         private readonly SemaphoreSlim _waiting = new(MaxWaiting);
         private readonly Dictionary<string, Task> _turns = [];
         private SemaphoreSlim? _busy;
 
-        // One more class than processors, because a page and its test wait for each other now and then.
-        private SemaphoreSlim Busy => _busy ??= new(MaxParallelThreads + 1);
+        // More classes at once keep each page and process alive for longer, and these use the processor all the time.
+        private SemaphoreSlim Busy => _busy ??= new(MaxParallelThreads);
 
         /// <summary>Decides the order. The threads that start the classes would reach the queue in any order.</summary>
         public void QueueClasses()
