@@ -37,8 +37,10 @@ internal static class ExternalProcess
     /// </summary>
     public static void StartFaster()
     {
-        Environment.SetEnvironmentVariable("DOTNET_GCgen0size", null); // From launchSettings.json, for this process.
+        // These two are from launchSettings.json, and are meant for this process only.
+        Environment.SetEnvironmentVariable("DOTNET_GCgen0size", null);
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountingDelayMs", null);
+
         Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
         Environment.SetEnvironmentVariable("DOTNET_EnableDiagnostics", "0");
         Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
