@@ -5,10 +5,10 @@ using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Simulation;
 
-/// <summary>Hundreds of small clusters with random faults; all invariants are checked after every step.</summary>
+/// <summary>A thousand small clusters with random faults; all invariants are checked after every step.</summary>
 public sealed class RandomScenarioTests
 {
-    public static TheoryData<int> Hundreds => [1, 101, 201, 301];
+    public static TheoryData<int> Hundreds => [1, 101, 201, 301, 401, 501, 601, 701, 801, 901];
 
     [Theory]
     [MemberData(nameof(Hundreds))]
