@@ -4,11 +4,13 @@ using GossipLab.Core.Protocol;
 namespace GossipLab.Core.Simulation.Checks;
 
 /// <summary>
-/// The incarnation that a node has recorded for another node never decreases, unless it forgot the other node.
+/// The incarnation that a node has recorded for another node never decreases, unless it forgot the other node or
+/// that node returns at a new address. As in memberlist, a reclaimed name is accepted with any incarnation.
 /// </summary>
 public sealed class RecordedIncarnationNeverFalls : ICheck
 {
     private Dictionary<(NodeId Observer, NodeId Subject), long> _recorded = [];
+    private HashSet<NodeId> _moved = [];
 
     /// <inheritdoc/>
     public string Name => "recorded-incarnation-never-falls";
@@ -40,6 +42,10 @@ public sealed class RecordedIncarnationNeverFalls : ICheck
         {
             Forget(kill.Node);
         }
+        else if (command is RestartNode { NewAddress: true } restart)
+        {
+            _moved.Add(restart.Node);
+        }
     }
 
     /// <inheritdoc/>
@@ -52,7 +58,8 @@ public sealed class RecordedIncarnationNeverFalls : ICheck
         }
         else if (what.Kind == NodeEventKind.BeliefChanged)
         {
-            if (_recorded.TryGetValue(pair, out var before) && what.Number < before)
+            var mayBeReclaimed = what.Rule == Rule.AliveRevives && _moved.Contains(what.Subject);
+            if (!mayBeReclaimed && _recorded.TryGetValue(pair, out var before) && what.Number < before)
             {
                 Violation ??= new Violation(stamp.At,
                     $"{stamp.Node} recorded incarnation {what.Number} of {what.Subject} after {before}");
@@ -73,6 +80,7 @@ public sealed class RecordedIncarnationNeverFalls : ICheck
     {
         var copy = (RecordedIncarnationNeverFalls)MemberwiseClone();
         copy._recorded = new(_recorded);
+        copy._moved = [.. _moved];
         return copy;
     }
 
