@@ -6,7 +6,7 @@ using GossipLab.Core.Simulation;
 namespace GossipLab.Benchmarks;
 
 /// <summary>Measures the memory of a simulated cluster by type, by following all references.</summary>
-internal sealed class MemoryCensus
+public sealed class MemoryCensus
 {
     private const int Nodes = 10_000;
     private const int ArrayHeaderBytes = 24;
@@ -15,6 +15,10 @@ internal sealed class MemoryCensus
     private readonly HashSet<object> _seen = new(ReferenceEqualityComparer.Instance);
     private readonly Stack<object> _open = [];
     private readonly Dictionary<Type, long> _bytes = [];
+
+    private MemoryCensus()
+    {
+    }
 
     /// <summary>Prints the bytes per node of an idle cluster and of one with churn.</summary>
     public static void Run()
@@ -42,8 +46,14 @@ internal sealed class MemoryCensus
     {
         var cluster = new SimulatedCluster(scenario);
         cluster.RunUntil(Instant.Zero + TimeSpan.FromSeconds(seconds));
+        return BytesByType(cluster);
+    }
+
+    /// <summary>Returns the memory of all objects that can be reached from one, except through delegates.</summary>
+    public static Dictionary<Type, long> BytesByType(object root)
+    {
         var census = new MemoryCensus();
-        census._open.Push(cluster);
+        census._open.Push(root);
         while (census._open.TryPop(out var next))
         {
             census.Visit(next);

@@ -150,11 +150,16 @@ internal struct RumorOrder
         _entries = Room > Few ? null : _entries;
     }
 
-    public readonly RumorOrder Copy()
+    /// <summary>Writes the entries to a serializer, or reads them from one into an empty order.</summary>
+    public void SyncState(StateSerializer state)
     {
-        var copy = this;
-        (copy._first, copy._entries) = (0, Count == 0 ? null : Entries.ToArray());
-        return copy;
+        Count = state.Sync(Count);
+        _entries = state.IsReading && Count > 0 ? new Entry[Count + Count / 4] : _entries;
+        foreach (ref var entry in _entries.AsSpan(_first, Count))
+        {
+            var key = Entry.KeyOf(state.Sync(entry.Transmits), state.Sync(entry.Bytes), state.Sync(entry.Order));
+            entry = new Entry(key, state.Sync(entry.Updates), state.Sync(entry.Subject));
+        }
     }
 
     // Returns the index at which a key belongs.

@@ -242,22 +242,19 @@ public sealed class RumorQueue
     /// </param>
     internal static RumorQueue? SyncState(StateSerializer state, RumorQueue? queue, UpdateStore? updates)
     {
-        if (state.Sync(queue is { Count: 0 }))
+        if (!state.Sync(queue is not null))
         {
-            var finished = state.Sync(queue?.FinishedCount ?? 0);
-            return queue ?? new RumorQueue(updates ?? new PrivateUpdateStore()) { FinishedCount = finished };
+            return null;
         }
 
-        return state.Sync(queue, queue => queue.Copy(updates));
+        // A checkpoint must not refer to a shared store: it would keep the memory of the whole cluster alive.
+        updates ??= state.Sync(queue?._updates, static own => own.ForCopy())!; // A queue has a store.
+        queue ??= new RumorQueue(updates);
+        (queue.FinishedCount, queue._lastOrder) = (state.Sync(queue.FinishedCount), state.Sync(queue._lastOrder));
+        queue._order.SyncState(state);
+        queue.IndexSubjects();
+        return queue;
     }
-
-    private RumorQueue Copy(UpdateStore? updates) => new(updates ?? _updates.ForCopy())
-    {
-        FinishedCount = FinishedCount,
-        _order = _order.Copy(),
-        _lastOrder = _lastOrder,
-        _subjects = Count > MaxUnindexed ? _subjects.Copy() : default,
-    };
 
     private int PlaceOf(NodeId subject) =>
         Count > MaxUnindexed && !_subjects.Contains(subject.Index) ? -1 : _order.PlaceOf(subject);
@@ -270,11 +267,16 @@ public sealed class RumorQueue
         }
         else if (Count > MaxUnindexed)
         {
-            _subjects = default;
-            foreach (ref readonly var entry in _order.Entries)
-            {
-                _subjects.Add(entry.Subject);
-            }
+            IndexSubjects();
+        }
+    }
+
+    private void IndexSubjects()
+    {
+        _subjects.Clear();
+        foreach (ref readonly var entry in Count > MaxUnindexed ? _order.Entries : [])
+        {
+            _subjects.Add(entry.Subject);
         }
     }
 

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Runtime.CompilerServices;
 
 namespace GossipLab.Core.Primitives;
@@ -10,44 +9,45 @@ namespace GossipLab.Core.Primitives;
 /// </summary>
 internal sealed class StateSerializer
 {
-    private const int MaxNumber = 10;
-    private const int FirstBytes = 1 << 16;
+    private const int MaxNumberBytes = 10;
     private const int PayloadBits = 7;
     private const byte More = 1 << PayloadBits;
 
+    // Small pages need no temporary buffer, which would count as memory of the checkpoint.
+    private const int PageBytes = 2_048;
+
+    private readonly List<byte[]> _pages;
     private readonly List<object> _objects;
-    private byte[] _bytes;
-    private int _place;
+    private byte[] _page = [];
+    private int _nextPage;
+    private int _place = PageBytes;
     private int _object;
 
     /// <summary>Creates an empty serializer for writing.</summary>
-    public StateSerializer() => (_bytes, _objects) = (ArrayPool<byte>.Shared.Rent(FirstBytes), []);
+    public StateSerializer() => (_pages, _objects) = ([], []);
 
-    private StateSerializer(byte[] bytes, List<object> objects) =>
-        (_bytes, _objects, IsReading) = (bytes, objects, true);
+    private StateSerializer(List<byte[]> pages, List<object> objects) =>
+        (_pages, _objects, IsReading) = (pages, objects, true);
 
     /// <summary>Whether the serializer reads stored state.</summary>
     public bool IsReading { get; }
 
-    /// <summary>Size of the numbers that were written, in bytes. Copied objects are not included.</summary>
-    public int Bytes => _place;
+    /// <summary>Memory of the numbers that were written, in bytes. Copied objects are not included.</summary>
+    public long Bytes => (long)_pages.Count * PageBytes;
 
     /// <summary>
     /// Returns a serializer that reads the stored state from the start. Can be called any number of times.
     /// </summary>
-    public StateSerializer CreateReader() => new(_bytes, _objects);
-
-    /// <summary>Releases unused memory. Call after the last write.</summary>
-    public void TrimExcess()
-    {
-        var recorded = _bytes;
-        _bytes = recorded.AsSpan(0, _place).ToArray();
-        ArrayPool<byte>.Shared.Return(recorded);
-    }
+    public StateSerializer CreateReader() => new(_pages, _objects);
 
     /// <summary>Writes or reads a number. Numbers near zero take fewer bytes, whatever their sign.</summary>
     public long Sync(long number)
     {
+        if (_place > PageBytes - MaxNumberBytes)
+        {
+            TurnPage();
+        }
+
         if (IsReading)
         {
             var read = Read();
@@ -114,10 +114,20 @@ internal sealed class StateSerializer
         return value;
     }
 
+    private void TurnPage()
+    {
+        if (!IsReading)
+        {
+            _pages.Add(new byte[PageBytes]);
+        }
+
+        (_page, _place) = (_pages[_nextPage++], 0);
+    }
+
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ulong Read()
     {
-        ulong number = _bytes[_place++];
+        ulong number = _page[_place++];
         if (number < More)
         {
             return number;
@@ -126,7 +136,7 @@ internal sealed class StateSerializer
         number &= More - 1;
         for (var shift = PayloadBits; ; shift += PayloadBits)
         {
-            ulong next = _bytes[_place++];
+            ulong next = _page[_place++];
             number |= (next & (More - 1)) << shift;
             if (next < More)
             {
@@ -137,19 +147,11 @@ internal sealed class StateSerializer
 
     private void Write(ulong number)
     {
-        if (_place + MaxNumber > _bytes.Length)
-        {
-            var longer = ArrayPool<byte>.Shared.Rent(_bytes.Length * 2);
-            _bytes.AsSpan(0, _place).CopyTo(longer);
-            ArrayPool<byte>.Shared.Return(_bytes);
-            _bytes = longer;
-        }
-
         for (; number >= More; number >>= PayloadBits)
         {
-            _bytes[_place++] = (byte)(number | More);
+            _page[_place++] = (byte)(number | More);
         }
 
-        _bytes[_place++] = (byte)number;
+        _page[_place++] = (byte)number;
     }
 }

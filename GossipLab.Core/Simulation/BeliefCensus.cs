@@ -133,7 +133,6 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
     {
         var beliefs = new StateSerializer();
         _beliefs.SyncState(beliefs, Belief.Sync);
-        beliefs.TrimExcess();
         return new State(
             beliefs, [.. _bySubject], [.. _startedAt], (Suspicions, Deaths),
             (FalseSuspicions, FalseDeaths, Refutations));

@@ -74,7 +74,6 @@ public sealed partial class SimulatedCluster
     {
         var state = new StateSerializer();
         SyncNodes(state);
-        state.TrimExcess();
         return state;
     }
 

@@ -6,7 +6,7 @@ namespace GossipLab.Web.Labs;
 
 /// <summary>
 /// Estimates the memory of a run without its checkpoints, from counts that are available at any time. The sizes were
-/// measured in runs of up to 20,000 nodes; a test compares them with the copies that checkpoints make.
+/// measured in runs of up to 20,000 nodes; a test compares them with the objects of a run.
 /// </summary>
 public static class RunSize
 {

@@ -1,3 +1,4 @@
+using GossipLab.Benchmarks;
 using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -87,7 +88,7 @@ public sealed class LabMemoryTests
 
         run.RunWhile(new Instant(8_000_000), static () => true);
 
-        var copied = run.History.CheckpointBytes;
-        Assert.InRange(RunSize.Of(run), copied / 3, 3_000_000 + 3 * copied);
+        var used = MemoryCensus.BytesByType(run).Values.Sum() - run.History.CheckpointBytes;
+        Assert.InRange(RunSize.Of(run), used / 3, 1_000_000 + 3 * used);
     }
 }

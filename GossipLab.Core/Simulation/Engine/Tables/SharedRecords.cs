@@ -8,17 +8,17 @@ namespace GossipLab.Core.Simulation.Engine.Tables;
 /// The whole state of a node as a message carries it: the baseline and the node's differences at that time. The records
 /// are created only if they are read one by one; a receiver in the same cohort only compares differences.
 /// </summary>
-internal sealed class SharedRecords : MemberRecords
+/// <param name="details">The details that the beliefs refer to.</param>
+/// <param name="spare">Receives the records when they are no longer read.</param>
+internal sealed class SharedRecords(MemberDetails details, Stack<SharedRecords> spare) : MemberRecords
 {
-    private SharedTables _shared;
+    private Stack<SharedRecords>? _spare = spare;
     private MemberUpdate[]? _written;
     private NumberMap<MemberBelief> _own;
     private NodeId _from;
     private int _places;
     private int _count;
     private int _bytes;
-
-    public SharedRecords(SharedTables shared) => _shared = shared;
 
     public Baseline Baseline { get; private set; } = Baseline.Empty;
 
@@ -53,15 +53,15 @@ internal sealed class SharedRecords : MemberRecords
     public bool TryRead(int id, out MemberUpdate record)
     {
         var belief = _own.TryFind(id, out var own) ? own : Baseline[id];
-        record = belief.Mark == 0 ? default : _shared.Details.Decode(new NodeId(id), belief).ToUpdate(_from);
+        record = belief.Mark == 0 ? default : details.Decode(new NodeId(id), belief).ToUpdate(_from);
         return belief.Mark != 0;
     }
 
-    // A receiver reads the differences, which are stored elsewhere.
+    // The copy refers to nothing that the cluster reuses.
     internal override MemberUpdates Copy()
     {
         var copy = (SharedRecords)MemberwiseClone();
-        copy._own = _own.Copy();
+        (copy._own, copy._spare) = (_own.Copy(), null);
         return new MemberUpdates(copy);
     }
 
@@ -69,7 +69,7 @@ internal sealed class SharedRecords : MemberRecords
     {
         _written = null;
         Baseline = Baseline.Empty;
-        _shared.Return(this);
+        _spare?.Push(this);
     }
 
     private MemberUpdate[] Write()

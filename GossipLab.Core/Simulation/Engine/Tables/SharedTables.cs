@@ -131,12 +131,10 @@ internal sealed partial class SharedTables(MembershipOptions options)
 
     public SharedRecords Copy(SharedTable table, NodeId from)
     {
-        var records = _spare.TryPop(out var spare) ? spare : new SharedRecords(this);
+        var records = _spare.TryPop(out var spare) ? spare : new SharedRecords(Details, _spare);
         records.Take(table, from);
         return records;
     }
-
-    public void Return(SharedRecords records) => _spare.Push(records);
 
     /// <summary>
     /// Finds the next record that may be new to a node. All other records match what it already believes.
