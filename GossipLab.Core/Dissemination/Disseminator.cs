@@ -69,18 +69,17 @@ public struct Disseminator
             return;
         }
 
-        // A constant length (the maximum) lets the compiler reserve the stack space statically.
-        Span<NodeId> peers = stackalloc NodeId[DisseminationOptions.MaxFanOut];
+        Unsafe.SkipInit(out PeerList list);
+        Span<NodeId> peers = list;
         var count = _picker.Pick(turn, roster, peers[.._options.FanOut]);
         var message = default(Message);
+        Compose(values[0], ref message);
         foreach (var peer in peers[..count])
         {
-            Compose(values[0], ref message);
             turn.Send(peer, message);
-            for (var sibling = 1; sibling < values.Length && _options.Mode != DisseminationMode.Pull; sibling++)
+            if (values.Length > 1)
             {
-                Compose(values[sibling], ref message);
-                turn.Send(peer, message);
+                SendSiblings(turn, peer, values[1..]);
             }
         }
 
@@ -153,6 +152,18 @@ public struct Disseminator
         var flags = state.Sync((IsSpreading ? 1 : 0) | (_served ? 2 : 0) | (_wasNeeded ? 4 : 0));
         (IsSpreading, _served, _wasNeeded) = ((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0);
         _picker.SyncState(state);
+    }
+
+    private readonly void SendSiblings<TEffects>(
+        in Turn<TEffects> turn, NodeId peer, ReadOnlySpan<VersionedValue> siblings)
+        where TEffects : struct, IEffects
+    {
+        var message = default(Message);
+        foreach (ref readonly var value in _options.Mode == DisseminationMode.Pull ? [] : siblings)
+        {
+            Compose(value, ref message);
+            turn.Send(peer, message);
+        }
     }
 
     private readonly void Compose(in VersionedValue value, ref Message message)
@@ -231,5 +242,11 @@ public struct Disseminator
             IsSpreading = false;
             turn.Report(NodeEvent.Of(NodeEventKind.Upkeep, Rule.SpreadStopped, turn.Self, _rounds));
         }
+    }
+
+    [InlineArray(DisseminationOptions.MaxFanOut)]
+    private struct PeerList
+    {
+        private NodeId _peer;
     }
 }

@@ -56,17 +56,17 @@ public sealed class PeerPicker
         where TEffects : struct, IEffects
     {
         var rng = turn.Draw(DrawPurpose.PeerChoice);
-        var count = 0;
-        for (var tries = 3 * roster.PlaceCount; tries > 0 && count < picked.Length; tries--)
+        var (count, places) = (0, roster.PlaceCount);
+        for (var tries = 3 * places; tries > 0 && count < picked.Length; tries--)
         {
-            var peer = roster[rng.Below(roster.PlaceCount)];
-            if (peer != turn.Self && !picked[..count].Contains(peer) && roster.IsLive(peer))
+            var peer = roster[rng.Below(places)];
+            if (peer != turn.Self && !peer.IsIn(picked[..count]) && roster.IsLive(peer))
             {
                 picked[count++] = peer;
             }
         }
 
-        return count == picked.Length ? count : FillByScan(turn, roster, picked, count, rng.Below(roster.PlaceCount));
+        return count == picked.Length ? count : FillByScan(turn, roster, picked, count, rng.Below(places));
     }
 
     // Random draws can miss the last few eligible peers of a small cluster (memberlist issue 350); a scan cannot.
@@ -77,7 +77,7 @@ public sealed class PeerPicker
         for (var step = 0; step < roster.PlaceCount && count < picked.Length; step++)
         {
             var peer = roster[(start + step) % roster.PlaceCount];
-            if (peer != turn.Self && !picked[..count].Contains(peer) && roster.IsLive(peer))
+            if (peer != turn.Self && !peer.IsIn(picked[..count]) && roster.IsLive(peer))
             {
                 picked[count++] = peer;
             }
@@ -100,7 +100,7 @@ public sealed class PeerPicker
             }
 
             var peer = roster[_order[_place++]];
-            if (peer != turn.Self && roster.IsLive(peer) && !picked[..count].Contains(peer))
+            if (peer != turn.Self && roster.IsLive(peer) && !peer.IsIn(picked[..count]))
             {
                 picked[count++] = peer;
             }

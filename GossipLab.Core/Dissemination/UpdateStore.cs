@@ -26,9 +26,15 @@ internal abstract class UpdateStore
     /// <summary>Creates the list of updates for a packet.</summary>
     /// <param name="told">The entries of the updates in send order; at least one.</param>
     /// <param name="packets">The number of packets that have this list; 1 unless it can be shared.</param>
-    public virtual MemberUpdates Pack(ReadOnlySpan<RumorOrder.Entry> told, int packets)
+    public virtual MemberUpdates Pack(ReadOnlySpan<RumorOrder.Entry> told, int packets) =>
+        Write(told, MemberUpdates.Rent(told.Length));
+
+    /// <summary>Returns the store for a copy of the queue. The same numbers refer to the same updates.</summary>
+    public abstract UpdateStore ForCopy();
+
+    /// <summary>Copies updates to the start of an array.</summary>
+    protected MemberUpdates Write(ReadOnlySpan<RumorOrder.Entry> told, MemberUpdate[] packet)
     {
-        var packet = MemberUpdates.Rent(told.Length);
         for (var place = 0; place < told.Length; place++)
         {
             packet[place] = this[told[place].Updates];
@@ -36,7 +42,4 @@ internal abstract class UpdateStore
 
         return new MemberUpdates(packet, told.Length);
     }
-
-    /// <summary>Returns the store for a copy of the queue. The same numbers refer to the same updates.</summary>
-    public abstract UpdateStore ForCopy();
 }

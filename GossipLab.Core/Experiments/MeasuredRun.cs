@@ -73,14 +73,17 @@ public sealed class MeasuredRun
 
     private RunResult? Finish(Instant notBefore, Instant end, Func<bool> isCancelled)
     {
-        for (var events = 1L; Cluster.NextDue is var next && next <= end; events++)
+        for (var budget = EventsBetweenLooks; Cluster.NextDue is var next && next <= end;)
         {
-            if (events % EventsBetweenLooks == 0 && isCancelled())
+            if (budget == 0 && isCancelled())
             {
                 return null;
             }
 
-            Step(next);
+            budget = budget == 0 ? EventsBetweenLooks : budget;
+            var until = !IsSettled || notBefore > end ? end : notBefore > next ? notBefore : next;
+            Cluster.StepToChange(next, until, ref budget);
+            Update();
 
             // All events due at the last moment belong to the run, as in a lab that is paused at that time.
             var last = Cluster.Now > notBefore ? Cluster.Now : notBefore;
@@ -99,6 +102,11 @@ public sealed class MeasuredRun
     private void Step(Instant next)
     {
         Cluster.Step(next);
+        Update();
+    }
+
+    private void Update()
+    {
         _spread.Update(Cluster.Now, Cluster.Census);
         _detection.Update();
     }

@@ -91,7 +91,11 @@ public sealed partial class SwimMembership
         where TEffects : struct, IEffects
     {
         RemoveSuspicion(alive.Subject);
-        _optional?.Failed.Remove(alive.Subject);
+        if (before.IsGone)
+        {
+            _optional?.Failed.Remove(alive.Subject);
+        }
+
         _table.Set(before with
         {
             State = MemberState.Alive,

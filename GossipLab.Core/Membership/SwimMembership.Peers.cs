@@ -66,7 +66,7 @@ public sealed partial class SwimMembership
         for (var tries = 3 * _table.PlaceCount; tries > 0 && count < picked.Length; tries--)
         {
             var id = new NodeId(rng.Below(_table.PlaceCount));
-            if (id != except && !picked[..count].Contains(id) && IsEligible(id, use, now))
+            if (id != except && !id.IsIn(picked[..count]) && IsEligible(id, use, now))
             {
                 picked[count++] = id;
             }

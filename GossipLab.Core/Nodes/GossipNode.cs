@@ -107,7 +107,7 @@ public sealed partial class GossipNode
     {
         if (timer.Kind == TimerKind.ValueTick)
         {
-            _disseminator.Tick(turn, Peers, _store.Siblings);
+            TickValue(turn);
             return;
         }
 
@@ -124,6 +124,10 @@ public sealed partial class GossipNode
         _swim?.Fire(turn, timer);
         Heartbeat?.Fire(turn, timer);
     }
+
+    /// <summary>Handles the timer <see cref="TimerKind.ValueTick"/>.</summary>
+    internal void TickValue<TEffects>(in Turn<TEffects> turn)
+        where TEffects : struct, IEffects => _disseminator.Tick(turn, Peers, _store.Siblings);
 
     /// <summary>
     /// Returns whether a push of the value that a node already holds has no effect except a report. This is true if the

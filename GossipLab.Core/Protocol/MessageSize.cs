@@ -62,6 +62,12 @@ public static class MessageSize
         ? Alive + IntegerBytes(update.Incarnation.Number) + RawBytes(update.Meta.Bytes) + NameBytes(update.Subject)
         : Accusation + IntegerBytes(update.Incarnation.Number) + NameBytes(update.Subject) + NameBytes(update.From);
 
+    /// <summary>Returns the size of a gossip message, in bytes. A single update has no compound header.</summary>
+    /// <param name="updates">The number of its updates; at least 1.</param>
+    /// <param name="partBytes">Their size as parts of a compound message.</param>
+    internal static int OfGossip(int updates, int partBytes) =>
+        Checksum + partBytes + (updates == 1 ? -CompoundPartBytes : CompoundHeaderBytes);
+
     /// <summary>Returns the size of one record of a push/pull exchange, in bytes.</summary>
     /// <param name="subject">The member.</param>
     /// <param name="incarnation">Its incarnation.</param>
@@ -95,8 +101,7 @@ public static class MessageSize
         var parts = PartBytes(message.Updates);
         if (message.Kind == MessageKind.Gossip)
         {
-            // A single update is sent without a compound header.
-            return Checksum + parts + (message.Updates.Count == 1 ? -CompoundPartBytes : CompoundHeaderBytes);
+            return OfGossip(message.Updates.Count, parts);
         }
 
         var isToSuspect = message is { Kind: MessageKind.Ping, Flag: true };

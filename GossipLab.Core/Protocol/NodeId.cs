@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace GossipLab.Core.Protocol;
 
 /// <summary>
@@ -18,4 +20,19 @@ public readonly record struct NodeId(int Index) : IComparable<NodeId>
 
     /// <summary>Returns the name, for example <c>n7</c>, or <c>-</c> for <see cref="None"/>.</summary>
     public override string ToString() => IsValid ? FormattableString.Invariant($"n{Index}") : "-";
+
+    /// <summary>Returns whether a short list contains this node.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal bool IsIn(ReadOnlySpan<NodeId> few)
+    {
+        foreach (var other in few)
+        {
+            if (other.Index == Index)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 }

@@ -67,11 +67,11 @@ public sealed class ClusterCounters
         return copy;
     }
 
-    internal void CountSent(MessageKind kind, int bytes)
+    internal void CountSent(MessageKind kind, long bytes, long messages = 1)
     {
-        Sent++;
+        Sent += messages;
         Bytes += bytes;
-        _sent[(int)kind]++;
+        _sent[(int)kind] += messages;
         _bytes[(int)kind] += bytes;
     }
 

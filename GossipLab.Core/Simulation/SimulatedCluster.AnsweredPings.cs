@@ -72,7 +72,7 @@ public sealed partial class SimulatedCluster
 
     private bool TrySkipPing(int sender, NodeId to, in Message ping, int placeInTurn)
     {
-        if (_timer != TimerKind.ProbeTick || ping.Updates.Count > 0 || ping.Flag || Network.MaxDelay is null
+        if (_timer != TimerKind.ProbeTick || ping.Updates.Count > 0 || ping.Flag || !Network.HasMaxDelay
             || _hasMovedNodes || _mayHaveUpdates.Contains(to.Index) || _pingedAt[to.Index] >= Now
             || _nodes.UndisturbedLifeOf(to.Index) < 0 || _nodes.UndisturbedLifeOf(sender) < 0)
         {
@@ -161,6 +161,15 @@ public sealed partial class SimulatedCluster
             _counters.TimersSkipped--;
             QueueTimeout(node, _pings[node]);
         }
+    }
+
+    // For a ping whose answer was handled at once.
+    private void NoteSkippedTimeout(int node, NodeId target, uint sequence, Instant sentAt)
+    {
+        ref var sent = ref _pings[node];
+        (sent.Target, sent.Sequence, sent.SentAt) = (target, sequence, sentAt);
+        sent.TimeoutAt = sentAt + _scenario.Node.Membership.ProbeTimeout;
+        FindQueue(TimerKind.ProbeTimeout)?.SetTimerActive(node, isActive: false);
     }
 
     // A timer ends with the life of its node.

@@ -200,6 +200,7 @@ public sealed partial class SimulatedCluster
         }
 
         _followUps.Insert(place, followUp);
+        NotePlanned();
     }
 
     private void CarryOut(in FollowUp followUp)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation.Engine;
@@ -19,24 +20,30 @@ public sealed partial class SimulatedCluster
 
     internal void Send(int sender, NodeId to, in Message message, int placeInTurn)
     {
+        var isSkipped = (uint)to.Index < (uint)_nodes.Count && message.Kind switch
+        {
+            MessageKind.Gossip => TrySkipGossip(sender, to, message, placeInTurn),
+            MessageKind.Ping => _pings.Length > 0 && TrySkipPing(sender, to, message, placeInTurn),
+            MessageKind.Push => TrySkipPush(sender, to, message.Value, placeInTurn),
+            _ => false,
+        };
+        if (!isSkipped)
+        {
+            Transmit(sender, to, message, placeInTurn);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void Transmit(int sender, NodeId to, in Message message, int placeInTurn)
+    {
         if ((uint)to.Index >= (uint)_nodes.Count)
         {
             Launch(sender, to, message, TimeSpan.Zero, LossReason.NoSuchNode);
             return;
         }
 
-        if (message.Kind == MessageKind.Ping && _pings.Length > 0 && TrySkipPing(sender, to, message, placeInTurn))
-        {
-            return;
-        }
-
-        if (!_hasMovedNodes && TrySkipRedundant(sender, to, message, placeInTurn))
-        {
-            return;
-        }
-
         var from = new NodeId(sender);
-        if (Network.MaxDelay is not null && !_hasMovedNodes
+        if (Network.HasMaxDelay && !_hasMovedNodes
             && (Network.IsCalm || message.IsStream || !Network.IsLostAtRandom(from, to, Now, placeInTurn)))
         {
             var delay = Network.DelayWhenCalm(from, to, Now, placeInTurn, message.Kind);

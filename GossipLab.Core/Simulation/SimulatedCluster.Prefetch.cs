@@ -15,6 +15,7 @@ public sealed partial class SimulatedCluster
 {
     // With fewer nodes and fewer running suspicions, the memory stays in the cache without prefetching.
     private const int MinNodesForPrefetch = 4_000;
+    private const int MinNodesForTickPrefetch = 30_000;
     private const int MinTimersForPrefetch = 50_000;
 
     // Number of events that pass a stage together, and that lie between two stages; a power of two.
@@ -111,6 +112,29 @@ public sealed partial class SimulatedCluster
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void PrefetchValueTick(FixedDelayQueue ticks)
+    {
+        if (ticks.PeekAt(RingStride).Target is var later && ticks.IsTimerActive(later))
+        {
+            CacheLine.Fetch(ref _nodes.ProcessOf(later));
+        }
+
+        if (ticks.PeekAt(2 * Batch).Target is var next && ticks.IsTimerActive(next))
+        {
+            CacheLine.FetchObject(_nodes.ProcessOf(next), ValueLines);
+        }
+    }
+
+    // For loops over all nodes with SWIM.
+    private void PrefetchLaterNode(int node)
+    {
+        if (_prefetches && node + 2 * Batch < _nodes.Count)
+        {
+            CacheLine.FetchObject(_nodes.ProcessOf(node + 2 * Batch), MemberLines, SharedTable.Lines);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void PrefetchTimer(FixedDelayQueue queue, int place, int stage)
     {
         if (queue.PeekAt(place - stage * Batch).Target is var node && queue.IsTimerActive(node))
@@ -134,6 +158,7 @@ public sealed partial class SimulatedCluster
         else if (stage == 1 && _tables is null)
         {
             CacheLine.FetchObject(_nodes.ProcessOf(node), ValueLines);
+            Census.Prefetch(node);
         }
         else if (stage == 1)
         {

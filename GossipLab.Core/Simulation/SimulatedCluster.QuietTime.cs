@@ -28,20 +28,21 @@ public sealed partial class SimulatedCluster
         bool IsRarer(TimeSpan interval) => interval == TimeSpan.Zero || interval > membership.ProbeInterval;
     }
 
-    // Ends one probe timeout before the run stops, so that no skipped ping or timeout can still be on its way then.
+    // Ends one round trip before the run stops, so that no skipped ping or answer can still be on its way then.
     private void RunThroughQuietTime()
     {
         var (interval, timeout) = (_scenario.Node.Membership.ProbeInterval, _scenario.Node.Membership.ProbeTimeout);
         var ticks = FindQueue(TimerKind.ProbeTick)!; // SWIM has one.
 
         // A message that opens a stream takes three times the latency.
-        var isPossible = Network.IsCalm && 3 * Network.MaxDelay < timeout && !_hasMovedNodes;
+        var isPossible = Network is { IsCalm: true, HasMaxDelay: true } && 3 * Network.MaxDelay < timeout
+            && !_hasMovedNodes;
         for (var at = Now; isPossible && (at + interval + timeout).Microseconds <= _stopAfter; at += interval)
         {
             HandleUntil(at);
             if (at.Microseconds < _stopAfter && IsQuiet(ticks))
             {
-                SkipProbes(ticks, new Instant(_stopAfter) - timeout);
+                SkipProbes(ticks, new Instant(_stopAfter) - 2 * Network.MaxDelay);
                 return;
             }
 
@@ -51,10 +52,8 @@ public sealed partial class SimulatedCluster
 
     private void HandleUntil(Instant end)
     {
-        for (long due; (due = _queue.NextDueWithin(end.Microseconds)) <= Math.Min(end.Microseconds, _stopAfter);)
-        {
-            HandleNext(due);
-        }
+        var budget = int.MaxValue;
+        HandleUntil(end.Microseconds, ref budget);
     }
 
     private bool IsQuiet(FixedDelayQueue ticks)
@@ -67,6 +66,7 @@ public sealed partial class SimulatedCluster
 
         for (var index = 0; index < _nodes.Count; index++)
         {
+            PrefetchLaterNode(index);
             if (_nodes.UndisturbedLifeOf(ticks.PeekAt(index).Target) != ticks.PeekAt(index).Life
                 || _nodes.ProcessOf(index).Swim?.OnlyProbesSince(_changedAt) != true)
             {
@@ -93,6 +93,7 @@ public sealed partial class SimulatedCluster
         Now = end;
         for (var node = 0; node < _nodes.Count; node++)
         {
+            PrefetchLaterNode(node);
             SettlePing(node, end);
             RunProbes(node, end);
         }
@@ -121,6 +122,10 @@ public sealed partial class SimulatedCluster
                 _counters.TimersSkipped++;
                 _lastEvent++;
                 swim.Receive(turn, effects.Pinged, answer);
+                if (turn.Now + _scenario.Node.Membership.ProbeTimeout >= end)
+                {
+                    NoteSkippedTimeout(node, effects.Pinged, effects.Sequence, sentAt: turn.Now);
+                }
             }
         }
     }

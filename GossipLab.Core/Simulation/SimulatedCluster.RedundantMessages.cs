@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -17,15 +16,16 @@ namespace GossipLab.Core.Simulation;
 /// </content>
 public sealed partial class SimulatedCluster
 {
-    // Redundant messages on their way, in the order in which they were sent.
-    private readonly List<RedundantMessage> _redundant;
+    private readonly RedundantMessages _redundant;
 
-    // The updates of the gossip messages among them, in the same order.
-    private readonly Queue<PacketUpdates> _redundantUpdates = [];
+    // The redundant messages that are not in the counters yet.
+    private long _uncountedPushes;
+    private long _uncountedGossip;
+    private long _uncountedGossipBytes;
 
-    // The value that all pushes among them carry.
+    // The value that all these pushes carry.
     private VersionedValue _redundantValue;
-    private int _redundantPushBytes;
+    private int _redundantVersion;
 
     private bool _ignoresKnownPushes;
     private bool _skipsKnownPushes;
@@ -39,144 +39,106 @@ public sealed partial class SimulatedCluster
             && _observers.All(static observer => !observer.UsesEventNumbers);
     }
 
-    /// <summary>Counts a message as sent without queueing it, if it cannot have any other effect.</summary>
-    /// <returns>Whether the message was redundant and needs no further handling.</returns>
-    private bool TrySkipRedundant(int sender, NodeId to, in Message message, int placeInTurn)
+    /// <summary>Counts a push without queueing it, if its receiver holds the value and will get it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool TrySkipPush(int sender, NodeId to, in VersionedValue value, int placeInTurn)
     {
-        var from = new NodeId(sender);
-        if (!IsRedundant(from, to, message) || Network.MaxDelay is not { } longest
-            || _nodes.UndisturbedLifeOf(to.Index) < 0
-            || (!Network.IsCalm && Network.IsLostAtRandom(from, to, Now, placeInTurn)))
+        if (!Census.Knows(to.Index, value) || !_skipsKnownPushes || !WillArrive(sender, to, placeInTurn))
         {
             return false;
         }
 
-        if (_redundant.Count == _redundant.Capacity)
-        {
-            CountArrived(longest);
-        }
-
-        _latest = ++_lastEvent;
-        _counters.CountSent(message.Kind, BytesOfRedundant(message, from));
-        _redundant.Add(new RedundantMessage
-        {
-            SentAt = Now,
-            FlightId = ++_lastFlight,
-            Cause = _latest,
-            Source = sender,
-            Target = to.Index,
-            Ordinal = ++_lastOrdinal,
-            PlaceInTurn = placeInTurn,
-            Kind = message.Kind,
-        });
-        if (message.Updates.Source is PacketUpdates packet)
-        {
-            _redundantUpdates.Enqueue(packet);
-        }
-
-        return true;
-    }
-
-    // Equal messages are sent to several members, so their size is computed once.
-    private int BytesOfRedundant(in Message message, NodeId from)
-    {
-        if (message.Updates.Source is not PacketUpdates packet)
-        {
-            return _redundantPushBytes;
-        }
-
-        if (packet.GossipBytes == 0)
-        {
-            packet.GossipBytes = MessageSize.Of(message, from);
-        }
-
-        return packet.GossipBytes;
-    }
-
-    private bool IsRedundant(NodeId from, NodeId to, in Message message)
-    {
-        if (message.Kind == MessageKind.Gossip)
-        {
-            return _skipsKnownGossip && HasOnlyKnownUpdates(from, to, message);
-        }
-
-        if (message.Kind != MessageKind.Push || !_skipsKnownPushes || !Census.Knows(to.Index, message.Value))
-        {
-            return false;
-        }
-
-        if (message.Value != _redundantValue)
+        if (Census.SpreadingVersion != _redundantVersion)
         {
             SettleRedundant();
-            (_redundantValue, _redundantPushBytes) = (message.Value, MessageSize.Of(message, from));
+            (_redundantValue, _redundantVersion) = (value, Census.SpreadingVersion);
         }
 
+        _uncountedPushes++;
+        AddRedundant(sender, to, placeInTurn);
         return true;
     }
 
-    // Counts the messages that must have arrived, because they were sent at least the maximum latency ago.
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void CountArrived(TimeSpan longest)
+    /// <summary>Counts gossip without queueing it, if its receiver has all its updates and will get it.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool TrySkipGossip(int sender, NodeId to, in Message gossip, int placeInTurn)
     {
-        var arrived = 0;
-        foreach (ref readonly var message in CollectionsMarshal.AsSpan(_redundant))
+        if (!_skipsKnownGossip || gossip.Updates.Source is not PacketUpdates packet
+            || !_tables!.HasHeard(to.Index, packet) || !WillArrive(sender, to, placeInTurn)) // They made the packet.
         {
-            if (message.SentAt + longest > Now)
-            {
-                break;
-            }
-
-            Count(message.Kind, message.Kind == MessageKind.Push ? null : _redundantUpdates.Dequeue());
-            arrived++;
+            return false;
         }
 
-        _redundant.RemoveRange(0, arrived);
-        if (arrived < _redundant.Capacity / 2)
-        {
-            _redundant.EnsureCapacity(_redundant.Capacity * 2);
-        }
+        _uncountedGossip++;
+        _uncountedGossipBytes += MessageSize.OfGossip(packet.Count, packet.Bytes);
+        AddRedundant(sender, to, placeInTurn).Packet = packet;
+        return true;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private bool WillArrive(int sender, NodeId to, int placeInTurn) =>
+        Network.HasMaxDelay && !_hasMovedNodes && _nodes.UndisturbedLifeOf(to.Index) >= 0
+        && (Network.IsCalm || !Network.IsLostAtRandom(new NodeId(sender), to, Now, placeInTurn));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private ref RedundantMessages.Entry AddRedundant(int sender, NodeId to, int placeInTurn)
+    {
+        ref var sent = ref _redundant.Add(Network.LatestSendThatArrived(Now), _recyclesUpdates);
+        sent.SentAt = Now;
+        sent.FlightId = ++_lastFlight;
+        sent.Ordinal = ++_lastOrdinal;
+        sent.Source = sender;
+        sent.Target = to.Index;
+        sent.PlaceInTurn = placeInTurn;
+        return ref sent;
     }
 
     private void SettleRedundant() => SettleRedundant(Now);
 
-    /// <summary>Counts the messages that have arrived, and adds the others to the queue.</summary>
+    /// <summary>Counts the messages, and adds those to the queue that have not arrived.</summary>
     /// <param name="now">All events due up to this time have been handled.</param>
     private void SettleRedundant(Instant now)
     {
-        foreach (ref readonly var message in CollectionsMarshal.AsSpan(_redundant))
+        if (_redundant.IsEmpty)
         {
-            var (from, to) = (new NodeId(message.Source), new NodeId(message.Target));
-            var due = message.SentAt
-                + Network.DelayWhenCalm(from, to, message.SentAt, message.PlaceInTurn, message.Kind);
-            var packet = message.Kind == MessageKind.Push ? null : _redundantUpdates.Dequeue();
-            if (due <= now)
+            return;
+        }
+
+        var (pushes, gossip) = (_uncountedPushes, _uncountedGossip);
+        _counters.CountSent(MessageKind.Push, pushes * MessageSize.Of(Message.Push(_redundantValue), default), pushes);
+        _counters.CountSent(MessageKind.Gossip, _uncountedGossipBytes, gossip);
+        _lastEvent += pushes + gossip;
+        _uncountedPushes = _uncountedGossip = _uncountedGossipBytes = 0;
+        while (!_redundant.IsEmpty)
+        {
+            var message = _redundant.RemoveFirst();
+            if (TryQueue(message, now))
             {
-                Count(message.Kind, packet);
-            }
-            else
-            {
-                var content = packet is null ? Message.Push(_redundantValue) : Message.Gossip(new(packet));
-                _queue.Add(new ScheduledEvent(due.Microseconds, message.Target, message.Source, message.Ordinal)
-                {
-                    Cause = message.Cause,
-                    Place = _messages.Add(message.FlightId, message.SentAt, content),
-                });
+                (pushes, gossip) = message.Packet is null ? (pushes - 1, gossip) : (pushes, gossip - 1);
             }
         }
 
-        _redundant.Clear();
+        // Each arrival is an event. A node also reports that it ignored a push.
+        _counters.Delivered += pushes + gossip;
+        _counters.ValuesIgnored += pushes;
+        _lastEvent += 2 * pushes + gossip;
     }
 
-    // The arrival is an event. A node also reports that it ignored a push.
-    private void Count(MessageKind kind, PacketUpdates? packet)
+    private bool TryQueue(in RedundantMessages.Entry sent, Instant now)
     {
-        var reports = kind == MessageKind.Push ? 1 : 0;
-        _counters.Delivered++;
-        _counters.ValuesIgnored += reports;
-        _lastEvent += 1 + reports;
-        if (_recyclesUpdates)
+        var message = sent.Packet is null ? Message.Push(_redundantValue) : Message.Gossip(new(sent.Packet));
+        var due = sent.SentAt + Network.DelayWhenCalm(
+            new NodeId(sent.Source), new NodeId(sent.Target), sent.SentAt, sent.PlaceInTurn, message.Kind);
+        if (due <= now)
         {
-            packet?.Recycle();
+            Recycle(message.Updates);
+            return false;
         }
+
+        _queue.Add(new ScheduledEvent(due.Microseconds, sent.Target, sent.Source, sent.Ordinal)
+        {
+            Place = _messages.Add(sent.FlightId, sent.SentAt, message),
+        });
+        return true;
     }
 }

@@ -5,6 +5,10 @@ namespace GossipLab.Core.Simulation;
 /// <content>The main loop: events and commands in the order of time.</content>
 public sealed partial class SimulatedCluster
 {
+    // No event after this time is handled, in microseconds. Events can lower it.
+    private long _stopAfter;
+    private bool _stopsAtChange;
+
     /// <summary>Handles the next event.</summary>
     /// <returns>Whether there was an event.</returns>
     public bool Step() => Step(NextDue);
@@ -30,6 +34,27 @@ public sealed partial class SimulatedCluster
         return true;
     }
 
+    /// <summary>
+    /// Carries out the next command, or handles events until one of them changes a value or a belief. Faster than
+    /// <see cref="Step()"/> for callers that measure only these changes.
+    /// </summary>
+    /// <param name="next">The value of <see cref="NextDue"/>; not after <paramref name="end"/>.</param>
+    /// <param name="end">No later event is handled.</param>
+    /// <param name="budget">Maximum number of events, at least 1; reduced by the number of those handled.</param>
+    internal void StepToChange(Instant next, Instant end, ref int budget)
+    {
+        if (NextPlannedAt <= next)
+        {
+            budget--;
+            CarryOutPlanned();
+            return;
+        }
+
+        (_stopAfter, _stopsAtChange) = (Math.Min(end.Microseconds, NextPlannedAt.Microseconds - 1), true);
+        HandleUntil(long.MaxValue, ref budget);
+        _stopsAtChange = false;
+    }
+
     /// <summary>Handles all events due up to and including the given time, and advances the clock to it.</summary>
     /// <param name="end">The time to run to; a time in the past changes nothing.</param>
     /// <param name="budget">
@@ -49,12 +74,9 @@ public sealed partial class SimulatedCluster
             }
 
             SkipStaleTimers(_stopAfter);
-            for (long due; (due = _queue.NextDueWithin(_stopAfter)) <= _stopAfter; HandleNext(due))
+            if (!HandleUntil(long.MaxValue, ref budget))
             {
-                if (budget-- <= 0)
-                {
-                    return false;
-                }
+                return false;
             }
 
             if (NextPlannedAt > end)
@@ -73,6 +95,30 @@ public sealed partial class SimulatedCluster
         if (end > Now)
         {
             Now = end;
+        }
+
+        return true;
+    }
+
+    // Handles the queued events up to a time, or until the run stops. Returns whether the budget was enough.
+    private bool HandleUntil(long end, ref int budget)
+    {
+        for (long due; (due = _queue.NextDueWithin(Math.Min(end, _stopAfter))) <= Math.Min(end, _stopAfter);)
+        {
+            if (budget <= 0)
+            {
+                return false;
+            }
+
+            if (_valueTicks is { } ticks && due == ticks.FirstDue
+                && FireValueTicks(ticks, Math.Min(end, _stopAfter), budget) is > 0 and var count)
+            {
+                budget -= count;
+                continue;
+            }
+
+            budget--;
+            HandleNext(due);
         }
 
         return true;
@@ -99,12 +145,15 @@ public sealed partial class SimulatedCluster
         Settle(NextPlannedAt - TimeSpan.FromMicroseconds(1));
         if (NextCommandAt <= NextFollowUpAt)
         {
-            CarryOut(_commands[_nextCommand++]);
+            var command = _commands[_nextCommand++];
+            NotePlanned();
+            CarryOut(command);
             return;
         }
 
         var followUp = _followUps[0];
         _followUps.RemoveAt(0);
+        NotePlanned();
         CarryOut(followUp);
     }
 }

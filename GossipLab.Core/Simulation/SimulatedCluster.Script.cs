@@ -12,5 +12,6 @@ public sealed partial class SimulatedCluster
     {
         _commands.Clear();
         _commands.AddRange(commands);
+        NotePlanned();
     }
 }

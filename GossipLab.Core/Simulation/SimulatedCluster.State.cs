@@ -29,13 +29,14 @@ public sealed partial class SimulatedCluster
         (_toHold, _held) = (state.ToHold, state.Held);
         (Network, Census, _counters) = (state.Network, state.Census, state.Counters);
         (_roster, _tables, _tidyAt) = (state.Roster, state.Tables, state.TidyAt);
+        NotePlanned();
         UseTables();
         ResetEngine();
         SyncNodes(state.Nodes.CreateReader());
         _changedAt = Now;
         _redundant.Clear();
+        _uncountedPushes = _uncountedGossip = _uncountedGossipBytes = _redundantVersion = 0;
         RestartPings();
-        _redundantUpdates.Clear();
     }
 
     /// <summary>

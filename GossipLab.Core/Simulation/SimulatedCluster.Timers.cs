@@ -16,10 +16,6 @@ public sealed partial class SimulatedCluster
     private readonly FixedDelayQueue?[] _queueOfKind = new FixedDelayQueue?[Enum.GetValues<TimerKind>().Length];
     private int _maxTimers = FewTimers;
 
-    // Nodes that start together schedule their first ticks out of order. The fixed-delay queues are sorted after the
-    // last node has started.
-    private bool _isFounding;
-
     /// <summary>Number of waiting timers that are not in fixed-delay queues.</summary>
     internal int WheelTimerCount => _queue.Wheel.Waiting().Count(static waiting => !waiting.IsMessage);
 
@@ -96,35 +92,6 @@ public sealed partial class SimulatedCluster
         // In a partition, their number rises fast and most of them are needed.
         var isRisingFast = before > _maxTimers + _maxTimers / 4;
         _maxTimers = Math.Max(FewTimers, _queue.Wheel.Count + _queue.Wheel.Count / (isRisingFast ? 1 : 8));
-    }
-
-    // Without contacts, the nodes form a cluster from the start. Otherwise each starts alone and asks its contacts.
-    private void StartFirstNodes(NodeId[] all, EventSorter sorter)
-    {
-        var isFormed = _scenario.Contacts.Count == 0 || _scenario.Node.MembershipKind == MembershipKind.Static;
-        StartTogether(isFormed ? all : [], isFormed, sorter);
-        foreach (var (node, contact) in isFormed ? [] : _scenario.Contacts)
-        {
-            Join(_nodes[node.Index], [contact]);
-        }
-    }
-
-    private void StartTogether(NodeId[] known, bool isFormed, EventSorter sorter)
-    {
-        _isFounding = true;
-        foreach (var queue in _queues.Where(queue => queue.IsPeriodic))
-        {
-            queue.MakeRoomFor(_nodes.Count);
-        }
-
-        for (var node = 0; node < _nodes.Count; node++)
-        {
-            Start(new NodeId(node), known, isFormed);
-        }
-
-        _isFounding = false;
-        Array.ForEach(_queues, queue => queue.Sort(sorter));
-        _queue.RefreshQueues();
     }
 
     private static FixedDelayQueue[] QueuesFor(GossipNodeOptions options)

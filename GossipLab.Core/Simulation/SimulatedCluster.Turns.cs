@@ -4,6 +4,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation.Engine;
+using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Core.Simulation;
 
@@ -55,6 +56,11 @@ public sealed partial class SimulatedCluster
             EndAfterLeaving(_nodes[node]);
         }
 
+        if (_stopsAtChange && what.Kind is NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged)
+        {
+            _stopAfter = -1;
+        }
+
         _latest = ++_lastEvent;
         if (_observers.Length > 0)
         {
@@ -67,6 +73,7 @@ public sealed partial class SimulatedCluster
     {
         _queues = QueuesFor(_scenario.Node);
         Array.ForEach(_queues, queue => _queueOfKind[(int)queue.Kind] = queue);
+        _valueTicks = _skipsTimers && _skipsKnownGossip ? FindQueue(TimerKind.ValueTick) : null;
 
         // More nodes cause more events per millisecond, so the slots are shorter: 16, 4 or 1 ms.
         _queue.Reset(_scenario.Nodes switch { <= 2_000 => 14, <= 20_000 => 12, _ => 10 }, _queues);
@@ -218,8 +225,8 @@ public sealed partial class SimulatedCluster
         && envelope.Message.Kind == MessageKind.Push && Census.Knows(due.Target, envelope.Message.Value);
 
     // Whether the receiver has already received all updates of the message. Gossip messages have no other effect.
-    private bool HasOnlyKnownUpdates(NodeId from, NodeId to, in Message message) => message.Kind == MessageKind.Gossip
-        && _tables is { } tables && tables.HasHeard(to.Index, from, message.Updates);
+    private bool HasOnlyKnownUpdates(int to, in Message message) => message.Kind == MessageKind.Gossip
+        && message.Updates.Source is PacketUpdates packet && _tables!.HasHeard(to, packet); // They made the packet.
 
     private void Deliver(in ScheduledEvent due)
     {
@@ -245,7 +252,7 @@ public sealed partial class SimulatedCluster
         }
 
         var updates = envelope.Message.Updates;
-        if (HasOnlyKnownUpdates(new NodeId(due.Source), new NodeId(due.Target), envelope.Message))
+        if (HasOnlyKnownUpdates(due.Target, envelope.Message))
         {
             Recycle(updates);
             return;

@@ -25,7 +25,6 @@ public sealed partial class SimulatedCluster
     private ClusterCounters _counters = new();
     private int _nextCommand;
     private long _lastEvent;
-    private long _stopAfter;
 
     /// <summary>Starts the nodes of a scenario at time zero.</summary>
     /// <param name="scenario">The scenario to run; <see cref="ScenarioValidator"/> finds its errors.</param>
@@ -54,11 +53,12 @@ public sealed partial class SimulatedCluster
         _scenario = scenario;
         finished?.RecycleMessages();
         (_queue, _messages) = (finished?._queue ?? new(slotBits: 0), finished?._messages ?? new());
-        (_nodes, _redundant) = (finished?._nodes ?? new(), finished?._redundant ?? new(capacity: 64));
+        (_nodes, _redundant) = (finished?._nodes ?? new(), finished?._redundant ?? new());
         (_pings, _pingedAt, _pingedBy) = (finished?._pings ?? [], finished?._pingedAt ?? [], finished?._pingedBy ?? []);
         _observers = observers;
         _messageObservers = [.. observers.OfType<IMessageObserver>().Where(observer => observer.WatchesMessages)];
         _commands = [.. scenario.Commands];
+        NotePlanned();
         Network = new SimulatedNetwork(scenario.Seed, scenario.Nodes, scenario.Network);
         _roster = new StaticRoster(
             scenario.Nodes, OverlayGraph.Create(scenario.Overlay, scenario.Nodes, scenario.Seed));
@@ -75,20 +75,9 @@ public sealed partial class SimulatedCluster
         _randomKey = KeyedRandom.KeyOf(scenario.Seed);
         ResetEngine();
         ChooseWhetherToPrefetch();
-        var known = scenario.FirstNodes();
-        _nodes.Resize(known.Length);
-        foreach (var id in known)
-        {
-            ref var process = ref _nodes.ProcessOf(id.Index);
-            var table = _tables?.Add(id.Index, TableOf(process));
-            process?.Reset(id, scenario.Node, _roster, null, table);
-            process ??= new GossipNode(id, scenario.Node, _roster, null, table);
-        }
-
-        Census.Begin(_nodes.Count, _nodes.ProcessOf(0).Store);
 
         // A single run does not keep the memory for sorting a timer of each node.
-        StartFirstNodes(known, finished is null ? new EventSorter() : _queue.Wheel.Open.Sorter);
+        StartFirstNodes(finished is null ? new EventSorter() : _queue.Wheel.Open.Sorter);
     }
 
     /// <summary>The current virtual time of the run.</summary>
@@ -145,7 +134,8 @@ public sealed partial class SimulatedCluster
 
     private Instant NextCommandAt => _nextCommand < _commands.Count ? _commands[_nextCommand].At : Instant.Max;
 
-    private Instant NextPlannedAt => new(Math.Min(NextCommandAt.Microseconds, NextFollowUpAt.Microseconds));
+    // The earlier of the next command and the next follow-up.
+    private Instant NextPlannedAt { get; set; }
 
     private Instant NextFollowUpAt => _followUps.Count > 0 ? _followUps[0].At : Instant.Max;
 
@@ -169,6 +159,7 @@ public sealed partial class SimulatedCluster
         }
 
         _commands.Insert(place, timed);
+        NotePlanned();
         _stopAfter = Math.Min(_stopAfter, Now.Microseconds);
         return timed;
     }
@@ -195,6 +186,8 @@ public sealed partial class SimulatedCluster
             ? new NodeCondition(node.IsUp, node.HasLeft, node.IsPaused, node.ProcessingDelay, node.Life)
             : new NodeCondition { IsUp = true };
     }
+
+    private void NotePlanned() => NextPlannedAt = NextCommandAt < NextFollowUpAt ? NextCommandAt : NextFollowUpAt;
 
     private SimulatedNode AddNode(NodeId id)
     {

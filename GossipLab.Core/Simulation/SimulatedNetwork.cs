@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -25,6 +26,7 @@ public sealed partial class SimulatedNetwork
     // in microseconds. Otherwise the number is 0.
     private TimeSpan _minDelay;
     private long _delayCount;
+    private long _maxDelay;
 
     // Whether some nodes or zones lose more datagrams than others.
     private bool _losesUnevenly;
@@ -69,10 +71,16 @@ public sealed partial class SimulatedNetwork
     internal bool IsCalm { get; private set; }
 
     /// <summary>
-    /// Maximum latency of a datagram, if every datagram arrives at most once and the latency does not depend on sender
-    /// and receiver; null otherwise.
+    /// Whether every datagram arrives at most once, with a uniform latency that is equal for all senders and receivers.
     /// </summary>
-    internal TimeSpan? MaxDelay { get; private set; }
+    internal bool HasMaxDelay { get; private set; }
+
+    /// <summary>Maximum latency of a datagram. Valid only with <see cref="HasMaxDelay"/>.</summary>
+    internal TimeSpan MaxDelay => TimeSpan.FromMicroseconds(_maxDelay);
+
+    /// <summary>Returns the time that lies <see cref="MaxDelay"/> before another one.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal Instant LatestSendThatArrived(Instant now) => new(now.Microseconds - _maxDelay);
 
     /// <summary>Uses another seed for all draws from now on. Messages on their way are not affected.</summary>
     internal void Reseed(ulong seed)
@@ -264,8 +272,8 @@ public sealed partial class SimulatedNetwork
         _losesUnevenly = _nodeLoss.Count > 0 || _options.ZoneLoss.Count > 0;
         var isInOrder = IsOpen && _options.Reorder.IsZero && _options.Duplicate.IsZero;
         IsCalm = isInOrder && Loss.IsZero && _nodeLoss.Count == 0 && _options.ZoneLoss.Count == 0;
-        MaxDelay = _delayCount > 0 && isInOrder
-            ? _minDelay + new TimeSpan((_delayCount - 1) * TimeSpan.TicksPerMicrosecond) : null;
+        HasMaxDelay = _delayCount > 0 && isInOrder;
+        _maxDelay = _minDelay.Ticks / TimeSpan.TicksPerMicrosecond + _delayCount - 1;
     }
 
     /// <summary>What the random draws decide about one message.</summary>

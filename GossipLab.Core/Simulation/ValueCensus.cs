@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Values;
@@ -93,6 +94,12 @@ public sealed class ValueCensus
     /// </summary>
     internal bool Knows(int node, in VersionedValue value) => _holders.Knows(node, value);
 
+    /// <summary>Changes whenever <see cref="Knows"/> begins to recognize another value; above 0.</summary>
+    internal int SpreadingVersion => _holders.ToldVersion;
+
+    /// <summary>Prefetches what a change of a node's value reads.</summary>
+    internal void Prefetch(int node) => _holders.Prefetch(node);
+
     /// <summary>Starts the census with nodes that all hold the same value.</summary>
     /// <param name="nodes">The number of nodes; at least 1.</param>
     /// <param name="store">The store of each node.</param>
@@ -107,6 +114,14 @@ public sealed class ValueCensus
     /// <summary>Updates the census after a running node's value changed or the node started.</summary>
     internal void Change(NodeId node, in ValueStore store)
     {
+        if (_newest.Count == 1 && !store.HasSiblings && _holders.TryCatchUp(node.Index, store.Current))
+        {
+            _holding++;
+            ref var newest = ref CollectionsMarshal.AsSpan(_newest)[0];
+            newest = new HeldValue(newest.Value, newest.Writer, _holding, newest.Slot, newest.Fingerprint);
+            return;
+        }
+
         Forget(node);
         var held = new ValueHolders.Held(store.Current, store.Fingerprint, 0);
         Running++;

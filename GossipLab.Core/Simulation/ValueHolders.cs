@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -18,15 +19,21 @@ internal sealed class ValueHolders
     /// <summary>The value that currently spreads.</summary>
     public VersionedValue Told { get; private set; }
 
+    /// <summary>Number of changes of <see cref="Told"/>.</summary>
+    public int ToldVersion { get; private set; }
+
     /// <summary>
     /// Returns whether a node runs and holds exactly this value and the value is the one that currently spreads.
     /// </summary>
     public bool Knows(int node, in VersionedValue value) => _knowing.Contains(node) && value == Told;
 
+    /// <inheritdoc cref="ValueCensus.Prefetch"/>
+    public void Prefetch(int node) => CacheLine.FetchElement(_holds, node);
+
     /// <summary>Sets the value that currently spreads.</summary>
     public void Tell(in VersionedValue value)
     {
-        Told = value;
+        (Told, ToldVersion) = (value, ToldVersion + 1);
         _knowing.Clear();
         if (!IsHeld(value))
         {
@@ -64,6 +71,34 @@ internal sealed class ValueHolders
         {
             _knowing.Add(node);
         }
+    }
+
+    /// <summary>
+    /// Replaces the older value of a running node by the one that spreads, if other nodes hold that already. Only for
+    /// values without siblings.
+    /// </summary>
+    public bool TryCatchUp(int node, in VersionedValue value)
+    {
+        var values = CollectionsMarshal.AsSpan(_values);
+        var from = node < _holds.Length ? _holds[node] - 1 : -1;
+        if (from < 0 || value != Told || values[from].Value.Generation >= value.Generation)
+        {
+            return false;
+        }
+
+        for (var to = values.Length - 1; to >= 0; to--)
+        {
+            if (values[to].Holders > 0 && values[to].Value == value)
+            {
+                values[from].Holders--;
+                values[to].Holders++;
+                _holds[node] = to + 1;
+                _knowing.Add(node);
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <summary>
@@ -129,6 +164,7 @@ internal sealed class ValueHolders
         _holds = [.. _holds],
         _knowing = _knowing.Copy(),
         Told = Told,
+        ToldVersion = ToldVersion,
     };
 
     private bool IsHeld(in VersionedValue value)
@@ -153,8 +189,8 @@ internal sealed class ValueHolders
     }
 
     /// <summary>A value and the number of nodes that hold it.</summary>
-    internal readonly record struct Held(VersionedValue Value, ulong Fingerprint, int Holders)
+    internal record struct Held(VersionedValue Value, ulong Fingerprint, int Holders)
     {
-        public bool IsSame(in Held other) => Value == other.Value && Fingerprint == other.Fingerprint;
+        public readonly bool IsSame(in Held other) => Value == other.Value && Fingerprint == other.Fingerprint;
     }
 }

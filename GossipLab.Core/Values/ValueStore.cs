@@ -81,6 +81,9 @@ public partial struct ValueStore
         }
     }
 
+    /// <summary>Whether the store keeps siblings or the parts of a sum.</summary>
+    internal readonly bool HasSiblings => _siblings.IsAllocated;
+
     /// <summary>The node that owns the store.</summary>
     internal readonly NodeId Self => _self;
 

@@ -55,6 +55,18 @@ internal sealed class EventQueue
             ? _queues[_earliest]
             : null;
 
+    /// <summary>Returns the time of the first timer in the other fixed-delay queues.</summary>
+    public long FirstDueExcept(FixedDelayQueue one)
+    {
+        var due = long.MaxValue;
+        foreach (var queue in _queues)
+        {
+            due = queue == one ? due : Math.Min(due, queue.FirstDue);
+        }
+
+        return due;
+    }
+
     /// <summary>Adds a message or a timer.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(in ScheduledEvent scheduled) => _wheel.Add(scheduled);
@@ -81,7 +93,7 @@ internal sealed class EventQueue
     public void Insert(FixedDelayQueue queue, in ScheduledEvent timer)
     {
         queue.Insert(timer);
-        ChooseQueue(queue);
+        Refresh(queue);
     }
 
     /// <summary>Updates the next event after the fixed-delay queues were changed from outside.</summary>
@@ -89,7 +101,7 @@ internal sealed class EventQueue
     {
         foreach (var queue in _queues)
         {
-            ChooseQueue(queue);
+            Refresh(queue);
         }
     }
 
@@ -99,7 +111,7 @@ internal sealed class EventQueue
     public void RemoveFirst(FixedDelayQueue queue)
     {
         queue.RemoveFirst();
-        ChooseQueue(queue);
+        Refresh(queue);
     }
 
     /// <summary>Removes and returns the next event.</summary>
@@ -149,7 +161,8 @@ internal sealed class EventQueue
         RefreshQueues();
     }
 
-    private void ChooseQueue(FixedDelayQueue changed)
+    /// <summary>Updates the next event after one fixed-delay queue was changed.</summary>
+    public void Refresh(FixedDelayQueue changed)
     {
         changed.NoteFirst();
         var (queues, first, firstDue) = (_queues, 0, _queues[0].FirstDue);

@@ -99,6 +99,31 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
         return ref Last;
     }
 
+    /// <summary>Moves the first timer to its next repetition, unless that is before the last timer.</summary>
+    /// <param name="ordinal">The ordinal of the repetition.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public bool TryRepeatFirst(uint ordinal)
+    {
+        ref var timer = ref First;
+        ref var last = ref Last;
+        var due = timer.Due + Interval;
+        if (due <= last.Due && (due < last.Due || timer.Target <= last.Target))
+        {
+            return false;
+        }
+
+        if (Count < _ring.Length)
+        {
+            _ring[PlaceOf(Count)] = timer;
+            timer = ref _ring[PlaceOf(Count)];
+        }
+
+        timer.Due = due;
+        timer.Ordinal = ordinal;
+        _first = PlaceOf(1);
+        return true;
+    }
+
     /// <summary>Moves periodic timers to their first repetition after a time by which all of them are due.</summary>
     public void PostponeUntilAfter(long end)
     {

@@ -56,6 +56,20 @@ public sealed class AnsweredPingTests
     }
 
     [Fact]
+    public void A_node_that_pauses_right_after_quiet_time_still_gets_the_timeout_of_its_last_ping()
+    {
+        var pause = Instant.FromMilliseconds(10_000);
+
+        AssertSame(new Scenario
+        {
+            Nodes = 20,
+            Node = GossipNodeOptions.Swim,
+            Commands = [.. Enumerable.Range(0, 20).Select(node =>
+                new TimedCommand(pause, new PauseNode(new NodeId(node), TimeSpan.FromMilliseconds(700))))],
+        }, [10.3, 12]);
+    }
+
+    [Fact]
     public void Only_the_last_probes_of_a_quiet_minute_pass_the_event_queue()
     {
         var probes = new ProbeCounter();

@@ -1,3 +1,5 @@
+using GossipLab.Core.Dissemination;
+using GossipLab.Core.Experiments;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -119,6 +121,44 @@ public sealed class UnwatchedRunTests
         Assert.Equal(Tell(without), Tell(with));
     }
 
+    // Large clusters create their nodes in the order of their ticks.
+    [Theory]
+    [InlineData(TickPhase.Random, DisseminationMode.Push)]
+    [InlineData(TickPhase.LockStep, DisseminationMode.Push)]
+    [InlineData(TickPhase.Random, DisseminationMode.Pull)]
+    public void The_order_of_nodes_in_memory_does_not_change_a_run(TickPhase phase, DisseminationMode mode)
+    {
+        var scenario = new Scenario
+        {
+            Nodes = 4_000,
+            Node = new GossipNodeOptions { Dissemination = new DisseminationOptions { Phase = phase, Mode = mode } },
+            Commands = [new(Instant.Zero, new SetValue(new(0), 7)), new(new(9_000_000), new KillNode(new(1)))],
+        };
+        var ordered = new SimulatedCluster(scenario);
+        var plain = new SimulatedCluster(scenario, EngineOptimizations.All with { Prefetch = false }, new TraceHash());
+
+        ordered.RunUntil(Instant.FromMilliseconds(20_005));
+        plain.RunUntil(Instant.FromMilliseconds(20_005));
+
+        Assert.Equal(Tell(plain), Tell(ordered));
+    }
+
+    [Fact]
+    public void A_measurement_that_stops_only_at_changes_equals_one_that_looks_after_every_event()
+    {
+        for (ulong number = 6_001; number <= 6_150; number++)
+        {
+            var scenario = RandomScenarios.Of(number);
+            var measured = MeasuredRun.Measure(scenario, TimeSpan.FromSeconds(60), static () => false);
+            var stepped = new MeasuredRun(scenario, new TraceHash());
+            Assert.NotNull(measured);
+
+            stepped.Play(Instant.Zero + measured.Lasted, static () => true);
+
+            Assert.True(stepped.Read(Instant.Zero + measured.Lasted) == measured, ScenarioJson.Write(scenario));
+        }
+    }
+
     private static string Tell(BeliefCensus census) => $"{census.Summarize()} {census.Suspicions} {census.Deaths} "
         + $"{census.FalseSuspicions} {census.FalseDeaths} {census.Refutations}";
 
@@ -141,7 +181,9 @@ public sealed class UnwatchedRunTests
         var counted = cluster.Counters;
         var held = Enumerable.Range(0, cluster.NodeCount).Select(index => cluster.Node(new NodeId(index)).Store)
             .Select(store => $"{store.Current} from {store.LearnedFrom} at {store.LearnedAt}");
-        return $"{cluster.EventCount} {counted.Delivered} {counted.Lost} {counted.TimersFired} "
+        var flights = cluster.InFlight().Select(flying => flying.Flight).OrderBy(flight => flight.Id);
+        return $"{cluster.EventCount} {counted.Sent} {counted.Bytes} {string.Concat(flights)} "
+            + $"{counted.Delivered} {counted.Lost} {counted.TimersFired} "
             + $"{counted.ValuesAccepted} {counted.ValuesIgnored} {cluster.Census.Informed} {string.Join(", ", held)}";
     }
 }

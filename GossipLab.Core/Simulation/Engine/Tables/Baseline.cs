@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using GossipLab.Core.Primitives;
 
 namespace GossipLab.Core.Simulation.Engine.Tables;
@@ -49,9 +50,13 @@ internal sealed class Baseline
         var pages = new MemberBelief[(beliefs.Length + PageLength - 1) >> PageBits][];
         for (var page = 0; page < pages.Length; page++)
         {
-            pages[page] = new MemberBelief[PageLength];
-            var from = page << PageBits;
-            beliefs[from..Math.Min(beliefs.Length, from + PageLength)].CopyTo(pages[page]);
+            var part = beliefs[(page << PageBits)..Math.Min(beliefs.Length, page + 1 << PageBits)];
+
+            // At the start, all pages are equal. One page for all stays in the cache.
+            var isRepeated = page > 0 && MemoryMarshal.AsBytes(part).SequenceEqual(
+                MemoryMarshal.AsBytes<MemberBelief>(pages[page - 1]));
+            pages[page] = isRepeated ? pages[page - 1] : new MemberBelief[PageLength];
+            part.CopyTo(pages[page]);
         }
 
         var gone = new List<int>();

@@ -27,9 +27,6 @@ internal sealed class PacketUpdates(SharedUpdateStore updates) : MemberRecords
     /// <summary>The facts that the updates state.</summary>
     public ref readonly UpdateSet Facts => ref _facts;
 
-    /// <summary>Size of a gossip message with these updates, in bytes; 0 until it is computed.</summary>
-    public int GossipBytes { get; set; }
-
     public override bool IsFullState => false;
 
     public override int Count => _count;
@@ -57,7 +54,7 @@ internal sealed class PacketUpdates(SharedUpdateStore updates) : MemberRecords
     /// <summary>Replaces the content of a packet that no message carries any more.</summary>
     public void Take(ReadOnlySpan<RumorOrder.Entry> told, int messages)
     {
-        (_messages, GossipBytes) = (messages, 0);
+        _messages = messages;
         (_count, _bytes, _facts) = (told.Length, 0, new UpdateSet(updates.UpdateNumbers.Latest));
         for (var place = 0; place < told.Length; place++)
         {

@@ -80,9 +80,7 @@ internal sealed partial class SharedTables(MembershipOptions options)
     /// Returns whether a node has already received all updates of a packet, so that the packet has no effect. Also
     /// returns false if this cannot be determined quickly.
     /// </summary>
-    public bool HasHeard(int node, NodeId sender, in MemberUpdates packet) =>
-        packet.Source is PacketUpdates numbered && UpdateNumbers.Received.Contains(node, numbered.Facts)
-        && (uint)sender.Index < (uint)options.MaxMembers;
+    public bool HasHeard(int node, PacketUpdates packet) => UpdateNumbers.Received.Contains(node, packet.Facts);
 
     /// <summary>Prefetches what a node stores about the subjects of those updates that are new to it.</summary>
     public void Prefetch(int node, PacketUpdates packet)

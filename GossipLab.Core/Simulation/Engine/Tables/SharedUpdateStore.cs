@@ -36,7 +36,7 @@ internal sealed class SharedUpdateStore : UpdateStore
 
     /// <summary>
     /// Whether packets carry numbers. If an observer may keep a packet after it arrived, packets must carry the updates
-    /// themselves.
+    /// themselves, and are never recycled.
     /// </summary>
     public bool PacksNumbers { get; set; }
 
@@ -75,13 +75,18 @@ internal sealed class SharedUpdateStore : UpdateStore
         // Other nodes may still use the update.
     }
 
-    public override bool CanShare(int count) => PacksNumbers && count <= PacketUpdates.Max;
+    public override bool CanShare(int count) => count <= PacketUpdates.Max;
 
     public override MemberUpdates Pack(ReadOnlySpan<RumorOrder.Entry> told, int packets)
     {
         if (!CanShare(told.Length))
         {
             return base.Pack(told, packets);
+        }
+
+        if (!PacksNumbers)
+        {
+            return Write(told, new MemberUpdate[told.Length]);
         }
 
         // A node usually sends the same updates to several members, one after the other.
