@@ -36,9 +36,11 @@ internal static class ComparedWorkloads
         ["SWIM LAN, 1 %/min churn, 1,000 nodes"] = _ => Churn(1_000),
         ["SWIM LAN, 1 %/min churn, 10,000 nodes"] = _ => Churn(10_000),
         ["SWIM LAN, half / half partition, 1,000 nodes"] = _ => Swim(SwimWorkloads.WithPartition(1_000), Settling, 20),
-        ["push to all, 1,000 nodes, with creation"] = seed => Push(1_000, seed),
-        ["push to all, 10,000 nodes, with creation"] = seed => Push(10_000, seed),
-        ["push to all, 1,000,000 nodes, with creation"] = seed => Push(1_000_000, seed),
+        ["push to all, 10,000 nodes"] = seed => Push(10_000, seed, withCreation: false),
+        ["push to all, 100,000 nodes"] = seed => Push(100_000, seed, withCreation: false),
+        ["push to all, 1,000,000 nodes"] = seed => Push(1_000_000, seed, withCreation: false),
+        ["push to all, 10,000 nodes, with creation"] = seed => Push(10_000, seed, withCreation: true),
+        ["push to all, 1,000,000 nodes, with creation"] = seed => Push(1_000_000, seed, withCreation: true),
         ["ten jumps within 10 min of churn, 1,000 nodes"] = Jumps,
     };
 
@@ -87,10 +89,11 @@ internal static class ComparedWorkloads
         return meter.Stop(history.Cluster.Counters.Delivered, Instant.Zero);
     }
 
-    private static Run Push(int nodes, int seed)
+    private static Run Push(int nodes, int seed, bool withCreation)
     {
         var meter = Meter.Start();
         var cluster = new SimulatedCluster(PushWorkload.Scenario(nodes, (ulong)seed + 1));
+        meter = withCreation ? meter : Meter.Start();
         PushWorkload.RunUntilAllInformed(cluster);
         return meter.Stop(cluster.Counters.Delivered, Instant.Zero);
     }

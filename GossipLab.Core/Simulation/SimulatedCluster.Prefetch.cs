@@ -15,7 +15,6 @@ public sealed partial class SimulatedCluster
 {
     // With fewer nodes and fewer running suspicions, the memory stays in the cache without prefetching.
     private const int MinNodesForPrefetch = 4_000;
-    private const int MinNodesForTickPrefetch = 30_000;
     private const int MinTimersForPrefetch = 50_000;
 
     // Number of events that pass a stage together, and that lie between two stages; a power of two.
@@ -114,15 +113,8 @@ public sealed partial class SimulatedCluster
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void PrefetchValueTick(FixedDelayQueue ticks)
     {
-        if (ticks.PeekAt(RingStride).Target is var later && ticks.IsTimerActive(later))
-        {
-            CacheLine.Fetch(ref _nodes.ProcessOf(later));
-        }
-
-        if (ticks.PeekAt(2 * Batch).Target is var next && ticks.IsTimerActive(next))
-        {
-            CacheLine.FetchObject(_nodes.ProcessOf(next), ValueLines);
-        }
+        CacheLine.Fetch(ref _nodes.ProcessOf(ticks.PeekAt(RingStride).Target));
+        CacheLine.FetchObject(_nodes.ProcessOf(ticks.PeekAt(3 * Batch).Target), ValueLines);
     }
 
     // For loops over all nodes with SWIM.

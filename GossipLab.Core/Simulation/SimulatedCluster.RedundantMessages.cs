@@ -31,6 +31,10 @@ public sealed partial class SimulatedCluster
     private bool _skipsKnownPushes;
     private bool _skipsKnownGossip;
 
+    // Whether TrySkipPush would skip every push of the spreading value to a node without faults that holds it.
+    private bool SkipsAllKnownPushes => _skipsKnownPushes && Network is { IsCalm: true, HasMaxDelay: true }
+        && !_hasMovedNodes && Census.SpreadingVersion == _redundantVersion;
+
     private void ChooseWhatToSkip(EngineOptimizations switches)
     {
         _ignoresKnownPushes = switches.SkipRedundant && GossipNode.IgnoresKnownPushes(_scenario.Node);
@@ -54,9 +58,15 @@ public sealed partial class SimulatedCluster
             (_redundantValue, _redundantVersion) = (value, Census.SpreadingVersion);
         }
 
+        SkipPush(sender, to, placeInTurn);
+        return true;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void SkipPush(int sender, NodeId to, int placeInTurn)
+    {
         _uncountedPushes++;
         AddRedundant(sender, to, placeInTurn);
-        return true;
     }
 
     /// <summary>Counts gossip without queueing it, if its receiver has all its updates and will get it.</summary>

@@ -20,26 +20,28 @@ public sealed partial class SimulatedCluster
     private int FireValueTicks(FixedDelayQueue ticks, long end, int budget)
     {
         end = Math.Min(end, Math.Min(_tidyAt, _queue.FirstDueExcept(ticks)) - 1);
-        var count = 0;
-        for (long due; count < budget && (due = ticks.First.Due) <= end && due < _queue.Wheel.NextDue(due); count++)
+        var (count, skipsPushes) = (0, SkipsAllKnownPushes);
+        for (budget = ticks.CanRepeatFirst ? budget : 0; count < budget; count++)
         {
-            var node = ticks.First.Target;
+            ref var tick = ref ticks.First;
+            var (due, node) = (tick.Due, tick.Target);
             var isActive = ticks.IsTimerActive(node);
-            if (_nodes.HasChanged(node) || (isActive && _pings.Length > 0) || !ticks.TryRepeatFirst(_lastOrdinal + 1))
+            if (due > end || due >= _queue.Wheel.NextDue(due) || _nodes.HasChanged(node)
+                || (isActive && _pings.Length > 0))
             {
                 break;
             }
 
-            if (_nodes.Count >= MinNodesForTickPrefetch)
+            if (isActive && _prefetches)
             {
                 PrefetchValueTick(ticks);
             }
 
-            _lastOrdinal++;
+            ticks.RepeatFirst(ref tick, ++_lastOrdinal);
             Now = new Instant(due);
             if (isActive)
             {
-                FireValueTick(node);
+                FireValueTick(node, skipsPushes && Census.HoldsSpreadingValue(node));
             }
             else
             {
@@ -52,12 +54,12 @@ public sealed partial class SimulatedCluster
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void FireValueTick(int node)
+    private void FireValueTick(int node, bool skipsPushes)
     {
         (_causeKind, _timer) = (CauseKind.Timer, TimerKind.ValueTick);
         _counters.TimersFired++;
         var process = _nodes.ProcessOf(node);
-        var effects = new ValueTickEffects(this, node);
+        var effects = new ValueTickEffects(this, node, skipsPushes);
         process.TickValue(new Turn<ValueTickEffects>(new NodeId(node), Now, RandomOf(node), ref effects));
         if (!process.IsSpreading)
         {
@@ -65,19 +67,23 @@ public sealed partial class SimulatedCluster
         }
     }
 
-    private struct ValueTickEffects(SimulatedCluster cluster, int node) : IEffects
+    // If the node holds the value that spreads, so do its pushes. Then only their receivers need to be checked.
+    private struct ValueTickEffects(SimulatedCluster cluster, int node, bool skipsPushes) : IEffects
     {
         private int _sent;
 
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public void Send(NodeId to, in Message message)
         {
-            if (message.Kind != MessageKind.Push || !cluster.TrySkipPush(node, to, message.Value, _sent))
+            if (skipsPushes && message.Kind == MessageKind.Push && cluster.Census.HoldsSpreadingValue(to.Index)
+                && !cluster._nodes.HasChanged(to.Index))
             {
-                cluster.Transmit(node, to, message, _sent);
+                cluster.SkipPush(node, to, _sent++);
             }
-
-            _sent++;
+            else
+            {
+                cluster.Send(node, to, message, _sent++);
+            }
         }
 
         // The only timer is the next tick, which is in the queue already.

@@ -94,6 +94,9 @@ public sealed class ValueCensus
     /// </summary>
     internal bool Knows(int node, in VersionedValue value) => _holders.Knows(node, value);
 
+    /// <summary>Returns whether a node runs and holds the value that <see cref="Knows"/> recognizes.</summary>
+    internal bool HoldsSpreadingValue(int node) => _holders.KnowsTold(node);
+
     /// <summary>Changes whenever <see cref="Knows"/> begins to recognize another value; above 0.</summary>
     internal int SpreadingVersion => _holders.ToldVersion;
 

@@ -27,6 +27,9 @@ internal sealed class ValueHolders
     /// </summary>
     public bool Knows(int node, in VersionedValue value) => _knowing.Contains(node) && value == Told;
 
+    /// <inheritdoc cref="ValueCensus.HoldsSpreadingValue"/>
+    public bool KnowsTold(int node) => _knowing.Contains(node);
+
     /// <inheritdoc cref="ValueCensus.Prefetch"/>
     public void Prefetch(int node) => CacheLine.FetchElement(_holds, node);
 

@@ -99,29 +99,28 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
         return ref Last;
     }
 
-    /// <summary>Moves the first timer to its next repetition, unless that is before the last timer.</summary>
+    /// <summary>
+    /// Whether the next repetition of the first timer comes after all timers. It then holds for the following ones too.
+    /// </summary>
+    public bool CanRepeatFirst => First.Due + Interval is var due
+        && (due > Last.Due || (due == Last.Due && First.Target > Last.Target));
+
+    /// <summary>Replaces the first timer by its next repetition, at the end of the queue.</summary>
+    /// <param name="first">The value of <see cref="First"/>.</param>
     /// <param name="ordinal">The ordinal of the repetition.</param>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public bool TryRepeatFirst(uint ordinal)
+    public void RepeatFirst(ref ScheduledEvent first, uint ordinal)
     {
-        ref var timer = ref First;
-        ref var last = ref Last;
-        var due = timer.Due + Interval;
-        if (due <= last.Due && (due < last.Due || timer.Target <= last.Target))
-        {
-            return false;
-        }
-
+        ref var timer = ref first;
         if (Count < _ring.Length)
         {
-            _ring[PlaceOf(Count)] = timer;
             timer = ref _ring[PlaceOf(Count)];
+            timer = first;
         }
 
-        timer.Due = due;
+        timer.Due += Interval;
         timer.Ordinal = ordinal;
         _first = PlaceOf(1);
-        return true;
     }
 
     /// <summary>Moves periodic timers to their first repetition after a time by which all of them are due.</summary>

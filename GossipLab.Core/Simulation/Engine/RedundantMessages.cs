@@ -6,7 +6,7 @@ namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>
 /// The latest messages that have no effect except on the counters, in the order in which they were sent. A ring buffer:
-/// a new message takes the place of the oldest one if that has arrived.
+/// when it is full, a new message takes the place of the oldest one if that has arrived.
 /// </summary>
 internal sealed class RedundantMessages
 {
@@ -23,24 +23,28 @@ internal sealed class RedundantMessages
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ref Entry Add(Instant arrived, bool recycles)
     {
-        var ring = _ring;
-        ref var oldest = ref ring[_first & (ring.Length - 1)];
-        if (oldest.SentAt <= arrived && !IsEmpty)
+        ref var place = ref _ring[_end & (_ring.Length - 1)];
+        if (_end - _first == _ring.Length)
         {
-            if (oldest.Packet is { } packet && recycles)
+            if (place.SentAt > arrived)
             {
-                packet.Recycle();
+                Grow();
+                return ref _ring[_end++];
             }
 
-            oldest.Packet = null;
             _first++;
-        }
-        else if (_end - _first == ring.Length)
-        {
-            ring = Grow();
+            if (place.Packet is { } packet)
+            {
+                place.Packet = null;
+                if (recycles)
+                {
+                    packet.Recycle();
+                }
+            }
         }
 
-        return ref ring[_end++ & (ring.Length - 1)];
+        _end++;
+        return ref place;
     }
 
     /// <summary>Removes the oldest message. The caller takes over its packet.</summary>
@@ -59,7 +63,7 @@ internal sealed class RedundantMessages
         _first = _end = 0;
     }
 
-    private Entry[] Grow()
+    private void Grow()
     {
         var (ring, count) = (new Entry[2 * _ring.Length], 0);
         while (!IsEmpty)
@@ -67,8 +71,7 @@ internal sealed class RedundantMessages
             ring[count++] = RemoveFirst();
         }
 
-        (_first, _end) = (0, count);
-        return _ring = ring;
+        (_ring, _first, _end) = (ring, 0, count);
     }
 
     /// <summary>A push or a gossip message. Its time of arrival follows from these fields.</summary>
