@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
@@ -23,7 +22,8 @@ public sealed partial class NodeHost
     /// <summary>Returns the random numbers of a node; a random seed is chosen if there is none.</summary>
     internal static KeyedRandom RandomFor(string name, ulong? seed)
     {
-        var start = seed ?? BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)));
+        // A new GUID is random bytes from the operating system. RandomNumberGenerator would load OpenSSL on Linux.
+        var start = seed ?? BitConverter.ToUInt64(Guid.NewGuid().ToByteArray());
         return new KeyedRandom(
             name.Aggregate(start, (mixed, letter) => KeyedRandom.Mix(mixed ^ letter)), node: 0);
     }

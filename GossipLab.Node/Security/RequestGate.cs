@@ -23,7 +23,8 @@ public sealed class RequestGate(NodeSettings settings, RequestSigner? signer, Ti
     private const string Bearer = "Bearer ";
     private const int IdBytes = 16;
 
-    private readonly string _id = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes));
+    // Only signatures need it. On Linux, the generator loads OpenSSL, which takes 4 MB.
+    private readonly Lazy<string> _id = new(() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(IdBytes)));
     private readonly string _name = settings.NameOrDefault;
     private readonly byte[][] _tokens = [.. settings.Tokens.Select(HashOf)];
     private readonly ReplayWindow _window = new();
@@ -87,7 +88,7 @@ public sealed class RequestGate(NodeSettings settings, RequestSigner? signer, Ti
                 "this node has a secret; the request needs a signature, or a token to set the value");
         }
 
-        if (signature.Receiver is null ? !settings.AcceptsVersion1 : signature.Receiver != _id)
+        if (signature.Receiver is null ? !settings.AcceptsVersion1 : signature.Receiver != _id.Value)
         {
             return await RefuseAsync(context, RefusalReason.Receiver, signature.Receiver is null
                 ? "the signature has version 1; use --accept-version-1 during an upgrade"
@@ -155,7 +156,7 @@ public sealed class RequestGate(NodeSettings settings, RequestSigner? signer, Ti
     {
         Interlocked.Increment(ref _refused);
         context.Response.Headers.WWWAuthenticate =
-            new Challenge(_id, _name, time.GetUtcNow().ToUnixTimeMilliseconds(), reason).ToString();
+            new Challenge(_id.Value, _name, time.GetUtcNow().ToUnixTimeMilliseconds(), reason).ToString();
         await Problems.WriteAsync(context, StatusCodes.Status401Unauthorized, why);
         return false;
     }
