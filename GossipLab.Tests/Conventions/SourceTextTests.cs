@@ -34,6 +34,16 @@ public sealed partial class SourceTextTests
         Faults.AssertNone(waits);
     }
 
+    /// <summary>These styles skip every comma, so that 0,5 would be read as 5. Fields use TypedNumber.</summary>
+    [Fact]
+    public void The_dashboard_reads_no_number_with_a_style_that_skips_commas()
+    {
+        string[] styles = ["NumberStyles.AllowThousands", "NumberStyles.Number", "NumberStyles.Any"];
+
+        Faults.AssertNone(Texts.Where(path => path.StartsWith("GossipLab.Web/", StringComparison.Ordinal)
+            && styles.Any(Repository.Read(path).Contains)));
+    }
+
     [Fact]
     public void A_page_that_later_tests_use_gets_no_lasting_changes()
     {

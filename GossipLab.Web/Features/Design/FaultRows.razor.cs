@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;
@@ -70,14 +71,14 @@ public sealed partial class FaultRows
             return error;
         }
 
-        if (!FieldText.TryReadNumber(_start, out var start) || start is < 0 or > MaxSeconds)
+        if (!TypedNumber.TryRead(_start, out var start) || start is < 0 or > MaxSeconds)
         {
             return DesignText.Range(DesignText.Start, "0", "86,400");
         }
 
         var hasEnd = FaultPlan.HasEnd(_kind) && _end.Trim().Length > 0;
         decimal end = 0;
-        if (hasEnd && (!FieldText.TryReadNumber(_end, out end) || end <= start || end > MaxSeconds))
+        if (hasEnd && (!TypedNumber.TryRead(_end, out end) || end <= start || end > MaxSeconds))
         {
             return DesignText.EndBeforeStart;
         }

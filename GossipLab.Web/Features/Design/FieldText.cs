@@ -1,4 +1,3 @@
-using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
@@ -9,11 +8,6 @@ namespace GossipLab.Web.Features.Design;
 /// <summary>Reads and writes what a visitor types into the tables.</summary>
 internal static class FieldText
 {
-    /// <summary>Reads a number; a comma can separate the decimals.</summary>
-    public static bool TryReadNumber(string text, out decimal number) => decimal.TryParse(
-        text.Trim().Replace(',', '.'), NumberStyles.AllowLeadingSign | NumberStyles.AllowDecimalPoint,
-        CultureInfo.InvariantCulture, out number);
-
     /// <summary>Finds a node by its name or its number.</summary>
     public static bool TryFindNode(Scenario scenario, string text, out NodeId node)
     {

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Clusters;
+using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -110,7 +111,7 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
         Array.FindIndex(names, name => name.Contains(part, StringComparison.OrdinalIgnoreCase));
 
     private static decimal ReadLatency(string? cell) =>
-        cell is not null && FieldText.TryReadNumber(cell.Trim('"'), out var number)
+        cell is not null && TypedNumber.TryRead(cell.Trim('"'), out var number)
             ? Math.Clamp(number, 0, (decimal)LatencyOptions.Max.TotalMilliseconds / 2) : 0;
 
     private static string NameOf(string zone)

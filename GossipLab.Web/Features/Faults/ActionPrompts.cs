@@ -3,6 +3,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Faults;
 
@@ -67,12 +68,12 @@ internal static class ActionPrompts
 
     /// <summary>Reads a duration in milliseconds; returns null if the text is invalid.</summary>
     public static TimeSpan? ReadSpan(string text) =>
-        double.TryParse(text, NumberStyles.Float, Invariant, out var milliseconds) && Math.Abs(milliseconds) < 1e12
-            ? TimeSpan.FromMilliseconds(milliseconds) : null;
+        TypedNumber.TryRead(text, out var milliseconds) && Math.Abs(milliseconds) < 1e12m
+            ? TimeSpan.FromMilliseconds((double)milliseconds) : null;
 
     /// <summary>Reads a loss in percent; returns null if the text is invalid or out of range.</summary>
     public static Ratio? ReadLoss(string text) =>
-        decimal.TryParse(text, NumberStyles.Number, Invariant, out var percent) && percent is >= 0 and <= 100
+        TypedNumber.TryRead(text, out var percent) && percent is >= 0 and <= 100
             ? Ratio.FromDecimal(percent / 100) : null;
 
     private static ActionPrompt Span(string title, string label, TimeSpan least, TimeSpan most) => new()

@@ -1,7 +1,7 @@
-using System.Globalization;
 using GossipLab.Core.Values;
 using GossipLab.Node.Settings;
 using GossipLab.Web.RealClusters;
+using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Launch;
 
@@ -57,7 +57,9 @@ public sealed class LaunchDraft
 
     private static bool IsNumber(string text, out int number)
     {
-        const NumberStyles Whole = NumberStyles.Integer | NumberStyles.AllowThousands;
-        return int.TryParse(text, Whole, CultureInfo.InvariantCulture, out number);
+        var isWhole = TypedNumber.TryRead(text, out var read) && decimal.IsInteger(read)
+            && Math.Abs(read) <= int.MaxValue;
+        number = isWhole ? (int)read : 0;
+        return isWhole;
     }
 }

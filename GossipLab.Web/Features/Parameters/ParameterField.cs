@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation;
+using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Parameters;
 
@@ -44,9 +45,6 @@ public abstract record ParameterField(RunSetting<Scenario> Setting)
 /// <param name="Setting">The setting.</param>
 public sealed record NumberParameter(RunSetting<Scenario> Setting) : ParameterField(Setting)
 {
-    private const NumberStyles Style = NumberStyles.AllowDecimalPoint | NumberStyles.AllowThousands
-        | NumberStyles.AllowLeadingSign | NumberStyles.AllowLeadingWhite | NumberStyles.AllowTrailingWhite;
-
     /// <summary>Common values, offered as buttons.</summary>
     public IReadOnlyList<decimal> CommonValues => Setting.CommonValues;
 
@@ -57,8 +55,7 @@ public sealed record NumberParameter(RunSetting<Scenario> Setting) : ParameterFi
     public override string Read(Scenario scenario) => Text(Setting.GetNumber!(scenario)); // It is a number.
 
     public override Scenario? TryWrite(Scenario scenario, string text) =>
-        decimal.TryParse(text, Style, CultureInfo.InvariantCulture, out var number)
-        && number >= Setting.MinInput && number <= Setting.Max
+        TypedNumber.TryRead(text, out var number) && number >= Setting.MinInput && number <= Setting.Max
         && (!Setting.IsWhole || number == decimal.Truncate(number))
             ? Setting.WithNumber!(scenario, number) : null; // It is a number.
 
