@@ -29,6 +29,8 @@ public sealed partial class SimulatedCluster
     // All nodes that have updates to send, and some that had some until their last gossip tick.
     private NumberSet _mayHaveUpdates;
 
+    private bool SkipsAnsweredPings => _pings.Length > 0;
+
     // The ack must be the only effect of a ping, and the timeout must be over before the next probe begins.
     private void ChooseWhetherToQueuePings(EngineOptimizations switches)
     {
@@ -36,7 +38,7 @@ public sealed partial class SimulatedCluster
         var isPossible = switches.SkipAnsweredPings && _scenario.Node.MembershipKind == MembershipKind.Swim
             && membership.GossipInterval > TimeSpan.Zero && membership.ProbeTimeout < membership.ProbeInterval
             && !membership.AccusersRaiseIncarnation;
-        ResetPings(isPossible && _skipsKnownGossip ? _scenario.Nodes : 0);
+        ResetPings(isPossible && _skipsEvents ? _scenario.Nodes : 0);
         ChooseWhetherToSkipQuietTime(switches);
     }
 
@@ -58,10 +60,10 @@ public sealed partial class SimulatedCluster
     // Called after a restore: no ping is pending, and only nodes with a gossip tick can have updates.
     private void RestartPings()
     {
-        ResetPings(_pings.Length == 0 ? 0 : _nodes.Count);
+        ResetPings(SkipsAnsweredPings ? _nodes.Count : 0);
         _mayHaveUpdates = default;
         var backlogs = _nodes.Machines.SelectMany(static node => node.Backlog);
-        foreach (var waiting in _pings.Length == 0 ? [] : _queue.Waiting().Concat(backlogs))
+        foreach (var waiting in SkipsAnsweredPings ? _queue.Waiting().Concat(backlogs) : [])
         {
             if (!waiting.IsMessage && waiting.Timer.Kind == TimerKind.GossipTick)
             {
@@ -103,7 +105,7 @@ public sealed partial class SimulatedCluster
     // Called for the timeout of each ping, immediately after the ping was sent.
     private bool TrySkipTimeout(int node, TimeSpan delay)
     {
-        if (_pings.Length == 0 || !_pings[node].IsPending)
+        if (!SkipsAnsweredPings || !_pings[node].IsPending)
         {
             return false;
         }
@@ -163,7 +165,7 @@ public sealed partial class SimulatedCluster
         }
     }
 
-    // For a ping whose answer was handled at once.
+    // For a ping whose answer was handled at once. Its timeout has no effect, so its ordinal and cause do not matter.
     private void NoteSkippedTimeout(int node, NodeId target, uint sequence, Instant sentAt)
     {
         ref var sent = ref _pings[node];

@@ -85,7 +85,7 @@ public sealed partial class SimulatedCluster
         TableOf(node.Process)?.Freeze();
         node.IsUp = false;
         node.IsPaused = false;
-        node.Condition++;
+        node.Interruptions++;
         node.Life++;
         node.Waiting = 0;
         node.BusyUntil = Instant.Zero;
@@ -153,10 +153,10 @@ public sealed partial class SimulatedCluster
     {
         QueueSkippedTimeout(node.Id.Index);
         node.IsPaused = true;
-        node.Condition++;
+        node.Interruptions++;
         if (duration is { } span)
         {
-            Plan(new FollowUp(Now + span, node.Id, node.Condition, EndsProcess: false));
+            Plan(new FollowUp(Now + span, node.Id, node.Interruptions, EndsProcess: false));
         }
     }
 
@@ -207,7 +207,7 @@ public sealed partial class SimulatedCluster
     {
         Now = followUp.At;
         var node = _nodes[followUp.Node.Index];
-        if ((followUp.EndsProcess ? node.Life : node.Condition) != followUp.Token || !node.IsUp)
+        if ((followUp.EndsProcess ? node.Life : node.Interruptions) != followUp.Token || !node.IsUp)
         {
             return;
         }

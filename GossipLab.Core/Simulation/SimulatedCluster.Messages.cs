@@ -18,12 +18,12 @@ public sealed partial class SimulatedCluster
     // Counts all messages sent and all timers scheduled.
     private uint _lastOrdinal;
 
-    internal void Send(int sender, NodeId to, in Message message, int placeInTurn)
+    private void Send(int sender, NodeId to, in Message message, int placeInTurn)
     {
         var isSkipped = (uint)to.Index < (uint)_nodes.Count && message.Kind switch
         {
             MessageKind.Gossip => TrySkipGossip(sender, to, message, placeInTurn),
-            MessageKind.Ping => _pings.Length > 0 && TrySkipPing(sender, to, message, placeInTurn),
+            MessageKind.Ping => SkipsAnsweredPings && TrySkipPing(sender, to, message, placeInTurn),
             MessageKind.Push => TrySkipPush(sender, to, message.Value, placeInTurn),
             _ => false,
         };
@@ -87,7 +87,7 @@ public sealed partial class SimulatedCluster
         _latest = sent;
         if (_messageObservers.Length > 0)
         {
-            ShowSent(new Flight(flight, new NodeId(sender), to, Now, due), message);
+            NotifySent(new Flight(flight, new NodeId(sender), to, Now, due), message);
         }
 
         if (reason is { } lost)

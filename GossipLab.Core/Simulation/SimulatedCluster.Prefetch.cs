@@ -141,7 +141,7 @@ public sealed partial class SimulatedCluster
         if (stage == 0)
         {
             CacheLine.Fetch(ref _nodes.ProcessOf(node));
-            if (_pings.Length > 0)
+            if (SkipsAnsweredPings)
             {
                 CacheLine.FetchElement(_pings, node);
                 CacheLine.FetchElement(_pingedAt, node);

@@ -21,7 +21,7 @@ public sealed partial class SimulatedCluster
     private void ChooseWhetherToSkipQuietTime(EngineOptimizations switches)
     {
         var membership = _scenario.Node.Membership;
-        _skipsQuietTime = switches is { SkipQuietTime: true, SkipTimers: true } && _pings.Length > 0
+        _skipsQuietTime = switches is { SkipQuietTime: true, SkipTimers: true } && SkipsAnsweredPings
             && IsRarer(_scenario.Node.Dissemination.Interval) && IsRarer(membership.SyncInterval)
             && IsRarer(membership.ReconnectInterval);
 

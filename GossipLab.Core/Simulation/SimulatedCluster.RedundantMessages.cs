@@ -25,11 +25,15 @@ public sealed partial class SimulatedCluster
 
     // The value that all these pushes carry.
     private VersionedValue _redundantValue;
+
+    // The census's SpreadingVersion for that value; 0 for none. Versions repeat after a restore.
     private int _redundantVersion;
 
     private bool _ignoresKnownPushes;
     private bool _skipsKnownPushes;
-    private bool _skipsKnownGossip;
+
+    // Whether events without effect may be skipped, because no observer uses the numbers of events.
+    private bool _skipsEvents;
 
     // Whether TrySkipPush would skip every push of the spreading value to a node without faults that holds it.
     private bool SkipsAllKnownPushes => _skipsKnownPushes && Network is { IsCalm: true, HasMaxDelay: true }
@@ -39,7 +43,7 @@ public sealed partial class SimulatedCluster
     {
         _ignoresKnownPushes = switches.SkipRedundant && GossipNode.IgnoresKnownPushes(_scenario.Node);
         _skipsKnownPushes = _ignoresKnownPushes && _observers.Length == 0 && !switches.OverTheWire;
-        _skipsKnownGossip = switches.SkipRedundant && !switches.OverTheWire
+        _skipsEvents = switches.SkipRedundant && !switches.OverTheWire
             && _observers.All(static observer => !observer.UsesEventNumbers);
     }
 
@@ -73,8 +77,8 @@ public sealed partial class SimulatedCluster
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TrySkipGossip(int sender, NodeId to, in Message gossip, int placeInTurn)
     {
-        if (!_skipsKnownGossip || gossip.Updates.Source is not PacketUpdates packet
-            || !_tables!.HasHeard(to.Index, packet) || !WillArrive(sender, to, placeInTurn)) // They made the packet.
+        if (!_skipsEvents || gossip.Updates.Source is not PacketUpdates packet || _tables is not { } tables
+            || !tables.HasHeard(to.Index, packet) || !WillArrive(sender, to, placeInTurn))
         {
             return false;
         }

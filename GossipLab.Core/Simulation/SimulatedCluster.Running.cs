@@ -1,4 +1,6 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Engine;
 
 namespace GossipLab.Core.Simulation;
 
@@ -124,6 +126,81 @@ public sealed partial class SimulatedCluster
         return true;
     }
 
+    private void HandleNext(long due)
+    {
+        Now = new Instant(due);
+        if (due >= _tidyAt)
+        {
+            Tidy();
+        }
+
+        if (_queue.QueueOfFirst(due) is { } queue)
+        {
+            FireNext(queue);
+            return;
+        }
+
+        if (_prefetches && IsNextBatch(_queue.Wheel.Open.Place))
+        {
+            Prefetch();
+        }
+
+        var next = _queue.Wheel.First;
+        _queue.Wheel.RemoveFirst();
+        if (next.IsMessage)
+        {
+            Arrive(next);
+        }
+        else if (next.Timer.Kind != TimerKind.Suspicion || IsNeeded(next))
+        {
+            Expire(next);
+        }
+    }
+
+    private void FireNext(FixedDelayQueue queue)
+    {
+        if (_prefetches && IsNextBatch(queue.Place))
+        {
+            Prefetch(queue);
+        }
+
+        if (SkipsAnsweredPings && queue.Kind == TimerKind.ProbeTimeout)
+        {
+            var first = queue.First;
+            SettlePings(first);
+        }
+
+        var due = queue.First;
+        _queue.RemoveFirst(queue);
+        if (queue.IsTimerActive(due.Target) || _nodes.UndisturbedLifeOf(due.Target) != due.Life || !_skipsTimers)
+        {
+            Expire(due);
+            return;
+        }
+
+        // The node would do nothing except schedule a periodic timer again.
+        _counters.TimersSkipped++;
+        if (queue.IsPeriodic)
+        {
+            (due.Due, due.Ordinal) = (due.Due + queue.Interval, ++_lastOrdinal);
+            _queue.Add(queue, due);
+        }
+    }
+
+    private void Tidy()
+    {
+        // At whole seconds, so that the result does not depend on which events were queued.
+        var second = Now.Microseconds - Now.Microseconds % TidyInterval;
+        _tidyAt = second + TidyInterval;
+        _tables?.Tidy(new Instant(second));
+        DropOldUpdates();
+        ChooseWhetherToPrefetch();
+        if (_queue.Wheel.Count > _maxTimers)
+        {
+            DropStaleTimers();
+        }
+    }
+
     /// <summary>Counts or queues everything that was not queued because it changes nothing but its sender.</summary>
     private void Settle() => Settle(Now);
 
@@ -131,7 +208,7 @@ public sealed partial class SimulatedCluster
     /// <param name="now">All events due up to this time have been handled.</param>
     private void Settle(Instant now)
     {
-        if (_skipsKnownGossip)
+        if (_skipsEvents)
         {
             SettlePings(now);
             SettleRedundant(now);

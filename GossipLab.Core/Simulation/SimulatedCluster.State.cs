@@ -35,7 +35,8 @@ public sealed partial class SimulatedCluster
         SyncNodes(state.Nodes.CreateReader());
         _changedAt = Now;
         _redundant.Clear();
-        _uncountedPushes = _uncountedGossip = _uncountedGossipBytes = _redundantVersion = 0;
+        _uncountedPushes = _uncountedGossip = _uncountedGossipBytes = 0;
+        _redundantVersion = 0;
         RestartPings();
     }
 

@@ -19,7 +19,7 @@ public sealed partial class SimulatedCluster
     /// <summary>Number of waiting timers that are not in fixed-delay queues.</summary>
     internal int WheelTimerCount => _queue.Wheel.Waiting().Count(static waiting => !waiting.IsMessage);
 
-    internal void Schedule(int node, TimeSpan delay, in Timer timer)
+    private void Schedule(int node, TimeSpan delay, in Timer timer)
     {
         var queue = FindQueue(timer.Kind);
         if (timer.Kind == TimerKind.GossipTick)
@@ -115,35 +115,5 @@ public sealed partial class SimulatedCluster
             ],
             _ => [value],
         };
-    }
-
-    private void FireNext(FixedDelayQueue queue)
-    {
-        if (_prefetches && IsNextBatch(queue.Place))
-        {
-            Prefetch(queue);
-        }
-
-        if (_pings.Length > 0 && queue.Kind == TimerKind.ProbeTimeout)
-        {
-            var first = queue.First;
-            SettlePings(first);
-        }
-
-        var due = queue.First;
-        _queue.RemoveFirst(queue);
-        if (queue.IsTimerActive(due.Target) || _nodes.UndisturbedLifeOf(due.Target) != due.Life || !_skipsTimers)
-        {
-            Expire(due);
-            return;
-        }
-
-        // The node would do nothing except schedule a periodic timer again.
-        _counters.TimersSkipped++;
-        if (queue.IsPeriodic)
-        {
-            (due.Due, due.Ordinal) = (due.Due + queue.Interval, ++_lastOrdinal);
-            _queue.Add(queue, due);
-        }
     }
 }

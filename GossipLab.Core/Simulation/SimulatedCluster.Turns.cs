@@ -35,7 +35,7 @@ public sealed partial class SimulatedCluster
     // The last event of the current turn; before its first event, the event that caused the turn.
     private long _latest;
 
-    internal void Report(int node, in NodeEvent what)
+    private void Report(int node, in NodeEvent what)
     {
         if (what.Kind == NodeEventKind.ValueChanged)
         {
@@ -64,7 +64,7 @@ public sealed partial class SimulatedCluster
         _latest = ++_lastEvent;
         if (_observers.Length > 0)
         {
-            ShowReported(node, what);
+            NotifyReported(node, what);
         }
     }
 
@@ -73,7 +73,7 @@ public sealed partial class SimulatedCluster
     {
         _queues = QueuesFor(_scenario.Node);
         Array.ForEach(_queues, queue => _queueOfKind[(int)queue.Kind] = queue);
-        _valueTicks = _skipsTimers && _skipsKnownGossip ? FindQueue(TimerKind.ValueTick) : null;
+        _valueTicks = _skipsTimers && _skipsEvents ? FindQueue(TimerKind.ValueTick) : null;
 
         // More nodes cause more events per millisecond, so the slots are shorter: 16, 4 or 1 ms.
         _queue.Reset(_scenario.Nodes switch { <= 2_000 => 14, <= 20_000 => 12, _ => 10 }, _queues);
@@ -82,51 +82,6 @@ public sealed partial class SimulatedCluster
     }
 
     private KeyedRandom RandomOf(int node) => KeyedRandom.OfNode(_randomKey, node);
-
-    private void HandleNext(long due)
-    {
-        Now = new Instant(due);
-        if (due >= _tidyAt)
-        {
-            Tidy();
-        }
-
-        if (_queue.QueueOfFirst(due) is { } queue)
-        {
-            FireNext(queue);
-            return;
-        }
-
-        if (_prefetches && IsNextBatch(_queue.Wheel.Open.Place))
-        {
-            Prefetch();
-        }
-
-        var next = _queue.Wheel.First;
-        _queue.Wheel.RemoveFirst();
-        if (next.IsMessage)
-        {
-            Arrive(next);
-        }
-        else if (next.Timer.Kind != TimerKind.Suspicion || IsNeeded(next))
-        {
-            Expire(next);
-        }
-    }
-
-    private void Tidy()
-    {
-        // At whole seconds, so that the result does not depend on which events were queued.
-        var second = Now.Microseconds - Now.Microseconds % TidyInterval;
-        _tidyAt = second + TidyInterval;
-        _tables?.Tidy(new Instant(second));
-        DropOldUpdates();
-        ChooseWhetherToPrefetch();
-        if (_queue.Wheel.Count > _maxTimers)
-        {
-            DropStaleTimers();
-        }
-    }
 
     private void Expire(in ScheduledEvent due)
     {
@@ -188,7 +143,7 @@ public sealed partial class SimulatedCluster
 
     private void Fire(in ScheduledEvent due)
     {
-        if (_pings.Length > 0)
+        if (SkipsAnsweredPings)
         {
             SettlePings(due);
         }
@@ -226,7 +181,7 @@ public sealed partial class SimulatedCluster
 
     // Whether the receiver has already received all updates of the message. Gossip messages have no other effect.
     private bool HasOnlyKnownUpdates(int to, in Message message) => message.Kind == MessageKind.Gossip
-        && message.Updates.Source is PacketUpdates packet && _tables!.HasHeard(to, packet); // They made the packet.
+        && message.Updates.Source is PacketUpdates packet && _tables?.HasHeard(to, packet) == true;
 
     private void Deliver(in ScheduledEvent due)
     {
@@ -241,7 +196,7 @@ public sealed partial class SimulatedCluster
         _latest = ++_lastEvent;
         if (_messageObservers.Length > 0)
         {
-            ShowArrived(due);
+            NotifyArrived(due);
         }
 
         _cause = _latest;
@@ -258,7 +213,7 @@ public sealed partial class SimulatedCluster
             return;
         }
 
-        if (_pings.Length > 0)
+        if (SkipsAnsweredPings)
         {
             SettlePings(due);
         }
@@ -268,5 +223,57 @@ public sealed partial class SimulatedCluster
         var turn = new Turn<SimulationEffects>(new NodeId(due.Target), Now, RandomOf(due.Target), ref effects);
         _nodes.ProcessOf(due.Target).Receive(turn, new NodeId(due.Source), envelope.Message);
         Recycle(updates);
+    }
+
+    // Separate methods, so that a cluster without observers does not pay for them.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void NotifySent(in Flight way, in Message message)
+    {
+        var stamp = StampOfLatest(way.From);
+        foreach (var observer in _messageObservers)
+        {
+            observer.OnSent(stamp, way, message);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void NotifyArrived(in ScheduledEvent due)
+    {
+        var stamp = StampOfLatest(new NodeId(due.Target));
+        var way = FlightOf(due);
+        foreach (var observer in _messageObservers)
+        {
+            observer.OnArrived(stamp, way, _messages[due.Place].Message);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void NotifyReported(int node, in NodeEvent what)
+    {
+        var stamp = StampOfLatest(new NodeId(node));
+        foreach (var observer in _observers)
+        {
+            observer.OnReported(stamp, what);
+        }
+    }
+
+    private TraceStamp Stamp(NodeId node)
+    {
+        _latest = ++_lastEvent;
+        return StampOfLatest(node);
+    }
+
+    private TraceStamp StampOfLatest(NodeId node) => new(_latest, Now, node, _causeKind, _cause, _timer);
+
+    /// <summary>The effects of one turn of a simulated node; they go straight into the cluster's event queue.</summary>
+    private struct SimulationEffects(SimulatedCluster cluster, int node) : IEffects
+    {
+        private int _sent;
+
+        public void Send(NodeId to, in Message message) => cluster.Send(node, to, message, _sent++);
+
+        public readonly void After(TimeSpan delay, in Timer timer) => cluster.Schedule(node, delay, timer);
+
+        public readonly void Report(in NodeEvent what) => cluster.Report(node, what);
     }
 }

@@ -27,7 +27,7 @@ public sealed partial class SimulatedCluster
             var (due, node) = (tick.Due, tick.Target);
             var isActive = ticks.IsTimerActive(node);
             if (due > end || due >= _queue.Wheel.NextDue(due) || _nodes.HasChanged(node)
-                || (isActive && _pings.Length > 0))
+                || (isActive && SkipsAnsweredPings))
             {
                 break;
             }

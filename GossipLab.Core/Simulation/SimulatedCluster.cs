@@ -142,28 +142,6 @@ public sealed partial class SimulatedCluster
     /// <summary>The scenario with all commands that were posted. Running it again gives the same events.</summary>
     public Scenario Scenario => _scenario with { Commands = [.. _commands] };
 
-    /// <summary>
-    /// Posts a command. It is carried out one microsecond from now, before all other events of that time.
-    /// </summary>
-    /// <param name="command">The command; <see cref="ErrorOf"/> tells whether it can be carried out now.</param>
-    /// <returns>The command with its time, as added to <see cref="Scenario"/>.</returns>
-    public TimedCommand Post(ClusterCommand command)
-    {
-        ArgumentNullException.ThrowIfNull(command);
-        var at = Now + TimeSpan.FromMicroseconds(1);
-        var timed = new TimedCommand(at, command);
-        var place = _nextCommand;
-        while (place < _commands.Count && _commands[place].At <= at)
-        {
-            place++;
-        }
-
-        _commands.Insert(place, timed);
-        NotePlanned();
-        _stopAfter = Math.Min(_stopAfter, Now.Microseconds);
-        return timed;
-    }
-
     /// <summary>Returns the state of a node for an inspector.</summary>
     /// <param name="id">The node's identifier.</param>
     public NodeView View(NodeId id) => Node(id).View();
@@ -192,7 +170,7 @@ public sealed partial class SimulatedCluster
     private SimulatedNode AddNode(NodeId id)
     {
         _nodes.Resize(id.Index + 1);
-        GrowPings(_pings.Length == 0 ? 0 : Math.Max(id.Index + 1, _pings.Length));
+        GrowPings(SkipsAnsweredPings ? Math.Max(id.Index + 1, _pings.Length) : 0);
         var node = _nodes[id.Index];
         BeginLife(id, null);
         Census.Change(id, node.Process.Store);

@@ -36,7 +36,7 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
     public bool IsPaused { get; set => Note(ref field, value); }
 
     /// <summary>Counts pauses and stops, so that a planned follow-up of an earlier one can be ignored.</summary>
-    public int Condition { get; set; }
+    public int Interruptions { get; set; }
 
     /// <summary>Events that wait until a paused node is resumed, in order.</summary>
     public List<ScheduledEvent> Backlog => field ??= [];
@@ -74,7 +74,7 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
             waiting = waiting.SyncState(state);
         }
 
-        (Life, Condition) = (state.Sync(Life), state.Sync(Condition));
+        (Life, Interruptions) = (state.Sync(Life), state.Sync(Interruptions));
         (IsPaused, HasLeft, IsUp) = (state.Sync(IsPaused), state.Sync(HasLeft), state.Sync(IsUp));
     }
 

@@ -63,5 +63,5 @@ public sealed class CompareJourneys(BrowserFixture browser)
     }
 
     private static Task ReadyAsync(Visit visit) =>
-        Expect(visit.Find("shared-tape")).ToHaveAttributeAsync("data-ready", "true");
+        Expect(visit.Find("shared-timeline")).ToHaveAttributeAsync("data-ready", "true");
 }

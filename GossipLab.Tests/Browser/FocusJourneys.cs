@@ -141,7 +141,7 @@ public sealed class FocusJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync(Hello);
 
-        await visit.Find("tape-fork").FocusAsync();
+        await visit.Find("timeline-fork").FocusAsync();
         await visit.Page.Keyboard.PressAsync("Shift+Tab");
         await visit.Page.Keyboard.PressAsync("Tab");
         await Expect(visit.Page.Locator(".tooltip")).ToContainTextAsync("Create a branch here");

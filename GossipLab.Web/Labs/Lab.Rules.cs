@@ -1,4 +1,3 @@
-using GossipLab.Core.Primitives;
 using GossipLab.Web.Expressions;
 
 namespace GossipLab.Web.Labs;
@@ -33,9 +32,6 @@ public sealed partial class Lab
 
         return error;
     });
-
-    /// <summary>Plays at the given pace up to a moment, and pauses there.</summary>
-    public ValueTask PlayToAsync(Instant end, Pace pace) => DoAsync(() => _player.PlayTo(end, pace));
 
     private static bool Holds(Evaluator evaluator, Expression condition, RunObservations run)
     {

@@ -8,6 +8,9 @@ namespace GossipLab.Web.Labs;
 /// <content>Travel in time, and the branches of the run.</content>
 public sealed partial class Lab
 {
+    /// <summary>Plays at the given pace up to a moment, and pauses there.</summary>
+    public ValueTask PlayToAsync(Instant end, Pace pace) => DoAsync(() => _player.PlayTo(end, pace));
+
     /// <summary>Goes one step back and pauses; the inverse of a step forward.</summary>
     public ValueTask StepBackAsync(StepKind kind) =>
         GoAsync(() => _player.StepBack(kind, _views.Selected ?? new NodeId(0)));

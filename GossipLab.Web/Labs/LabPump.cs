@@ -3,7 +3,7 @@ using System.Threading.Channels;
 namespace GossipLab.Web.Labs;
 
 /// <summary>
-/// The only thread of a lab that touches its run. It executes requests from a bounded queue and, between them, advances
+/// The only loop of a lab that touches its run. It executes requests from a bounded queue and, between them, advances
 /// the run as often as the server's drawing rate allows. This is one of the three top-level loops that may catch any
 /// exception; the lab then reports that it is closed.
 /// </summary>

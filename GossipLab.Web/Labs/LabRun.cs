@@ -180,14 +180,14 @@ public sealed class LabRun : IStageSource
     {
         if (!History.CanExtendBranch)
         {
-            Part(CommandText.Of(command));
+            ForkNow(CommandText.Of(command));
         }
 
         return History.Post(command, "").At;
     }
 
     /// <summary>Creates a branch at the present moment.</summary>
-    public void Fork() => Part("fork");
+    public void Fork() => ForkNow("fork");
 
     /// <summary>Creates a branch at the present moment with other future commands.</summary>
     public void Fork(string what, IReadOnlyList<TimedCommand> commands) =>
@@ -245,7 +245,7 @@ public sealed class LabRun : IStageSource
         }
     }
 
-    private void Part(string what) => Timelines.Fork(
+    private void ForkNow(string what) => Timelines.Fork(
         History.Fork(NameOf(what, FormattableString.Invariant($" at {Cluster.Now.Seconds:0.###} s"))),
         Cluster.EventCount);
 

@@ -106,7 +106,7 @@ internal static class CompareTestIds
     public const string DuoPlay = "duo-play";
     public const string DuoTrack = "duo-track";
     public const string DuoSpeedPrefix = "duo-speed-";
-    public const string SharedTimeline = "shared-tape";
+    public const string SharedTimeline = "shared-timeline";
     public const string Divergence = "divergence";
     public const string DivergenceGo = "divergence-go";
     public const string Outcomes = "outcomes";

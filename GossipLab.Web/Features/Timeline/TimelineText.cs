@@ -47,13 +47,13 @@ internal static class TimelineText
 /// <summary>The test ids of the timeline and its branches.</summary>
 internal static class TimelineTestIds
 {
-    public const string Timeline = "tape";
-    public const string Track = "tape-track";
-    public const string Start = "tape-start";
-    public const string Live = "tape-live";
-    public const string Fork = "tape-fork";
-    public const string Cancel = "tape-cancel";
-    public const string PinPrefix = "tape-pin-";
+    public const string Timeline = "timeline";
+    public const string Track = "timeline-track";
+    public const string Start = "timeline-start";
+    public const string Live = "timeline-live";
+    public const string Fork = "timeline-fork";
+    public const string Cancel = "timeline-cancel";
+    public const string PinPrefix = "timeline-pin-";
     public const string Branches = "lanes";
     public const string BranchPrefix = "lane-";
     public const string BranchRename = "lane-rename";
