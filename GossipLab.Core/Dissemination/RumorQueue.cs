@@ -247,7 +247,7 @@ public sealed class RumorQueue
             return null;
         }
 
-        // A checkpoint must not refer to a shared store: it would keep the memory of the whole cluster alive.
+        // Only an own store is part of the state. A shared one would keep the memory of the whole cluster alive.
         updates ??= state.Sync(queue?._updates, static own => own.ForCopy())!; // A queue has a store.
         queue ??= new RumorQueue(updates);
         (queue.FinishedCount, queue._lastOrder) = (state.Sync(queue.FinishedCount), state.Sync(queue._lastOrder));

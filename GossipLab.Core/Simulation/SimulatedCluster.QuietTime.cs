@@ -28,7 +28,7 @@ public sealed partial class SimulatedCluster
         bool IsRarer(TimeSpan interval) => interval == TimeSpan.Zero || interval > membership.ProbeInterval;
     }
 
-    // Ends one round trip before the run stops, so that no skipped ping or answer can still be on its way then.
+    // Ends so early that no message of this time is still on its way when the run stops: their numbers are too low.
     private void RunThroughQuietTime()
     {
         var (interval, timeout) = (_scenario.Node.Membership.ProbeInterval, _scenario.Node.Membership.ProbeTimeout);
@@ -42,7 +42,7 @@ public sealed partial class SimulatedCluster
             HandleUntil(at);
             if (at.Microseconds < _stopAfter && IsQuiet(ticks))
             {
-                SkipProbes(ticks, new Instant(_stopAfter) - 2 * Network.MaxDelay);
+                SkipProbes(ticks, new Instant(_stopAfter) - 3 * Network.MaxDelay);
                 return;
             }
 

@@ -69,6 +69,17 @@ public sealed class AnsweredPingTests
         }, [10.3, 12]);
     }
 
+    // It takes three times the latency.
+    [Fact]
+    public void A_push_pull_request_that_is_on_its_way_after_quiet_time_has_its_usual_number()
+    {
+        var latency = new LatencyOptions { Base = TimeSpan.FromMilliseconds(100), Spread = TimeSpan.Zero };
+        var network = new NetworkOptions { Latency = latency };
+        var scenario = new Scenario { Nodes = 30, Node = GossipNodeOptions.Swim, Network = network };
+
+        AssertSame(scenario, [.. Enumerable.Range(1, 60).Select(stop => 5.13 * stop)]);
+    }
+
     [Fact]
     public void Only_the_last_probes_of_a_quiet_minute_pass_the_event_queue()
     {
