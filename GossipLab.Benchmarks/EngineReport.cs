@@ -34,29 +34,24 @@ internal sealed class EngineReport
 
         ## Limiting factors
 
-        The "memory" lines show the cost of reading one cache line (64 bytes) from 200 MB, a third more than 10,000
-        nodes under churn use: with dependent reads, and with parallel reads as for prefetching. On a shared machine
-        these costs differ by half from hour to hour, and so does the cost of everything that does not fit into the
-        caches: compare only lines of the same run.
+        The "memory" lines show the cost of reading one cache line (64 bytes) from 200 MB: with dependent reads, and
+        with parallel reads as for prefetching. On a shared machine these costs differ by half from hour to hour, and so
+        does the cost of everything that does not fit into the caches: compare only lines of the same run.
 
         * Push with 100,000 and 1,000,000 nodes: the part that does not depend on memory is the time per event with
-          1,000 nodes. The rest is memory access: a tick reads about five cache lines (the timer, the location of its
-          node, three of the node). Nodes are visited in random order, so each line is a cache miss, although several
-          are loaded in parallel; "no prefetch" shows the cost of loading them one after another. The machine is shared:
-          four runs on two days took 70 to 110 ns per event with 10,000 nodes, 96 to 148 with 100,000 and 140 to
-          178 with 1,000,000.
+          1,000 nodes. The nodes lie in memory in the order of their ticks. Finding a node by its number, and the
+          receiver of a push that tells something new, are cache misses; several are loaded in parallel. "no prefetch"
+          shows the cost without both optimizations.
         * Churn with 10,000 nodes: a packet carries 7.9 updates, because each node sends each update twenty times. Six
           of ten packets contain nothing new for their receiver and are only counted. The other events read the queues,
-          suspicions and timers of a node. These take 140 MB, several times the size of the processor's caches, so half
+          suspicions and timers of a node. These take 75 MB, several times the size of the processor's caches, so half
           of the cost of an event is waiting for memory: with 1,000 nodes and the same number of deaths it costs half.
-          The same simulated seconds ran at 2.9 to 5.7 times real time within half an hour, depending on other load.
         * Partition with 1,000 nodes: each half learns of 500 deaths, each from up to 500 senders.
         * Settings search (150 nodes, 2 % loss, 3 overloaded): a run of 173 simulated seconds fires 81,000 timers
           and sends 199,000 messages. 105,000 of these are gossip that tells nothing new, and 30,000 belong to pings
           that are answered in time; neither are queued. What remains are 46,000 ticks that send gossip (a quarter
           of the time), 26,000 probes (an eighth) and 52,000 messages with updates to read or to return (a third).
-          No method takes more than 7 % of the time. With overloaded members, there are nearly always updates to
-          spread.
+          With overloaded members, there are nearly always updates to spread.
         """;
 
     public List<Figure> Figures { get; } = [];

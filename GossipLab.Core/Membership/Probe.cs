@@ -23,7 +23,6 @@ internal struct Probe
     private IndirectPart? _indirect;
     private uint _host;
     private ushort _port;
-    private LocalHealth _health;
 
     public ProbePhase Phase { get; private set; }
 
@@ -41,6 +40,9 @@ internal struct Probe
     /// <summary>Whether the protocol version of the subject has pings over a stream.</summary>
     public bool CanUseStream { get; private set; }
 
+    /// <summary>Local health of the node when the probe started.</summary>
+    public LocalHealth Health { get; private set; }
+
     public uint Sequence { get; private set; }
 
     public Instant Began { get; private set; }
@@ -56,18 +58,11 @@ internal struct Probe
 
     private readonly IndirectPart? Indirect => Phase == ProbePhase.Indirect ? _indirect : null;
 
-    /// <summary>Returns the time until the direct ping times out.</summary>
-    public readonly TimeSpan Timeout(MembershipOptions options) =>
-        options.ScaleTimeoutWithHealth ? _health.Scale(options.ProbeTimeout) : options.ProbeTimeout;
-
-    /// <summary>Returns the maximum duration of the whole probe.</summary>
-    public readonly TimeSpan Span(MembershipOptions options) => _health.Scale(options.ProbeInterval);
-
     public void Begin(in Member subject, uint sequence, Instant now, LocalHealth health)
     {
         (Phase, Subject, Incarnation) = (ProbePhase.Direct, subject.Id, subject.Incarnation);
         (_host, _port, CanUseStream) = (subject.Address.Host, subject.Address.Port, subject.Versions.AnswersStreamPing);
-        (Sequence, Began, _health, HasStreamAnswer) = (sequence, now, health, false);
+        (Sequence, Began, Health, HasStreamAnswer) = (sequence, now, health, false);
     }
 
     public void StartIndirect()

@@ -5,7 +5,7 @@ using GossipLab.Core.Protocol;
 namespace GossipLab.Core.Membership;
 
 /// <content>
-/// Sending of membership updates: piggybacked on every ping, ack and ping request, and in separate packets at gossip
+/// Sending of membership updates: piggybacked on pings, acks, nacks and ping requests, and in separate packets at gossip
 /// ticks.
 /// </content>
 public sealed partial class SwimMembership

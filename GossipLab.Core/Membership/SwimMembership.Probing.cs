@@ -26,6 +26,13 @@ public sealed partial class SwimMembership
         && (!_probe.IsRunning || (_probe.Phase == ProbePhase.Direct && !_order.HasPendingTick
             && _probe.Began > since && _probe.Began + _options.ProbeInterval == _nextProbe));
 
+    // Time until the direct ping of the running probe times out.
+    private TimeSpan DirectTimeout =>
+        _options.ScaleTimeoutWithHealth ? _probe.Health.Scale(_options.ProbeTimeout) : _options.ProbeTimeout;
+
+    // Maximum duration of the whole running probe.
+    private TimeSpan ProbeDuration => _probe.Health.Scale(_options.ProbeInterval);
+
     private void TickProbe<TEffects>(in Turn<TEffects> turn)
         where TEffects : struct, IEffects
     {
@@ -83,7 +90,7 @@ public sealed partial class SwimMembership
             SendWithUpdates(turn, member.Id, Message.Ping(member.Id, _sequence));
         }
 
-        turn.After(_probe.Timeout(_options), new Timer(TimerKind.ProbeTimeout, _sequence, member.Id));
+        turn.After(DirectTimeout, new Timer(TimerKind.ProbeTimeout, _sequence, member.Id));
     }
 
     private void StartIndirectProbe<TEffects>(in Turn<TEffects> turn, uint sequence)
@@ -110,8 +117,7 @@ public sealed partial class SwimMembership
             turn.Send(subject, Message.StreamPing(subject, sequence));
         }
 
-        turn.After(
-            _probe.Span(_options) - _probe.Timeout(_options), new Timer(TimerKind.ProbeDeadline, sequence, subject));
+        turn.After(ProbeDuration - DirectTimeout, new Timer(TimerKind.ProbeDeadline, sequence, subject));
     }
 
     private void AskHelpers<TEffects>(in Turn<TEffects> turn, NodeId subject)

@@ -4,7 +4,7 @@ using GossipLab.Core.Simulation.Engine;
 
 namespace GossipLab.Core.Simulation;
 
-/// <content>The main loop: events and commands in the order of time.</content>
+/// <content>The main loop: takes events and commands in the order of time, and queues new timers.</content>
 public sealed partial class SimulatedCluster
 {
     // No event after this time is handled, in microseconds. Events can lower it.
@@ -184,6 +184,41 @@ public sealed partial class SimulatedCluster
         {
             (due.Due, due.Ordinal) = (due.Due + queue.Interval, ++_lastOrdinal);
             _queue.Add(queue, due);
+        }
+    }
+
+    private void Schedule(int node, TimeSpan delay, in Timer timer)
+    {
+        var queue = FindQueue(timer.Kind);
+        if (timer.Kind == TimerKind.GossipTick)
+        {
+            _mayHaveUpdates.Add(node);
+        }
+        else if (timer.Kind == TimerKind.ProbeTimeout)
+        {
+            queue?.SetTimerActive(node, isActive: true);
+            if (TrySkipTimeout(node, delay))
+            {
+                return;
+            }
+        }
+
+        var due = new ScheduledEvent((Now + delay).Microseconds, node, ++_lastOrdinal, timer)
+        {
+            Cause = _latest,
+            Life = _nodes.LifeOf(node),
+        };
+        if (queue is not null && _isFounding)
+        {
+            queue.AddLast().Assign(due);
+        }
+        else if (queue is not null && queue.Delay == delay)
+        {
+            _queue.Add(queue, due);
+        }
+        else
+        {
+            _queue.Add(due);
         }
     }
 

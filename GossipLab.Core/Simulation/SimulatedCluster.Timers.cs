@@ -19,41 +19,6 @@ public sealed partial class SimulatedCluster
     /// <summary>Number of waiting timers that are not in fixed-delay queues.</summary>
     internal int WheelTimerCount => _queue.Wheel.Waiting().Count(static waiting => !waiting.IsMessage);
 
-    private void Schedule(int node, TimeSpan delay, in Timer timer)
-    {
-        var queue = FindQueue(timer.Kind);
-        if (timer.Kind == TimerKind.GossipTick)
-        {
-            _mayHaveUpdates.Add(node);
-        }
-        else if (timer.Kind == TimerKind.ProbeTimeout)
-        {
-            queue?.SetTimerActive(node, isActive: true);
-            if (TrySkipTimeout(node, delay))
-            {
-                return;
-            }
-        }
-
-        var due = new ScheduledEvent((Now + delay).Microseconds, node, ++_lastOrdinal, timer)
-        {
-            Cause = _latest,
-            Life = _nodes.LifeOf(node),
-        };
-        if (queue is not null && _isFounding)
-        {
-            queue.AddLast().Assign(due);
-        }
-        else if (queue is not null && queue.Delay == delay)
-        {
-            _queue.Add(queue, due);
-        }
-        else
-        {
-            _queue.Add(due);
-        }
-    }
-
     private FixedDelayQueue? FindQueue(TimerKind kind) => _queueOfKind[(int)kind];
 
     // Without a value to send or request, the tick of a node only requests the next tick.
