@@ -26,6 +26,9 @@ public sealed partial class SimulatedCluster
     private Instant[] _pingedAt;
     private int[] _pingedBy;
 
+    // Only used while all pings are settled: the senders of those that are on their way, by time.
+    private readonly PriorityQueue<int, long> _openPings = new();
+
     // All nodes that have updates to send, and some that had some until their last gossip tick.
     private NumberSet _mayHaveUpdates;
 
@@ -142,6 +145,19 @@ public sealed partial class SimulatedCluster
     private void SettlePings(Instant now)
     {
         for (var node = 0; node < _pings.Length; node++)
+        {
+            if (_pings[node] is { IsPending: true, AnsweredAt: var answered } && answered > now)
+            {
+                _openPings.Enqueue(node, _pings[node].SentAt.Microseconds);
+            }
+            else
+            {
+                SettlePing(node, now);
+            }
+        }
+
+        // In any other order, inserting their timeouts would take quadratic time.
+        while (_openPings.TryDequeue(out var node, out _))
         {
             SettlePing(node, now);
         }
