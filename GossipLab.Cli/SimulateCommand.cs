@@ -107,12 +107,13 @@ internal static class SimulateCommand
 
     private static Scenario Find(string name)
     {
-        if (ScenarioLibrary.Find(name) is { } entry)
+        var isFileName = name.Contains('.', StringComparison.Ordinal);
+        if (!isFileName && ScenarioLibrary.Find(name) is { } entry)
         {
             return entry.Scenario;
         }
 
-        if (!File.Exists(name) && !name.Contains('.', StringComparison.Ordinal))
+        if (!isFileName && !File.Exists(name))
         {
             var names = string.Join(", ", ScenarioLibrary.All.Select(known => known.Name));
             throw new FormatException($"{name}: no such file or run; the library contains {names}");

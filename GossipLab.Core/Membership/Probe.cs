@@ -23,6 +23,7 @@ internal struct Probe
     private IndirectPart? _indirect;
     private uint _host;
     private ushort _port;
+    private LocalHealth _health;
 
     public ProbePhase Phase { get; private set; }
 
@@ -41,7 +42,7 @@ internal struct Probe
     public bool CanUseStream { get; private set; }
 
     /// <summary>Local health of the node when the probe started.</summary>
-    public LocalHealth Health { get; private set; }
+    public readonly LocalHealth Health => _health;
 
     public uint Sequence { get; private set; }
 
@@ -62,7 +63,7 @@ internal struct Probe
     {
         (Phase, Subject, Incarnation) = (ProbePhase.Direct, subject.Id, subject.Incarnation);
         (_host, _port, CanUseStream) = (subject.Address.Host, subject.Address.Port, subject.Versions.AnswersStreamPing);
-        (Sequence, Began, Health, HasStreamAnswer) = (sequence, now, health, false);
+        (Sequence, Began, _health, HasStreamAnswer) = (sequence, now, health, false);
     }
 
     public void StartIndirect()

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics.X86;
 
 namespace GossipLab.Core.Primitives;
@@ -33,21 +32,6 @@ internal static unsafe class CacheLine
         {
             // The elements follow the pointer to the type and the length.
             Sse.Prefetch0((byte*)Unsafe.As<T[], nint>(ref array) + 2 * sizeof(nint) + (nint)index * Unsafe.SizeOf<T>());
-        }
-    }
-
-    /// <summary>Prefetches all cache lines of a span.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static void FetchAll<T>(ReadOnlySpan<T> values)
-    {
-        if (Sse.IsSupported && !values.IsEmpty)
-        {
-            var from = (byte*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(values));
-            var to = from + values.Length * Unsafe.SizeOf<T>();
-            for (from -= (nint)from & (Bytes - 1); from < to; from += Bytes)
-            {
-                Sse.Prefetch0(from);
-            }
         }
     }
 

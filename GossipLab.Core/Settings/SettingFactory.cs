@@ -71,13 +71,23 @@ internal static class SettingFactory<TOptions>
     /// <summary>Creates a setting with a member of an enumeration.</summary>
     public static RunSetting<TOptions> Choice<TEnum>(
         string name, Func<TOptions, TEnum> get, Func<TOptions, TEnum, TOptions> with,
-        params IReadOnlyList<(TEnum Value, string Label)> choices)
-        where TEnum : struct, Enum => new(name)
+        params (TEnum Value, string Label)[] choices)
+        where TEnum : struct, Enum
+    {
+        // With LINQ, each start of the command line would compile ten methods for each enumeration.
+        var list = new SettingChoice[choices.Length];
+        for (var index = 0; index < list.Length; index++)
         {
-            Choices = [.. choices.Select(choice => new SettingChoice(choice.Value, choice.Label))],
+            list[index] = new SettingChoice(choices[index].Value, choices[index].Label);
+        }
+
+        return new(name)
+        {
+            Choices = list,
             Get = options => get(options),
             With = (options, value) => with(options, (TEnum)value),
         };
+    }
 }
 
 /// <summary>Converts durations to the numbers of settings and back.</summary>

@@ -29,7 +29,8 @@ public static class ScenarioJson
 
     private static readonly Scenario Defaults = new();
 
-    private static readonly JsonWriterOptions Indented = new()
+    // Not a field, so that reading does not create the encoder.
+    private static JsonWriterOptions Indented => new()
     {
         Indented = true,
         NewLine = "\n",

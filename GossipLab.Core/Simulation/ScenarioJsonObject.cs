@@ -94,16 +94,22 @@ internal sealed class ScenarioJsonObject
     /// <param name="read">Reads one item; null if it is invalid.</param>
     /// <param name="expected">Description of a valid item, for error messages.</param>
     public IReadOnlyList<T> Values<T>(string name, Func<JsonElement, T?> read, string expected)
-        where T : struct => Items(name).Select(one =>
+        where T : struct
+    {
+        var items = Items(name).ToList();
+        var values = new T[items.Count];
+        for (var index = 0; index < values.Length; index++)
         {
-            var value = read(one.Item);
+            var value = read(items[index].Item);
+            values[index] = value.GetValueOrDefault();
             if (value is null)
             {
-                AddErrorAt(one.Path, $"{ScenarioJsonScalar.Quote(one.Item)} is not {expected}");
+                AddErrorAt(items[index].Path, $"{ScenarioJsonScalar.Quote(items[index].Item)} is not {expected}");
             }
+        }
 
-            return value.GetValueOrDefault();
-        }).ToArray();
+        return values;
+    }
 
     /// <summary>Reads a time in milliseconds.</summary>
     public Instant Moment(string name) =>

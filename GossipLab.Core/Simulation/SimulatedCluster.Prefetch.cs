@@ -65,7 +65,7 @@ public sealed partial class SimulatedCluster
     {
         if (next.IsMessage && stage == 0)
         {
-            CacheLine.FetchAll(_messages.Places.Slice(next.Place, 1));
+            _messages.Prefetch(next.Place);
         }
         else if (next.IsMessage && _messages[next.Place].Message.Updates.Source is { } updates)
         {

@@ -31,6 +31,14 @@ internal sealed class MessageStore
         return place;
     }
 
+    /// <summary>Prefetches a message. It ends where the next one begins.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Prefetch(int place)
+    {
+        CacheLine.FetchElement(_envelopes, place);
+        CacheLine.FetchElement(_envelopes, place + 1);
+    }
+
     public void Free(int place)
     {
         _envelopes[place] = default;
