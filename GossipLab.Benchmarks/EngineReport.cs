@@ -62,8 +62,8 @@ internal sealed class EngineReport
     public static void Begin()
     {
         Console.WriteLine($"{Machine}, medians after a warm-up");
-        Console.WriteLine($"{"workload",-28}{"nodes",10}{"events",13}{"skipped",12}{"ns/event",10}{"x real time",13}"
-            + $"{"B/event",9}{"B/node",9}  note");
+        Console.WriteLine($"{"workload",-28}{"nodes",10}{"events",13}{"skipped",12}{"ns/event",12}{"x real time",13}"
+            + $"{"B/event",11}{"B/node",9}  note");
     }
 
     public void Add(Figure figure)
@@ -71,7 +71,7 @@ internal sealed class EngineReport
         Figures.Add(figure);
         Console.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"{figure.Workload,-28}{figure.Nodes,10:N0}{figure.Events,13:N0}{figure.SkippedTimers,12:N0}"
-            + $"{figure.NanosecondsPerEvent,10:0.0}{figure.TimesRealTime,13:0.0}{figure.BytesPerEvent,9:0.0}"
+            + $"{figure.NanosecondsPerEvent,12:0.0}{figure.TimesRealTime,13:0.0}{figure.BytesPerEvent,11:0.0}"
             + $"{figure.BytesPerNode,9:0}  {figure.Note}"));
     }
 
