@@ -5,8 +5,8 @@ using GossipLab.Core.Protocol;
 namespace GossipLab.Core.Membership;
 
 /// <content>
-/// Sending of membership updates: piggybacked on pings, acks, nacks and ping requests, and in separate packets at gossip
-/// ticks.
+/// Sending of membership updates: piggybacked on pings, acks, nacks and ping requests, and in separate packets at
+/// gossip ticks.
 /// </content>
 public sealed partial class SwimMembership
 {

@@ -97,7 +97,7 @@ internal sealed class ScenarioJsonObject
         where T : struct
     {
         var items = Items(name).ToList();
-        var values = new T[items.Count];
+        var values = items.Count == 0 ? [] : new T[items.Count]; // All empty lists are one, and so equal.
         for (var index = 0; index < values.Length; index++)
         {
             var value = read(items[index].Item);

@@ -13,6 +13,7 @@ internal sealed class HostRig : IAsyncDisposable
 {
     private readonly List<(NodeHost Host, ITransport Transport)> _all = [];
     private readonly SemaphoreSlim _heard = new(0);
+    private volatile Task _delivery = Task.CompletedTask;
 
     public LoopbackNetwork Network { get; } = new();
 
@@ -51,6 +52,7 @@ internal sealed class HostRig : IAsyncDisposable
         {
             try
             {
+                await _delivery;
                 await (await made.Task).ReceiveAsync(bytes);
             }
             catch (OperationCanceledException)
@@ -68,6 +70,21 @@ internal sealed class HostRig : IAsyncDisposable
 
     /// <summary>Starts a number of nodes, the first one first.</summary>
     public NodeHost[] Start(int nodes) => [.. Enumerable.Range(0, nodes).Select(index => Start(Options(index)))];
+
+    /// <summary>Delays all messages until an action has ended, so that no node hears of it before.</summary>
+    public async Task<T> WithoutDeliveryAsync<T>(Func<Task<T>> action)
+    {
+        var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _delivery = ended.Task;
+        try
+        {
+            return await action();
+        }
+        finally
+        {
+            ended.SetResult();
+        }
+    }
 
     /// <summary>Stops a node as in a crash.</summary>
     public async Task CrashAsync(NodeHost host)

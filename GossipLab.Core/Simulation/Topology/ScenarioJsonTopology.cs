@@ -78,8 +78,8 @@ internal static class ScenarioJsonTopology
     }
 
     /// <summary>Reads the list of contacts.</summary>
-    public static IReadOnlyList<JoinContact> ReadContacts(ScenarioJsonObject root) => Array.ConvertAll(
-        [.. Tuples(root, "contacts", 2)], pair => new JoinContact(new NodeId(pair[0]), new NodeId(pair[1])));
+    public static IReadOnlyList<JoinContact> ReadContacts(ScenarioJsonObject root) =>
+        Tuples(root, "contacts", 2).Select(pair => new JoinContact(new NodeId(pair[0]), new NodeId(pair[1]))).ToArray();
 
     /// <summary>Reads the positions of nodes and zones.</summary>
     public static DrawnLayout ReadLayout(ScenarioJsonObject? json)

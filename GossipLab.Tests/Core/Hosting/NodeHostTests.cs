@@ -103,8 +103,10 @@ public sealed class NodeHostTests : IAsyncDisposable
             await _rig.UntilAsync(hosts, host.Name, MemberState.Alive);
         }
 
-        var tie = await TieAsync(hosts[1], hosts[2]);
+        var sets = await _rig.WithoutDeliveryAsync(
+            () => Task.WhenAll(hosts[1].SetAsync(100, cancel: Cancel), hosts[2].SetAsync(200, cancel: Cancel)));
 
+        var tie = Assert.Single(sets.Select(set => set.Value.Generation).Distinct());
         await _rig.UntilAsync(() => Task.FromResult(hosts.All(host => host.Value?.Generation == tie)
             && hosts.Select(host => host.Value?.Value).Distinct().Count() == values));
         if (values == 1)
@@ -173,21 +175,6 @@ public sealed class NodeHostTests : IAsyncDisposable
         Assert.InRange((await Task.WhenAll(taken)).Count(error => error is null), 90, 110);
         Assert.InRange(host.Counters.Overflows, 90, 110);
         Assert.Equal(SetResult.Set, (await set).Result);
-    }
-
-    // If one write saw the other, there is no tie, and both nodes write again.
-    private async Task<long> TieAsync(NodeHost one, NodeHost other)
-    {
-        while (true)
-        {
-            var sets = await Task.WhenAll(one.SetAsync(100, cancel: Cancel), other.SetAsync(200, cancel: Cancel));
-            if (sets[0].Value.Generation == sets[1].Value.Generation)
-            {
-                return sets[0].Value.Generation;
-            }
-
-            await _rig.UntilAsync(() => Task.FromResult(one.Value == other.Value));
-        }
     }
 
     private static byte[] Letter(string from, string to)
