@@ -28,6 +28,7 @@ internal sealed class HostRig : IAsyncDisposable
             ProbeInterval = TimeSpan.FromMilliseconds(100),
             ProbeTimeout = TimeSpan.FromMilliseconds(40),
             GossipInterval = TimeSpan.FromMilliseconds(20),
+            SyncInterval = TimeSpan.FromMilliseconds(500), // Gossip about a join can miss a member.
             KeepIncarnation = true, // As in real nodes.
         },
     };
