@@ -38,10 +38,8 @@ public sealed partial class SourceTextTests
     [Fact]
     public void The_dashboard_reads_no_number_with_a_style_that_skips_commas()
     {
-        string[] styles = ["NumberStyles.AllowThousands", "NumberStyles.Number", "NumberStyles.Any"];
-
         Faults.AssertNone(Texts.Where(path => path.StartsWith("GossipLab.Web/", StringComparison.Ordinal)
-            && styles.Any(Repository.Read(path).Contains)));
+            && SkipsCommas().IsMatch(Repository.Read(path))));
     }
 
     [Fact]
@@ -125,6 +123,11 @@ public sealed partial class SourceTextTests
 
     [GeneratedRegex(@"(nuget|npmjs|pypi)\.(org|com|io)\b|(?<![\w.])/(home|root|Users)/\w+")]
     private static partial Regex PlacesOfOneMachine();
+
+    // The default style of these types also skips commas.
+    [GeneratedRegex(@"NumberStyles\.(AllowThousands|Number|Any)\b"
+        + @"|\b(double|decimal|float)\.(Try)?Parse\((?![^;]*NumberStyles)")]
+    private static partial Regex SkipsCommas();
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b")]
     private static partial Regex Postponements();

@@ -43,6 +43,14 @@ public sealed class MemberListTests
     }
 
     [Fact]
+    public void A_comma_in_a_latency_separates_decimals_even_before_three_digits()
+    {
+        var list = MemberList.Read("name;zone;latency_ms\na;Paris;12,345");
+
+        Assert.Equal([new MemberZone("Paris", 1, 12.345m)], list.Zones);
+    }
+
+    [Fact]
     public void Latencies_of_a_table_become_links()
     {
         var list = MemberList.Read("name,zone,latency_ms\na,Frankfurt,0\nc,Virginia,45\nb,Frankfurt,0\nd,Tokyo,110");

@@ -10,7 +10,7 @@ public sealed partial class SharedTimeline
     private static string Whole(Instant at) => at.Milliseconds.ToString("0", CultureInfo.InvariantCulture);
 
     private Task ScrubAsync(ChangeEventArgs change) =>
-        double.TryParse(change.Value?.ToString(), CultureInfo.InvariantCulture, out var milliseconds)
+        double.TryParse(change.Value?.ToString(), NumberStyles.Float, CultureInfo.InvariantCulture, out var milliseconds)
             ? Labs.GoAsync(Instant.FromMilliseconds(milliseconds)) : Task.CompletedTask;
 
     private string Mark(Instant at) => string.Create(CultureInfo.InvariantCulture,

@@ -110,8 +110,9 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
     private static int FindColumn(string[] names, string part) =>
         Array.FindIndex(names, name => name.Contains(part, StringComparison.OrdinalIgnoreCase));
 
+    // Measured latencies often have three decimals, so a comma never separates thousands here.
     private static decimal ReadLatency(string? cell) =>
-        cell is not null && TypedNumber.TryRead(cell.Trim('"'), out var number)
+        cell is not null && TypedNumber.TryRead(cell.Trim('"').Replace(',', '.'), out var number)
             ? Math.Clamp(number, 0, (decimal)LatencyOptions.Max.TotalMilliseconds / 2) : 0;
 
     private static string NameOf(string zone)

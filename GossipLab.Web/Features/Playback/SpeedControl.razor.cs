@@ -21,7 +21,7 @@ public sealed partial class SpeedControl
 
     private async Task MoveAsync(ChangeEventArgs moved)
     {
-        if (double.TryParse(moved.Value as string, CultureInfo.InvariantCulture, out var place))
+        if (double.TryParse(moved.Value as string, NumberStyles.Float, CultureInfo.InvariantCulture, out var place))
         {
             await Lab.SetPaceAsync(Pace.At(SpeedScale.SpeedAt(place)));
         }
