@@ -5,11 +5,15 @@ namespace GossipLab.Tests.Browser;
 /// <summary>Checks pages for accessibility violations with axe-core, whose copy is in Assets.</summary>
 internal static class Axe
 {
+    // Rules of lower impact would take a quarter of the time. The public list of rules does not have the impact.
     private const string RunAndCondense = """
-        async () => (await axe.run(document, { resultTypes: ["violations"] })).violations
-          .filter(violation => ["serious", "critical"].includes(violation.impact))
-          .flatMap(({ impact, id, help, nodes }) => nodes.map(node =>
-            `${impact} ${id}: ${help} at ${node.target.join(" ")}: ${node.failureSummary}`))
+        async () => {
+          const slight = axe._audit.rules.filter(rule => ["minor", "moderate"].includes(rule.impact));
+          const rules = Object.fromEntries(slight.map(rule => [rule.id, { enabled: false }]));
+          const { violations } = await axe.run(document, { rules, resultTypes: ["violations"] });
+          return violations.flatMap(({ impact, id, help, nodes }) => nodes.map(node =>
+            `${impact} ${id}: ${help} at ${node.target.join(" ")}: ${node.failureSummary}`));
+        }
         """;
 
     private static readonly string AxeCore = Path.Combine(AppContext.BaseDirectory, "Assets", "axe-core", "axe.min.js");

@@ -27,6 +27,21 @@ public sealed class ShellJourneys(BrowserFixture browser)
         Faults.AssertNone(visit.Errors);
     }
 
+    [Fact]
+    public async Task An_image_of_another_host_without_a_description_is_an_error_and_a_barrier()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/glossary");
+
+        await visit.Page.EvaluateAsync("""
+            () => new Promise(onerror => document.querySelector("main").append(
+              Object.assign(new Image(20, 20), { onerror, src: "http://other.example/a.png" }))).then(() => {})
+            """);
+
+        Assert.Contains("image-alt", Assert.Single(await Axe.FindBarriersAsync(visit)));
+        Assert.Contains(visit.Errors, error => error.Contains("other.example/a.png", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData("/")]
     [InlineData("/lab")]

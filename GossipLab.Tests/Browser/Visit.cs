@@ -17,13 +17,15 @@ internal sealed class Visit : IAsyncDisposable
         (Page, _server, _release) = (page, server, release);
         page.Console += OnConsole;
         page.PageError += OnError;
-        page.Request += OnRequest;
         page.FrameNavigated += OnNavigated;
     }
 
     public IPage Page { get; }
 
-    /// <summary>Console errors, script errors and requests to other hosts, in order of time.</summary>
+    /// <summary>
+    /// Console errors, script errors and pages of other hosts, in order of time. A request to another host is a console
+    /// error, because the content security policy refuses it.
+    /// </summary>
     public IReadOnlyCollection<string> Errors => _errors;
 
     /// <summary>The ids of the real clusters that the page has shown.</summary>
@@ -34,7 +36,6 @@ internal sealed class Visit : IAsyncDisposable
     {
         Page.Console -= OnConsole;
         Page.PageError -= OnError;
-        Page.Request -= OnRequest;
         Page.FrameNavigated -= OnNavigated;
         await _release(this);
     }
@@ -79,10 +80,11 @@ internal sealed class Visit : IAsyncDisposable
 
     private void OnError(object? page, string error) => Note(isFault: true, $"script: {error}");
 
-    private void OnRequest(object? page, IRequest request) =>
-        Note(IsForeign(request.Url), $"asks another host: {request.Url}");
-
-    private void OnNavigated(object? page, IFrame frame) => _addresses.Enqueue(frame.Url);
+    private void OnNavigated(object? page, IFrame frame)
+    {
+        _addresses.Enqueue(frame.Url);
+        Note(IsForeign(frame.Url), $"opens another host: {frame.Url}");
+    }
 
     private bool IsForeign(string url) =>
         url.StartsWith("http", StringComparison.Ordinal) && new Uri(url).Authority != _server.Authority;
