@@ -22,6 +22,7 @@ internal sealed class FlatMemoryCheck : ITrustCheck
             dashboard.Address, scale.Of(full: Staying, quick: 1), static _ => "/lab?s=hello");
         var (watch, visits) = (Stopwatch.StartNew(), staying.Frames.Count);
         var peaks = new List<(TimeSpan At, long Bytes)>();
+        var errors = new HashSet<string>();
         while (watch.Elapsed < time)
         {
             await using (var passing = await LabCrowd.OpenAsync(
@@ -29,6 +30,7 @@ internal sealed class FlatMemoryCheck : ITrustCheck
             {
                 visits += passing.Frames.Count;
                 await Task.Delay(TimeSpan.FromSeconds(1));
+                errors.UnionWith(passing.Errors);
             }
 
             peaks.Add((watch.Elapsed, dashboard.ResidentBytes));
@@ -36,8 +38,14 @@ internal sealed class FlatMemoryCheck : ITrustCheck
 
         var early = PeakOf(peaks.Where(peak => peak.At > time * 0.2 && peak.At <= time * 0.5));
         var late = PeakOf(peaks.Where(peak => peak.At > time * 0.7));
-        return new TrustResult(scale.IsQuick || late <= MaxGrowth * early, string.Create(CultureInfo.InvariantCulture,
-            $"{visits} visits, at most {early / 1_000_000:N0} MB early and {late / 1_000_000:N0} MB at the end"));
+        var isFlat = scale.IsQuick || late <= MaxGrowth * early;
+
+        // A dashboard that has lost its visitors needs no memory for them.
+        errors.UnionWith(staying.Errors);
+        errors.UnionWith(staying.Frames.Select(frames => frames.Error).OfType<string>());
+        return new TrustResult(isFlat && errors.Count == 0, string.Create(CultureInfo.InvariantCulture,
+            $"{visits} visits, at most {early / 1_000_000:N0} MB early and {late / 1_000_000:N0} MB at the end{
+                string.Concat(errors.Select(error => $"; {error}"))}"));
     }
 
     private static long PeakOf(IEnumerable<(TimeSpan At, long Bytes)> peaks) =>
