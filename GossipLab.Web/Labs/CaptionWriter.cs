@@ -110,6 +110,6 @@ public sealed class CaptionWriter
         var value = run.Cluster.Census.Values is [var only, ..] ? only.Value : 0;
         var (running, messages) = (run.Cluster.Census.Running, run.Curve.Messages);
         return FormattableString.Invariant(
-            $"All {running} nodes know {value}, {rounds} rounds and {messages:N0} messages after it was set.");
+            $"All {running} nodes know {value}. That took {rounds} rounds and {messages:N0} messages.");
     }
 }

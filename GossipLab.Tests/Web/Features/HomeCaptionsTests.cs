@@ -26,7 +26,7 @@ public sealed class HomeCaptionsTests
             [
                 "16 nodes. One of them is about to receive a new value.",
                 "n0 receives a new value.",
-                "Each of them sends it to two more.",
+                "Each informed node sends the value to two more.",
                 "No node coordinates the others.",
                 "Most messages are redundant now. The last node takes the longest.",
             ],

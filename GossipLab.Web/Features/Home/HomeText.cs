@@ -23,9 +23,9 @@ internal static class HomeText
 
     public static string Restart(NodeId node) => $"Restart {node}";
 
-    public static string Tells(string count) => $"It sends the value to {count} random nodes.";
+    public static string Tells(string count) => $"n0 sends the value to {count} random nodes.";
 
-    public static string EachTells(string count) => $"Each of them sends it to {count} more.";
+    public static string EachTells(string count) => $"Each informed node sends the value to {count} more.";
 
     public static string Done(string rounds, string messages, string node) =>
         $"All informed in {rounds} rounds with {messages} messages. Kill {node} and try again?";

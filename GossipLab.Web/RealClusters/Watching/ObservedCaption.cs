@@ -54,7 +54,7 @@ public sealed class ObservedCaption
             _convergedGeneration = census.Newest;
             var (value, seconds) = (census.Values[0].Value, (end - set).TotalSeconds);
             return (FormattableString.Invariant(
-                $"All {census.Running} nodes know {value}, {seconds:0.00} s after it was set."), NodeId.None);
+                $"All {census.Running} nodes know {value}. That took {seconds:0.00} s."), NodeId.None);
         }
 
         if (watch.Report is { } report && ClusterEventText.Of(report.Node, report.What) is { } text)
