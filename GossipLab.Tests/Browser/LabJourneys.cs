@@ -95,6 +95,7 @@ public sealed class LabJourneys(BrowserFixture browser)
         await StepRoundsAsync(visit, 8);
 
         await Expect(visit.Find("node-n3")).ToHaveAttributeAsync("data-burying", "15");
+        Assert.Equal(0, await visit.Find("disagreement").EvaluateAsync<int>("e => e.scrollWidth - e.clientWidth"));
         await visit.Find("node-inspector").GetByTestId("restart").ClickAsync();
         await StepRoundsAsync(visit, 4);
         await Expect(visit.Find("node-n3")).ToHaveAttributeAsync("data-up", "true");
