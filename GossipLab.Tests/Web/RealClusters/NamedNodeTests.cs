@@ -62,6 +62,21 @@ public sealed class NamedNodeTests
         Assert.Equal(["/v1/members", "/v1/config", "/v1/events"], server.Requests);
     }
 
+    // A node with a secret rejects the first request, and the signed one is sent before the rejection has been read.
+    [Fact]
+    public async Task A_response_that_is_not_read_to_its_end_frees_the_address_at_once()
+    {
+        await using var server = await FalseNode.StartAsync(members: 1);
+        using var connections = new GuardedConnections(new AllowedNetworks("")).CreateHandler();
+        using var client = new HttpClient(connections) { DefaultRequestHeaders = { ConnectionClose = true } };
+        var events = new Uri($"http://{server.Address}/v1/events");
+
+        (await client.GetAsync(events, HttpCompletionOption.ResponseHeadersRead, Cancel)).Dispose();
+        using var second = await client.GetAsync(events, HttpCompletionOption.ResponseHeadersRead, Cancel);
+
+        Assert.Equal(HttpStatusCode.OK, second.StatusCode);
+    }
+
     [Fact]
     public async Task A_redirect_is_not_followed()
     {

@@ -23,6 +23,7 @@ internal sealed class GuardedConnections(AllowedNetworks networks)
         UseCookies = false,
         AllowAutoRedirect = false,
         MaxResponseHeadersLength = 16, // In KB.
+        MaxResponseDrainSize = 0, // Reading a disposed response in the background would keep its address occupied.
         ConnectTimeout = ConnectTimeout,
         ConnectCallback = async (context, cancel) =>
             await ConnectAsync(context.DnsEndPoint, cancel).ConfigureAwait(false),
