@@ -73,6 +73,7 @@ public sealed partial class NodeHost
 
     private void Commit()
     {
+        var wasLost = _status == OwnValueStatus.Lost;
         SaveAndPublish();
         CountMembers();
         foreach (var what in _events)
@@ -83,8 +84,8 @@ public sealed partial class NodeHost
         _events.Clear();
         foreach (var (to, message) in _outbox)
         {
-            // A value that the disk lost must not be sent.
-            if (_status != OwnValueStatus.Lost || !message.CarriesValue)
+            // An outdated value must not be sent, even if a later message of the same batch has ended the loss.
+            if (!wasLost || !message.CarriesValue)
             {
                 Dispatch(to, message);
             }

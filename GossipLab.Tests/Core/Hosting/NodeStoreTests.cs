@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Wire;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Hosting;
@@ -136,6 +137,43 @@ public sealed class NodeStoreTests : IAsyncDisposable
 
         await _rig.UntilAsync(() => Task.FromResult(lost.All(host => host.Value is not null)));
         Assert.All(lost, host => Assert.Equal(7, host.Value?.Value));
+    }
+
+    // Messages that wait for the start of a node are handled in one batch, and its answers are sent after the batch.
+    [Fact]
+    public async Task An_answer_with_the_old_value_is_not_sent_when_the_loss_ends_in_the_same_batch()
+    {
+        var book = new AddressBook("n1", HostRig.AddressOf(1), most: 4);
+        var firstValue = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var asking = _rig.Network.Open(HostRig.AddressOf(1), bytes =>
+        {
+            if (WireCodec.TryRead(bytes.Span, book, out var got) == WireError.None && got.Message.CarriesValue)
+            {
+                firstValue.TrySetResult(got.Message.Value.Value);
+            }
+
+            return ValueTask.CompletedTask;
+        });
+        using var store = new MemoryStore(new PersistedState(5, 3, "n1", 1)) { LostStates = 1 };
+        await using var transport = _rig.Network.Open(HostRig.AddressOf(0), _ => ValueTask.CompletedTask);
+        await using var lost = new NodeHost(HostRig.Options(0), transport, store);
+        var newer = new VersionedValue(7, new Generation(9), AddressBook.Self);
+        var (pull, push) = (Bytes(Message.Pull()), Bytes(Message.Push(newer)));
+        Task[] batch = [lost.ReceiveAsync(pull, Cancel).AsTask(), lost.ReceiveAsync(push, Cancel).AsTask()];
+
+        lost.Start();
+        await Task.WhenAll(batch);
+        await lost.ReportAsync(Cancel);
+        await lost.ReceiveAsync(pull, Cancel);
+
+        Assert.Equal(7, await firstValue.Task.WaitAsync(Patience.Max, Cancel));
+
+        byte[] Bytes(Message message)
+        {
+            var bytes = new byte[1024];
+            var envelope = new Envelope(AddressBook.Self, NodeAddress.Of(AddressBook.Self), NodeId.None, message);
+            return bytes[..WireCodec.Write(envelope, book, bytes)];
+        }
     }
 
     [Fact]
