@@ -95,13 +95,30 @@ public sealed class LabJourneys(BrowserFixture browser)
         await StepRoundsAsync(visit, 8);
 
         await Expect(visit.Find("node-n3")).ToHaveAttributeAsync("data-burying", "15");
-        Assert.Equal(0, await visit.Find("disagreement").EvaluateAsync<int>("e => e.scrollWidth - e.clientWidth"));
         await visit.Find("node-inspector").GetByTestId("restart").ClickAsync();
         await StepRoundsAsync(visit, 4);
         await Expect(visit.Find("node-n3")).ToHaveAttributeAsync("data-up", "true");
         await Expect(visit.Find("node-n3")).ToHaveAttributeAsync("data-burying", "0");
         var incarnation = await visit.Find("node-n3").GetAttributeAsync("data-incarnation");
         Assert.InRange(int.Parse(incarnation ?? "", CultureInfo.InvariantCulture), 2, 9);
+    }
+
+    [Fact]
+    public async Task No_text_of_the_curve_is_cut_off_after_a_crash()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync(ManualHello);
+        await visit.Find("node-n3").PressAsync("Enter");
+        await visit.Find("node-inspector").GetByTestId("kill").ClickAsync();
+        await StepRoundsAsync(visit, 2);
+        await visit.Find("disagreement").WaitForAsync();
+
+        foreach (var width in new[] { 1440, 1366, 1280, 1024 })
+        {
+            await visit.Page.SetViewportSizeAsync(width, 900);
+            Faults.AssertNone(await visit.Page.Locator(".curve :is(header, .readings) > *").EvaluateAllAsync<string[]>(
+                "all => all.filter(e => e.scrollWidth > e.clientWidth).map(e => `${innerWidth} px: ${e.innerText}`)"));
+        }
     }
 
     [Fact]

@@ -66,7 +66,7 @@ internal static class CurveText
 
     public static string Description(string time, string known) => $"At {time}: {known}.";
 
-    public static string Disagreement(string share) => $"disagreement: {share}";
+    public static string Disagreement(string share) => $"disagreement about members: {share}";
 }
 
 /// <summary>The texts of the simulated baseline of a real cluster.</summary>
