@@ -109,7 +109,8 @@ public sealed class CaptionWriter
         var rounds = run.Curve.Rounds(options);
         var value = run.Cluster.Census.Values is [var only, ..] ? only.Value : 0;
         var (running, messages) = (run.Cluster.Census.Running, run.Curve.Messages);
+        var (roundUnit, messageUnit) = (rounds == 1 ? "round" : "rounds", messages == 1 ? "message" : "messages");
         return FormattableString.Invariant(
-            $"All {running} nodes know {value}. That took {rounds} rounds and {messages:N0} messages.");
+            $"All {running} nodes know {value}. That took {rounds} {roundUnit} and {messages:N0} {messageUnit}.");
     }
 }
