@@ -40,9 +40,8 @@ internal sealed class FlatMemoryCheck : ITrustCheck
         var late = PeakOf(peaks.Where(peak => peak.At > time * 0.7));
         var isFlat = scale.IsQuick || late <= MaxGrowth * early;
 
-        // A dashboard that has lost its visitors needs no memory for them.
+        // Memory would also stay flat if all browsers were disconnected.
         errors.UnionWith(staying.Errors);
-        errors.UnionWith(staying.Frames.Select(frames => frames.Error).OfType<string>());
         return new TrustResult(isFlat && errors.Count == 0, string.Create(CultureInfo.InvariantCulture,
             $"{visits} visits, at most {early / 1_000_000:N0} MB early and {late / 1_000_000:N0} MB at the end{
                 string.Concat(errors.Select(error => $"; {error}"))}"));

@@ -19,8 +19,9 @@ internal sealed class LabCrowd : IAsyncDisposable
     /// <summary>The frame readers of all browsers.</summary>
     public IReadOnlyList<FrameReading> Frames => [.. Visitors.Select(visitor => visitor.Frames).OfType<FrameReading>()];
 
-    /// <summary>Distinct reasons why pages ended.</summary>
-    public IReadOnlyList<string> Errors => [.. Visitors.Select(visitor => visitor.Error).OfType<string>().Distinct()];
+    /// <summary>Distinct reasons why pages or their frame streams ended.</summary>
+    public IReadOnlyList<string> Errors =>
+        [.. Visitors.Select(visitor => visitor.Error ?? visitor.Frames?.Error).OfType<string>().Distinct()];
 
     /// <summary>Number of different labs that the browsers show.</summary>
     public int Labs => Frames.Select(frames => frames.WatchId).Distinct().Count();
