@@ -84,7 +84,7 @@ public sealed partial class NodeHost
         _events.Clear();
         foreach (var (to, message) in _outbox)
         {
-            // An outdated value must not be sent, even if a later message of the same batch has ended the loss.
+            // An outdated value must not be sent, even if the current one arrived later in the same batch.
             if (!wasLost || !message.CarriesValue)
             {
                 Dispatch(to, message);

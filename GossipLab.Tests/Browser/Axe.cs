@@ -8,8 +8,8 @@ internal static class Axe
     // Rules of lower impact would take a quarter of the time. The public list of rules does not have the impact.
     private const string RunAndCondense = """
         async () => {
-          const slight = axe._audit.rules.filter(rule => ["minor", "moderate"].includes(rule.impact));
-          const rules = Object.fromEntries(slight.map(rule => [rule.id, { enabled: false }]));
+          const lowImpact = axe._audit.rules.filter(rule => ["minor", "moderate"].includes(rule.impact));
+          const rules = Object.fromEntries(lowImpact.map(rule => [rule.id, { enabled: false }]));
           const { violations } = await axe.run(document, { rules, resultTypes: ["violations"] });
           return violations.flatMap(({ impact, id, help, nodes }) => nodes.map(node =>
             `${impact} ${id}: ${help} at ${node.target.join(" ")}: ${node.failureSummary}`));

@@ -28,7 +28,7 @@ public sealed class ShellJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task An_image_of_another_host_without_a_description_is_an_error_and_a_barrier()
+    public async Task The_page_checks_report_a_request_to_another_host_and_a_missing_alt_text()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/glossary");

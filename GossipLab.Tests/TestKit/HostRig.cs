@@ -3,6 +3,7 @@ using GossipLab.Core.Hosting;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Wire;
 
 namespace GossipLab.Tests.TestKit;
 
@@ -43,6 +44,17 @@ internal sealed class HostRig : IAsyncDisposable
         Node = Quick,
         Contacts = index == 0 ? [] : [AddressOf(0)],
     };
+
+    /// <summary>Encodes a message from the owner of an address book.</summary>
+    /// <param name="sender">The address book of the sender.</param>
+    /// <param name="message">The message.</param>
+    /// <param name="to">The receiver in that book; null for any node.</param>
+    public static byte[] Encode(AddressBook sender, Message message, NodeId? to = null)
+    {
+        var envelope = new Envelope(AddressBook.Self, NodeAddress.Of(AddressBook.Self), to ?? NodeId.None, message);
+        var bytes = new byte[WireCodec.MaxBytesOf(message)];
+        return bytes[..WireCodec.Write(envelope, sender, bytes)];
+    }
 
     /// <summary>Starts a node.</summary>
     public NodeHost Start(NodeHostOptions options, INodeStore? store = null)

@@ -1,6 +1,5 @@
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Wire;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Hosting;
@@ -71,9 +70,6 @@ public sealed class FarAheadHostTests : IAsyncDisposable
     {
         var book = new AddressBook(from, HostRig.AddressOf(1), most: 4);
         var value = new VersionedValue(99, new Generation(generation), AddressBook.Self);
-        var envelope = new Envelope(
-            AddressBook.Self, NodeAddress.Of(AddressBook.Self), NodeId.None, Message.Push(value));
-        var bytes = new byte[1024];
-        return bytes[..WireCodec.Write(envelope, book, bytes)];
+        return HostRig.Encode(book, Message.Push(value));
     }
 }

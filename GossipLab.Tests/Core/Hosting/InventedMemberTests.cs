@@ -62,9 +62,6 @@ public sealed class InventedMemberTests : IAsyncDisposable
             updates[index] = MemberUpdate.Alive(id, Incarnation.Zero.Next, NodeAddress.Of(id));
         }
 
-        var message = Message.Gossip(MemberUpdates.Of(updates));
-        var bytes = new byte[WireCodec.MaxBytesOf(message)];
-        var envelope = new Envelope(AddressBook.Self, NodeAddress.Of(AddressBook.Self), NodeId.None, message);
-        return bytes[..WireCodec.Write(envelope, book, bytes)];
+        return HostRig.Encode(book, Message.Gossip(MemberUpdates.Of(updates)));
     }
 }

@@ -181,8 +181,6 @@ public sealed class NodeHostTests : IAsyncDisposable
     {
         var book = new AddressBook(from, "127.0.0.1:1", most: 4);
         book.TryReadName(System.Text.Encoding.ASCII.GetBytes(to), out var receiver);
-        var bytes = new byte[1024];
-        var envelope = new Envelope(AddressBook.Self, NodeAddress.Of(AddressBook.Self), receiver, Message.Pull());
-        return bytes[..WireCodec.Write(envelope, book, bytes)];
+        return HostRig.Encode(book, Message.Pull(), receiver);
     }
 }

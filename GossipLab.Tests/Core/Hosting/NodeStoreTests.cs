@@ -141,7 +141,7 @@ public sealed class NodeStoreTests : IAsyncDisposable
 
     // Messages that wait for the start of a node are handled in one batch, and its answers are sent after the batch.
     [Fact]
-    public async Task An_answer_with_the_old_value_is_not_sent_when_the_loss_ends_in_the_same_batch()
+    public async Task An_outdated_value_is_not_sent_if_the_current_one_arrives_in_the_same_batch()
     {
         var book = new AddressBook("n1", HostRig.AddressOf(1), most: 4);
         var firstValue = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -158,7 +158,7 @@ public sealed class NodeStoreTests : IAsyncDisposable
         await using var transport = _rig.Network.Open(HostRig.AddressOf(0), _ => ValueTask.CompletedTask);
         await using var lost = new NodeHost(HostRig.Options(0), transport, store);
         var newer = new VersionedValue(7, new Generation(9), AddressBook.Self);
-        var (pull, push) = (Bytes(Message.Pull()), Bytes(Message.Push(newer)));
+        var (pull, push) = (HostRig.Encode(book, Message.Pull()), HostRig.Encode(book, Message.Push(newer)));
         Task[] batch = [lost.ReceiveAsync(pull, Cancel).AsTask(), lost.ReceiveAsync(push, Cancel).AsTask()];
 
         lost.Start();
@@ -167,13 +167,6 @@ public sealed class NodeStoreTests : IAsyncDisposable
         await lost.ReceiveAsync(pull, Cancel);
 
         Assert.Equal(7, await firstValue.Task.WaitAsync(Patience.Max, Cancel));
-
-        byte[] Bytes(Message message)
-        {
-            var bytes = new byte[1024];
-            var envelope = new Envelope(AddressBook.Self, NodeAddress.Of(AddressBook.Self), NodeId.None, message);
-            return bytes[..WireCodec.Write(envelope, book, bytes)];
-        }
     }
 
     [Fact]
