@@ -1,6 +1,7 @@
 using System.CommandLine;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Benchmarks.Trust;
+using GossipLab.Benchmarks.Walk;
 using GossipLab.Benchmarks.Workers;
 using GossipLab.Cli;
 
@@ -18,6 +19,7 @@ internal static class BenchmarkCommands
     {
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
+            WalkBenchmark.CreateCommand(),
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
             Workers(), Trust(), Memory(),
         };

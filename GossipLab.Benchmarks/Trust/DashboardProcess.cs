@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using GossipLab.Web.Labs;
@@ -11,12 +12,18 @@ namespace GossipLab.Benchmarks.Trust;
 public sealed class DashboardProcess : IDisposable
 {
     private const string ListensAt = "Now listening on: ";
+    private const int MaxErrorLines = 20;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly Process _process;
+    private readonly ConcurrentQueue<string> _errorLines = new();
 
-    private DashboardProcess(Process process, Uri address) => (_process, Address) = (process, address);
+    private DashboardProcess(Process process, Uri address)
+    {
+        (_process, Address) = (process, address);
+        _ = ReadLogAsync(process.StandardOutput); // Ends with the process.
+    }
 
     /// <summary>Address on which the dashboard listens.</summary>
     public Uri Address { get; }
@@ -64,7 +71,6 @@ public sealed class DashboardProcess : IDisposable
             {
                 if (line.IndexOf(ListensAt, StringComparison.Ordinal) is >= 0 and var at)
                 {
-                    _ = process.StandardOutput.BaseStream.CopyToAsync(Stream.Null, CancellationToken.None);
                     return new DashboardProcess(process, new Uri(line[(at + ListensAt.Length)..]));
                 }
             }
@@ -88,8 +94,42 @@ public sealed class DashboardProcess : IDisposable
            select $"process {id}",
     ];
 
+    /// <summary>Returns the first 20 lines of the errors logged since the last call; empty if there are none.</summary>
+    public string TakeErrors()
+    {
+        var lines = new List<string>();
+        while (_errorLines.TryDequeue(out var line))
+        {
+            lines.Add(line);
+        }
+
+        return string.Join('\n', lines);
+    }
+
+    /// <summary>Ends the process without notice, and waits until it has ended.</summary>
+    public void Kill()
+    {
+        _process.Kill(entireProcessTree: true);
+        _process.WaitForExit();
+    }
+
     /// <inheritdoc/>
     public void Dispose() => End(_process);
+
+    // An entry begins with its level; its other lines are indented.
+    private async Task ReadLogAsync(StreamReader log)
+    {
+        var isError = false;
+        while (await log.ReadLineAsync() is { } line)
+        {
+            isError = line.StartsWith(' ') ? isError : line.Split(':')[0] is "fail" or "crit"
+                || line.Contains("RemoteRenderer", StringComparison.Ordinal);
+            if (isError && _errorLines.Count < MaxErrorLines)
+            {
+                _errorLines.Enqueue(line);
+            }
+        }
+    }
 
     private static void End(Process process)
     {

@@ -63,6 +63,10 @@ public sealed class BrowserFixture : IAsyncDisposable
         await Tab.OpenAsync((await _browser.Value).Browser, options ?? new()), server,
         static visit => visit.Page.Context.CloseAsync());
 
+    /// <summary>Opens a new profile without a page.</summary>
+    internal async Task<IBrowserContext> NewProfileAsync() =>
+        await Tab.OpenProfileAsync((await _browser.Value).Browser, new());
+
     /// <summary>Starts a second browser with additional flags.</summary>
     internal async Task<IBrowser> LaunchOtherAsync(params string[] flags) =>
         await Chromium.LaunchAsync((await _browser.Value).Playwright, flags);

@@ -1,3 +1,4 @@
+using GossipLab.Benchmarks;
 using GossipLab.Tests.TestKit;
 using Microsoft.Playwright;
 
@@ -9,32 +10,17 @@ namespace GossipLab.Tests.Browser;
 /// </summary>
 internal static class Tab
 {
-    // Without a graphics card, a running lab takes 0.4 cores at 60 frames per second. Pages get 8, as on a slow device.
-    private const string SlowFrames = """
-        {
-          const request = requestAnimationFrame, waiting = new Map();
-          let last = 0, nextAt = 0, isPlanned = false;
-          const draw = now => {
-            [isPlanned, nextAt] = [false, now + 125];
-            for (const [id, callback] of [...waiting]) if (waiting.delete(id)) callback(now);
-          };
-          window.cancelAnimationFrame = id => waiting.delete(id);
-          window.requestAnimationFrame = callback => {
-            if (!isPlanned) setTimeout(() => request(draw), nextAt - performance.now());
-            isPlanned = true;
-            waiting.set(++last, callback);
-            return last;
-          };
-        }
-        """;
-
     /// <summary>Opens an empty page with a new profile.</summary>
-    public static async Task<IPage> OpenAsync(IBrowser browser, VisitOptions options)
+    public static async Task<IPage> OpenAsync(IBrowser browser, VisitOptions options) =>
+        await (await OpenProfileAsync(browser, options)).NewPageAsync();
+
+    /// <summary>Opens a new profile without a page.</summary>
+    public static async Task<IBrowserContext> OpenProfileAsync(IBrowser browser, VisitOptions options)
     {
         var context = await browser.NewContextAsync(options.ToContext());
         context.SetDefaultTimeout(Patience.MaxMs);
-        await context.AddInitScriptAsync(SlowFrames);
-        return await context.NewPageAsync();
+        await SlowFrames.AddToAsync(context);
+        return context;
     }
 
     /// <summary>Removes everything that a visit to a server has left, except for the cache.</summary>

@@ -1,0 +1,86 @@
+using GossipLab.Core.Simulation;
+using GossipLab.Web.Features.Keyboard;
+using GossipLab.Web.Lessons;
+
+namespace GossipLab.Benchmarks.Walk;
+
+/// <summary>
+/// Chooses random actions. It prefers controls that it has seldom used, and controls that the last action has made
+/// appear, such as "Apply" after a change.
+/// </summary>
+/// <param name="seed">The seed of all choices.</param>
+internal sealed class ActionChooser(int seed)
+{
+    private const double NewControlWeight = 12;
+
+    private static readonly string[] Keys = [.. Shortcut.All.Select(shortcut => shortcut.Chord), "Tab", "ArrowRight"];
+
+    private static readonly string[] Texts =
+    [
+        "0", "1", "2", "3", "5", "8", "12", "40", "250", "0.5", "007", "-1", "", "0,5", "abc", "n1", "n99", "<b>",
+        "99999999999999999999", "informed > 3", "suspicion_time(-1) > 0",
+    ];
+
+    private static readonly string[] Lessons = [.. new LessonCatalog(null).All
+        .SelectMany(lesson => lesson.Steps.Select((_, index) => $"/learn/{lesson.Slug}/{index + 1}"))];
+
+    private readonly Random _random = new(seed);
+    private readonly Dictionary<string, int> _uses = [];
+    private HashSet<string> _before = [];
+
+    /// <summary>Number of different controls used so far. Names that differ only in digits count once.</summary>
+    public int ControlCount => _uses.Count;
+
+    /// <summary>Returns the first action of a visit.</summary>
+    public WalkAction ChooseStart() => new(WalkActionKind.Open, Text: _random.Next(10) switch
+    {
+        0 => "/",
+        1 => "/design",
+        2 => _random.Next(2) == 0 ? "/compare" : "/design",
+        3 or 4 => Any(Lessons),
+        5 or 6 => "/lab?s=hello",
+        _ => $"/lab?s={Any(ScenarioLibrary.All).Name}",
+    });
+
+    /// <summary>Returns the next action on a page.</summary>
+    public WalkAction Choose(PageReading page)
+    {
+        var before = _before;
+        _before = [.. page.Controls.Select(control => control.Name)];
+        var draw = _random.Next(100);
+        return draw < 3 ? new(WalkActionKind.Reload)
+            : draw < 5 ? new(WalkActionKind.Back)
+            : draw < 25 || page.Controls.Count == 0 ? new(WalkActionKind.Key, Text: Any(Keys))
+            : Use(ChooseControl(page.Controls, before));
+    }
+
+    private static string GroupOf(PageControl control) =>
+        string.Concat(control.Name.Where(letter => !char.IsAsciiDigit(letter) && letter is not ('#' or ' ')));
+
+    private PageControl ChooseControl(IReadOnlyList<PageControl> controls, HashSet<string> before)
+    {
+        // The smallest of these exponential draws chooses each group in proportion to its weight.
+        var chosen = controls.GroupBy(GroupOf).MinBy(group =>
+            -Math.Log(1 - _random.NextDouble()) * Math.Sqrt(1 + _uses.GetValueOrDefault(group.Key))
+            / (group.Any(control => control.Kind == "Node" || !before.Contains(control.Name)) ? NewControlWeight : 1))!;
+        _uses[chosen.Key] = _uses.GetValueOrDefault(chosen.Key) + 1;
+        return Any([.. chosen]);
+    }
+
+    private WalkAction Use(PageControl control) => control.Kind switch
+    {
+        "Field" => new(WalkActionKind.Type, control.Name, Any(Texts)),
+        "Select" => new(WalkActionKind.Choose, control.Name) { Across = Share() },
+        "Node" => new(WalkActionKind.Key, control.Name, Any(["Enter", "Enter", "ContextMenu", "k", "z", "i", "w"])),
+        "Area" => new(Any([WalkActionKind.Click, WalkActionKind.RightClick, WalkActionKind.Drag]), control.Name)
+        {
+            Across = Share(),
+            Down = Share(),
+        },
+        _ => new(WalkActionKind.Click, control.Name),
+    };
+
+    private double Share() => _random.Next(1, 100) / 100.0;
+
+    private T Any<T>(IReadOnlyList<T> items) => items[_random.Next(items.Count)];
+}

@@ -1,0 +1,103 @@
+using GossipLab.Benchmarks.Trust;
+using Microsoft.Playwright;
+
+namespace GossipLab.Benchmarks.Walk;
+
+/// <summary>
+/// A random walk through home, lab, lessons, design and compare in a real browser, with the clock running. It uses any
+/// visible control, and checks the rules of <see cref="WalkVisit"/> after each action. The seed decides all choices,
+/// but the time at which they happen varies, so a violation is reported with the actions that repeat it.
+/// </summary>
+/// <param name="context">The browser profile.</param>
+/// <param name="dashboard">A dashboard that nobody else uses, so that its errors belong to this walk.</param>
+/// <param name="patience">Maximum time until a page must show the effect of an action.</param>
+public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboard, TimeSpan patience)
+{
+    private const int ActionsPerVisit = 40;
+
+    // After the removal of other actions, many controls never appear.
+    private static readonly TimeSpan ControlWait = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Maximum number of visits that shorten the actions of one violation. Default 12.</summary>
+    public int MaxReplays { get; init; } = 12;
+
+    /// <summary>Walks, and goes on with a new visit after a violation.</summary>
+    /// <param name="seed">The seed of all choices.</param>
+    /// <param name="actionCount">Number of actions. Attempts to use a covered control do not count.</param>
+    /// <param name="output">Receives each violation with its actions when it is found, and a summary.</param>
+    /// <returns>The number of violations.</returns>
+    public async Task<int> WalkAsync(int seed, int actionCount, TextWriter output)
+    {
+        var chooser = new ActionChooser(seed);
+        var (done, violations) = (0, 0);
+        while (done < actionCount)
+        {
+            var (actions, violation) = await VisitAsync(chooser, Math.Min(ActionsPerVisit, actionCount - done));
+            done += actions.Count;
+            if (violation is not null)
+            {
+                violations++;
+                await output.WriteLineAsync($"seed {seed}, action {done}: violated \"{violation.Rule}\": "
+                    + $"{violation.Problem}\n  {string.Join("\n  ", await ShortenAsync(actions, violation))}\n");
+            }
+        }
+
+        await output.WriteLineAsync(
+            $"seed {seed}: {done} actions, {chooser.ControlCount} different controls, {violations} violations");
+        return violations;
+    }
+
+    private async Task<(List<WalkAction> Actions, PageError? Violation)> VisitAsync(ActionChooser chooser, int count)
+    {
+        await using var visit = await WalkVisit.StartAsync(context, dashboard, patience);
+        var actions = new List<WalkAction>();
+        while (actions.Count < count)
+        {
+            var action = visit.Reading is { } page ? chooser.Choose(page) : chooser.ChooseStart();
+            var (isDone, violation) = await visit.DoAsync(action);
+            if (isDone)
+            {
+                actions.Add(action);
+            }
+
+            if (violation is not null)
+            {
+                return (actions, violation);
+            }
+        }
+
+        return (actions, null);
+    }
+
+    // Removes ever smaller runs of actions while the same rule is violated: delta debugging (Zeller and Hildebrandt,
+    // 2002). The first action opens the page and the last one shows the violation, so both stay.
+    private async Task<List<WalkAction>> ShortenAsync(List<WalkAction> actions, PageError violation)
+    {
+        var replays = 0;
+        for (var length = actions.Count - 2; length > 0; length /= 2)
+        {
+            for (var start = 1; start + length < actions.Count && replays++ < MaxReplays;)
+            {
+                List<WalkAction> shorter = [.. actions[..start], .. actions[(start + length)..]];
+                var isRepeated = (await ReplayAsync(shorter))?.Rule == violation.Rule;
+                (actions, start) = isRepeated ? (shorter, start) : (actions, start + length);
+            }
+        }
+
+        return actions;
+    }
+
+    private async Task<PageError?> ReplayAsync(IEnumerable<WalkAction> actions)
+    {
+        await using var visit = await WalkVisit.StartAsync(context, dashboard, patience);
+        foreach (var action in actions)
+        {
+            if ((await visit.RepeatAsync(action, ControlWait)).Violation is { } violation)
+            {
+                return violation;
+            }
+        }
+
+        return null;
+    }
+}

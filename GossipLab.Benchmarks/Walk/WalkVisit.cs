@@ -1,0 +1,253 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Text.Json;
+using GossipLab.Benchmarks.Trust;
+using Microsoft.Playwright;
+
+namespace GossipLab.Benchmarks.Walk;
+
+/// <summary>One visit with an empty browser profile: carries out actions, and checks the page after each.</summary>
+public sealed class WalkVisit : IAsyncDisposable
+{
+    private const int MaxMovesWhilePaused = 3; // A step and a jump can each move the clock once.
+
+    private static readonly TimeSpan ReadingInterval = TimeSpan.FromMilliseconds(100);
+
+    private readonly ConcurrentQueue<string> _browserErrors = new();
+    private readonly List<string> _refusals = [];
+    private readonly DashboardProcess _dashboard;
+    private readonly IPage _page;
+    private bool _followsKey;
+
+    private WalkVisit(IPage page, DashboardProcess dashboard, TimeSpan patience)
+    {
+        (_page, _dashboard, Patience) = (page, dashboard, patience);
+        page.PageError += (_, error) => _browserErrors.Enqueue(error);
+        page.Console += (_, message) =>
+        {
+            if (message.Type == "error")
+            {
+                _browserErrors.Enqueue(message.Text);
+            }
+        };
+    }
+
+    /// <summary>Maximum time until a page must show the effect of an action.</summary>
+    public TimeSpan Patience { get; set; }
+
+    /// <summary>What the page showed after the last action; null before the first one.</summary>
+    public PageReading? Reading { get; private set; }
+
+    /// <summary>Starts a visit.</summary>
+    /// <param name="context">The browser profile. Its cache is kept; its stored data is removed.</param>
+    /// <param name="dashboard">The dashboard.</param>
+    /// <param name="patience">Maximum time until a page must show the effect of an action.</param>
+    public static async Task<WalkVisit> StartAsync(
+        IBrowserContext context, DashboardProcess dashboard, TimeSpan patience)
+    {
+        var page = await context.NewPageAsync();
+        await using var script = typeof(WalkVisit).Assembly.GetManifestResourceStream("page-reader.mjs")!; // Embedded.
+        using var reader = new StreamReader(script);
+        await page.AddInitScriptAsync(await reader.ReadToEndAsync());
+        await page.GotoAsync(new Uri(dashboard.Address, "/healthz").ToString());
+        await page.EvaluateAsync("() => localStorage.clear()");
+        return new WalkVisit(page, dashboard, patience);
+    }
+
+    /// <summary>Carries out an action and checks the page.</summary>
+    /// <returns>Whether the control could be used, and the violated rule or null.</returns>
+    public async Task<(bool IsDone, PageError? Violation)> DoAsync(WalkAction action)
+    {
+        var before = Reading;
+        if (!await ActAsync(action))
+        {
+            await ReadAsync();
+            return (false, null);
+        }
+
+        var violation = await CheckPageAsync() ?? await CheckClockAsync() ?? await CheckFieldsAsync(before, action);
+
+        // Keys work in every state, so a refusal is their right answer. It can arrive after the next action.
+        var isKey = action is { Kind: WalkActionKind.Key, Text: not "Enter" };
+        var refusal = isKey || _followsKey ? null : _refusals.FirstOrDefault();
+        _followsKey = isKey;
+        _refusals.Clear();
+        return (true, FindError() ?? violation
+            ?? (refusal is null ? null : new PageError("an offered action succeeds", refusal)));
+    }
+
+    /// <summary>Carries out an action of an earlier visit, whose control may take some time to appear.</summary>
+    /// <param name="action">The action.</param>
+    /// <param name="wait">Maximum time to wait for the control.</param>
+    /// <returns>Whether the control could be used, and the violated rule or null.</returns>
+    public async Task<(bool IsDone, PageError? Violation)> RepeatAsync(WalkAction action, TimeSpan wait)
+    {
+        var start = Stopwatch.GetTimestamp();
+        var result = await DoAsync(action);
+        while (!result.IsDone && Stopwatch.GetElapsedTime(start) < wait)
+        {
+            await Task.Delay(ReadingInterval);
+            result = await DoAsync(action);
+        }
+
+        return result;
+    }
+
+    /// <inheritdoc/>
+    public async ValueTask DisposeAsync() => await _page.CloseAsync();
+
+    private async Task<bool> ActAsync(WalkAction action)
+    {
+        switch (action.Kind)
+        {
+            case WalkActionKind.Open:
+                await _page.GotoAsync(new Uri(_dashboard.Address, action.Text).ToString());
+                return true;
+            case WalkActionKind.Reload:
+                await _page.ReloadAsync();
+                return true;
+            case WalkActionKind.Back:
+                // The first two entries are the empty page that the visit begins with, and its first page.
+                return await _page.EvaluateAsync<bool>(
+                    "() => navigation.currentEntry.index > 1 && (history.back(), true)");
+            case WalkActionKind.Choose:
+                return await CallAsync<bool>("choose", action);
+            case WalkActionKind.Key or WalkActionKind.Type:
+                return await PressAsync(action);
+            default:
+                return await PointAsync(action);
+        }
+    }
+
+    private async Task<bool> PressAsync(WalkAction action)
+    {
+        if (action.Control.Length > 0 && !await CallAsync<bool>("focus", action))
+        {
+            return false;
+        }
+
+        if (action.Kind == WalkActionKind.Type)
+        {
+            await (action.Text.Length > 0
+                ? _page.Keyboard.InsertTextAsync(action.Text) : _page.Keyboard.PressAsync("Delete"));
+        }
+        else if (await _page.EvaluateAsync<bool>("() => document.activeElement.matches('input, select, textarea')"))
+        {
+            return false; // The key would change a field without confirming it.
+        }
+
+        await _page.Keyboard.PressAsync(action.Kind == WalkActionKind.Type ? "Enter" : action.Text);
+        return true;
+    }
+
+    private async Task<bool> PointAsync(WalkAction action)
+    {
+        if (await CallAsync<float[]?>("pointOf", action) is not [var x, var y])
+        {
+            return false;
+        }
+
+        if (action.Kind != WalkActionKind.Drag)
+        {
+            var button = action.Kind == WalkActionKind.Click ? MouseButton.Left : MouseButton.Right;
+            await _page.Mouse.ClickAsync(x, y, new() { Button = button });
+            return true;
+        }
+
+        await _page.Mouse.MoveAsync(x, y);
+        await _page.Mouse.DownAsync();
+        await _page.Mouse.MoveAsync(x + 120, y + 60, new() { Steps = 3 });
+        await _page.Mouse.UpAsync();
+        return true;
+    }
+
+    private Task<T> CallAsync<T>(string function, WalkAction action) => _page.EvaluateAsync<T>(
+        $"values => pageReader.{function}(...values)", new object[] { action.Control, action.Across, action.Down });
+
+    private Task<PageError?> CheckPageAsync() =>
+        ExpectAsync("a page opens", page => page.IsReady ? null : $"{page.Path} still shows a placeholder");
+
+    private Task<PageError?> CheckClockAsync()
+    {
+        var (last, moves) = (Reading?.Clock, 0);
+        return ExpectAsync("the clock does what the play button says", page =>
+        {
+            var (before, now) = (last, page.Clock);
+            last = now;
+            if (now is null || now.Says == "busy")
+            {
+                return null;
+            }
+
+            if (now.Says == "playing")
+            {
+                return now.Ms > before?.Ms ? null : $"it says \"playing\" and stays at {now.Ms} ms";
+            }
+
+            moves += now == before ? 0 : 1;
+            return now == before && moves <= MaxMovesWhilePaused ? null : "it says \"paused\" and advances";
+        });
+    }
+
+    // A reload shows the settings that really run, and so does the panel after "Apply".
+    private Task<PageError?> CheckFieldsAsync(PageReading? before, WalkAction action)
+    {
+        var isReloaded = action.Kind == WalkActionKind.Reload && before is { Path: "/lab", HasDraft: false };
+        var isApplied = action is { Kind: WalkActionKind.Click, Control: "parameter-apply" };
+        return FindWrongField(Reading!) is null // Read by the checks before.
+            ? Task.FromResult<PageError?>(null) : ExpectAsync("fields show what runs", FindWrongField);
+
+        string? FindWrongField(PageReading page) => page.WrongField
+            ?? (isApplied && page.HasDraft ? "the settings are not applied" : null)
+            ?? (isReloaded && before!.Clock?.Says == "paused" && before.Clock != page.Clock
+                ? $"the reload changed {before.Clock} to {page.Clock}" : null)
+            ?? (isReloaded || isApplied ? FindChange(before!, page) : null);
+    }
+
+    private static string? FindChange(PageReading before, PageReading after) => (
+        from field in before.Settings
+        let now = after.Settings.GetValueOrDefault(field.Key, field.Value)
+        where now != field.Value
+        select $"{field.Key} showed {field.Value}, and now shows {now}").FirstOrDefault();
+
+    // Reads the page until a rule holds. Errors end the wait, because they explain more than their consequences.
+    private async Task<PageError?> ExpectAsync(string rule, Func<PageReading, string?> findProblem)
+    {
+        var start = Stopwatch.GetTimestamp();
+        while (true)
+        {
+            await Task.Delay(ReadingInterval);
+            var problem = await ReadAsync() is { } page ? findProblem(page) : "the page does not load";
+            if (problem is null || Reading?.HasCrashed == true || Stopwatch.GetElapsedTime(start) > Patience)
+            {
+                return problem is null ? null : new PageError(rule, problem);
+            }
+        }
+    }
+
+    private async Task<PageReading?> ReadAsync()
+    {
+        try
+        {
+            var json = await _page.EvaluateAsync<string>("() => pageReader.read()");
+            Reading = JsonSerializer.Deserialize<PageReading>(json, JsonSerializerOptions.Web)!; // It is an object.
+            _refusals.AddRange(Reading.Refusals);
+            return Reading;
+        }
+        catch (PlaywrightException error) when (error.Message.Contains("destroyed", StringComparison.Ordinal))
+        {
+            return null; // The browser is loading another document.
+        }
+    }
+
+    private PageError? FindError() =>
+        _dashboard.TakeErrors() is { Length: > 0 } logged ? new PageError("the server logs no error", logged)
+        : _browserErrors.TryDequeue(out var error) ? new PageError("the browser logs no error", error)
+        : Reading?.HasCrashed == true
+            ? new PageError("no page crashes", $"{Reading.Path} shows an unhandled error") : null;
+}
+
+/// <summary>A rule that a page has violated.</summary>
+/// <param name="Rule">The rule, as a short sentence.</param>
+/// <param name="Problem">What was seen.</param>
+public sealed record PageError(string Rule, string Problem);

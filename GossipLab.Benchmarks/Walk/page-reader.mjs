@@ -1,0 +1,128 @@
+// Reads what a visitor sees and can use. RandomWalk adds this script to every page before the page's own scripts.
+{
+  const controls = "button, a[href], input, select, textarea, summary, [role=menuitem], [role=tab], .mud-menu-item, "
+    + ".stage, .diagram-canvas, .diagram-node, [data-testid=space-time-canvas], [role=slider], [role=grid]";
+  const areas = ".stage, .diagram-canvas, .diagram-node, canvas, [role=slider], [role=grid], [type=range]";
+  const walkedPages = /^\/(lab|learn(\/[^/]+(\/\d+)?)?|design|compare|present)?$/;
+  const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+  const byId = (id) => document.querySelector(`[data-testid=${id}]`);
+  const isShown = (element) => element.checkVisibility({ visibilityProperty: true });
+
+  const labelOf = (element) => (element.closest(".mud-menu")?.dataset.testid || element.dataset.testid
+    || element.ariaLabel || element.labels?.[0]?.firstChild?.data?.trim()
+    || element.textContent || element.title || element.localName).trim().replace(/\s+/g, " ").slice(0, 40);
+
+  const leavesWalk = (element) => element.matches("a[href]") && (element.matches("[target], [download]")
+    || element.origin !== location.origin || !walkedPages.test(element.pathname));
+
+  const kindOf = (element) => element.matches("[data-node]") ? "Node" : element.matches(areas) ? "Area"
+    : element.matches("select") ? "Select"
+    : element.matches("textarea, input:not([type=checkbox], [type=radio], [type=button])") ? "Field" : "Button";
+
+  /** Returns the usable controls by name. An open menu or dialog covers the rest of the page. */
+  function usable() {
+    const top = all(".mud-dialog, .mud-popover-open:has(.mud-list)").filter(isShown).at(-1) ?? document;
+    const named = new Map();
+    for (const element of all(controls, top)) {
+      if (!isShown(element) || element.matches(":disabled, [readonly], [type=file]") || leavesWalk(element)
+        || element.closest("[inert], .mud-disabled, .mud-snackbar, .mud-drawer--closed")) continue;
+      let name = labelOf(element);
+      for (let count = 2; named.has(name); count++) name = `${labelOf(element)} #${count}`;
+      named.set(name, element);
+    }
+    return named;
+  }
+
+  function readClock() {
+    const shared = byId("shared-timeline");
+    if (shared) {
+      const isReady = shared.dataset.ready === "true";
+      return { ms: Number(shared.dataset.t), says: isReady ? saysOf(byId("duo-play")) : "busy" };
+    }
+    const run = document.querySelector("[data-t][data-status]");
+    if (!run) return null;
+    const play = byId("play");
+    const says = run.dataset.status === "seeking" ? "busy" : play ? saysOf(play)
+      : run.dataset.status === "paused" ? "paused" : "playing";
+    return { ms: Number(run.dataset.t), says };
+  }
+
+  const saysOf = (button) => button.ariaPressed === "true" ? "playing" : "paused";
+
+  /** Returns a field whose value is not that of the run, or null. */
+  function findWrongField() {
+    const lab = byId("lab");
+    const seed = byId("seed");
+    const loss = byId("live-loss");
+    const inLink = new URLSearchParams(location.search).get("seed");
+    const pairs = [
+      ["the seed field", seed?.ariaInvalid === "false" ? seed.value.replace(/^0+\B/, "") : null, lab?.dataset.seed],
+      ["the seed of the address", location.pathname === "/lab" ? inLink : null, lab?.dataset.seed],
+      ["the loss slider", loss?.value, loss?.ariaValueText?.split(" ")[0]],
+      ["the list of comparisons", byId("compare-pair")?.value, byId("compare")?.dataset.pair],
+    ];
+    const wrong = pairs.find(([, shown, running]) => shown != null && running != null && shown !== running);
+    return wrong ? `${wrong[0]} shows ${wrong[1]}, but the run has ${wrong[2]}` : null;
+  }
+
+  function readSettings() {
+    const fields = all("[data-testid=parameters] :is(input, select)");
+    const number = (text) => Number(text.replaceAll(",", ""));
+    return Object.fromEntries(fields.map((field) =>
+      [labelOf(field), Number.isNaN(number(field.value)) ? field.value : String(number(field.value))]));
+  }
+
+  // The error boundary has the same title as the bar that Blazor shows when the circuit has ended.
+  function hasCrashed() {
+    const bar = document.getElementById("blazor-error-ui");
+    const title = document.querySelector(".notice-page h1")?.textContent;
+    return bar !== null && (isShown(bar) || (title !== undefined && bar.textContent.includes(title)));
+  }
+
+  function takeRefusals() {
+    const messages = all(".mud-snackbar:is([class*=warning], [class*=error]):not([data-read])");
+    for (const message of messages) message.dataset.read = "";
+    return messages.map((message) => message.textContent.trim());
+  }
+
+  window.pageReader = {
+    read: () => JSON.stringify({
+      path: location.pathname,
+      isReady: document.querySelector("main[data-interactive], [data-ready]") !== null
+        && !all("main .waiting, main > .empty, .design > .empty, .compare > .empty").some(isShown),
+      hasCrashed: hasCrashed(),
+      clock: readClock(),
+      traceHash: byId("lab")?.dataset.traceHash ?? null,
+      wrongField: findWrongField(),
+      hasDraft: byId("parameter-apply") !== null,
+      settings: readSettings(),
+      refusals: takeRefusals(),
+      controls: [...usable()].map(([name, element]) => ({ name, kind: kindOf(element) })),
+    }),
+
+    /** Scrolls to a control and returns a point in it; null if it has gone or is covered there. */
+    pointOf(name, across, down) {
+      const element = usable().get(name);
+      element?.scrollIntoView({ block: "nearest", inline: "nearest", behavior: "instant" });
+      const box = element?.getBoundingClientRect();
+      const point = box && [box.left + across * box.width, box.top + down * box.height];
+      return point && element.contains(document.elementFromPoint(...point)) ? point : null;
+    },
+
+    focus(name) {
+      const element = usable().get(name);
+      element?.focus();
+      element?.select?.();
+      return element !== undefined;
+    },
+
+    /** Chooses an option like the browser's own list, which is not a part of the page. */
+    choose(name, share) {
+      const list = usable().get(name);
+      if (!list?.options?.length) return false;
+      list.selectedIndex = Math.floor(share * list.options.length);
+      for (const type of ["input", "change"]) list.dispatchEvent(new Event(type, { bubbles: true }));
+      return true;
+    },
+  };
+}

@@ -1,0 +1,74 @@
+using GossipLab.Benchmarks.Walk;
+using GossipLab.Tests.TestKit;
+using Microsoft.Playwright;
+using static GossipLab.Benchmarks.Walk.WalkActionKind;
+
+namespace GossipLab.Tests.Browser;
+
+/// <summary>
+/// A short random walk through the pages with the clock running, and the actions with which long walks found errors.
+/// <c>GossipLab.Benchmarks -- walk</c> runs a long one.
+/// </summary>
+[RealTime]
+public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture dashboard)
+    : IClassFixture<DashboardFixture>
+{
+    private static readonly WalkAction Hello = new(Open, Text: "/lab?s=hello");
+
+    [Fact]
+    public async Task No_random_action_violates_a_rule()
+    {
+        await using var context = await browser.NewProfileAsync();
+        await using var output = new StringWriter();
+
+        var violations = await (await WalkInAsync(context)).WalkAsync(seed: 1, actionCount: 80, output);
+
+        Assert.True(violations == 0, $"{output}");
+    }
+
+    [Fact]
+    public Task The_clock_runs_after_new_settings_a_new_seed_and_another_scenario() => ReplayAsync(
+        Hello, new(Click, "preset-wan"), new(Click, "parameter-apply"), new(Click, "seed-dice"),
+        new(WalkActionKind.Type, "seed", "12"), new(Click, "scenario-menu"), new(Click, "scenario-random-64"));
+
+    [Fact]
+    public Task Home_sets_a_value_after_it_has_killed_a_node() => ReplayAsync(
+        new(Open, Text: "/"), new(Click, "home-kill"), new(Click, "home-set"), new(Click, "ask-apply"));
+
+    [Fact]
+    public Task A_link_to_the_lab_and_the_way_back_show_the_run_of_the_address() => ReplayAsync(
+        new(Open, Text: "/lab?s=hello&seed=5&play=0"), new(Click, "Lab"), new(Reload), new(Back), new(Reload));
+
+    [Theory]
+    [InlineData("s=hello", "play", "setInterval(() => lab().dataset.t++, 10)", "says \"paused\" and advances")]
+    [InlineData("s=hello", "tab-log", "setInterval(() => console.error('broken'), 10)", "broken")]
+    [InlineData("s=hello&play=0", "tab-log", "setInterval(() => lab().dataset.seed = 1, 10)", "the run has 1")]
+    public async Task A_page_that_misbehaves_is_reported(string query, string control, string script, string problem)
+    {
+        await using var context = await browser.NewProfileAsync();
+        await using var visit = await WalkVisit.StartAsync(context, await dashboard.Process, Patience.Max);
+        await visit.DoAsync(new(Open, Text: $"/lab?{query}"));
+        await visit.DoAsync(new(Click, control));
+        await context.Pages[0].EvaluateAsync($"lab = () => document.querySelector('[data-testid=lab]'); {script}");
+        visit.Patience = TimeSpan.FromSeconds(1);
+
+        var (_, violation) = await visit.DoAsync(new(Key, Text: "Escape"));
+
+        Assert.Contains(problem, violation?.Problem, StringComparison.Ordinal);
+    }
+
+    private async Task<RandomWalk> WalkInAsync(IBrowserContext context) =>
+        new(context, await dashboard.Process, Patience.Max) { MaxReplays = 3 };
+
+    private async Task ReplayAsync(params WalkAction[] actions)
+    {
+        await using var context = await browser.NewProfileAsync();
+        await using var visit = await WalkVisit.StartAsync(context, await dashboard.Process, Patience.Max);
+        foreach (var action in actions)
+        {
+            var (isDone, violation) = await visit.RepeatAsync(action, Patience.Max);
+
+            Assert.Equal((action, true, null), (action, isDone, violation));
+        }
+    }
+}
