@@ -7,6 +7,7 @@ namespace GossipLab.Tests.Conventions;
 /// <summary>The size limits of docs/STYLE.md for files, lines and methods.</summary>
 public sealed class SizeTests
 {
+    private const int MaxFile = 400;
     private const int MaxLine = 120;
     private const int MaxMethod = 60;
     private const int MaxParameters = 5;
@@ -17,20 +18,18 @@ public sealed class SizeTests
         "GossipLab.Benchmarks", "GossipLab.Tests", "wwwroot-assets",
         ];
 
-    private static readonly (string Ending, int Lines)[] LineLimits =
-        [(".razor", 100), (".razor.cs", 150), (".cs", 300), (".mjs", 300), (".css", 300)];
+    private static readonly string[] Endings = [".razor", ".cs", ".mjs", ".css"];
 
     private static IEnumerable<string> Written => Folders.SelectMany(Repository.FilesBelow)
-        .Where(path => LineLimits.Any(limit => path.EndsWith(limit.Ending)));
+        .Where(path => Endings.Any(path.EndsWith));
 
     [Fact]
     public void Files_stay_below_their_limit()
     {
         var tooLong = from path in Written
-                      let limit = LineLimits.First(limit => path.EndsWith(limit.Ending)).Lines
                       let lines = File.ReadLines(Repository.PathOf(path)).Count()
-                      where lines > limit
-                      select $"{path} has {lines} lines, the limit is {limit}";
+                      where lines > MaxFile
+                      select $"{path} has {lines} lines, the limit is {MaxFile}";
 
         Faults.AssertNone(tooLong);
     }

@@ -4,8 +4,8 @@ using Xunit.v3;
 namespace GossipLab.Tests.TestKit;
 
 /// <summary>
-/// Marks tests that wait for a browser, a server, another process or the clock. They start first, and run a second time
-/// if they fail: see <see cref="RepeatableTestCase"/>.
+/// Marks tests that wait for a browser, a server, another process or the clock. They start first. Those with a browser
+/// run a second time if they fail: see <see cref="RepeatableTestCase"/>.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 public sealed class RealTimeAttribute : BeforeAfterTestAttribute, ITraitAttribute

@@ -5,7 +5,7 @@ using Xunit.v3;
 namespace GossipLab.Tests.TestKit;
 
 /// <summary>
-/// A test that runs a second time if it fails. On a busy machine, a browser or a process can be too slow once. The
+/// A test that runs a second time if it fails. On a busy machine, a browser can be too slow once. The
 /// result of the second attempt counts, and the failure of the first one is reported as a warning.
 /// </summary>
 /// <param name="original">The discovered test.</param>

@@ -32,6 +32,14 @@ public sealed class RepeatableTestCaseTests
         Assert.StartsWith("too slow", results.Failure, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Only_tests_with_a_browser_get_a_second_attempt()
+    {
+        var repeated = typeof(Sample).Assembly.GetTypes().Where(RepeatingTestFramework.MayRunTwice);
+
+        Assert.Equal(["GossipLab.Tests.Browser"], repeated.Select(type => type.Namespace).Distinct());
+    }
+
     private static async Task<HeldMessages> RunAsync(string method, int attempts)
     {
         var collection = new XunitTestCollection(
