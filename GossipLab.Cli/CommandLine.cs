@@ -87,6 +87,15 @@ public static class CommandLine
 /// <param name="IsLive">Whether the messages are shown in a terminal, where a progress bar can redraw itself.</param>
 public sealed record Terminal(TextWriter Out, TextWriter Notes, bool IsLive = false)
 {
+    /// <summary>Warns if a scenario was made with another version of the engine.</summary>
+    public void WarnOfVersion(Scenario scenario)
+    {
+        if (ScenarioJson.FindVersionWarning(scenario) is { } warning)
+        {
+            Notes.WriteLine($"warning: the scenario was {warning}");
+        }
+    }
+
     /// <summary>Creates a progress display for the messages.</summary>
     public Progress Progress() => AnsiConsole.Create(new AnsiConsoleSettings
     {

@@ -38,6 +38,7 @@ internal static class SimulateCommand
         {
             var scenario = WithSettings(Find(given.GetRequiredValue(name)), given.GetValue(settings) ?? []);
             scenario = scenario with { Seed = given.GetValue(seed) ?? scenario.Seed };
+            terminal.WarnOfVersion(scenario);
             return Task.FromResult(Run(scenario, given.GetValue(until), given.GetValue(json), terminal, interrupt));
         });
         return command;

@@ -40,6 +40,7 @@ internal static class SweepCommand
         command.SetAction(async (given, interrupt) =>
         {
             var plan = Read(given.GetRequiredValue(file));
+            terminal.WarnOfVersion(plan.Scenario);
             var cluster = FarmOptions.Read(given);
             using var store = new SweepArchive(
                 given.GetValue(kept) is var path && path == StoreNothing ? null : path, TimeProvider.System);

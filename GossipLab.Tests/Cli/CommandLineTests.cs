@@ -37,6 +37,17 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
+    public async Task A_file_of_another_engine_version_runs_with_a_warning()
+    {
+        var old = ScenarioLibrary.All[0].Scenario with { Engine = "1.0" };
+
+        var code = await RunAsync("simulate", Put("old.json", ScenarioJson.Write(old)));
+
+        Assert.Equal(ExitCode.Done, code);
+        Assert.Contains("warning: the scenario was made with engine 1.0", $"{_notes}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_far_zone_knows_of_a_crash_after_the_time_that_the_editor_shows()
     {
         var drawn = TopologyTemplate.All[0].Scenario;

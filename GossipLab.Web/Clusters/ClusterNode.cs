@@ -42,6 +42,9 @@ public sealed record ClusterNode(NodeId Id)
     /// <summary>The reason why the node ended or does not reply; null if there is no problem.</summary>
     public string? Problem { get; init; }
 
+    /// <summary>Whether the node has begun to leave the cluster, and its process still runs.</summary>
+    public bool IsLeaving { get; init; }
+
     /// <summary>Number of starts of the node.</summary>
     public int Starts { get; init; }
 

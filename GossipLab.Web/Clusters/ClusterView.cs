@@ -20,6 +20,13 @@ public record ClusterView
     /// <summary>Number of running nodes.</summary>
     public int Running { get; init; }
 
+    /// <summary>The first node that runs and is not paused; null if there is none.</summary>
+    public NodeId? FirstAwake
+    {
+        get => field ?? NodeRows.FirstOrDefault(row => row.Process == ProcessState.Running)?.Id;
+        init;
+    }
+
     /// <summary>Number of running nodes that are known to hold a newest value.</summary>
     public int Informed { get; init; }
 

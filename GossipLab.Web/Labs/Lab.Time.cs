@@ -8,12 +8,14 @@ namespace GossipLab.Web.Labs;
 /// <content>Travel in time, and the branches of the run.</content>
 public sealed partial class Lab
 {
+    private bool _resumes;
+
     /// <summary>Plays at the given pace up to a moment, and pauses there.</summary>
     public ValueTask PlayToAsync(Instant end, Pace pace) => DoAsync(() => _player.PlayTo(end, pace));
 
     /// <summary>Goes one step back and pauses; the inverse of a step forward.</summary>
     public ValueTask StepBackAsync(StepKind kind) =>
-        GoAsync(() => _player.StepBack(kind, _views.Selected ?? new NodeId(0)));
+        GoAsync(() => _player.StepBack(kind, Prober));
 
     /// <summary>
     /// Goes to a moment of the current branch and pauses. Moments outside the branch are limited to its start and its
@@ -102,6 +104,19 @@ public sealed partial class Lab
     /// <summary>Returns the run with the commands of all its branches, to save it.</summary>
     public ValueTask<Scenario> ToScenarioAsync() => DoAsync(() => _run.History.ToScenario());
 
+    /// <summary>Returns what is needed to open the lab again; null during a jump, and if the lab is closed.</summary>
+    public async ValueTask<SavedLab?> SaveAsync()
+    {
+        try
+        {
+            return await _pump.AskAsync(() => _player.IsTraveling ? null : Save()).ConfigureAwait(false);
+        }
+        catch (LabLimitException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Returns the runs of a branch and of its parent for a comparison; null for the first branch.</summary>
     public ValueTask<BranchPair?> PairAsync(int id) => DoAsync(() => FindBranch(id) is { Parent: { } parent } branch
         ? new BranchPair(BranchView.Of(branch), _run.History.ScenarioOf(branch), _run.History.ScenarioOf(parent),
@@ -110,7 +125,26 @@ public sealed partial class Lab
 
     private Branch? FindBranch(int id) => _run.History.Branches.FirstOrDefault(branch => branch.Id == id);
 
-    private bool _resumes;
+    private SavedLab Save()
+    {
+        var history = _run.History;
+        return new SavedLab(_run.Options, history.ToScenario(), new SavedPlayback(
+            [.. history.Branches.Select(branch => SavedPosition.Of(branch.Edge))],
+            history.Branches.TakeWhile(branch => branch != history.Branch).Count(), SavedPosition.Of(history.Position),
+            _player.IsPlaying, _player.Pace, _views.Selected?.Index, _run.Lens?.Index, _run.Rules.CustomConditions,
+            _run.Rules.PausesOnViolation));
+    }
+
+    private void Restore(SavedPlayback saved)
+    {
+        _views.Selected = saved.Selected is { } selected ? new NodeId(selected) : null;
+        _run.Lens = saved.Lens is { } lens ? new NodeId(lens) : null;
+        _run.Rules.PausesOnViolation = saved.PausesOnViolation;
+        foreach (var rule in saved.Rules)
+        {
+            _run.Rules.Add(rule);
+        }
+    }
 
     private ValueTask GoAsync(Action begin) => IsShared ? default : new(_pump.AskAsync(() =>
     {

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using System.Text;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Clusters;
@@ -40,13 +41,19 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     public Lab(string id, Scenario scenario, LabStart start, LabHost host)
     {
         Id = id;
+        WatchId = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)), 0, WatchIdBytes);
         (_limits, _rate, _time) = (host.Limits, host.Rate, host.Time);
         _bornAt = _time.GetTimestamp();
         _maxIntentTime = host.MaxIntentTime;
         _viewers = new FrameViewers(_limits.MaxViewers);
-        _run = new LabRun(scenario) { Cue = start.Cue };
+        _run = new LabRun(scenario, start.Saved?.Played) { Cue = start.Cue };
         _player = new LabPlayer(_run, start);
         _repeated = start.RepeatsAfter is null ? null : start;
+        if (start.Saved is { } saved)
+        {
+            Restore(saved.Playback);
+        }
+
         _player.ContinueSeek(_maxIntentTime);
         _view = _views.Build(_run, _player, _captionWriter, _epoch, isParked: false);
         _memory = host.Memory.Register();
@@ -56,8 +63,11 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     /// <summary>The id of the lab in links. Everyone who knows it can control the lab.</summary>
     public string Id { get; }
 
-    /// <summary>The id of the lab in links for watching only. <see cref="Id"/> cannot be derived from it.</summary>
-    public string WatchId { get; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(WatchIdBytes));
+    /// <summary>
+    /// The id of the lab in links for watching only. It is a hash of <see cref="Id"/>, so it stays the same when the
+    /// lab is restored, and does not reveal <see cref="Id"/>.
+    /// </summary>
+    public string WatchId { get; }
 
     /// <summary>The data of the panels; replaced at most four times per second and after each request.</summary>
     public LabView View => _view;
@@ -91,6 +101,8 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     public bool IsParked => Unwatched > _limits.ParkAfter;
 
     private TimeSpan Wall => _time.GetElapsedTime(_bornAt);
+
+    private NodeId Prober => _run.FindNode(_views.Selected) ?? new NodeId(0);
 
     private bool IsWatched => ViewerCount > 0 || _subscribers.IsAnyConnected;
 
@@ -141,8 +153,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     /// <summary>Goes one step forward and pauses.</summary>
     public ValueTask StepAsync(StepKind kind) => DoAsync(() =>
     {
-        var prober = _views.Selected ?? new NodeId(0);
-        _player.Step(kind, prober);
+        _player.Step(kind, Prober);
         _player.ContinueSeek(_maxIntentTime);
     });
 
@@ -156,10 +167,10 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     public ValueTask SetPaceAsync(Pace pace) => DoAsync(() => { _player.Pace = pace; });
 
     /// <inheritdoc/>
-    public ValueTask SetLensAsync(NodeId? observer) => DoAsync(() => { _run.Lens = Known(observer); });
+    public ValueTask SetLensAsync(NodeId? observer) => DoAsync(() => { _run.Lens = _run.FindNode(observer); });
 
     /// <inheritdoc/>
-    public ValueTask SelectAsync(NodeId? node) => DoAsync(() => { _views.Selected = Known(node); });
+    public ValueTask SelectAsync(NodeId? node) => DoAsync(() => { _views.Selected = _run.FindNode(node); });
 
     /// <summary>Selects a message in flight.</summary>
     public ValueTask SelectFlightAsync(long? flight) => DoAsync(() => { _views.SelectedFlight = flight; });
@@ -198,15 +209,13 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         var run = new LabRun(scenario) { Cue = start.Cue };
         run.Rules.Inherit(_run.Rules);
         _run = run;
-        _player = new LabPlayer(run, start);
-        _views = new LabViewBuilder { Selected = Known(_views.Selected) };
+        _player = new LabPlayer(run, start with { WaitsForStage = _player.WaitsForStage });
+        _resumes = false;
+        _views = new LabViewBuilder { Selected = _run.FindNode(_views.Selected) };
         _captionWriter.Reset(run);
         _viewers.Restart();
         _epoch++;
     }
-
-    private NodeId? Known(NodeId? id) =>
-        id is { } node && node.Index >= 0 && node.Index < _run.Cluster.NodeCount ? id : null;
 
     private async ValueTask DoAsync(Action intent) => await DoAsync<bool>(() =>
     {

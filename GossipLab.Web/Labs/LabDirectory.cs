@@ -1,4 +1,6 @@
+using System.Buffers.Text;
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Simulation;
@@ -48,34 +50,23 @@ public sealed class LabDirectory : IAsyncDisposable
     /// The server has no room for the lab, or the visitor has too many; the message says what to do.
     /// </exception>
     /// <exception cref="ArgumentException">The scenario is invalid.</exception>
-    public Lab Open(Scenario scenario, LabStart start, Visitor? visitor = null)
-    {
-        Check(scenario, _limits);
-        if (_host.Memory.FindRefusal(scenario) is { } refusal)
-        {
-            throw new LabLimitException(refusal);
-        }
+    public Lab Open(Scenario scenario, LabStart start, Visitor? visitor = null) =>
+        Open(NewId(), scenario, start, visitor);
 
-        lock (_opening)
-        {
-            MakeRoom(visitor);
-            _reserved++;
-        }
+    /// <summary>
+    /// Opens a lab again that the server has lost, under its old id. If another visitor was faster, returns theirs.
+    /// </summary>
+    /// <param name="id">The id of the lab; see <see cref="IsId"/>.</param>
+    /// <param name="saved">The copy that a browser has kept.</param>
+    /// <param name="isManual">Whether time advances by steps only.</param>
+    /// <param name="visitor">The visitor who opens the lab.</param>
+    /// <exception cref="LabLimitException">As for a new lab.</exception>
+    public Lab Restore(string id, SavedLab saved, bool isManual, Visitor? visitor) => Find(id)
+        ?? Open(id, saved.Initial, new LabStart { Saved = saved, IsManual = isManual, WaitsForStage = true }, visitor);
 
-        Lab? lab = null;
-        try
-        {
-            return lab = new Lab(NewId(), scenario, start, _host) { Owner = visitor?.Id };
-        }
-        finally
-        {
-            lock (_opening)
-            {
-                _reserved--;
-                _ = lab is null ? null : _labs[lab.Id] = lab;
-            }
-        }
-    }
+    /// <summary>Returns whether a text has the form of a lab's id: 12 characters of Base64Url.</summary>
+    public static bool IsId([NotNullWhen(true)] string? text) => text?.Length == Base64Url.GetEncodedLength(IdBytes)
+        && text.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_');
 
     /// <summary>
     /// Returns a repeating run that is shared by all visitors without a lab of their own. Nobody can change it.
@@ -144,8 +135,37 @@ public sealed class LabDirectory : IAsyncDisposable
         _labs.Clear();
     }
 
-    private static string NewId() =>
-        Convert.ToBase64String(RandomNumberGenerator.GetBytes(IdBytes)).Replace('+', '-').Replace('/', '_');
+    private Lab Open(string id, Scenario scenario, LabStart start, Visitor? visitor)
+    {
+        Check(scenario, _limits);
+        if (_host.Memory.FindRefusal(scenario) is { } refusal)
+        {
+            throw new LabLimitException(refusal);
+        }
+
+        lock (_opening)
+        {
+            MakeRoom(visitor);
+            _reserved++;
+        }
+
+        try
+        {
+            var lab = new Lab(id, scenario, start, _host) { Owner = visitor?.Id };
+            var first = _labs.GetOrAdd(id, lab);
+            _ = first == lab ? null : DisposeAsync(lab);
+            return first;
+        }
+        finally
+        {
+            lock (_opening)
+            {
+                _reserved--;
+            }
+        }
+    }
+
+    private static string NewId() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(IdBytes));
 
     private static async Task DisposeAsync(Lab lab) => await lab.DisposeAsync().ConfigureAwait(false);
 

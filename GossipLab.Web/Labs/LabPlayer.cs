@@ -19,11 +19,11 @@ public sealed class LabPlayer
     private readonly Pacing _pacing = new();
     private readonly LabRun _run;
     private readonly Stack<Stride> _strides = new();
+    private readonly Queue<(int Branch, Destination To)> _jumps = new();
     private Stride? _stride;
     private Func<bool>? _seeks;
     private Instant _seekEnd;
     private Instant _playEnd = Instant.Max;
-    private bool _waitsForStage;
 
     /// <summary>Creates a player for a run.</summary>
     public LabPlayer(LabRun run, LabStart start)
@@ -33,8 +33,16 @@ public sealed class LabPlayer
         IsPlaying = start.IsPlaying && !start.IsManual && (start.PauseAt is null || start.PlaysOn);
         IsManual = start.IsManual;
         _playEnd = start.RepeatsAfter ?? Instant.Max;
-        _waitsForStage = start.WaitsForStage && start.RepeatsAfter is null; // A repeating run may have viewers.
-        if (start.PauseAt is { } moment)
+        WaitsForStage = start.WaitsForStage && start.RepeatsAfter is null; // A repeating run may have viewers.
+        if (start.Saved?.Playback is { } saved)
+        {
+            // A branch of a scenario opens when its parent passes the fork, and parents come first.
+            (IsPlaying, Pace) = (saved.IsPlaying && !IsManual, saved.Pace);
+            _jumps = new(saved.Edges.Index().Append((Index: saved.Branch, Item: saved.Position))
+                .Select(stop => (stop.Index, stop.Item.ToDestination())));
+            BeginNextJump();
+        }
+        else if (start.PauseAt is { } moment)
         {
             Seek(moment, () => !(run.Cluster.EventCount >= start.PauseAtEvent) || run.Cluster.NextDue < moment);
         }
@@ -69,8 +77,11 @@ public sealed class LabPlayer
     /// <summary>Whether the last tick was part of a step, a run to a condition or a jump.</summary>
     public bool Jumped { get; private set; }
 
+    /// <summary>Whether time waits until a stage shows the lab. A stage reports that only once.</summary>
+    public bool WaitsForStage { get; private set; }
+
     /// <summary>Reports that a stage shows the run, so time no longer waits for one.</summary>
-    public void StopWaitingForStage() => _waitsForStage = false;
+    public void StopWaitingForStage() => WaitsForStage = false;
 
     /// <summary>Pauses the run, and cancels a step or a run to a condition at the moment it has reached.</summary>
     public void Pause()
@@ -93,7 +104,7 @@ public sealed class LabPlayer
         {
             ContinueSeek(budget);
         }
-        else if (IsPlaying && !_waitsForStage)
+        else if (IsPlaying && !WaitsForStage)
         {
             Play(wall, budget);
             if (_run.Cluster.Now >= _playEnd)
@@ -204,6 +215,7 @@ public sealed class LabPlayer
     {
         _seeks = null;
         _stride = null;
+        _jumps.Clear();
         _run.History.EndTravel();
     }
 
@@ -213,9 +225,10 @@ public sealed class LabPlayer
     public void ContinueSeek(TimeSpan budget)
     {
         var clock = new TimeBudget(budget);
-        if (IsTraveling)
+        while (IsTraveling && _run.History.ContinueTravel(() => clock.HasTime))
         {
-            _run.History.ContinueTravel(() => clock.HasTime);
+            _run.Rules.ConfirmPause(); // A violation on the way is no reason to pause later.
+            BeginNextJump();
         }
 
         var seeks = _seeks;
@@ -244,6 +257,17 @@ public sealed class LabPlayer
         var canProbe = node.MembershipKind == MembershipKind.Swim && prober.Index < cluster.NodeCount
             && cluster.Condition(prober) is { IsUp: true, IsPaused: false };
         return cluster.Now + node.Membership.ProbeInterval * (canProbe ? node.Membership.HealthMaxMultiplier : 1);
+    }
+
+    private void BeginNextJump()
+    {
+        while (!IsTraveling && _jumps.TryDequeue(out var jump))
+        {
+            if (_run.History.Branches.FirstOrDefault(branch => branch.ScenarioNumber == jump.Branch) is { } branch)
+            {
+                _run.History.BeginTravel(branch, jump.To);
+            }
+        }
     }
 
     // Stores a completed step forward, so that a step back can return to its start.

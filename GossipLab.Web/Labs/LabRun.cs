@@ -30,7 +30,8 @@ public sealed class LabRun : IStageSource
 
     /// <summary>Creates a run at its start.</summary>
     /// <param name="scenario">The run.</param>
-    public LabRun(Scenario scenario)
+    /// <param name="played">The same run with the commands and branches that visitors added earlier, or null.</param>
+    public LabRun(Scenario scenario, Scenario? played = null)
     {
         // The observers are created before the history that they query, because its constructor already produces the
         // first event.
@@ -47,7 +48,7 @@ public sealed class LabRun : IStageSource
         Rules.Observations = Observations;
         Disagreement = new Disagreement(scenario.Nodes);
         history = new RunHistory(
-            scenario,
+            played ?? scenario,
             [_hash, Beliefs, Flights, Log, _latestEvents, Curve, Timelines, _statistics, Rules, SendCauses,
                 Disagreement]);
         history.BranchOpened = branch => Timelines.Fork(branch, history.Cluster.EventCount);
@@ -119,7 +120,7 @@ public sealed class LabRun : IStageSource
     public LatestEvents LatestEvents => _latestEvents;
 
     /// <inheritdoc/>
-    public NodeId? Lens { get; set; }
+    public NodeId? Lens { get => FindNode(field); set; }
 
     /// <summary>The index of a node to highlight.</summary>
     public int? Cue { get; set; }
@@ -144,6 +145,9 @@ public sealed class LabRun : IStageSource
 
     /// <inheritdoc/>
     public NodeMark MarkOf(NodeId id) => NodeMark.Of(this, id, Lens, Cue);
+
+    /// <summary>Returns a node if it exists now, or else null. Going back in time removes added nodes.</summary>
+    public NodeId? FindNode(NodeId? id) => id?.Index >= 0 && id?.Index < Cluster.NodeCount ? id : null;
 
     /// <summary>Runs event by event up to a moment, while a condition holds.</summary>
     /// <returns>Whether the moment was reached.</returns>

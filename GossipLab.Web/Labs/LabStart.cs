@@ -60,7 +60,8 @@ public sealed record LabStart
     public bool IsPlaying { get; init; } = true;
 
     /// <summary>
-    /// Whether time waits until a stage shows the first frame, so that nobody misses the start of the run.
+    /// Whether time waits until a stage shows the lab's first frame, so that nobody misses the start. It applies when
+    /// the lab is opened; a later run in the same lab does not wait again.
     /// </summary>
     public bool WaitsForStage { get; init; }
 
@@ -81,6 +82,9 @@ public sealed record LabStart
     /// Many events can share a microsecond.
     /// </summary>
     public long? PauseAtEvent { get; init; }
+
+    /// <summary>The saved lab to continue; null for a new run. It replaces the other settings of the player.</summary>
+    public SavedLab? Saved { get; init; }
 
     /// <summary>The index of a node to highlight.</summary>
     public int? Cue { get; init; }

@@ -44,6 +44,7 @@ public sealed class LabViewBuilder
             Nodes = cluster.NodeCount,
             Names = run.Names,
             Running = cluster.Census.Running,
+            FirstAwake = FindAwake(cluster),
             Informed = run.InformedShown,
             Newest = cluster.Census.Newest,
             IsConverged = run.IsConverged,
@@ -86,7 +87,7 @@ public sealed class LabViewBuilder
 
     private LabView AddSelection(LabRun run, LabView view)
     {
-        var state = Selected is { } id ? run.Cluster.View(id) : null;
+        var state = run.FindNode(Selected) is { } id ? run.Cluster.View(id) : null;
         return view with
         {
             Selected = state is null ? null : NodeOf(run, state.Id),
@@ -98,6 +99,10 @@ public sealed class LabViewBuilder
 
     private static bool IsRunning(SimulatedCluster cluster, NodeId node) =>
         node.IsValid && cluster.Condition(node).IsUp;
+
+    private static NodeId? FindAwake(SimulatedCluster cluster) => Enumerable.Range(0, cluster.NodeCount)
+        .Select(index => (NodeId?)new NodeId(index))
+        .FirstOrDefault(id => id is { } node && cluster.Condition(node) is { IsUp: true, IsPaused: false });
 
     private static LabStatus StatusOf(LabPlayer player, bool isParked) =>
         isParked && player.IsPlaying ? LabStatus.Parked
@@ -112,6 +117,7 @@ public sealed class LabViewBuilder
             Name = run.Options.NodeNames.ElementAtOrDefault(id.Index) is { Length: > 0 } name ? name : null,
             Process = condition.IsUp ? condition.IsPaused ? ProcessState.Paused : ProcessState.Running
                 : condition.HasLeft ? ProcessState.Left : ProcessState.Ended,
+            IsLeaving = condition is { IsUp: true, HasLeft: true },
             Starts = 1 + condition.Life / 2,
             Slowness = condition.ProcessingDelay,
             IsObserved = true,

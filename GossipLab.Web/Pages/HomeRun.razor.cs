@@ -1,5 +1,4 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Home;
 using GossipLab.Web.Labs;
@@ -33,9 +32,10 @@ public sealed partial class HomeRun(Visitor visitor, IDialogService dialogs, ISn
 
     private bool IsLive => _view.Status is LabStatus.Live or LabStatus.Parked;
 
-    private NodeId Node => _view.Selected?.Id ?? HomeCaptions.SuggestedNode;
+    private NodeId Node =>
+        _view.Selected?.Id ?? new NodeId(Math.Min(HomeCaptions.SuggestedNode.Index, _view.Nodes - 1));
 
-    private bool IsUp => _view.NodeRows.Any(row => row.Id == Node && row.IsUp);
+    private bool IsUp => _commands.IsUp(Node);
 
     // The first action of the visitor ends the explanation of the first run.
     private string? Words => _isTouched ? null : HomeCaptions.CaptionOf(_view);
@@ -74,7 +74,7 @@ public sealed partial class HomeRun(Visitor visitor, IDialogService dialogs, ISn
     private async Task SetValueAsync()
     {
         _isTouched = true;
-        await _commands.ExecuteAsync(NodeActionKind.SetValue, Node);
+        await _commands.SetValueAsync();
         await Lab.PlayAsync();
     }
 }

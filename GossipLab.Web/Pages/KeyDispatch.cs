@@ -94,15 +94,11 @@ internal static class KeyDispatch
         KeyAction.StepRound => lab.StepAsync(StepKind.Round).AsTask(),
         KeyAction.StepPeriod => lab.StepAsync(StepKind.Period).AsTask(),
         KeyAction.StepBelief => lab.StepAsync(StepKind.Belief).AsTask(),
-        KeyAction.Slower => lab.SetPaceAsync(Pace.At(SpeedScale.Slower(SpeedOf(lab)))).AsTask(),
-        KeyAction.Faster => lab.SetPaceAsync(Pace.At(SpeedScale.Faster(SpeedOf(lab)))).AsTask(),
+        KeyAction.Slower => lab.SetPaceAsync(SpeedScale.Slower(lab.View.Pace, lab.View.CurrentSpeed)).AsTask(),
+        KeyAction.Faster => lab.SetPaceAsync(SpeedScale.Faster(lab.View.Pace, lab.View.CurrentSpeed)).AsTask(),
         KeyAction.Watchable => lab.SetPaceAsync(Pace.Watchable).AsTask(),
         _ => Task.CompletedTask,
     };
-
-    // Without a fixed speed, the current speed is the starting point.
-    private static double SpeedOf(Lab lab) => lab.View.Pace.Kind == PaceKind.Fixed
-        ? lab.View.Pace.Speed : Math.Clamp(lab.View.CurrentSpeed, SpeedScale.Slowest, SpeedScale.Fastest);
 
     private static Task LeaveAsync(ClusterScreenState state) =>
         state.Partition is null ? state.UnselectAsync() : Done(() => state.PlanPartition(null));

@@ -1,20 +1,48 @@
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Labs;
+using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Routing;
+using Microsoft.JSInterop;
 using MudBlazor;
 
 namespace GossipLab.Web.Pages;
 
-/// <summary>Opens the lab that the address names, or a new one whose identifier is then added to the address.</summary>
+/// <summary>
+/// Opens the lab that the address names, from the server or from the browser's copy. Otherwise opens a new one, whose
+/// identifier is then added to the address.
+/// </summary>
 public sealed partial class LabPage(
-    LabDirectory labs, Visitor visitor, NavigationManager navigation, ISnackbar snackbar)
+    LabDirectory labs, Visitor visitor, NavigationManager navigation, ISnackbar snackbar, IJSRuntime js) : IDisposable
 {
     private LabLink _link = null!; // Set before the first render.
     private Lab? _lab;
     private string? _problem;
 
-    protected override async Task OnParametersSetAsync()
+    public void Dispose() => navigation.LocationChanged -= OnLocationChanged;
+
+    protected override Task OnInitializedAsync()
+    {
+        navigation.LocationChanged += OnLocationChanged;
+        return FollowAddressAsync();
+    }
+
+    // A link from one lab to another changes only the query, which gives this page no new parameters.
+    private void OnLocationChanged(object? sender, LocationChangedEventArgs change) => _ = InvokeAsync(async () =>
+    {
+        try
+        {
+            await (navigation.CurrentPath() == PageRoutes.Lab ? FollowAddressAsync() : Task.CompletedTask);
+            StateHasChanged();
+        }
+        catch (Exception error) when (error is InvalidOperationException or ArgumentException or JSException)
+        {
+            await DispatchExceptionAsync(error);
+        }
+    });
+
+    private async Task FollowAddressAsync()
     {
         var link = LabLinkReader.Read(new Uri(navigation.Uri));
         if (_lab is not null && link.LabId == _lab.Id)
@@ -22,36 +50,44 @@ public sealed partial class LabPage(
             return;
         }
 
-        _link = link;
-        _lab = link.LabId is { } id ? labs.Find(id) : null;
+        (_link, _lab, _problem) = (link, labs.Find(link.LabId), null);
 
         // Prerendered components are discarded after the response, so they must not open a lab.
         if (_lab is null && RendererInfo.IsInteractive)
         {
-            await OpenAsync();
+            try
+            {
+                await OpenAsync(link);
+            }
+            catch (LabLimitException limit)
+            {
+                _problem = limit.Message;
+            }
         }
     }
 
-    private async Task OpenAsync()
+    private async Task OpenAsync(LabLink link)
     {
-        try
+        var address = navigation.Uri;
+        var restored = await LabBackup.FindAsync(js, labs, visitor, link);
+        if (navigation.Uri != address)
         {
-            _lab = labs.Open(_link.Scenario, _link.Start, visitor);
+            return; // The visitor has followed a link in the meantime.
         }
-        catch (LabLimitException limit)
+
+        var lab = _lab = restored ?? labs.Open(link.Scenario, link.Start, visitor);
+        if (restored is not null)
         {
-            _problem = limit.Message;
             return;
         }
 
-        if (_link.LabId is not null)
+        if (link.LabId is not null)
         {
             snackbar.Add(ScenarioText.RunGone, Severity.Info);
         }
 
-        // Before the first wait: later, the visitor may have followed a link to another page, and would be called back.
-        navigation.NavigateTo(LabLinkWriter.Open(_link, _lab.Id), replace: true);
-        await _lab.SelectAsync(_link.Selected);
-        await _lab.SetLensAsync(_link.Lens);
+        navigation.NavigateTo(LabLinkWriter.Open(link, lab.Id), replace: true);
+        await lab.SelectAsync(link.Selected);
+        await lab.SetLensAsync(link.Lens);
     }
 }

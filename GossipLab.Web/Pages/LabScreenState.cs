@@ -121,8 +121,9 @@ public sealed class LabScreenState(
     }
 
     /// <summary>Restarts the run with other settings or another seed, at the same speed.</summary>
-    public Task ReplayAsync(Scenario scenario) =>
-        RestartAsync(scenario, lab.View.Pace.Kind == PaceKind.Fixed ? lab.View.Pace.Speed : null);
+    public Task ReplayAsync(Scenario scenario) => RestartAsync(
+        scenario with { Engine = Scenario.EngineVersion },
+        lab.View.Pace.Kind == PaceKind.Fixed ? lab.View.Pace.Speed : null);
 
     /// <summary>
     /// Shows a link to the current state: the run at this event, the observer, the selected node and the open panels.

@@ -15,7 +15,9 @@ public sealed partial class NotesPage(
 
     public void Dispose() => _subscription?.Dispose();
 
-    protected override void OnInitialized()
+    protected override void OnInitialized() => Find();
+
+    private void Find()
     {
         _presentation = presentations.Find(labs.Find(LabLinkReader.Read(new Uri(navigation.Uri)).LabId));
         if (_presentation is not { } presentation || !RendererInfo.IsInteractive)

@@ -59,7 +59,8 @@ internal static class AccessText
     public const string WatchOnly = "You are watching. Only the person who started this run can control it.";
     public const string Watching = "Watching a lab";
     public const string WatchGoneTitle = "This lab is closed";
-    public const string WatchGone = "Ask the person who shared it for a new link.";
+    public const string WatchGone =
+        "It continues here as soon as the person who shared it opens it again. You can leave this page open.";
 }
 
 /// <summary>The test ids of the pages that belong to no single feature.</summary>

@@ -8,6 +8,7 @@ using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
+using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Pages;
 
@@ -19,6 +20,7 @@ public sealed partial class PresentPage : IDisposable
     private IDisposable? _subscription;
     private bool _hearsKeys;
     private string? _problem;
+    private string? _address;
 
     [Inject]
     private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
@@ -38,6 +40,9 @@ public sealed partial class PresentPage : IDisposable
     [Inject]
     private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
 
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
+
     private string NotesAddress => QueryHelpers.AddQueryString(
         PageRoutes.Notes, LinkKeys.Lab, _presentation?.Lab.Id ?? "");
 
@@ -47,7 +52,7 @@ public sealed partial class PresentPage : IDisposable
 
     public void Dispose() => _subscription?.Dispose();
 
-    protected override void OnInitialized()
+    protected override async Task OnInitializedAsync()
     {
         var address = new Uri(Navigation.Uri);
         _link = LabLinkReader.Read(address);
@@ -56,15 +61,27 @@ public sealed partial class PresentPage : IDisposable
             : _link with { Scenario = lesson.Step.Scenario, StandAt = lesson.BeginsAt, Plays = false };
         if (RendererInfo.IsInteractive)
         {
-            Open(lesson);
+            await OpenAsync(lesson);
         }
     }
 
-    private void Open(LessonLink? lesson)
+    private async Task OpenAsync(LessonLink? lesson)
     {
+        var address = Navigation.Uri;
         try
         {
-            var lab = Labs.Find(_link.LabId) ?? Labs.Open(_link.Scenario, _link.Start, Visitor);
+            var found = await LabBackup.FindAsync(Js, Labs, Visitor, _link);
+            if (found is not null && lesson is not null && Presentations.Find(found) is null)
+            {
+                await found.RestartAsync(_link.Scenario, _link.Start); // A restored lesson begins with its question.
+            }
+
+            if (Navigation.Uri != address)
+            {
+                return; // The visitor has followed a link in the meantime.
+            }
+
+            var lab = found ?? Labs.Open(_link.Scenario, _link.Start, Visitor);
             _presentation = Presentations.Begin(lab, () => lesson is null ? new PresentedLab(lab)
                 : new PresentedLesson(lesson.Lesson, lab, Catalog, Watch, lesson.Index));
         }
@@ -75,15 +92,31 @@ public sealed partial class PresentPage : IDisposable
         }
 
         _subscription = _presentation.Subscribe(RefreshAsync, Visitor);
-        var id = _presentation.Lab.Id;
-        Navigation.NavigateTo(lesson is null ? LabLinkWriter.Open(_link, id, PageRoutes.Present)
-            : QueryHelpers.AddQueryString(PageRoutes.PresentLesson(lesson.Lesson.Slug, lesson.Index),
-                LinkKeys.Lab, id), replace: true);
+        UpdateAddress(_presentation);
+    }
+
+    // The address names the step that is shown, so that it is shown again after a restart of the server.
+    private void UpdateAddress(Presentation presentation)
+    {
+        var id = presentation.Lab.Id;
+        var address = presentation.Talk is PresentedLesson talk
+            ? QueryHelpers.AddQueryString(PageRoutes.PresentLesson(talk.Slug, talk.Slide.Index), LinkKeys.Lab, id)
+            : _address ?? LabLinkWriter.Open(_link, id, PageRoutes.Present);
+        if (address != _address)
+        {
+            _address = address;
+            Navigation.NavigateFrom(PageRoutes.Present, address, replace: true);
+        }
     }
 
     private Task RefreshAsync() => InvokeAsync(() =>
     {
-        _presentation?.Talk.Update();
+        if (_presentation is { } presentation)
+        {
+            presentation.Talk.Update();
+            UpdateAddress(presentation);
+        }
+
         StateHasChanged();
     });
 }

@@ -21,6 +21,12 @@ internal static class BrowserKeys
     /// <summary>Local storage: the last drawing of the topology editor. Written by drawing-store.mjs.</summary>
     public const string Drawing = "gossiplab-drawing";
 
+    /// <summary>Local storage: the beginning of the entries of the last 20 labs. Written by saved-labs.mjs.</summary>
+    public const string Labs = "gossiplab-lab";
+
+    /// <summary>Session storage: the fields of the form for a settings search. Written by saved-form.mjs.</summary>
+    public const string TuneForm = "gossiplab-tune";
+
     /// <summary>Local storage: whether the curve shows its band, "on" or "off". Written by choices.mjs.</summary>
     public const string Band = "gossiplab-band";
 }

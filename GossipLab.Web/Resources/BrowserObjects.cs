@@ -21,6 +21,35 @@ internal static class BrowserObjects
         }
     }
 
+    /// <summary>
+    /// Returns the text that the function <c>read</c> of a module returns as bytes; null if it is too long or the page
+    /// was closed.
+    /// </summary>
+    /// <param name="js">The browser.</param>
+    /// <param name="address">The address of the module.</param>
+    /// <param name="maxBytes">Maximum length of the text, in bytes.</param>
+    /// <param name="arguments">The arguments of the function.</param>
+    public static async Task<string?> ReadTextAsync(
+        this IJSRuntime js, string address, int maxBytes, params object?[] arguments)
+    {
+        try
+        {
+            await using var module = await js.InvokeAsync<IJSObjectReference>("import", address);
+            await using var bytes = await module.InvokeAsync<IJSStreamReference?>("read", arguments);
+            if (bytes is null || bytes.Length > maxBytes)
+            {
+                return null;
+            }
+
+            using var reader = new StreamReader(await bytes.OpenReadStreamAsync(maxBytes));
+            return await reader.ReadToEndAsync();
+        }
+        catch (Exception error) when (IsPageClosed(error))
+        {
+            return null;
+        }
+    }
+
     /// <summary>Calls the <c>dispose</c> function of an object and releases it.</summary>
     /// <param name="item">The object; null if it was not created yet.</param>
     public static async ValueTask StopAsync(IJSObjectReference? item)

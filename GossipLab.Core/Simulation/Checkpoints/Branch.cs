@@ -22,6 +22,12 @@ public sealed class Branch
     /// <summary>Number of the branch within the run, never reused; 0 for the first.</summary>
     public int Id { get; }
 
+    /// <summary>
+    /// Its place among the branches of the scenario that the run was created from, from 1; 0 for the first branch, and
+    /// null for a branch that was created later.
+    /// </summary>
+    public int? ScenarioNumber { get; internal init; }
+
     /// <summary>Name of the branch; 1 to <see cref="MaxNameLength"/> characters.</summary>
     public string Name { get; internal set; }
 

@@ -85,24 +85,32 @@ public sealed partial class RunHistory
         {
             Commands = definition.After(parent.Commands),
             Edge = new RunPosition(step, definition.ForkedAt),
+            ScenarioNumber = waiting.Number,
         };
         _branches.Add(branch);
         SetParents(waiting.Number, branch);
         BranchOpened?.Invoke(branch);
     }
 
-    // Sets the parent of branches that fork from this one. One that forks earlier than its parent forks from the
-    // grandparent.
+    // A branch that forks earlier than its parent forks from the grandparent, and opens when that passes its time.
+    private void AddUnopened(ScenarioBranch branch)
+    {
+        while (_unopenedBranches.ElementAtOrDefault(branch.Parent - 1)?.Definition is { } parent
+            && branch.ForkedAt < parent.ForkedAt)
+        {
+            branch = branch with { Parent = parent.Parent };
+        }
+
+        _unopenedBranches.Add(new WaitingBranch(_unopenedBranches.Count + 1, branch));
+    }
+
+    // Sets the parent of branches that fork from this one.
     private void SetParents(int number, Branch branch)
     {
         foreach (var waiting in _unopenedBranches.Where(
             waiting => waiting.Parent is null && waiting.Definition.Parent == number))
         {
             waiting.Parent = branch;
-            while (waiting.Parent.Parent is { } parent && waiting.Definition.ForkedAt < waiting.Parent.ForkedAt)
-            {
-                waiting.Parent = parent;
-            }
         }
     }
 

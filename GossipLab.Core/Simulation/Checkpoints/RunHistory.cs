@@ -52,9 +52,13 @@ public sealed partial class RunHistory
         _observers = [.. observers, _stepTargets];
         _initialStates = Array.ConvertAll(_observers, observer => observer.Save());
         _checkpoints = new CheckpointStore(mostBytes);
-        Branch = new Branch(0, "main", null, Instant.Zero) { Commands = scenario.Commands };
+        Branch = new Branch(0, "main", null, Instant.Zero) { Commands = scenario.Commands, ScenarioNumber = 0 };
         _branches = [Branch];
-        _unopenedBranches.AddRange(scenario.Branches.Select((branch, index) => new WaitingBranch(index + 1, branch)));
+        foreach (var branch in scenario.Branches)
+        {
+            AddUnopened(branch);
+        }
+
         SetParents(0, Branch);
         Cluster = new SimulatedCluster(ScenarioOf(Branch), _observers);
     }

@@ -28,9 +28,20 @@ public sealed class SpeedTests
     [Fact]
     public void Slower_and_faster_stop_at_the_ends()
     {
-        Assert.Equal(0.01, SpeedScale.Slower(0.011));
-        Assert.Equal(100, SpeedScale.Faster(90));
-        Assert.Equal(1.5, SpeedScale.Faster(1));
+        Assert.Equal(Pace.At(0.01), SpeedScale.Slower(Pace.At(0.011), current: 0));
+        Assert.Equal(Pace.At(100), SpeedScale.Faster(Pace.At(90), current: 0));
+        Assert.Equal(Pace.Max, SpeedScale.Faster(Pace.Max, current: 4_000));
+    }
+
+    [Theory]
+    [InlineData(0, 0.67, 1.5)]
+    [InlineData(0.06, 0.04, 1.5)]
+    [InlineData(40, 0.67, 60)]
+    public void From_the_watchable_pace_faster_is_never_slower_and_slower_is_never_faster(
+        double current, double slower, double faster)
+    {
+        Assert.Equal(Pace.At(slower), SpeedScale.Slower(Pace.Watchable, current));
+        Assert.Equal(Pace.At(faster), SpeedScale.Faster(Pace.Watchable, current));
     }
 
     [Theory]

@@ -1,4 +1,3 @@
-using System.Text;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Resources;
 using Microsoft.JSInterop;
@@ -10,29 +9,14 @@ namespace GossipLab.Web.Features.Design;
 /// <param name="query">The query of the link that named the cluster; empty for the visitor's own drawing.</param>
 internal sealed class DrawingStore(IJSRuntime js, string query) : IAsyncDisposable
 {
+    private const string Module = "./js/design/drawing-store.mjs";
+
     private IJSObjectReference? _module;
 
     /// <summary>Returns the stored scenario; null if there is none, or if it cannot be read.</summary>
-    public async Task<Scenario?> ReadAsync()
-    {
-        try
-        {
-            var module = await ModuleAsync();
-            await using var kept = await module.InvokeAsync<IJSStreamReference>("read", BrowserKeys.Drawing, query);
-            if (kept is not { Length: > 0 and <= ScenarioJson.MaxBytes })
-            {
-                return null;
-            }
-
-            await using var stream = await kept.OpenReadStreamAsync(ScenarioJson.MaxBytes);
-            using var reader = new StreamReader(stream, Encoding.UTF8);
-            return ScenarioJson.FindDrawing(await reader.ReadToEndAsync());
-        }
-        catch (Exception error) when (BrowserObjects.IsPageClosed(error))
-        {
-            return null;
-        }
-    }
+    public async Task<Scenario?> ReadAsync() =>
+        await js.ReadTextAsync(Module, ScenarioJson.MaxBytes, BrowserKeys.Drawing, query) is { } text
+            ? ScenarioJson.FindDrawing(text) : null;
 
     /// <summary>Stores a scenario in place of the last one, unless it could not be read again.</summary>
     public async Task SaveAsync(Scenario scenario)
@@ -58,5 +42,5 @@ internal sealed class DrawingStore(IJSRuntime js, string query) : IAsyncDisposab
     public ValueTask DisposeAsync() => BrowserObjects.ReleaseAsync(_module);
 
     private async Task<IJSObjectReference> ModuleAsync() =>
-        _module ??= await js.InvokeAsync<IJSObjectReference>("import", "./js/design/drawing-store.mjs");
+        _module ??= await js.InvokeAsync<IJSObjectReference>("import", Module);
 }

@@ -59,7 +59,8 @@ internal static class ActionPrompts
         Title = $"{FaultText.CutTitle} {node}",
         Label = FaultText.OtherNode,
         Initial = node.Index + 1 < nodes ? $"n{node.Index + 1}" : "n0",
-        ErrorOf = text => NodeNames.TryRead(text, out _) ? null : FaultText.NotANode,
+        ErrorOf = text => NodeNames.TryRead(text, out var other) && other.Index < nodes && other != node
+            ? null : FaultText.NotAnotherNode(node, nodes),
     };
 
     /// <summary>Reads a value; returns null if the text is invalid.</summary>

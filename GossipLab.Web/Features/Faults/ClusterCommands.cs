@@ -27,6 +27,7 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
         NodeActionKind.Pause => PostAsync(new PauseNode(node, null)),
         NodeActionKind.Resume => PostAsync(new ResumeNode(node)),
         NodeActionKind.Leave => PostAsync(new LeaveNode(node)),
+        NodeActionKind.SetValue when !IsUp(node) || IsPaused(node) => WarnAsync(FaultText.TakesNoValue(node)),
         NodeActionKind.SetValue => AskAsync(
             ActionPrompts.Value(node, ProposedValue()), ActionPrompts.ReadValue, value => new SetValue(node, value)),
         NodeActionKind.PauseFor => AskAsync(
@@ -57,8 +58,11 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <summary>Removes all partitions, cut links and changes of single links and nodes.</summary>
     public Task HealAsync() => PostAsync(new HealNetwork());
 
-    /// <summary>Sets a value at the selected node, or at the first running node.</summary>
+    /// <summary>Sets a value at the selected node if it can take one, or else at the first node that can.</summary>
     public Task SetValueAsync() => ExecuteAsync(NodeActionKind.SetValue, Chosen());
+
+    /// <summary>Returns whether the process of a node exists; true if that is not known.</summary>
+    public bool IsUp(NodeId node) => Find(node)?.IsUp ?? true;
 
     /// <summary>Kills a random running node. The selected node is killed only if no other node runs.</summary>
     public Task KillRandomAsync()
@@ -87,8 +91,14 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
             return true;
         }
 
-        snackbar.Add(UiSentence.Of(error), Severity.Warning);
+        await WarnAsync(error);
         return false;
+    }
+
+    private Task WarnAsync(string error)
+    {
+        snackbar.Add(UiSentence.Of(error), Severity.Warning);
+        return Task.CompletedTask;
     }
 
     private async Task AskAsync<TAnswer>(
@@ -113,11 +123,10 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     private ClusterNode? Find(NodeId node) => session.View.Selected is { } selected && selected.Id == node
         ? selected : session.View.NodeRows.ElementAtOrDefault(node.Index);
 
-    private bool IsUp(NodeId node) => Find(node)?.IsUp ?? true;
-
     private bool IsPaused(NodeId node) => Find(node)?.Process == ProcessState.Paused;
 
-    private NodeId Chosen() => session.View.Selected is { IsUp: true } selected ? selected.Id : FirstRunning();
+    private NodeId Chosen() =>
+        session.View.Selected is { Process: ProcessState.Running } selected ? selected.Id : FirstRunning();
 
-    private NodeId FirstRunning() => session.View.NodeRows.FirstOrDefault(row => row.IsUp)?.Id ?? new NodeId(0);
+    private NodeId FirstRunning() => session.View.FirstAwake ?? new NodeId(0);
 }

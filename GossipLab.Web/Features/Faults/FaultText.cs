@@ -1,3 +1,5 @@
+using GossipLab.Core.Protocol;
+
 namespace GossipLab.Web.Features.Faults;
 
 /// <summary>The texts of the controls that inject faults.</summary>
@@ -50,7 +52,12 @@ internal static class FaultText
 
     public const string NotAWholeNumber =
         "Value must be a whole number from -9,223,372,036,854,775,808 to 9,223,372,036,854,775,807.";
-    public const string NotANode = "Enter a node, for example n4.";
+
+    public static string NotAnotherNode(NodeId node, int nodes) =>
+        $"Enter a node from n0 to n{nodes - 1}, other than {node}.";
+
+    public static string TakesNoValue(NodeId node) =>
+        $"{node} is stopped or paused. Set the value at a node that is running.";
 
     public static string NotInRange(string least, string most, string unit) =>
         $"Enter a number from {least} to {most} {unit}.";

@@ -19,7 +19,15 @@ public sealed record NodeAction(NodeActionKind Kind, string Text, string Icon, s
     public static IReadOnlyList<NodeAction> For(ClusterNode node, ClusterCapabilities capabilities) =>
         node.Process == ProcessState.Unknown ? []
         : [.. (node.IsUp ? Running(node.Process == ProcessState.Paused) : Down)
-            .Where(action => capabilities.NodeActions.Contains(action.Kind))];
+            .Where(action => capabilities.NodeActions.Contains(action.Kind) && IsPossible(action.Kind, node))];
+
+    // A paused node takes no request.
+    private static bool IsPossible(NodeActionKind kind, ClusterNode node) => kind switch
+    {
+        NodeActionKind.SetValue => node.Process != ProcessState.Paused,
+        NodeActionKind.Leave => node.Process != ProcessState.Paused && !node.IsLeaving,
+        _ => true,
+    };
 
     private static NodeAction[] Down { get; } =
     [

@@ -1,3 +1,5 @@
+using GossipLab.Web.Labs;
+
 namespace GossipLab.Web.Features.Playback;
 
 /// <summary>The logarithmic scale of the speed slider, from 0.01x to 100x.</summary>
@@ -28,11 +30,17 @@ internal static class SpeedScale
     public static double PlaceOf(double speed) =>
         Math.Round(Math.Log10(Math.Clamp(speed, Slowest, Fastest)) / Step) * Step;
 
-    /// <summary>Returns the speed one key press slower.</summary>
-    public static double Slower(double speed) => Math.Max(Slowest, Rounded(speed / KeyFactor));
+    /// <summary>Returns the pace one key press slower: below the slider's position and the present speed.</summary>
+    /// <param name="pace">The requested pace.</param>
+    /// <param name="current">The present speed; 0 while paused. It is used only if the pace is not fixed.</param>
+    public static Pace Slower(Pace pace, double current) => Pace.At(Rounded(
+        (pace.Kind == PaceKind.Fixed || current < Slowest ? pace.Speed : Math.Min(pace.Speed, current)) / KeyFactor));
 
-    /// <summary>Returns the speed one key press faster.</summary>
-    public static double Faster(double speed) => Math.Min(Fastest, Rounded(speed * KeyFactor));
+    /// <summary>Returns the pace one key press faster: above the slider's position and the present speed.</summary>
+    /// <param name="pace">The requested pace. The maximum stays.</param>
+    /// <param name="current">The present speed; 0 while paused. It is used only if the pace is not fixed.</param>
+    public static Pace Faster(Pace pace, double current) => pace.Kind == PaceKind.Max ? pace
+        : Pace.At(Rounded((pace.Kind == PaceKind.Fixed ? pace.Speed : Math.Max(pace.Speed, current)) * KeyFactor));
 
     private static double Rounded(double speed) => SpeedAt(Math.Log10(Math.Clamp(speed, Slowest, Fastest)));
 }

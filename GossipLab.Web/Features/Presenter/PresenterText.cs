@@ -25,8 +25,7 @@ internal static class PresenterText
         + "the screen black.";
     public const string Gone = "This presentation has ended";
     public const string GoneText =
-        "Its lab was closed, or its screen was never opened. Open the screen again and follow its link to these "
-        + "notes.";
+        "Its lab was closed, or its screen was never opened. Open the screen again; its notes then appear here.";
     public const string Embedded = "Interactive run";
     public const string Reset = "Reset";
     public const string InLab = "Open in GossipLab";

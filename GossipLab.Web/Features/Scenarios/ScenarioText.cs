@@ -26,7 +26,10 @@ internal static class ScenarioText
     public const string FileTooLong = "the file is longer than 1 MB";
     public const string LinkTitle = "Parts of the link are invalid";
     public const string LinkText = "Defaults are used in place of the invalid parts.";
-    public const string RunGone = "The server no longer has that run. Its scenario starts from the beginning.";
+    public const string RunGone =
+        "Neither the server nor this browser has that run. Its scenario starts from the beginning.";
+    public const string NotKept =
+        "This browser cannot keep a copy of this run, so a restart of the server would lose it. Save it as a file.";
 
     public const string WatchLink = "Live, view only";
     public const string WatchHint = "Anyone with this link can watch this lab live but cannot control it.";
@@ -68,5 +71,6 @@ internal static class ScenarioTestIds
     public const string Import = "import";
     public const string ImportErrors = "import-faults";
     public const string LinkErrors = "link-faults";
+    public const string NotKept = "not-kept";
     public const string WatchLink = "watch-link";
 }

@@ -1,3 +1,6 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using GossipLab.Core.Experiments.Configuration;
 using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Primitives;
@@ -9,6 +12,17 @@ namespace GossipLab.Web.Features.Tune;
 /// <summary>The input of the form for a settings search.</summary>
 public sealed class TuneDraft
 {
+    /// <summary>Maximum size of the fields that a browser has kept, in bytes. JSON escapes some characters.</summary>
+    public const int MaxSavedBytes = 4 * GossipConfiguration.MaxLength;
+
+    private const int MaxFields = 32;
+
+    private static readonly JsonSerializerOptions Fields = new(JsonSerializerDefaults.Web)
+    {
+        RespectNullableAnnotations = true,
+        Converters = { new JsonStringEnumConverter(allowIntegerValues: false) },
+    };
+
     /// <summary>The text of the configuration.</summary>
     public string Text { get; set; } = TunePreset.All[0].Text;
 
@@ -58,7 +72,25 @@ public sealed class TuneDraft
     public int Runs { get; set; } = TuneText.Efforts[0].Runs;
 
     /// <summary>The parsed configuration.</summary>
+    [JsonIgnore]
     public GossipConfiguration Configuration => GossipConfiguration.Read(Text, Pool);
+
+    /// <summary>Reads the fields that a browser has kept; null if there are none.</summary>
+    /// <param name="json">An object with the text of each field by the name of its property. It is not trusted.</param>
+    public static TuneDraft? Read(string json)
+    {
+        TuneDraft? draft = null;
+        ParserGuard.FindError(() => draft = JsonNode.Parse(json) is JsonObject { Count: <= MaxFields } fields
+            ? new JsonObject(fields.Where(IsReadable).Select(Copy)).Deserialize<TuneDraft>(Fields) : null);
+        return draft?.Text.Length <= GossipConfiguration.MaxLength ? draft : null;
+
+        // A number that was half typed gets its default, and must not cost the other fields.
+        static bool IsReadable(KeyValuePair<string, JsonNode?> field) =>
+            ParserGuard.FindError(() => new JsonObject([Copy(field)]).Deserialize<TuneDraft>(Fields)) is null;
+
+        static KeyValuePair<string, JsonNode?> Copy(KeyValuePair<string, JsonNode?> field) =>
+            new(field.Key, field.Value?.DeepClone());
+    }
 
     /// <summary>Returns the plan of the search; null if the input has an error.</summary>
     /// <param name="configuration">The parsed configuration.</param>

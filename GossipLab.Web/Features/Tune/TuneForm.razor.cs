@@ -1,14 +1,16 @@
 using System.Globalization;
 using GossipLab.Core.Experiments.Configuration;
 using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Web.Resources;
 using GossipLab.Web.Tuning;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
+using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Features.Tune;
 
 /// <summary>The form for a settings search: a configuration, a cluster and limits.</summary>
-public sealed partial class TuneForm
+public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
 {
     /// <summary>Query keys with which a link fills in the cluster and the configuration.</summary>
     public const string NodesKey = "nodes", LossKey = "loss", SlowKey = "slow", SlowByKey = "slow-by",
@@ -16,7 +18,11 @@ public sealed partial class TuneForm
 
     private const int MaxEdited = 65_536; // A key press sends the whole text, see Program.cs.
 
-    private readonly TuneDraft _draft = new();
+    private const string Module = "./js/lab/saved-form.mjs";
+
+    private readonly BrowserObject _saver = new(Module);
+    private TuneDraft _draft = new();
+    private ElementReference _form;
     private GossipConfiguration _configuration = null!; // Read before the first render.
     private TuningSearch? _taken;
     private TunePreset? _preset;
@@ -49,6 +55,8 @@ public sealed partial class TuneForm
     [SupplyParameterFromQuery(Name = PresetKey)]
     private string? Preset { get; set; }
 
+    public ValueTask DisposeAsync() => _saver.DisposeAsync();
+
     protected override void OnInitialized()
     {
         Choose(Preset);
@@ -68,6 +76,26 @@ public sealed partial class TuneForm
         }
 
         _configuration ??= _draft.Configuration;
+    }
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (!firstRender)
+        {
+            return;
+        }
+
+        var before = _draft.Text;
+        if (await js.ReadTextAsync(Module, TuneDraft.MaxSavedBytes, BrowserKeys.TuneForm) is { } fields
+            && TuneDraft.Read(fields) is { } saved && _draft.Text == before)
+        {
+            _draft = saved;
+            _preset = TunePreset.All.FirstOrDefault(preset => preset.Text == saved.Text && preset.Pool == saved.Pool);
+            ParseConfiguration();
+            StateHasChanged();
+        }
+
+        await _saver.CreateAsync(js, "create", BrowserKeys.TuneForm, _form);
     }
 
     // The form checks the range when it is submitted.

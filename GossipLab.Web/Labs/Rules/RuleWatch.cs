@@ -42,6 +42,9 @@ public sealed class RuleWatch(Scenario scenario, Func<RunHistory?> history) : IR
     public string? SkipReason => _checks.Length > 0 ? null
         : $"Invariants are checked after every step in runs of up to {MaxNodes} nodes; this one has {scenario.Nodes}.";
 
+    /// <summary>The conditions of the custom rules.</summary>
+    public IReadOnlyList<string> CustomConditions => [.. _custom.Select(rule => rule.Condition.Text)];
+
     private static int Expected { get; } = CheckedCluster.ExpectedToBreak().Length;
 
     /// <summary>Confirms that the run has paused after a violation.</summary>
