@@ -12,12 +12,12 @@ namespace GossipLab.Benchmarks.Trust;
 public sealed class DashboardProcess : IDisposable
 {
     private const string ListensAt = "Now listening on: ";
-    private const int MaxErrorLines = 20;
+    private const int MaxErrors = 100;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly Process _process;
-    private readonly ConcurrentQueue<string> _errorLines = new();
+    private readonly ConcurrentQueue<string> _errors = new();
 
     private DashboardProcess(Process process, Uri address)
     {
@@ -62,6 +62,11 @@ public sealed class DashboardProcess : IDisposable
         {
             WorkingDirectory = Path.GetDirectoryName(program),
             RedirectStandardOutput = true,
+            Environment =
+            {
+                ["Logging__Console__FormatterName"] = "simple",
+                ["Logging__Console__FormatterOptions__SingleLine"] = "true",
+            },
         };
         var process = Process.Start(start)!; // A new process is always started, so the result is not null.
         try
@@ -94,16 +99,16 @@ public sealed class DashboardProcess : IDisposable
            select $"process {id}",
     ];
 
-    /// <summary>Returns the first 20 lines of the errors logged since the last call; empty if there are none.</summary>
-    public string TakeErrors()
+    /// <summary>Returns the errors logged since the last call: at most 100, each with its stack trace.</summary>
+    public IReadOnlyList<string> TakeErrors()
     {
-        var lines = new List<string>();
-        while (_errorLines.TryDequeue(out var line))
+        var errors = new List<string>();
+        while (_errors.TryDequeue(out var error))
         {
-            lines.Add(line);
+            errors.Add(error);
         }
 
-        return string.Join('\n', lines);
+        return errors;
     }
 
     /// <summary>Ends the process without notice, and waits until it has ended.</summary>
@@ -116,17 +121,15 @@ public sealed class DashboardProcess : IDisposable
     /// <inheritdoc/>
     public void Dispose() => End(_process);
 
-    // An entry begins with its level; its other lines are indented.
+    // Each entry is one line that begins with its level. Blazor logs the exceptions of components as warnings.
     private async Task ReadLogAsync(StreamReader log)
     {
-        var isError = false;
         while (await log.ReadLineAsync() is { } line)
         {
-            isError = line.StartsWith(' ') ? isError : line.Split(':')[0] is "fail" or "crit"
-                || line.Contains("RemoteRenderer", StringComparison.Ordinal);
-            if (isError && _errorLines.Count < MaxErrorLines)
+            if (_errors.Count < MaxErrors && (line.Split(':')[0] is "fail" or "crit"
+                || line.StartsWith("warn: Microsoft.AspNetCore.Components", StringComparison.Ordinal)))
             {
-                _errorLines.Enqueue(line);
+                _errors.Enqueue(line);
             }
         }
     }

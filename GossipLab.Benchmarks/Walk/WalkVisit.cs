@@ -192,7 +192,8 @@ public sealed class WalkVisit : IAsyncDisposable
     // A reload shows the settings that really run, and so does the panel after "Apply".
     private Task<PageError?> CheckFieldsAsync(PageReading? before, WalkAction action)
     {
-        var isReloaded = action.Kind == WalkActionKind.Reload && before is { Path: "/lab", HasDraft: false };
+        var isReloaded = action.Kind == WalkActionKind.Reload && before is { Path: "/lab", HasDraft: false }
+            && before.TraceHash is not null;
         var isApplied = action is { Kind: WalkActionKind.Click, Control: "parameter-apply" };
         return FindWrongField(Reading!) is null // Read by the checks before.
             ? Task.FromResult<PageError?>(null) : ExpectAsync("fields show what runs", FindWrongField);
@@ -240,8 +241,14 @@ public sealed class WalkVisit : IAsyncDisposable
         }
     }
 
+    // ASP.NET Core 10.0 logs this minutes after a page was closed at the moment at which it removed a virtualized list.
+    private static bool IsOfClosedPage(string error) =>
+        error.Contains("TaskCanceledException", StringComparison.Ordinal)
+        && error.Contains("VirtualizeJsInterop.DisposeAsync", StringComparison.Ordinal);
+
     private PageError? FindError() =>
-        _dashboard.TakeErrors() is { Length: > 0 } logged ? new PageError("the server logs no error", logged)
+        _dashboard.TakeErrors().FirstOrDefault(logged => !IsOfClosedPage(logged)) is { } first
+            ? new PageError("the server logs no error", first)
         : _browserErrors.TryDequeue(out var error) ? new PageError("the browser logs no error", error)
         : Reading?.HasCrashed == true
             ? new PageError("no page crashes", $"{Reading.Path} shows an unhandled error") : null;

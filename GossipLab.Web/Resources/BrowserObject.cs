@@ -17,6 +17,9 @@ internal sealed class BrowserObject(string module) : IAsyncDisposable
     private IJSObjectReference? _object;
     private bool _isGone;
 
+    // Counts the ends. An object that was ended while its module loaded must not be created: its elements are gone.
+    private int _endCount;
+
     /// <summary>Whether the object exists.</summary>
     public bool IsOpen => _object is not null;
 
@@ -37,15 +40,20 @@ internal sealed class BrowserObject(string module) : IAsyncDisposable
     /// <exception cref="JSException">The browser could not load the module or create the object.</exception>
     public async Task<bool> CreateAsync(IJSRuntime js, string function, params object?[] arguments)
     {
+        var endCount = _endCount + 1;
         await EndAsync();
         try
         {
             _module ??= await js.InvokeAsync<IJSObjectReference>("import", module);
-            if (!_isGone)
+            var created = _isGone || endCount != _endCount
+                ? null : await _module.InvokeAsync<IJSObjectReference>(function, arguments);
+            if (endCount == _endCount)
             {
-                var created = await _module.InvokeAsync<IJSObjectReference>(function, arguments);
-                await EndAsync(); // Another call may have created one in the meantime.
                 _object = created;
+            }
+            else
+            {
+                await BrowserObjects.StopAsync(created);
             }
         }
         catch (Exception error) when (BrowserObjects.IsPageClosed(error))
@@ -77,6 +85,7 @@ internal sealed class BrowserObject(string module) : IAsyncDisposable
     /// <summary>Ends the object; another one can be created.</summary>
     public async ValueTask EndAsync()
     {
+        _endCount++;
         var ended = _object;
         _object = null;
         await BrowserObjects.StopAsync(ended);

@@ -23,6 +23,20 @@ public sealed class BrowserObjectTests
     }
 
     [Fact]
+    public async Task An_object_that_is_ended_while_its_module_loads_is_not_created()
+    {
+        var browser = new SlowBrowser { SlowCall = "import" };
+        var item = new BrowserObject("./module.mjs");
+
+        var creation = item.CreateAsync(browser, "create");
+        await item.EndAsync(); // Its element has been removed.
+        browser.Answer();
+        await creation;
+
+        Assert.Equal(["import"], browser.Calls);
+    }
+
+    [Fact]
     public async Task A_call_to_a_closed_page_is_ignored()
     {
         var browser = new SlowBrowser();
@@ -44,6 +58,8 @@ public sealed class BrowserObjectTests
 
         public List<string> Calls { get; } = [];
 
+        public string SlowCall { get; init; } = "create";
+
         public int Released { get; private set; }
 
         public bool IsClosed { get; set; }
@@ -61,7 +77,7 @@ public sealed class BrowserObjectTests
             }
 
             Calls.Add(identifier);
-            if (identifier == "create")
+            if (identifier == SlowCall)
             {
                 await _answered.Task;
             }
