@@ -13,19 +13,6 @@ public sealed partial class SwimMembership
     private Probe _probe;
     private Instant _nextProbe;
 
-    /// <summary>Time of the next probe tick.</summary>
-    internal Instant NextProbe => _nextProbe;
-
-    /// <summary>
-    /// Returns whether the node is healthy, believes all members alive, and does nothing but probe. A running probe
-    /// must have begun at a tick after the given time.
-    /// </summary>
-    internal bool OnlyProbesSince(Instant since) => !HasUpdates && !IsLeaving && !IsJoining && !IsVerifying
-        && _health.Score == 0 && CountOf(MemberState.Alive) == _table.Count
-        && _optional is null or { Relays.Count: 0, Failed.Count: 0 }
-        && (!_probe.IsRunning || (_probe.Phase == ProbePhase.Direct && !_order.HasPendingTick
-            && _probe.Began > since && _probe.Began + _options.ProbeInterval == _nextProbe));
-
     // Time until the direct ping of the running probe times out.
     private TimeSpan DirectTimeout =>
         _options.ScaleTimeoutWithHealth ? _probe.Health.Scale(_options.ProbeTimeout) : _options.ProbeTimeout;

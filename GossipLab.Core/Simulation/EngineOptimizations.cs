@@ -30,11 +30,6 @@ internal sealed record EngineOptimizations
     public bool SkipAnsweredPings { get; init; } = true;
 
     /// <summary>
-    /// Whether probes are not queued at all while all nodes agree and no message can be lost. Needs all of the above.
-    /// </summary>
-    public bool SkipQuietTime { get; init; } = true;
-
-    /// <summary>
     /// Number of membership updates written since the last cleanup after which the ones no longer in use are dropped.
     /// The default of 65,536 updates takes 2 MB.
     /// </summary>

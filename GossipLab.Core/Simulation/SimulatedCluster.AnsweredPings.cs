@@ -42,7 +42,6 @@ public sealed partial class SimulatedCluster
             && membership.GossipInterval > TimeSpan.Zero && membership.ProbeTimeout < membership.ProbeInterval
             && !membership.AccusersRaiseIncarnation;
         ResetPings(isPossible && _skipsEvents ? _scenario.Nodes : 0);
-        ChooseWhetherToSkipQuietTime(switches);
     }
 
     private void ResetPings(int nodes)
@@ -179,15 +178,6 @@ public sealed partial class SimulatedCluster
             _counters.TimersSkipped--;
             QueueTimeout(node, _pings[node]);
         }
-    }
-
-    // For a ping whose answer was handled at once. Its timeout has no effect, so its ordinal and cause do not matter.
-    private void NoteSkippedTimeout(int node, NodeId target, uint sequence, Instant sentAt)
-    {
-        ref var sent = ref _pings[node];
-        (sent.Target, sent.Sequence, sent.SentAt) = (target, sequence, sentAt);
-        sent.TimeoutAt = sentAt + _scenario.Node.Membership.ProbeTimeout;
-        FindQueue(TimerKind.ProbeTimeout)?.SetTimerActive(node, isActive: false);
     }
 
     // A timer ends with the life of its node.

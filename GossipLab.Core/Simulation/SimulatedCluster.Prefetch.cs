@@ -117,15 +117,6 @@ public sealed partial class SimulatedCluster
         CacheLine.FetchObject(_nodes.ProcessOf(ticks.PeekAt(3 * Batch).Target), ValueLines);
     }
 
-    // For loops over all nodes with SWIM.
-    private void PrefetchLaterNode(int node)
-    {
-        if (_prefetches && node + 2 * Batch < _nodes.Count)
-        {
-            CacheLine.FetchObject(_nodes.ProcessOf(node + 2 * Batch), MemberLines, SharedTable.Lines);
-        }
-    }
-
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void PrefetchTimer(FixedDelayQueue queue, int place, int stage)
     {

@@ -65,16 +65,10 @@ public sealed partial class SimulatedCluster
     /// <returns>Whether the time was reached.</returns>
     public bool RunUntil(Instant end, int budget = int.MaxValue)
     {
-        var skipsQuietTime = _skipsQuietTime && budget == int.MaxValue;
         while (true)
         {
             // Planned commands come before all other events of the same time.
             _stopAfter = Math.Min(end.Microseconds, NextPlannedAt.Microseconds - 1);
-            if (skipsQuietTime)
-            {
-                RunThroughQuietTime();
-            }
-
             SkipStaleTimers(_stopAfter);
             if (!HandleUntil(long.MaxValue, ref budget))
             {
@@ -253,7 +247,6 @@ public sealed partial class SimulatedCluster
     // At the same time, commands come first, then the planned effects of earlier commands, then everything else.
     private void CarryOutPlanned()
     {
-        _changedAt = NextPlannedAt;
         Settle(NextPlannedAt - TimeSpan.FromMicroseconds(1));
         if (NextCommandAt <= NextFollowUpAt)
         {

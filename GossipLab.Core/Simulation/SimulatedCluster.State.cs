@@ -33,7 +33,6 @@ public sealed partial class SimulatedCluster
         UseTables();
         ResetEngine();
         SyncNodes(state.Nodes.CreateReader());
-        _changedAt = Now;
         _redundant.Clear();
         _uncountedPushes = _uncountedGossip = _uncountedGossipBytes = 0;
         _redundantVersion = 0;

@@ -123,32 +123,6 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
         _first = PlaceOf(1);
     }
 
-    /// <summary>Moves periodic timers to their first repetition after a time by which all of them are due.</summary>
-    public void PostponeUntilAfter(long end)
-    {
-        var delay = ((end - Last.Due) / Interval + 1) * Interval;
-        for (var place = 0; place < Count; place++)
-        {
-            _ring[PlaceOf(place)].Due += delay;
-        }
-
-        while (First.Due <= end)
-        {
-            var repeated = First with { Due = First.Due + Interval };
-            RemoveFirst();
-            AddLast() = repeated;
-        }
-    }
-
-    /// <summary>Gives all timers the same ordinal. Each must belong to another node.</summary>
-    public void SetOrdinals(uint ordinal)
-    {
-        for (var place = 0; place < Count; place++)
-        {
-            _ring[PlaceOf(place)].Ordinal = ordinal;
-        }
-    }
-
     public void RemoveFirst()
     {
         _first = PlaceOf(1);

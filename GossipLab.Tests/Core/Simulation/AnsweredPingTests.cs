@@ -42,7 +42,7 @@ public sealed class AnsweredPingTests
     }
 
     [Fact]
-    public void Quiet_time_before_between_and_after_faults_leads_to_the_same_state()
+    public void Long_times_without_loss_between_faults_lead_to_the_same_state()
     {
         for (ulong number = 5_001; number <= 5_150; number++)
         {
@@ -56,7 +56,7 @@ public sealed class AnsweredPingTests
     }
 
     [Fact]
-    public void A_node_that_pauses_right_after_quiet_time_still_gets_the_timeout_of_its_last_ping()
+    public void A_node_that_pauses_after_an_answered_ping_still_gets_the_timeout_of_its_last_ping()
     {
         var pause = Instant.FromMilliseconds(10_000);
 
@@ -71,25 +71,13 @@ public sealed class AnsweredPingTests
 
     // It takes three times the latency.
     [Fact]
-    public void A_push_pull_request_that_is_on_its_way_after_quiet_time_has_its_usual_number()
+    public void A_push_pull_request_that_is_on_its_way_at_a_stop_has_its_usual_number()
     {
         var latency = new LatencyOptions { Base = TimeSpan.FromMilliseconds(100), Spread = TimeSpan.Zero };
         var network = new NetworkOptions { Latency = latency };
         var scenario = new Scenario { Nodes = 30, Node = GossipNodeOptions.Swim, Network = network };
 
         AssertSame(scenario, [.. Enumerable.Range(1, 60).Select(stop => 5.13 * stop)]);
-    }
-
-    [Fact]
-    public void Only_the_last_probes_of_a_quiet_minute_pass_the_event_queue()
-    {
-        var probes = new ProbeCounter();
-        var cluster = new SimulatedCluster(new Scenario { Nodes = 100, Node = GossipNodeOptions.Swim }, probes);
-
-        cluster.RunUntil(Instant.FromMilliseconds(60_000));
-
-        Assert.Equal(6_000, cluster.Counters.SentOf(MessageKind.Ping));
-        Assert.InRange(probes.Count, 1, 100);
     }
 
     // Commands and restored states end the exchanges that are on their way.
@@ -137,19 +125,5 @@ public sealed class AnsweredPingTests
         return $"{node.Id} {membership.Incarnation} {membership.Live} {membership.Suspects} {membership.Dead} "
             + $"{membership.Health} {membership.Rumors.Count} {membership.NextProbe} {membership.NextGossip} "
             + $"{probe?.Subject} {probe?.Sequence} {probe?.Phase} {probe?.Began}";
-    }
-
-    private sealed class ProbeCounter : IClusterObserver
-    {
-        public int Count { get; private set; }
-
-        public bool UsesEventNumbers => false;
-
-        public void OnCommand(in TraceStamp stamp, ClusterCommand command)
-        {
-        }
-
-        public void OnReported(in TraceStamp stamp, in NodeEvent what) =>
-            Count += what.Rule == Rule.ProbeStarted ? 1 : 0;
     }
 }

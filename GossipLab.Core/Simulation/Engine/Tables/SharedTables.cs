@@ -101,13 +101,6 @@ internal sealed partial class SharedTables(MembershipOptions options)
         Suspicions.Prefetch(node, member.Index);
     }
 
-    /// <summary>Returns whether all of the given number of nodes run and believe exactly their baseline.</summary>
-    public bool AreEqual(int nodes) => _cohorts is [{ DifferenceCount: 0 } only] && only.Tables.Count == nodes;
-
-    /// <summary>Returns whether a message has no updates, or the state that all have. They must be equal.</summary>
-    public bool IsKnownToAll(in MemberUpdates updates) => updates.Count == 0
-        || (updates.Records is SharedRecords { Own.Count: 0 } records && records.Baseline == _cohorts[0].Baseline);
-
     /// <summary>Finds the cohort of the founders, the nodes that know each other from the beginning.</summary>
     /// <returns>
     /// Whether the given nodes are the founders: the first nodes passed to this method, at time zero.
