@@ -144,6 +144,15 @@ public sealed partial class GossipNode
     internal static NodeEvent KnownPushEvent(NodeId from, in VersionedValue value) =>
         NodeEvent.OfValue(NodeEventKind.ValueIgnored, Rule.ValueKnown, from, value);
 
+    /// <summary>Returns whether an event reports that the other nodes know of the node's leave.</summary>
+    /// <param name="what">An event of the node.</param>
+    internal static bool CompletesLeave(in NodeEvent what) => what.Rule == Rule.LeaveSpread;
+
+    /// <summary>Returns the address to which the node sends; the default if it looks the receiver up by name.</summary>
+    /// <param name="receiver">The receiver.</param>
+    internal NodeAddress AddressOf(NodeId receiver) =>
+        Swim is not { } swim || swim.IsAsking(receiver) ? default : swim.AddressOf(receiver);
+
     /// <summary>Sets the value for a client.</summary>
     /// <param name="turn">The turn.</param>
     /// <param name="value">The new value.</param>

@@ -18,17 +18,11 @@ internal sealed record ClusterState
 
     public required uint LastOrdinal { get; init; }
 
-    public required int NextCommand { get; init; }
-
     public required long TidyAt { get; init; }
 
-    public required List<TimedCommand> Commands { get; init; }
+    public required CommandPlan Commands { get; init; }
 
-    public required List<SimulatedCluster.FollowUp> FollowUps { get; init; }
-
-    public required HashSet<long> ToHold { get; init; }
-
-    public required SortedDictionary<long, ScheduledEvent> Held { get; init; }
+    public required MessageHolds Holds { get; init; }
 
     public required SimulatedNetwork Network { get; init; }
 
@@ -48,10 +42,8 @@ internal sealed record ClusterState
     {
         return this with
         {
-            Commands = [.. Commands],
-            FollowUps = [.. FollowUps],
-            ToHold = [.. ToHold],
-            Held = new(Held),
+            Commands = Commands.Copy(),
+            Holds = Holds.Copy(),
             Network = Network.Copy(),
             Census = Census.Copy(),
             Counters = Counters.Copy(),

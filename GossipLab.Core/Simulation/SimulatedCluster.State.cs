@@ -1,7 +1,7 @@
-using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation.Engine;
+using GossipLab.Core.Simulation.Engine.Tables;
 
 namespace GossipLab.Core.Simulation;
 
@@ -13,9 +13,25 @@ public sealed partial class SimulatedCluster
     /// </summary>
     internal ClusterState Save()
     {
-        Settle();
-        QueueSkippedTimeouts();
-        return State().Copy();
+        Shortcuts.BeforeSave();
+        var nodes = new StateSerializer();
+        SyncNodes(nodes);
+        return new ClusterState
+        {
+            Now = Now,
+            LastEvent = Recorder.EventCount,
+            LastFlight = Router.Flights.Last,
+            LastOrdinal = Queue.LastOrdinal,
+            TidyAt = Shortcuts.TidyAt,
+            Commands = Commands.Plan,
+            Holds = Router.Holds,
+            Network = Network,
+            Census = Census,
+            Counters = Recorder.Counters,
+            Roster = Roster,
+            Tables = Shortcuts.Sharing.Tables,
+            Nodes = nodes,
+        }.Copy();
     }
 
     /// <summary>Restores all state except that of the observers. The copy can be used again.</summary>
@@ -23,20 +39,20 @@ public sealed partial class SimulatedCluster
     internal void Restore(ClusterState saved)
     {
         var state = saved.Copy();
-        (Now, _lastEvent, _lastFlight, _lastOrdinal) =
-            (state.Now, state.LastEvent, state.LastFlight, state.LastOrdinal);
-        (_nextCommand, _commands, _followUps) = (state.NextCommand, state.Commands, state.FollowUps);
-        (_toHold, _held) = (state.ToHold, state.Held);
-        (Network, Census, _counters) = (state.Network, state.Census, state.Counters);
-        (_roster, _tables, _tidyAt) = (state.Roster, state.Tables, state.TidyAt);
-        NotePlanned();
-        UseTables();
+        Now = state.Now;
+        Network = state.Network;
+        Census = state.Census;
+        Roster = state.Roster;
+        Recorder.EventCount = state.LastEvent;
+        Recorder.Counters = state.Counters;
+        Commands.Plan = state.Commands;
+        Router.Flights.Last = state.LastFlight;
+        Router.Holds = state.Holds;
+        Shortcuts.Sharing.Use(state.Tables);
         ResetEngine();
+        Queue.LastOrdinal = state.LastOrdinal;
         SyncNodes(state.Nodes.CreateReader());
-        _redundant.Clear();
-        _uncountedPushes = _uncountedGossip = _uncountedGossipBytes = 0;
-        _redundantVersion = 0;
-        RestartPings();
+        Shortcuts.AfterRestore(state.TidyAt);
     }
 
     /// <summary>
@@ -46,60 +62,45 @@ public sealed partial class SimulatedCluster
     /// <param name="seed">The seed of all draws that are still to come.</param>
     internal void Reseed(ulong seed)
     {
-        Settle();
+        Shortcuts.Settle(Now);
         _randomKey = KeyedRandom.KeyOf(seed);
         Network.Reseed(seed);
     }
 
-    private ClusterState State() => new()
+    // Removes all events and all faults of machines.
+    private void ResetEngine()
     {
-        Now = Now,
-        LastEvent = _lastEvent,
-        LastFlight = _lastFlight,
-        LastOrdinal = _lastOrdinal,
-        NextCommand = _nextCommand,
-        TidyAt = _tidyAt,
-        Commands = _commands,
-        FollowUps = _followUps,
-        ToHold = _toHold,
-        Held = _held,
-        Network = Network,
-        Census = Census,
-        Counters = Counters,
-        Roster = _roster,
-        Tables = _tables,
-        Nodes = SerializeNodes(),
-    };
-
-    private StateSerializer SerializeNodes()
-    {
-        var state = new StateSerializer();
-        SyncNodes(state);
-        return state;
+        // More nodes cause more events per millisecond, so the slots are shorter: 16, 4 or 1 ms.
+        Queue.Reset(Options.Nodes switch { <= 2_000 => 14, <= 20_000 => 12, _ => 10 }, TimerQueues.For(Options.Node));
+        Router.Messages.Clear();
+        Nodes.ResetMachines();
+        Shortcuts.AfterReset();
     }
 
     private void SyncNodes(StateSerializer state)
     {
-        _nodes.Resize(state.Sync(_nodes.Count));
-        _hasMovedNodes = state.Sync(_hasMovedNodes);
-        _tables?.SyncState(state);
-        for (var node = 0; node < _nodes.Count; node++)
+        var tables = Shortcuts.Sharing.Tables;
+        Nodes.Resize(state.Sync(Nodes.Count));
+        Router.HasMovedNodes = state.Sync(Router.HasMovedNodes);
+        tables?.SyncState(state);
+        for (var node = 0; node < Nodes.Count; node++)
         {
-            if (state.Sync(_nodes.HasChanged(node)))
+            if (state.Sync(Nodes.HasChanged(node)))
             {
-                _nodes[node].SyncState(state);
+                Nodes[node].SyncState(state);
             }
 
-            var table = _tables?.SyncTable(state, state.IsReading ? null : TableOf(_nodes.ProcessOf(node)), node);
+            var written = state.IsReading ? null : Nodes.ProcessOf(node).Roster as SharedTable;
+            var table = tables?.SyncTable(state, written, node);
             if (state.IsReading)
             {
                 CreateProcess(new NodeId(node), null, table);
             }
 
-            _nodes.ProcessOf(node).SyncState(state, withTable: table is null);
+            Nodes.ProcessOf(node).SyncState(state, withTable: table is null);
         }
 
-        _messages.SyncState(state);
-        _queue.SyncState(state, IsNeeded);
+        Router.Messages.SyncState(state);
+        Queue.SyncState(state, Shortcuts.Timers.IsNeeded);
     }
 }

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -9,51 +8,82 @@ using GossipLab.Core.Simulation.Engine.Tables;
 namespace GossipLab.Core.Simulation;
 
 /// <content>
-/// The hot path: an event that is due becomes a turn of a node, and the messages and timers of that turn go back into
-/// the queue.
+/// Turns: a start, a timer, a message or a command becomes a call of a node, and the timers and reports of that call
+/// come back here. Its messages go to the <see cref="MessageRouter"/>.
 /// </content>
 [SkipLocalsInit] // A turn has many small structs, and clearing them first takes a tenth of its time.
 public sealed partial class SimulatedCluster
 {
-    private const long TidyInterval = 1_000_000;
-
-    private readonly EventQueue _queue;
-    private FixedDelayQueue[] _queues = [];
-    private readonly MessageStore _messages;
-    private readonly WireRoundTrip? _wire;
-    private readonly bool _skipsTimers;
-    private bool _recyclesUpdates;
     private ulong _randomKey;
-    private long _tidyAt = TidyInterval;
-    private CauseKind _causeKind = CauseKind.Start;
-    private long _cause;
-    private TimerKind _timer;
 
-    // Number of earlier attempts to open the connection that the current turn opens again.
-    private int _attempts;
+    // Nodes that start together schedule their first ticks out of order. The fixed-delay queues are sorted after the
+    // last node has started.
+    private bool _isFounding;
 
-    // The last event of the current turn; before its first event, the event that caused the turn.
-    private long _latest;
+    /// <summary>Returns the context for one call of a node at the present time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal Turn<TEffects> TurnOf<TEffects>(int node, ref TEffects effects)
+        where TEffects : struct, IEffects =>
+        new(new NodeId(node), Now, KeyedRandom.OfNode(_randomKey, node), ref effects);
 
-    private void Report(int node, in NodeEvent what)
+    /// <summary>Creates and starts a new process of a node, which then asks its contacts.</summary>
+    internal void Start(SimulatedNode node, NodeDisk? disk, IReadOnlyList<NodeId> contacts)
+    {
+        CreateProcess(node.Id, disk, Shortcuts.Sharing.Tables?.Add(node.Id.Index));
+        Census.Change(node.Id, node.Process.Store);
+        Start(node.Id.Index, [], together: false);
+        foreach (var contact in contacts.Where(contact => contact.IsValid))
+        {
+            Join(node.Id.Index, contact);
+        }
+    }
+
+    /// <summary>Gives a message to a node.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal void Receive(int node, NodeId from, in Message message)
+    {
+        var effects = new SimulationEffects(this, node);
+        Nodes.ProcessOf(node).Receive(TurnOf(node, ref effects), from, message);
+    }
+
+    /// <summary>Sets a timer of a node.</summary>
+    internal void Schedule(int node, TimeSpan delay, in Timer timer)
+    {
+        var queue = Queue.FindQueue(timer.Kind);
+        if (Shortcuts.TrySkipTimer(node, delay, timer.Kind))
+        {
+            return;
+        }
+
+        var due = new ScheduledEvent((Now + delay).Microseconds, node, ++Queue.LastOrdinal, timer)
+        {
+            Cause = Recorder.Cause.Latest,
+            Life = Nodes.LifeOf(node),
+        };
+        if (queue is not null && _isFounding)
+        {
+            queue.AddLast().Assign(due);
+        }
+        else if (queue is not null && queue.Delay == delay)
+        {
+            Queue.Add(queue, due);
+        }
+        else
+        {
+            Queue.Add(due);
+        }
+    }
+
+    /// <summary>Records an event that a node reports.</summary>
+    internal void Report(int node, in NodeEvent what)
     {
         if (what.Kind == NodeEventKind.ValueChanged)
         {
-            Census.Change(new NodeId(node), _nodes.ProcessOf(node).Store);
-            _counters.ValuesAccepted += what.Rule == Rule.ValueSet ? 0 : 1;
-            FindQueue(TimerKind.ValueTick)?.SetTimerActive(node, isActive: true);
+            Census.Change(new NodeId(node), Nodes.ProcessOf(node).Store);
         }
-        else if (what.Rule == Rule.ProbeAcked)
+        else if (GossipNode.CompletesLeave(what))
         {
-            FindQueue(TimerKind.ProbeTimeout)?.SetTimerActive(node, isActive: false);
-        }
-        else if (what.Kind == NodeEventKind.ValueIgnored)
-        {
-            _counters.ValuesIgnored++;
-        }
-        else if (what.Rule == Rule.LeaveSpread)
-        {
-            EndAfterLeaving(_nodes[node]);
+            Commands.EndAfterLeaving(Nodes[node]);
         }
 
         if (_stopsAtChange && what.Kind is NodeEventKind.ValueChanged or NodeEventKind.BeliefChanged)
@@ -61,219 +91,94 @@ public sealed partial class SimulatedCluster
             _stopAfter = -1;
         }
 
-        _latest = ++_lastEvent;
-        if (_observers.Length > 0)
-        {
-            NotifyReported(node, what);
-        }
+        Shortcuts.Timers.AfterReport(node, what);
+        Recorder.RecordReport(Now, node, what);
     }
 
-    // Removes all events and all faults of machines.
-    private void ResetEngine()
+    /// <summary>Creates the process of a node that exists at time zero, in the memory of an earlier run.</summary>
+    internal void CreateFirstProcess(int node)
     {
-        _queues = QueuesFor(_scenario.Node);
-        Array.ForEach(_queues, queue => _queueOfKind[(int)queue.Kind] = queue);
-        _valueTicks = _skipsTimers && _skipsEvents ? FindQueue(TimerKind.ValueTick) : null;
-
-        // More nodes cause more events per millisecond, so the slots are shorter: 16, 4 or 1 ms.
-        _queue.Reset(_scenario.Nodes switch { <= 2_000 => 14, <= 20_000 => 12, _ => 10 }, _queues);
-        _messages.Clear();
-        _nodes.ResetMachines();
-    }
-
-    private KeyedRandom RandomOf(int node) => KeyedRandom.OfNode(_randomKey, node);
-
-    private void Expire(in ScheduledEvent due)
-    {
-        if (_nodes.UndisturbedLifeOf(due.Target) == due.Life)
-        {
-            Fire(due);
-            return;
-        }
-
-        Handle(due);
-    }
-
-    private void Arrive(in ScheduledEvent due)
-    {
-        ref readonly var envelope = ref _messages[due.Place];
-        if (envelope.IsRemoved)
-        {
-            _messages.Free(due.Place);
-        }
-        else if (_nodes.UndisturbedLifeOf(due.Target) >= 0 && !envelope.WasProcessed && _toHold.Count == 0
-            && (Network.IsOpen || Network.Obstacle(new NodeId(due.Source), new NodeId(due.Target)) is null))
-        {
-            Deliver(due);
-        }
-        else
-        {
-            Handle(due);
-        }
-    }
-
-    // Handles an event at a node that may be down, paused or slow, or whose messages may meet a partition or a cut
-    // link.
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void Handle(in ScheduledEvent due)
-    {
-        var node = _nodes[due.Target];
-        if (node.IsPaused && node.IsUp)
-        {
-            KeepForLater(node, due);
-        }
-        else if (due.IsMessage)
-        {
-            Arrive(node, due);
-        }
-        else if (node.IsUp && due.Life == node.Life)
-        {
-            Fire(due);
-        }
-    }
-
-    private void Start(NodeId node, ReadOnlySpan<NodeId> known, bool together)
-    {
-        _mayHaveUpdates.Remove(node.Index);
-        var effects = new SimulationEffects(this, node.Index);
-        var turn = new Turn<SimulationEffects>(node, Now, RandomOf(node.Index), ref effects);
-        _nodes.ProcessOf(node.Index).Start(turn, known, together);
-        NoteWhetherValueTicks(node.Index);
+        ref var process = ref Nodes.ProcessOf(node);
+        var table = Shortcuts.Sharing.Tables?.Add(node, process?.Roster as SharedTable);
+        process?.Reset(new NodeId(node), Options.Node, Roster, null, table);
+        process ??= new GossipNode(new NodeId(node), Options.Node, Roster, null, table);
     }
 
     private void Fire(in ScheduledEvent due)
     {
-        if (SkipsAnsweredPings)
-        {
-            SettlePings(due);
-        }
-
-        var (node, cause, timer) = (due.Target, due.Cause, due.Timer);
-        if (timer.Kind == TimerKind.GossipTick)
-        {
-            _mayHaveUpdates.Remove(node);
-        }
-
-        (_causeKind, _cause, _timer, _latest) = (CauseKind.Timer, cause, timer.Kind, cause);
-        _counters.TimersFired++;
-        (_attempts, _answerFlight) = ((int)(timer.Token / 2), 0);
+        Shortcuts.BeforeTimer(due);
+        var (node, timer) = (due.Target, due.Timer);
+        Recorder.RecordTimer(timer, due.Cause);
+        Router.Flights.BeginTimerTurn();
         var effects = new SimulationEffects(this, node);
-        var turn = new Turn<SimulationEffects>(new NodeId(node), Now, RandomOf(node), ref effects);
-        _nodes.ProcessOf(node).Fire(turn, timer);
-        if (timer.Kind == TimerKind.ValueTick && !_nodes.ProcessOf(node).IsSpreading)
-        {
-            NoteWhetherValueTicks(node);
-        }
+        Nodes.ProcessOf(node).Fire(TurnOf(node, ref effects), timer);
+        Shortcuts.Timers.AfterTimer(node, timer.Kind);
     }
 
-    // Observers may keep messages, and duplicates share their updates; in both cases the memory is not reused.
-    private void Recycle(in MemberUpdates updates)
+    // Without contacts, the nodes form a cluster from the start. Otherwise each starts alone and asks its contacts.
+    private void StartFirstNodes(EventSorter sorter)
     {
-        if (_recyclesUpdates && updates.Count > 0)
+        var isStatic = Options.Node.MembershipKind == MembershipKind.Static;
+        var isFormed = Options.Contacts.Count == 0 || isStatic;
+        Nodes.Resize(Options.Nodes);
+        Queue.MakeRoomForTicks(Nodes.Count);
+        _isFounding = true;
+        if (!isStatic || !Shortcuts.Ticks.TryStartInOrder(sorter))
         {
-            updates.Recycle();
+            StartTogether(isFormed && !isStatic ? Options.FirstNodes() : [], isFormed);
+            Queue.SortQueues(sorter);
+        }
+
+        _isFounding = false;
+        foreach (var (node, contact) in isFormed ? [] : Options.Contacts)
+        {
+            Join(node.Index, contact);
         }
     }
 
-    // Whether the receiver already holds the pushed value. What it would report is then known without a turn.
-    private bool IsRedundantPush(in ScheduledEvent due, in MessageStore.Envelope envelope) => _ignoresKnownPushes
-        && envelope.Message.Kind == MessageKind.Push && Census.Knows(due.Target, envelope.Message.Value);
-
-    // Whether the receiver has already received all updates of the message. Gossip messages have no other effect.
-    private bool HasOnlyKnownUpdates(int to, in Message message) => message.Kind == MessageKind.Gossip
-        && message.Updates.Source is PacketUpdates packet && _tables?.HasHeard(to, packet) == true;
-
-    private void Deliver(in ScheduledEvent due)
+    private void StartTogether(NodeId[] known, bool isFormed)
     {
-        Deliver(due, _messages[due.Place]);
-        _messages.Free(due.Place);
+        for (var node = 0; node < Nodes.Count; node++)
+        {
+            CreateFirstProcess(node);
+        }
+
+        Census.Begin(Nodes.Count, Nodes.ProcessOf(0).Store);
+        for (var node = 0; node < Nodes.Count; node++)
+        {
+            Start(node, known, isFormed);
+        }
     }
 
-    private void Deliver(in ScheduledEvent due, in MessageStore.Envelope envelope)
+    private void Start(int node, ReadOnlySpan<NodeId> known, bool together)
     {
-        (_causeKind, _cause, _timer) = (CauseKind.Message, due.Cause, default);
-        _counters.Delivered++;
-        _latest = ++_lastEvent;
-        if (_messageObservers.Length > 0)
-        {
-            NotifyArrived(due);
-        }
-
-        _cause = _latest;
-        if (IsRedundantPush(due, envelope))
-        {
-            Report(due.Target, GossipNode.KnownPushEvent(new NodeId(due.Source), envelope.Message.Value));
-            return;
-        }
-
-        var updates = envelope.Message.Updates;
-        if (HasOnlyKnownUpdates(due.Target, envelope.Message))
-        {
-            Recycle(updates);
-            return;
-        }
-
-        if (SkipsAnsweredPings)
-        {
-            SettlePings(due);
-        }
-
-        _answerFlight = envelope.Message.Kind == MessageKind.Ping ? envelope.FlightId + 1 : 0;
-        var effects = new SimulationEffects(this, due.Target);
-        var turn = new Turn<SimulationEffects>(new NodeId(due.Target), Now, RandomOf(due.Target), ref effects);
-        _nodes.ProcessOf(due.Target).Receive(turn, new NodeId(due.Source), envelope.Message);
-        Recycle(updates);
+        Shortcuts.Pings.BeforeStart(node);
+        var effects = new SimulationEffects(this, node);
+        Nodes.ProcessOf(node).Start(TurnOf(node, ref effects), known, together);
+        Shortcuts.Timers.NoteWhetherValueTicks(node);
     }
 
-    // Separate methods, so that a cluster without observers does not pay for them.
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void NotifySent(in Flight way, in Message message)
+    private void Join(int node, NodeId contact)
     {
-        var stamp = StampOfLatest(way.From);
-        foreach (var observer in _messageObservers)
-        {
-            observer.OnSent(stamp, way, message);
-        }
+        var effects = new SimulationEffects(this, node);
+        Nodes.ProcessOf(node).Join(TurnOf(node, ref effects), contact);
     }
 
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void NotifyArrived(in ScheduledEvent due)
+    private void CreateProcess(NodeId id, NodeDisk? disk, SharedTable? table)
     {
-        var stamp = StampOfLatest(new NodeId(due.Target));
-        var way = FlightOf(due);
-        foreach (var observer in _messageObservers)
-        {
-            observer.OnArrived(stamp, way, _messages[due.Place].Message);
-        }
+        var process = Nodes.ProcessOf(id.Index) = new GossipNode(id, Options.Node, Roster, disk, table);
+        process.Swim?.Address = NodeAddress.Of(id, Nodes.FindMachine(id.Index)?.Moves ?? 0);
     }
+}
 
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private void NotifyReported(int node, in NodeEvent what)
-    {
-        var stamp = StampOfLatest(new NodeId(node));
-        foreach (var observer in _observers)
-        {
-            observer.OnReported(stamp, what);
-        }
-    }
+/// <summary>The effects of one turn of a simulated node; they go straight into the cluster's event queue.</summary>
+internal struct SimulationEffects(SimulatedCluster cluster, int node) : IEffects
+{
+    private int _sent;
 
-    private TraceStamp Stamp(NodeId node)
-    {
-        _latest = ++_lastEvent;
-        return StampOfLatest(node);
-    }
+    public void Send(NodeId to, in Message message) => cluster.Router.Send(node, to, message, _sent++);
 
-    private TraceStamp StampOfLatest(NodeId node) => new(_latest, Now, node, _causeKind, _cause, _timer);
+    public readonly void After(TimeSpan delay, in Timer timer) => cluster.Schedule(node, delay, timer);
 
-    /// <summary>The effects of one turn of a simulated node; they go straight into the cluster's event queue.</summary>
-    private struct SimulationEffects(SimulatedCluster cluster, int node) : IEffects
-    {
-        private int _sent;
-
-        public void Send(NodeId to, in Message message) => cluster.Send(node, to, message, _sent++);
-
-        public readonly void After(TimeSpan delay, in Timer timer) => cluster.Schedule(node, delay, timer);
-
-        public readonly void Report(in NodeEvent what) => cluster.Report(node, what);
-    }
+    public readonly void Report(in NodeEvent what) => cluster.Report(node, what);
 }

@@ -4,7 +4,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation.Engine;
-using GossipLab.Core.Simulation.Engine.Tables;
+using GossipLab.Core.Simulation.Engine.Shortcuts;
 using GossipLab.Core.Simulation.Topology;
 
 namespace GossipLab.Core.Simulation;
@@ -15,17 +15,6 @@ namespace GossipLab.Core.Simulation;
 /// </summary>
 public sealed partial class SimulatedCluster
 {
-    private readonly Scenario _scenario;
-    private readonly IClusterObserver[] _observers;
-    private readonly IMessageObserver[] _messageObservers;
-    private readonly NodeArray _nodes;
-    private List<TimedCommand> _commands;
-    private StaticRoster _roster;
-    private SharedTables? _tables;
-    private ClusterCounters _counters = new();
-    private int _nextCommand;
-    private long _lastEvent;
-
     /// <summary>Starts the nodes of a scenario at time zero.</summary>
     /// <param name="scenario">The scenario to run; <see cref="ScenarioValidator"/> finds its errors.</param>
     /// <param name="observers">The observers, which are called from the first event on.</param>
@@ -50,57 +39,45 @@ public sealed partial class SimulatedCluster
             throw new ArgumentException(error.ToString(), nameof(scenario));
         }
 
-        _scenario = scenario;
-        finished?.RecycleMessages();
-        (_queue, _messages) = (finished?._queue ?? new(slotBits: 0), finished?._messages ?? new());
-        (_nodes, _redundant) = (finished?._nodes ?? new(), finished?._redundant ?? new());
-        (_pings, _pingedAt, _pingedBy) = (finished?._pings ?? [], finished?._pingedAt ?? [], finished?._pingedBy ?? []);
-        _observers = observers;
-        _messageObservers = [.. observers.OfType<IMessageObserver>().Where(observer => observer.WatchesMessages)];
-        _commands = [.. scenario.Commands];
-        NotePlanned();
+        finished?.Shortcuts.Settle(finished.Now);
+        finished?.Router.RecycleAll();
+        Options = scenario;
+        Queue = finished?.Queue ?? new(slotBits: 0);
+        Nodes = finished?.Nodes ?? new();
         Network = new SimulatedNetwork(scenario.Seed, scenario.Nodes, scenario.Network);
-        _roster = new StaticRoster(
-            scenario.Nodes, OverlayGraph.Create(scenario.Overlay, scenario.Nodes, scenario.Seed));
-        _skipsTimers = switches.SkipTimers;
-        _wire = switches.OverTheWire ? new WireRoundTrip() : null;
-        _mayPrefetch = switches.Prefetch;
-        ChooseWhatToSkip(switches);
-        ChooseWhetherToQueuePings(switches);
-        _recyclesUpdates = _messageObservers.Length == 0 && scenario.Network.Duplicate.IsZero;
-        _tables = switches.ShareTables && scenario.Node.MembershipKind == MembershipKind.Swim
-            ? new SharedTables(scenario.Node.Membership, finished?._tables) : null;
-        _maxOldUpdates = switches.MaxOldUpdates;
-        UseTables();
+        Roster = new StaticRoster(scenario.Nodes, OverlayGraph.Create(scenario.Overlay, scenario.Nodes, scenario.Seed));
+        Recorder = new EventRecorder(observers);
+        Router = new MessageRouter(this, finished?.Router.Messages ?? new(), switches.OverTheWire);
+        Commands = new CommandRunner(this);
+        Shortcuts = new NodeShortcuts(this, switches, finished?.Shortcuts);
         _randomKey = KeyedRandom.KeyOf(scenario.Seed);
         ResetEngine();
-        ChooseWhetherToPrefetch();
 
         // A single run does not keep the memory for sorting a timer of each node.
-        StartFirstNodes(finished is null ? new EventSorter() : _queue.Wheel.Open.Sorter);
+        StartFirstNodes(finished is null ? new EventSorter() : Queue.Wheel.Open.Sorter);
     }
 
     /// <summary>The current virtual time of the run.</summary>
-    public Instant Now { get; private set; }
+    public Instant Now { get; internal set; }
 
     /// <summary>Number of events so far, including commands.</summary>
     public long EventCount
     {
         get
         {
-            Settle();
-            return _lastEvent;
+            Shortcuts.Settle(Now);
+            return Recorder.EventCount;
         }
     }
 
     /// <summary>Number of nodes, running or not.</summary>
-    public int NodeCount => _nodes.Count;
+    public int NodeCount => Nodes.Count;
 
     /// <summary>The simulated network between the nodes.</summary>
     public SimulatedNetwork Network { get; private set; }
 
     /// <summary>The neighbors of each node; null if every node may contact every other.</summary>
-    public Overlay? Overlay => _roster.Overlay;
+    public Overlay? Overlay => Roster.Overlay;
 
     /// <summary>Counts which nodes hold the newest value.</summary>
     public ValueCensus Census { get; private set; } = new();
@@ -110,37 +87,30 @@ public sealed partial class SimulatedCluster
     {
         get
         {
-            Settle();
-            return _counters;
+            Shortcuts.Settle(Now);
+            return Recorder.Counters;
         }
     }
-
-    /// <summary>Time of the next event; <see cref="Instant.Max"/> if no event is left.</summary>
-    public Instant NextDue
-    {
-        get
-        {
-            var planned = NextPlannedAt;
-            var queued = new Instant(SkipStaleTimers(planned.Microseconds));
-            if (planned == Instant.Max && queued == Instant.Max)
-            {
-                Settle();
-                queued = _queue.NextDue;
-            }
-
-            return planned < queued ? planned : queued;
-        }
-    }
-
-    private Instant NextCommandAt => _nextCommand < _commands.Count ? _commands[_nextCommand].At : Instant.Max;
-
-    // The earlier of the next command and the next follow-up.
-    private Instant NextPlannedAt { get; set; }
-
-    private Instant NextFollowUpAt => _followUps.Count > 0 ? _followUps[0].At : Instant.Max;
 
     /// <summary>The scenario with all commands that were posted. Running it again gives the same events.</summary>
-    public Scenario Scenario => _scenario with { Commands = [.. _commands] };
+    public Scenario Scenario => Options with { Commands = [.. Commands.All] };
+
+    /// <summary>The scenario as the run was started.</summary>
+    internal Scenario Options { get; }
+
+    internal EventQueue Queue { get; }
+
+    internal NodeArray Nodes { get; }
+
+    internal StaticRoster Roster { get; private set; }
+
+    internal EventRecorder Recorder { get; }
+
+    internal MessageRouter Router { get; }
+
+    internal CommandRunner Commands { get; }
+
+    internal NodeShortcuts Shortcuts { get; }
 
     /// <summary>Returns the state of a node for an inspector.</summary>
     /// <param name="id">The node's identifier.</param>
@@ -151,8 +121,8 @@ public sealed partial class SimulatedCluster
     public GossipNode Node(NodeId id)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)id.Index, (uint)NodeCount, nameof(id));
-        SettlePing(id.Index, Now);
-        return _nodes.Processes[id.Index];
+        Shortcuts.SettleNode(id.Index, Now);
+        return Nodes.ProcessOf(id.Index);
     }
 
     /// <summary>Returns the actual condition of a node's machine, which no node can see.</summary>
@@ -160,30 +130,30 @@ public sealed partial class SimulatedCluster
     public NodeCondition Condition(NodeId id)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)id.Index, (uint)NodeCount, nameof(id));
-        return _nodes.FindMachine(id.Index) is { } node
+        return Nodes.FindMachine(id.Index) is { } node
             ? new NodeCondition(node.IsUp, node.HasLeft, node.IsPaused, node.ProcessingDelay, node.Life)
             : new NodeCondition { IsUp = true };
     }
 
-    private void NotePlanned() => NextPlannedAt = NextCommandAt < NextFollowUpAt ? NextCommandAt : NextFollowUpAt;
+    /// <summary>Returns whether a command holds a message.</summary>
+    /// <param name="flight">The number of the message.</param>
+    public bool IsHeld(long flight) => Router.IsHeld(flight);
 
-    private SimulatedNode AddNode(NodeId id)
+    /// <summary>Returns the messages on their way, in no particular order.</summary>
+    public IEnumerable<(Flight Flight, Message Message)> InFlight() => Router.InFlight();
+
+    /// <summary>Returns why a command cannot be carried out now, as a message for the user; null if it can.</summary>
+    /// <param name="command">The command to check.</param>
+    public string? ErrorOf(ClusterCommand command) => Commands.ErrorOf(command);
+
+    /// <summary>
+    /// Posts a command. It is carried out one microsecond from now, before all other events of that time.
+    /// </summary>
+    /// <param name="command">The command; <see cref="ErrorOf"/> tells whether it can be carried out now.</param>
+    /// <returns>The command with its time, as added to <see cref="Scenario"/>.</returns>
+    public TimedCommand Post(ClusterCommand command)
     {
-        _nodes.Resize(id.Index + 1);
-        GrowPings(SkipsAnsweredPings ? Math.Max(id.Index + 1, _pings.Length) : 0);
-        var node = _nodes[id.Index];
-        BeginLife(id, null);
-        Census.Change(id, node.Process.Store);
-        return node;
+        ArgumentNullException.ThrowIfNull(command);
+        return Commands.Post(command);
     }
-
-    private void BeginLife(NodeId id, NodeDisk? disk) => CreateProcess(id, disk, _tables?.Add(id.Index));
-
-    private void CreateProcess(NodeId id, NodeDisk? disk, SharedTable? table)
-    {
-        var process = _nodes.ProcessOf(id.Index) = new GossipNode(id, _scenario.Node, _roster, disk, table);
-        process.Swim?.Address = NodeAddress.Of(id, _nodes.FindMachine(id.Index)?.Moves ?? 0);
-    }
-
-    private static SharedTable? TableOf(GossipNode? process) => process?.Roster as SharedTable;
 }

@@ -8,6 +8,7 @@ namespace GossipLab.Tests.Conventions;
 public sealed class SizeTests
 {
     private const int MaxFile = 400;
+    private const int MaxType = 900;
     private const int MaxLine = 120;
     private const int MaxMethod = 60;
     private const int MaxParameters = 5;
@@ -30,6 +31,20 @@ public sealed class SizeTests
                       let lines = File.ReadLines(Repository.PathOf(path)).Count()
                       where lines > MaxFile
                       select $"{path} has {lines} lines, the limit is {MaxFile}";
+
+        Faults.AssertNone(tooLong);
+    }
+
+    /// <summary>All parts of a type count. SWIM has a file for each of its rules.</summary>
+    [Fact]
+    public void Types_stay_below_900_lines()
+    {
+        var tooLong = from file in SourceFile.All
+                      from type in file.Syntax.DescendantNodes().OfType<TypeDeclarationSyntax>()
+                      where type.Parent is not TypeDeclarationSyntax && type.Identifier.Text != "SwimMembership"
+                      group LinesOf(type) by (Path.GetDirectoryName(file.Path), type.Identifier.Text) into parts
+                      where parts.Sum() > MaxType
+                      select $"{parts.Key.Text} has {parts.Sum()} lines";
 
         Faults.AssertNone(tooLong);
     }

@@ -87,7 +87,7 @@ public sealed class Inquiry
         if (change.Node is null && _checkpoints.FindLast(kept => kept.At < change.From) is { State: { } state })
         {
             cluster.Restore(state);
-            cluster.ReplaceCommands(changed.Commands);
+            cluster.Commands.Replace(changed.Commands);
         }
 
         returns?.Begin(cluster);

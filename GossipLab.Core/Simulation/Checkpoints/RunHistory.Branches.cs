@@ -33,7 +33,7 @@ public sealed partial class RunHistory
 
         EndTravel();
         SaveEdge();
-        var done = Cluster.CommandsDone;
+        var done = Cluster.Commands.DoneCount;
         var branch = new Branch(++_lastBranch, name, Branch, Cluster.Now)
         {
             Commands = [.. Branch.Commands.Where((timed, place) => place < done || !IsOnMessage(timed.Command))],
@@ -41,7 +41,7 @@ public sealed partial class RunHistory
         };
         _branches.Add(branch);
         Branch = branch;
-        Cluster.ReplaceCommands(branch.Commands);
+        Cluster.Commands.Replace(branch.Commands);
         return branch;
     }
 

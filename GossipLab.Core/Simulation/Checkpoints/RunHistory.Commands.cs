@@ -34,7 +34,7 @@ public sealed partial class RunHistory
     public Branch Fork(string name, IReadOnlyList<TimedCommand> commands)
     {
         ArgumentNullException.ThrowIfNull(commands);
-        var done = Cluster.CommandsDone;
+        var done = Cluster.Commands.DoneCount;
         if (commands.Count < done || !Branch.Commands.Take(done).SequenceEqual(commands.Take(done))
             || (commands.Count > done && commands[done].At <= Cluster.Now))
         {
@@ -43,7 +43,7 @@ public sealed partial class RunHistory
 
         var branch = Fork(name);
         branch.Commands = [.. commands];
-        Cluster.ReplaceCommands(branch.Commands);
+        Cluster.Commands.Replace(branch.Commands);
         return branch;
     }
 }

@@ -57,7 +57,7 @@ public sealed partial class RunHistory
             ReturnTo(best);
         }
 
-        Cluster.ReplaceCommands(branch.Commands);
+        Cluster.Commands.Replace(branch.Commands);
         if (_checkpoints.CostAfter(branch, to) is { } cost)
         {
             // Checkpoints cost time and replace others. Only a short jump is likely to be followed by more nearby.
@@ -94,7 +94,7 @@ public sealed partial class RunHistory
         {
             _restoredAt = null;
             ReturnTo(_checkpoints.Find(Branch, to, _cost - Lookback));
-            Cluster.ReplaceCommands(Branch.Commands);
+            Cluster.Commands.Replace(Branch.Commands);
             (_from, _fromEvent) = (Position, Cluster.EventCount);
             return ContinueTravel(goesOn);
         }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Simulation.Engine;
 
@@ -11,6 +12,7 @@ namespace GossipLab.Core.Simulation.Engine;
 internal sealed class EventQueue
 {
     private readonly TimingWheel _wheel = new();
+    private readonly FixedDelayQueue?[] _queueOfKind = new FixedDelayQueue?[byte.MaxValue + 1];
     private FixedDelayQueue[] _queues = [];
 
     // Index of the fixed-delay queue with the earliest timer, and the time of that timer.
@@ -22,6 +24,9 @@ internal sealed class EventQueue
 
     /// <summary>Number of waiting events.</summary>
     public int Count => _wheel.Count + _queues.Sum(static queue => queue.Count);
+
+    /// <summary>Counts all messages sent and all timers set. It orders events with the same time and nodes.</summary>
+    public uint LastOrdinal { get; set; }
 
     /// <summary>The events that are not in fixed-delay queues.</summary>
     public TimingWheel Wheel => _wheel;
@@ -39,8 +44,31 @@ internal sealed class EventQueue
             queues[index].TakeMemoryOf(_queues[index]);
         }
 
-        (_queues, _earliestDue) = (queues, long.MaxValue);
+        Array.ForEach(_queues, queue => _queueOfKind[(int)queue.Kind] = null);
+        Array.ForEach(queues, queue => _queueOfKind[(int)queue.Kind] = queue);
+        _queues = queues;
+        _earliestDue = long.MaxValue;
+        LastOrdinal = 0;
         _wheel.Reset(slotBits);
+    }
+
+    /// <summary>Returns the fixed-delay queue for a kind of timer; null if it has none.</summary>
+    public FixedDelayQueue? FindQueue(TimerKind kind) => _queueOfKind[(int)kind];
+
+    /// <summary>Makes room for one timer of each node in the queues of periodic timers.</summary>
+    public void MakeRoomForTicks(int nodes)
+    {
+        foreach (var queue in _queues.Where(queue => queue.IsPeriodic))
+        {
+            queue.MakeRoomFor(nodes);
+        }
+    }
+
+    /// <summary>Sorts timers that were added to the fixed-delay queues out of order.</summary>
+    public void SortQueues(EventSorter sorter)
+    {
+        Array.ForEach(_queues, queue => queue.Sort(sorter));
+        RefreshQueues();
     }
 
     /// <inheritdoc cref="TimingWheel.NextDue"/>

@@ -70,7 +70,7 @@ public sealed class SkippedTimerTests
 
         all.Restore(all.Save());
         cluster.Restore(cluster.Save());
-        Assert.True(all.WheelTimerCount > 2 * cluster.WheelTimerCount);
+        Assert.True(TimersInWheel(all) > 2 * TimersInWheel(cluster));
         AssertSameEitherWay(scenario, seconds: 60);
     }
 
@@ -112,4 +112,7 @@ public sealed class SkippedTimerTests
             Value = KeyedRandom.Mix(Value + (ulong)stamp.At.Microseconds);
         }
     }
+
+    private static int TimersInWheel(SimulatedCluster cluster) =>
+        cluster.Queue.Wheel.Waiting().Count(waiting => !waiting.IsMessage);
 }

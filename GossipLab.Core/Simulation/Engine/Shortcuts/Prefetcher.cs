@@ -1,17 +1,21 @@
 using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Engine;
 using GossipLab.Core.Simulation.Engine.Tables;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine.Shortcuts;
 
-/// <content>
+/// <summary>
 /// Prefetches the memory of the next events in large clusters. The next events are known, but their data is reached
 /// through references that are themselves in memory. So each event passes several stages, and each stage prefetches
 /// what the previous stage made readable. Events pass the stages in batches, so that their waiting times overlap.
-/// </content>
-public sealed partial class SimulatedCluster
+/// </summary>
+/// <param name="cluster">The cluster.</param>
+/// <param name="sharing">The member tables.</param>
+/// <param name="pings">The answered pings.</param>
+/// <param name="isAllowed">Whether large clusters are prefetched.</param>
+[SkipLocalsInit]
+internal sealed class Prefetcher(SimulatedCluster cluster, TableSharing sharing, AnsweredPings pings, bool isAllowed)
 {
     // With fewer nodes and fewer running suspicions, the memory stays in the cache without prefetching.
     private const int MinNodesForPrefetch = 4_000;
@@ -34,15 +38,44 @@ public sealed partial class SimulatedCluster
     // memory page.
     private const int RingStride = 32;
 
-    private readonly bool _mayPrefetch;
-    private bool _prefetches;
+    private readonly EventQueue _queue = cluster.Queue;
+    private readonly NodeArray _nodes = cluster.Nodes;
+    private readonly MessageStore _messages = cluster.Router.Messages;
 
-    private int Stages => _tables is null ? ValueStages : MemberStages;
+    /// <summary>Whether the cluster is large enough at present.</summary>
+    public bool IsOn { get; private set; }
+
+    private int Stages => sharing.Tables is null ? ValueStages : MemberStages;
+
+    public void ChooseWhetherToPrefetch() => IsOn =
+        isAllowed && (cluster.Options.Nodes >= MinNodesForPrefetch || _queue.Wheel.Count >= MinTimersForPrefetch);
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void BeforeWheelEvent()
+    {
+        if (IsOn && IsNextBatch(_queue.Wheel.Open.Place))
+        {
+            Prefetch();
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void BeforeQueuedTimer(FixedDelayQueue queue)
+    {
+        if (IsOn && IsNextBatch(queue.Place))
+        {
+            Prefetch(queue);
+        }
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void PrefetchValueTick(FixedDelayQueue ticks)
+    {
+        CacheLine.Fetch(ref _nodes.ProcessOf(ticks.PeekAt(RingStride).Target));
+        CacheLine.FetchObject(_nodes.ProcessOf(ticks.PeekAt(3 * Batch).Target), ValueLines);
+    }
 
     private static bool IsNextBatch(int place) => (place & (Batch - 1)) == 0;
-
-    private void ChooseWhetherToPrefetch() => _prefetches =
-        _mayPrefetch && (_scenario.Nodes >= MinNodesForPrefetch || _queue.Wheel.Count >= MinTimersForPrefetch);
 
     // A separate method, so that the loop that handles events stays small enough to be compiled in one piece.
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -75,14 +108,14 @@ public sealed partial class SimulatedCluster
             }
             else if (stage == 2 && updates is PacketUpdates packet)
             {
-                _tables?.Prefetch(next.Target, packet);
+                sharing.Tables?.Prefetch(next.Target, packet);
             }
         }
         else if (!next.IsMessage && next.Timer is { Kind: TimerKind.Suspicion } timer)
         {
             if (stage == 1)
             {
-                _tables?.Prefetch(next.Target, timer.Subject);
+                sharing.Tables?.Prefetch(next.Target, timer.Subject);
             }
 
             return false;
@@ -95,7 +128,7 @@ public sealed partial class SimulatedCluster
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Prefetch(FixedDelayQueue queue)
     {
-        var sendsUpdates = _tables is not null && queue.Kind is TimerKind.GossipTick or TimerKind.ProbeTick;
+        var sendsUpdates = sharing.Tables is not null && queue.Kind is TimerKind.GossipTick or TimerKind.ProbeTick;
         var first = (sendsUpdates ? MemberStages : ValueStages) * Batch;
         for (var place = first; place < first + Batch; place++)
         {
@@ -108,13 +141,6 @@ public sealed partial class SimulatedCluster
                 PrefetchTimer(queue, place, stage: 3);
             }
         }
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void PrefetchValueTick(FixedDelayQueue ticks)
-    {
-        CacheLine.Fetch(ref _nodes.ProcessOf(ticks.PeekAt(RingStride).Target));
-        CacheLine.FetchObject(_nodes.ProcessOf(ticks.PeekAt(3 * Batch).Target), ValueLines);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -132,22 +158,18 @@ public sealed partial class SimulatedCluster
         if (stage == 0)
         {
             CacheLine.Fetch(ref _nodes.ProcessOf(node));
-            if (SkipsAnsweredPings)
-            {
-                CacheLine.FetchElement(_pings, node);
-                CacheLine.FetchElement(_pingedAt, node);
-            }
+            pings.Prefetch(node);
         }
-        else if (stage == 1 && _tables is null)
+        else if (stage == 1 && sharing.Tables is null)
         {
             CacheLine.FetchObject(_nodes.ProcessOf(node), ValueLines);
-            Census.Prefetch(node);
+            cluster.Census.Prefetch(node);
         }
         else if (stage == 1)
         {
             CacheLine.FetchObject(_nodes.ProcessOf(node), MemberLines, SharedTable.Lines);
         }
-        else if (_mayHaveUpdates.Contains(node) && _nodes.ProcessOf(node).Swim?.QueuedUpdates is { } updates)
+        else if (pings.MayHaveUpdates.Contains(node) && _nodes.ProcessOf(node).Swim?.QueuedUpdates is { } updates)
         {
             if (stage == 2)
             {

@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
-namespace GossipLab.Core.Simulation.Engine;
+namespace GossipLab.Core.Simulation.Engine.Shortcuts;
 
 /// <summary>The last ping of a node that will be answered in time, or was.</summary>
 internal struct AnsweredPing

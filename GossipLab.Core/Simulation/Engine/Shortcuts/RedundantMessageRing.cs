@@ -2,13 +2,13 @@ using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Simulation.Engine.Tables;
 
-namespace GossipLab.Core.Simulation.Engine;
+namespace GossipLab.Core.Simulation.Engine.Shortcuts;
 
 /// <summary>
 /// The latest messages that have no effect except on the counters, in the order in which they were sent. A ring buffer:
 /// when it is full, a new message takes the place of the oldest one if that has arrived.
 /// </summary>
-internal sealed class RedundantMessages
+internal sealed class RedundantMessageRing
 {
     private Entry[] _ring = new Entry[64];
     private int _first;

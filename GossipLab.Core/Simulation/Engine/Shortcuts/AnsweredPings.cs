@@ -1,12 +1,11 @@
-using GossipLab.Core.Membership;
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Engine;
 
-namespace GossipLab.Core.Simulation;
+namespace GossipLab.Core.Simulation.Engine.Shortcuts;
 
-/// <content>
+/// <summary>
 /// Pings that will be answered in time. Nearly all pings in a healthy cluster are. If neither node has updates to send,
 /// the only effect is that the probe ends. So the ping, its answer and its timeout are not queued: the sender handles
 /// the answer before its next event, with the time at which the answer arrived.
@@ -15,9 +14,19 @@ namespace GossipLab.Core.Simulation;
 /// receiver          +--> no updates --+         An event of either node before its part is over puts the rest of the
 ///                                               exchange into the queue, and so does everything that reads the state.
 /// </code>
-/// </content>
-public sealed partial class SimulatedCluster
+/// </summary>
+[SkipLocalsInit]
+internal sealed class AnsweredPings
 {
+    /// <summary>All nodes that have updates to send, and some that had some until their last gossip tick.</summary>
+    public NumberSet MayHaveUpdates;
+
+    private readonly SimulatedCluster _cluster;
+    private readonly EventQueue _queue;
+    private readonly NodeArray _nodes;
+    private readonly EventRecorder _recorder;
+    private readonly MessageRouter _router;
+
     // One entry for each node as the sender; empty if all pings are queued.
     private AnsweredPing[] _pings;
 
@@ -29,55 +38,73 @@ public sealed partial class SimulatedCluster
     // Only used while all pings are settled: the senders of those that are on their way, by time.
     private readonly PriorityQueue<int, long> _openPings = new();
 
-    // All nodes that have updates to send, and some that had some until their last gossip tick.
-    private NumberSet _mayHaveUpdates;
-
-    private bool SkipsAnsweredPings => _pings.Length > 0;
-
-    // The ack must be the only effect of a ping, and the timeout must be over before the next probe begins.
-    private void ChooseWhetherToQueuePings(EngineOptimizations switches)
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="isAllowed">Whether pings may be skipped if the settings of the nodes allow it.</param>
+    /// <param name="finished">The pings of a finished run, whose memory is taken over; or null.</param>
+    public AnsweredPings(SimulatedCluster cluster, bool isAllowed, AnsweredPings? finished)
     {
-        var membership = _scenario.Node.Membership;
-        var isPossible = switches.SkipAnsweredPings && _scenario.Node.MembershipKind == MembershipKind.Swim
+        _cluster = cluster;
+        _queue = cluster.Queue;
+        _nodes = cluster.Nodes;
+        _recorder = cluster.Recorder;
+        _router = cluster.Router;
+        _pings = finished?._pings ?? [];
+        _pingedAt = finished?._pingedAt ?? [];
+        _pingedBy = finished?._pingedBy ?? [];
+
+        // The ack must be the only effect of a ping, and the timeout must be over before the next probe begins.
+        var membership = cluster.Options.Node.Membership;
+        IsOn = isAllowed && cluster.Options.Node.MembershipKind == MembershipKind.Swim
             && membership.GossipInterval > TimeSpan.Zero && membership.ProbeTimeout < membership.ProbeInterval
             && !membership.AccusersRaiseIncarnation;
-        ResetPings(isPossible && _skipsEvents ? _scenario.Nodes : 0);
+        Reset(IsOn ? cluster.Options.Nodes : 0);
     }
 
-    private void ResetPings(int nodes)
-    {
-        GrowPings(nodes);
-        Array.Clear(_pings);
-        Array.Clear(_pingedAt);
-        Array.Clear(_pingedBy);
-    }
+    /// <summary>Whether pings are skipped in this run.</summary>
+    public bool IsOn { get; }
 
-    private void GrowPings(int nodes)
-    {
-        Array.Resize(ref _pings, nodes);
-        Array.Resize(ref _pingedAt, nodes);
-        Array.Resize(ref _pingedBy, nodes);
-    }
+    private SimulatedNetwork Network => _cluster.Network;
 
-    // Called after a restore: no ping is pending, and only nodes with a gossip tick can have updates.
-    private void RestartPings()
+    private Instant Now => _cluster.Now;
+
+    /// <summary>A new process has no updates.</summary>
+    public void BeforeStart(int node) => MayHaveUpdates.Remove(node);
+
+    /// <summary>Makes room for the nodes that were added.</summary>
+    public void Grow() => Resize(IsOn ? Math.Max(_nodes.Count, _pings.Length) : 0);
+
+    /// <summary>After a restore no ping is pending, and only nodes with a gossip tick can have updates.</summary>
+    public void AfterRestore()
     {
-        ResetPings(SkipsAnsweredPings ? _nodes.Count : 0);
-        _mayHaveUpdates = default;
+        Reset(IsOn ? _nodes.Count : 0);
+        MayHaveUpdates = default;
         var backlogs = _nodes.Machines.SelectMany(static node => node.Backlog);
-        foreach (var waiting in SkipsAnsweredPings ? _queue.Waiting().Concat(backlogs) : [])
+        foreach (var waiting in IsOn ? _queue.Waiting().Concat(backlogs) : [])
         {
             if (!waiting.IsMessage && waiting.Timer.Kind == TimerKind.GossipTick)
             {
-                _mayHaveUpdates.Add(waiting.Target);
+                MayHaveUpdates.Add(waiting.Target);
             }
         }
     }
 
-    private bool TrySkipPing(int sender, NodeId to, in Message ping, int placeInTurn)
+    /// <summary>Prefetches the entries of a node.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Prefetch(int node)
     {
-        if (_timer != TimerKind.ProbeTick || ping.Updates.Count > 0 || ping.Flag || !Network.HasMaxDelay
-            || _hasMovedNodes || _mayHaveUpdates.Contains(to.Index) || _pingedAt[to.Index] >= Now
+        if (IsOn)
+        {
+            CacheLine.FetchElement(_pings, node);
+            CacheLine.FetchElement(_pingedAt, node);
+        }
+    }
+
+    /// <summary>Counts a ping without queueing it, if it will be answered and neither node has updates.</summary>
+    public bool TrySkip(int sender, NodeId to, in Message ping, int placeInTurn)
+    {
+        if (_recorder.Cause.Timer.Kind != TimerKind.ProbeTick || ping.Updates.Count > 0 || ping.Flag
+            || !Network.HasMaxDelay || _router.HasMovedNodes || MayHaveUpdates.Contains(to.Index)
+            || _pingedAt[to.Index] >= Now
             || _nodes.UndisturbedLifeOf(to.Index) < 0 || _nodes.UndisturbedLifeOf(sender) < 0)
         {
             return false;
@@ -91,31 +118,31 @@ public sealed partial class SimulatedCluster
             return false;
         }
 
-        _latest = ++_lastEvent;
-        _counters.CountSent(MessageKind.Ping, MessageSize.Of(ping, from));
+        _recorder.NextEvent();
+        _recorder.Counters.CountSent(MessageKind.Ping, MessageSize.Of(ping, from));
         ref var sent = ref _pings[sender];
         sent.IsPending = true;
-        (sent.Target, sent.Sequence, sent.Cause) = (to, ping.Sequence, _latest);
-        (sent.FlightId, sent.Ordinal) = (NextFlight(MessageKind.Ping), _lastOrdinal + 1);
+        (sent.Target, sent.Sequence, sent.Cause) = (to, ping.Sequence, _recorder.EventCount);
+        (sent.FlightId, sent.Ordinal) = (_router.Flights.Next(MessageKind.Ping), _queue.LastOrdinal + 1);
         (sent.SentAt, sent.ArrivesAt) = (Now, arrivesAt);
         sent.AnsweredAt = arrivesAt + Network.DelayWhenCalm(to, from, arrivesAt, placeInTurn: 0, MessageKind.Ack);
         (_pingedBy[to.Index], _pingedAt[to.Index]) = (sender, arrivesAt);
-        _lastOrdinal += 2;
+        _queue.LastOrdinal += 2;
         return true;
     }
 
-    // Called for the timeout of each ping, immediately after the ping was sent.
-    private bool TrySkipTimeout(int node, TimeSpan delay)
+    /// <summary>Called for the timeout of each ping, immediately after the ping was sent.</summary>
+    public bool TrySkipTimeout(int node, TimeSpan delay)
     {
-        if (!SkipsAnsweredPings || !_pings[node].IsPending)
+        if (!IsOn || !_pings[node].IsPending)
         {
             return false;
         }
 
         ref var sent = ref _pings[node];
         sent.TimeoutAt = Now + delay;
-        _lastOrdinal++;
-        if (sent.AnsweredAt >= sent.TimeoutAt || delay != _scenario.Node.Membership.ProbeTimeout)
+        _queue.LastOrdinal++;
+        if (sent.AnsweredAt >= sent.TimeoutAt || delay != _cluster.Options.Node.Membership.ProbeTimeout)
         {
             QueuePing(node, hasArrived: false);
         }
@@ -124,7 +151,7 @@ public sealed partial class SimulatedCluster
     }
 
     /// <summary>Brings a node up to date before one of its events.</summary>
-    private void SettlePings(in ScheduledEvent next)
+    public void SettleBefore(in ScheduledEvent next)
     {
         if (_pingedAt[next.Target] >= Now && _pingedBy[next.Target] is var sender
             && _pings[sender] is { IsPending: true } ping && ping.Target.Index == next.Target
@@ -141,7 +168,7 @@ public sealed partial class SimulatedCluster
 
     /// <summary>Brings all nodes up to date.</summary>
     /// <param name="now">All events due up to this time have been handled.</param>
-    private void SettlePings(Instant now)
+    public void Settle(Instant now)
     {
         for (var node = 0; node < _pings.Length; node++)
         {
@@ -151,18 +178,19 @@ public sealed partial class SimulatedCluster
             }
             else
             {
-                SettlePing(node, now);
+                Settle(node, now);
             }
         }
 
         // In any other order, inserting their timeouts would take quadratic time.
         while (_openPings.TryDequeue(out var node, out _))
         {
-            SettlePing(node, now);
+            Settle(node, now);
         }
     }
 
-    private void SettlePing(int node, Instant now)
+    /// <summary>Brings one node up to date.</summary>
+    public void Settle(int node, Instant now)
     {
         if (node < _pings.Length && _pings[node].IsPending)
         {
@@ -170,18 +198,18 @@ public sealed partial class SimulatedCluster
         }
     }
 
-    // The timeout of an answered ping is needed if the node pauses, because it is then handled later.
-    private void QueueSkippedTimeout(int node)
+    /// <summary>The timeout of an answered ping is needed if the node pauses, because it is then handled later.</summary>
+    public void QueueSkippedTimeout(int node)
     {
         if (node < _pings.Length && _pings[node].TimeoutAt >= Now && _pings[node].TimeoutAt > Instant.Zero)
         {
-            _counters.TimersSkipped--;
+            _recorder.Counters.TimersSkipped--;
             QueueTimeout(node, _pings[node]);
         }
     }
 
-    // A timer ends with the life of its node.
-    private void DropSkippedTimeout(int node)
+    /// <summary>A timer ends with the life of its node.</summary>
+    public void DropSkippedTimeout(int node)
     {
         if (node < _pings.Length)
         {
@@ -189,12 +217,27 @@ public sealed partial class SimulatedCluster
         }
     }
 
-    private void QueueSkippedTimeouts()
+    public void QueueSkippedTimeouts()
     {
         foreach (var (node, _) in _pings.Index().OrderBy(static entry => entry.Item.TimeoutAt))
         {
             QueueSkippedTimeout(node);
         }
+    }
+
+    private void Reset(int nodes)
+    {
+        Resize(nodes);
+        Array.Clear(_pings);
+        Array.Clear(_pingedAt);
+        Array.Clear(_pingedBy);
+    }
+
+    private void Resize(int nodes)
+    {
+        Array.Resize(ref _pings, nodes);
+        Array.Resize(ref _pingedAt, nodes);
+        Array.Resize(ref _pingedBy, nodes);
     }
 
     private void SettleOwnPing(int node, in ScheduledEvent next)
@@ -219,25 +262,23 @@ public sealed partial class SimulatedCluster
     {
         var ping = _pings[node];
         _pings[node].IsPending = false;
-        var interrupted = (Now, _causeKind, _cause, _timer, _latest);
+        var (now, cause) = (Now, _recorder.Cause);
         var answer = Message.Ack(ping.Sequence);
         CountAnswer(ping.Target, answer);
-        _counters.Delivered++;
-        _counters.TimersSkipped++;
-        (Now, _causeKind, _cause, _timer, _latest) =
-            (ping.AnsweredAt, CauseKind.Message, ++_lastEvent, default, _lastEvent);
-        var effects = new SimulationEffects(this, node);
-        var turn = new Turn<SimulationEffects>(new NodeId(node), Now, RandomOf(node), ref effects);
-        _nodes.ProcessOf(node).Receive(turn, ping.Target, answer);
-        (Now, _causeKind, _cause, _timer, _latest) = interrupted;
+        _recorder.Counters.TimersSkipped++;
+        _recorder.RecordArrival();
+        _cluster.Now = ping.AnsweredAt;
+        _cluster.Receive(node, ping.Target, answer);
+        _cluster.Now = now;
+        _recorder.Cause = cause;
     }
 
     // The ping arrived, and the receiver sent the answer.
     private void CountAnswer(NodeId receiver, in Message answer)
     {
-        _counters.Delivered++;
-        _counters.CountSent(MessageKind.Ack, MessageSize.Of(answer, receiver));
-        _lastEvent += 2;
+        _recorder.Counters.Delivered++;
+        _recorder.Counters.CountSent(MessageKind.Ack, MessageSize.Of(answer, receiver));
+        _recorder.EventCount += 2;
     }
 
     // Puts the rest of the exchange into the queue: the ping or its answer, and the timeout.
@@ -258,8 +299,8 @@ public sealed partial class SimulatedCluster
 
         _queue.Add(new ScheduledEvent(due.Microseconds, to, from, ordinal)
         {
-            Cause = hasArrived ? _lastEvent : ping.Cause,
-            Place = _messages.Add(flight, sentAt, message),
+            Cause = hasArrived ? _recorder.EventCount : ping.Cause,
+            Place = _router.Messages.Add(flight, sentAt, message),
         });
         QueueTimeout(node, ping);
     }
@@ -273,7 +314,7 @@ public sealed partial class SimulatedCluster
             Cause = ping.Cause,
             Life = _nodes.LifeOf(node),
         };
-        if (FindQueue(TimerKind.ProbeTimeout) is { } queue && ping.TimeoutAt == ping.SentAt + queue.Delay)
+        if (_queue.FindQueue(TimerKind.ProbeTimeout) is { } queue && ping.TimeoutAt == ping.SentAt + queue.Delay)
         {
             _queue.Insert(queue, timeout);
         }
