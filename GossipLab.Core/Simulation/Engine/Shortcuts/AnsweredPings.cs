@@ -198,7 +198,7 @@ internal sealed class AnsweredPings
         }
     }
 
-    /// <summary>The timeout of an answered ping is needed if the node pauses, because it is then handled later.</summary>
+    /// <summary>A node that pauses needs the timeout of its answered ping, because it handles it later.</summary>
     public void QueueSkippedTimeout(int node)
     {
         if (node < _pings.Length && _pings[node].TimeoutAt >= Now && _pings[node].TimeoutAt > Instant.Zero)
