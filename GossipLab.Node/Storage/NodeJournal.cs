@@ -7,7 +7,7 @@ namespace GossipLab.Node.Storage;
 /// Stores the state of a node in an append-only file (see <see cref="JournalText"/>). Each state is flushed to disk
 /// before it is acknowledged. A file is simpler than a database here: there is only one record, an append with a flush
 /// is the cheapest durable write, and the file is readable for people. A damaged file stays unchanged until the next
-/// state is stored; then it is kept under another name.
+/// state is stored; then it is kept under another name. <see cref="NewestStateFile"/> reveals missing lines.
 /// </summary>
 public sealed class NodeJournal : INodeStore
 {
@@ -16,6 +16,10 @@ public sealed class NodeJournal : INodeStore
 
     private const string FileName = "state.log";
 
+    // More than the longest line.
+    private const int MaxInterruptedBytes = 256;
+
+    private readonly NewestStateFile _newest;
     private readonly string _folder;
     private readonly string _path;
     private readonly string _next;
@@ -32,7 +36,14 @@ public sealed class NodeJournal : INodeStore
         _folder = Directory.CreateDirectory(folder).FullName;
         _path = Path.Combine(_folder, FileName);
         _next = _path + ".new";
+        _newest = new NewestStateFile(_folder);
         var isNew = !File.Exists(_path);
+        if (isNew)
+        {
+            _newest.MarkAsNew();
+            FolderSync.Flush(_folder);
+        }
+
         _file = Open();
         if (isNew)
         {
@@ -48,7 +59,7 @@ public sealed class NodeJournal : INodeStore
         var bytes = new byte[_file.Length - skipped];
         _file.Position = skipped;
         _file.ReadExactly(bytes);
-        var found = JournalText.Read(bytes);
+        var found = Read(bytes);
         var damage = skipped > 0 ? "the file is larger than any journal that a node writes" : found.Damage;
         (_wholeBytes, _isDamaged) = (found.WholeBytes, damage is not null);
         return new StoreLoadResult(
@@ -72,6 +83,7 @@ public sealed class NodeJournal : INodeStore
             }
 
             _wholeBytes = (int)_file!.Length;
+            _newest.Write(state);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException
             or ArgumentOutOfRangeException) // .NET reports a file size limit this way.
@@ -82,7 +94,44 @@ public sealed class NodeJournal : INodeStore
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _file?.Dispose();
+    public void Dispose()
+    {
+        _newest.Dispose();
+        _file?.Dispose();
+    }
+
+    private JournalText.Content Read(Span<byte> bytes)
+    {
+        // After a power failure, the place of an interrupted write can hold zero bytes. More of them than one line has
+        // may hide acknowledged lines, unless the copy tells which state is the newest.
+        var (copy, isNew) = _newest.Read();
+        var zeros = bytes.Length - bytes.TrimEnd((byte)0).Length;
+        var text = copy is not null || isNew || zeros <= MaxInterruptedBytes ? bytes[..^zeros] : bytes;
+        var found = JournalText.Read(text);
+        if (found.LostStates > 0)
+        {
+            return found;
+        }
+
+        if (copy is not null && IsMissing(copy, found.State, text))
+        {
+            var highest = Math.Max(copy.HighestGeneration, found.State?.HighestGeneration ?? 0);
+            var end = found.State is { } last ? $"it ends at generation {last.Generation}" : "it has no complete line";
+            return found with
+            {
+                State = copy with { HighestGeneration = highest },
+                Damage = $"{end}; generation {copy.Generation} was restored from {NewestStateFile.Name}",
+            };
+        }
+
+        return found.State is null && !isNew
+            ? found with { Damage = bytes.IsEmpty ? "it is empty" : "no line is intact", LostStates = 1 }
+            : found with { Damage = found.Damage ?? (zeros > 0 ? $"{zeros} zero bytes at its end are ignored" : null) };
+    }
+
+    private static bool IsMissing(PersistedState copy, PersistedState? last, ReadOnlySpan<byte> text) =>
+        last is null || copy.Generation > last.Generation || (copy.Generation == last.Generation
+            && copy.Incarnation >= last.Incarnation && text.IndexOf(JournalText.Line(copy)) < 0);
 
     // After a crash between the two renames of a damaged file, only the new file exists.
     private FileStream Open()

@@ -91,12 +91,35 @@ public sealed class DataFolderTests : IAsyncDisposable
         await _servers.UntilAsync(() => Task.FromResult(first.Host.Value?.Value == 3));
         await _servers.CrashAsync(second);
 
+        File.Delete(Path.Combine(_folder, "state.newest"));
         File.Copy(Path.Combine(backup, "state.log"), Journal, overwrite: true);
         var restored = await _servers.StartAsync(settings);
         var outcome = await restored.Host.SetAsync(4, expected: 3, Cancel);
 
         Assert.Equal(new SetOutcome(SetResult.Set, new NamedValue(4, 4, "n2")), outcome);
         await _servers.UntilAsync(() => Task.FromResult(first.Host.Value == outcome.Value));
+    }
+
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(50, 0)]
+    [InlineData(100, 4096)]
+    public async Task A_lone_node_with_a_cut_or_padded_journal_reports_it_and_serves_the_newest_value(
+        int keptPercent, int zeros)
+    {
+        var settings = NodeServers.Quick() with { DataFolder = _folder };
+        var node = await _servers.StartAsync(settings);
+        await node.Host.SetAsync(7, cancel: Cancel);
+        await node.Host.SetAsync(8, cancel: Cancel);
+        await _servers.CrashAsync(node);
+        var whole = await File.ReadAllBytesAsync(Journal, Cancel);
+        await File.WriteAllBytesAsync(
+            Journal, [.. whole[..(whole.Length * keptPercent / 100)], .. new byte[zeros]], Cancel);
+
+        var answers = await AnswersAsync(await _servers.StartAsync(settings), "/get", "/readyz", "/v1/status");
+
+        Assert.Equal(("8", "ready\n"), (answers[0].Body, answers[1].Body));
+        Assert.Contains("state.log is damaged", answers[2].Body);
     }
 
     // Unlike cp, .NET cannot read a file that a running node has locked.

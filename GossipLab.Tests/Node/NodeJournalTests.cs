@@ -14,6 +14,8 @@ public sealed class NodeJournalTests : IDisposable
 
     private string File => Path.Combine(_folder, "state.log");
 
+    private string Copy => Path.Combine(_folder, "state.newest");
+
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
@@ -46,7 +48,10 @@ public sealed class NodeJournalTests : IDisposable
     [Fact]
     public void A_line_that_a_crash_cut_off_was_never_acknowledged()
     {
-        Keep(new PersistedState(7, 1, "n1", 1), new PersistedState(8, 2, "n1", 1));
+        Keep(new PersistedState(7, 1, "n1", 1));
+        var copyAtCrash = System.IO.File.ReadAllBytes(Copy);
+        Keep(new PersistedState(8, 2, "n1", 1));
+        System.IO.File.WriteAllBytes(Copy, copyAtCrash);
         var whole = System.IO.File.ReadAllBytes(File);
         var last = Array.LastIndexOf(whole, (byte)'\n', whole.Length - 2) + 1;
         for (var length = last; length < whole.Length; length++)
@@ -55,6 +60,83 @@ public sealed class NodeJournalTests : IDisposable
 
             Assert.Equal(new StoreLoadResult(new PersistedState(7, 1, "n1", 1)), Read());
         }
+    }
+
+    [Fact]
+    public void A_journal_that_is_cut_at_any_byte_is_reported_and_loses_no_state()
+    {
+        PersistedState newest = new(9, 2, "n2", 1);
+        Keep(new PersistedState(7, 1, "n1", 1), new PersistedState(8, 2, "n1", 1), newest);
+        var whole = System.IO.File.ReadAllBytes(File);
+        for (var length = 0; length < whole.Length; length++)
+        {
+            foreach (var zeros in (int[])[0, whole.Length - length])
+            {
+                System.IO.File.WriteAllBytes(File, [.. whole[..length], .. new byte[zeros]]);
+
+                var found = Read();
+
+                Assert.Equal((newest, 0), (found.State, found.LostStates));
+                Assert.Contains("generation 2 was restored from state.newest", found.Damage);
+            }
+        }
+    }
+
+    [Fact]
+    public void A_deleted_journal_is_reported_once_and_loses_no_state()
+    {
+        Keep(new PersistedState(7, 1, "n1", 1));
+        System.IO.File.Delete(File);
+
+        var found = Read();
+        Keep(found.State!); // The assertion below shows if it is null.
+
+        Assert.Contains("it has no complete line", found.Damage);
+        Assert.Equal(new StoreLoadResult(new PersistedState(7, 1, "n1", 1)), Read());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void An_emptied_journal_without_a_copy_has_lost_states(bool isCopyEmptied)
+    {
+        Keep(new PersistedState(7, 1, "n1", 1));
+        System.IO.File.WriteAllText(File, "");
+        System.IO.File.Delete(Copy);
+        if (isCopyEmptied)
+        {
+            System.IO.File.WriteAllText(Copy, "");
+        }
+
+        Assert.Equal(new StoreLoadResult(null, $"{File} is damaged: it is empty", 1), Read());
+    }
+
+    [Fact]
+    public void A_node_that_ended_before_its_first_state_finds_no_damage()
+    {
+        Read();
+
+        Assert.Equal(new StoreLoadResult(null), Read());
+    }
+
+    [Theory]
+    [InlineData(30, true, 0)]
+    [InlineData(4096, true, 0)]
+    [InlineData(256, false, 0)]
+    [InlineData(257, false, 10)]
+    public void Zero_bytes_at_the_end_lose_nothing_unless_they_may_hide_lines(int zeros, bool hasCopy, int lost)
+    {
+        Keep(new PersistedState(7, 1, "n1", 1));
+        System.IO.File.AppendAllBytes(File, new byte[zeros]);
+        if (!hasCopy)
+        {
+            System.IO.File.Delete(Copy);
+        }
+
+        var found = Read();
+
+        Assert.Equal((new PersistedState(7, 1, "n1", 1), lost), (found.State, found.LostStates));
+        Assert.NotNull(found.Damage);
     }
 
     [Fact]
