@@ -4,7 +4,10 @@ using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Hosting;
 
-/// <content>After its start, the node asks the members for their value. Writes wait for the answers.</content>
+/// <content>
+/// After its start, the node asks the members for their value. Writes wait for the answers. Before its end, the node
+/// sends them its own.
+/// </content>
 public sealed partial class NodeHost
 {
     private const int MaxAskedMembers = 16;
@@ -57,6 +60,18 @@ public sealed partial class NodeHost
                 _askAgainAt = Now + RetryInterval;
                 asked++;
             }
+        }
+    }
+
+    // The process may end before the next gossip round.
+    private void HandOverValue()
+    {
+        var roster = _node.Roster;
+        var members = Enumerable.Range(0, roster.PlaceCount).Select(place => roster[place])
+            .Where(member => member != AddressBook.Self && roster.IsLive(member));
+        foreach (var member in members.Take(_node.Store.IsWritten ? MaxAskedMembers : 0))
+        {
+            _outbox.Add((member, Message.Push(_node.Store.Siblings[0])));
         }
     }
 

@@ -16,6 +16,7 @@ public sealed partial class NodeHost
         {
             MaxMembers = options.MaxMembers,
             ConfirmNewMembers = true,
+            Rejoin = true,
         },
     };
 
@@ -61,7 +62,7 @@ public sealed partial class NodeHost
         {
             if (contact != _options.Address && _book.AddContact(contact) is { IsValid: true } id)
             {
-                _node.Join(turn, id);
+                _node.Join(turn, id, _book.GetOrAddAddress(contact));
             }
         }
     });

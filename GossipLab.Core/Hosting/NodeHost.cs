@@ -172,6 +172,7 @@ public sealed partial class NodeHost : IAsyncDisposable
     {
         await AskAsync<bool>(() =>
         {
+            HandOverValue();
             RunTurn((in turn) => _node.Leave(turn));
             return () => _node.Swim is null && _left.TrySetResult();
         }, cancel).ConfigureAwait(false);

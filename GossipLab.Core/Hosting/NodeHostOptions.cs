@@ -21,7 +21,8 @@ public sealed record NodeHostOptions
     public GossipNodeOptions Node { get; init; } = GossipNodeOptions.Swim;
 
     /// <summary>
-    /// Addresses of the members that the node asks in turn to join the cluster, until one answers; at most 16.
+    /// Addresses of the members that the node asks in turn to join the cluster, until one answers; at most 16. It asks
+    /// them again later: see <see cref="Membership.MembershipOptions.Rejoin"/>, which is always on.
     /// </summary>
     public IReadOnlyList<string> Contacts { get; init; } = [];
 

@@ -54,14 +54,17 @@ internal struct JoinAttempts
     /// Returns the next contact in turn and doubles the delay. If the name of the node is about to become free, the
     /// next attempt follows right after that time.
     /// </summary>
-    public NodeId Next(Instant now)
+    /// <param name="now">The current time.</param>
+    /// <param name="maxDelay">The limit of the delay; null for 30 s.</param>
+    public NodeId Next(Instant now, TimeSpan? maxDelay = null)
     {
         Token++;
+        var limit = maxDelay ?? MaxDelay;
         var left = Conflict is { } conflict ? conflict.FreeAt - now : TimeSpan.MinValue;
         Delay = left > MaxDelayWhenBlocked ? MaxDelayWhenBlocked
             : left > FirstDelay ? left
             : left > -MaxDelayWhenBlocked ? FirstDelay
-            : 2 * Delay < MaxDelay ? 2 * Delay : MaxDelay;
+            : 2 * Delay < limit ? 2 * Delay : limit;
         _next = (_next + 1) % _contacts!.Count;
         return _contacts[_next];
     }

@@ -234,6 +234,14 @@ public sealed record MembershipOptions
     public bool ConfirmNewMembers { get; init; }
 
     /// <summary>
+    /// Whether a node asks its contacts again while it is alone or a contact is not a live member, with pauses that
+    /// grow from 1 s to 8 s; default false, as in memberlist, which joins once. In its first minute, the node also
+    /// joins an unknown member that pings it. Real nodes and the library use true: otherwise a node without contacts
+    /// that leaves and returns stays alone. Each attempt costs an exchange of the full state.
+    /// </summary>
+    public bool Rejoin { get; init; }
+
+    /// <summary>
     /// Returns the timeout of a suspicion, counted from its start (Lifeguard, LHA-Suspicion; memberlist's
     /// suspicion.go).
     /// </summary>

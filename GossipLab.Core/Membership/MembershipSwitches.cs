@@ -90,5 +90,12 @@ internal static class MembershipSwitches
             Help = "Whether a member that a node knows only from others must answer a ping before it is added.",
             Trial = new(Rule.AliveJoined),
         },
+        Switch(nameof(MembershipOptions.Rejoin),
+            from => from.Rejoin, (to, isOn) => to with { Rejoin = isOn }) with
+        {
+            Label = "Join again",
+            Help = "Whether a node asks its contacts again while it is alone or a contact is not a live member, as "
+                + "real nodes do. If off, as in memberlist, it joins once.",
+        },
     ];
 }

@@ -11,6 +11,9 @@ internal sealed class OptionalMembershipState
     /// <summary>The contacts of a running join.</summary>
     public JoinAttempts Join;
 
+    /// <summary>The contacts that the node asks again; null without <see cref="MembershipOptions.Rejoin"/>.</summary>
+    public KnownContacts? Contacts;
+
     /// <summary>The open pings that the node has sent for other members.</summary>
     public ProbeRelay Relays;
 
@@ -29,7 +32,7 @@ internal sealed class OptionalMembershipState
     /// <summary>Returns to the state of a new instance.</summary>
     public void Reset()
     {
-        (Join, UnverifiedMembers, Claims) = (default, default, default);
+        (Join, Contacts, UnverifiedMembers, Claims) = (default, null, default, default);
         Relays.Clear();
         Failed.Clear();
         FurtherAccusers.Clear();
@@ -45,6 +48,7 @@ internal sealed class OptionalMembershipState
 
         used ??= new OptionalMembershipState();
         used.Join.SyncState(state);
+        used.Contacts = state.Sync(used.Contacts, static contacts => contacts.Copy());
         used.Relays.SyncState(state);
         used.Failed.SyncState(state);
         used.UnverifiedMembers.SyncState(state);

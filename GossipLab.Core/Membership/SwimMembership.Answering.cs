@@ -14,6 +14,10 @@ public sealed partial class SwimMembership
         if (IsForSelf(ping))
         {
             SendWithUpdates(turn, from, Message.Ack(ping.Sequence));
+            if (_options.Rejoin && ping.Subject == _self && _optional?.Contacts is { } contacts)
+            {
+                AskUnknownSender(turn, contacts, from);
+            }
         }
         else
         {

@@ -37,6 +37,7 @@ public sealed partial class SwimMembership
             Optional.Failed.Add(dead.Subject, turn.Now);
         }
 
+        _optional?.Contacts?.NoteLoss();
         turn.Report(NodeEvent.OfBelief(rule, dead, Microseconds(lasted)));
         Spread(turn, dead);
     }
@@ -52,6 +53,7 @@ public sealed partial class SwimMembership
             _table.Reap(turn.Now - _options.GossipToTheDeadTime, _self, reaped);
             foreach (var member in reaped)
             {
+                _optional?.Contacts?.NoteLoss(); // It may have answered while it was leaving.
                 turn.Report(NodeEvent.OfBelief(Rule.MemberReaped, member.ToUpdate(_self)));
             }
         }

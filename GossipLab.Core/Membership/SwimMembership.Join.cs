@@ -9,8 +9,9 @@ public sealed partial class SwimMembership
     /// <summary>Whether the node is joining and waits for an answer of a contact.</summary>
     public bool IsJoining => _optional is { } optional && optional.Join.IsTrying;
 
-    /// <summary>Returns whether the node is joining and has a contact.</summary>
-    internal bool IsAsking(NodeId contact) => _optional is { } optional && optional.Join.Has(contact);
+    /// <summary>Returns whether the node asks a contact to join, for the first time or again.</summary>
+    internal bool IsAsking(NodeId contact) => _optional is { } optional
+        && (optional.Join.Has(contact) || (optional.Contacts?.Has(contact) is true && !_table.IsLive(contact)));
 
     /// <summary>Why a contact refuses the joining node; null if none does.</summary>
     public NameConflict? NameConflict => _optional?.Join.Conflict;
@@ -28,7 +29,10 @@ public sealed partial class SwimMembership
     /// <summary>Asks a contact to join the cluster. All contacts are asked in turn until one answers.</summary>
     /// <param name="turn">The turn.</param>
     /// <param name="contact">A member of the cluster.</param>
-    public void Join<TEffects>(in Turn<TEffects> turn, NodeId contact)
+    /// <param name="address">
+    /// The address of a contact whose name is unknown, so that its number is not that of a member.
+    /// </param>
+    public void Join<TEffects>(in Turn<TEffects> turn, NodeId contact, NodeAddress address = default)
         where TEffects : struct, IEffects
     {
         if (contact == _self || !_table.IsInRange(contact) || !Optional.Join.TryAdd(contact))
@@ -37,6 +41,7 @@ public sealed partial class SwimMembership
             return;
         }
 
+        Optional.Contacts?.Add(contact, address);
         Optional.Join.Begin();
         SendJoinRequest(turn, contact);
     }
@@ -119,16 +124,22 @@ public sealed partial class SwimMembership
     {
         if (IsJoining && token == Optional.Join.Token)
         {
-            SendJoinRequest(turn, Optional.Join.Next(turn.Now));
+            SendJoinRequest(turn, Optional.Join.Next(turn.Now, _options.Rejoin ? KnownContacts.MaxPause : null));
         }
     }
 
     private void SendJoinRequest<TEffects>(in Turn<TEffects> turn, NodeId contact)
         where TEffects : struct, IEffects
     {
+        AskToJoin(turn, contact);
+        turn.After(Optional.Join.Delay, Timer.Of(TimerKind.JoinRetry, Optional.Join.Token));
+    }
+
+    private void AskToJoin<TEffects>(in Turn<TEffects> turn, NodeId contact)
+        where TEffects : struct, IEffects
+    {
         turn.Report(NodeEvent.Of(NodeEventKind.Self, Rule.JoinTried, contact));
         turn.Send(contact, Message.SyncRequest(_table.AllRecords(_self), joins: true));
-        turn.After(Optional.Join.Delay, Timer.Of(TimerKind.JoinRetry, Optional.Join.Token));
     }
 
     private bool IsHeldElsewhere(in MemberUpdate record) =>

@@ -38,6 +38,11 @@ public sealed partial class SwimMembership
     {
         _nextProbe = turn.Now + _options.ProbeInterval;
         turn.After(_options.ProbeInterval, Timer.Of(TimerKind.ProbeTick));
+        if (_options.Rejoin && _optional?.Contacts is { } contacts)
+        {
+            AskMissingContact(turn, contacts);
+        }
+
         if (_probe.IsRunning)
         {
             _order.HasPendingTick = true;

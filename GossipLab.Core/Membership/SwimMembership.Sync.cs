@@ -83,6 +83,7 @@ public sealed partial class SwimMembership
     private void Reconnect<TEffects>(in Turn<TEffects> turn, NodeId failed)
         where TEffects : struct, IEffects
     {
+        _optional?.Contacts?.NoteOtherRequest();
         turn.Report(NodeEvent.Of(NodeEventKind.Upkeep, Rule.ReconnectTried, failed));
         turn.Send(failed, Message.SyncRequest(_table.AllRecords(_self), joins: true));
     }
@@ -105,6 +106,7 @@ public sealed partial class SwimMembership
         if (TryMerge(turn, from, reply.Updates, out var isBlocked) && reply.Flag && !isBlocked)
         {
             _optional?.Join.Stop();
+            _optional?.Contacts?.NoteAnswer(_table, from, turn.Now);
         }
     }
 

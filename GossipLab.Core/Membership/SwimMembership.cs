@@ -127,6 +127,11 @@ public sealed partial class SwimMembership
 
         _order.Begin(turn.Draw(DrawPurpose.ProbePlacement).Next(), ProbePlaceCount);
         StartTimers(turn);
+        if (_options.Rejoin)
+        {
+            Optional.Contacts = new KnownContacts(turn.Now);
+        }
+
         if (!together || last != Incarnation.Zero)
         {
             Spread(turn, self.ToUpdate(_self));

@@ -75,10 +75,11 @@ public sealed partial class GossipNode
     /// <summary>Asks a contact to join the cluster, and repeats the request until a contact answers.</summary>
     /// <param name="turn">The turn.</param>
     /// <param name="contact">A member of the cluster.</param>
-    public void Join<TEffects>(in Turn<TEffects> turn, NodeId contact)
+    /// <param name="address">The address of a contact whose name is unknown.</param>
+    public void Join<TEffects>(in Turn<TEffects> turn, NodeId contact, NodeAddress address = default)
         where TEffects : struct, IEffects
     {
-        _swim?.Join(turn, contact);
+        _swim?.Join(turn, contact, address);
         Heartbeat?.Join(turn, contact);
     }
 

@@ -40,7 +40,7 @@ public sealed partial class SimulatedCluster
         var membership = _scenario.Node.Membership;
         var isPossible = switches.SkipAnsweredPings && _scenario.Node.MembershipKind == MembershipKind.Swim
             && membership.GossipInterval > TimeSpan.Zero && membership.ProbeTimeout < membership.ProbeInterval
-            && !membership.AccusersRaiseIncarnation;
+            && !membership.AccusersRaiseIncarnation && !membership.Rejoin;
         ResetPings(isPossible && _skipsEvents ? _scenario.Nodes : 0);
         ChooseWhetherToSkipQuietTime(switches);
     }

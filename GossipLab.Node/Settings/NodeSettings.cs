@@ -179,6 +179,7 @@ public sealed record NodeSettings
                 {
                     // Deviations from memberlist where its behavior is known to be worse; see docs/PROTOCOL.md.
                     KeepIncarnation = true,
+                    Rejoin = true,
                     NackAtShareOfTimeout = Ratio.Percent(80),
                     DeadNodeReclaimTime = DefaultReclaimTime,
                 },

@@ -61,6 +61,7 @@ public sealed class HttpTransport : ITransport
     {
         MaxConnectionsPerServer = 2,
         PooledConnectionIdleTimeout = TimeSpan.FromSeconds(10),
+        PooledConnectionLifetime = TimeSpan.FromSeconds(30), // Only a new connection looks up a host name.
         ConnectTimeout = TimeSpan.FromSeconds(1),
         MaxResponseDrainSize = 4096,
         UseProxy = false,

@@ -120,6 +120,10 @@ internal sealed class NodeRig
 
     public void Join(int contact) => Act((node, turn) => node.Join(turn, new NodeId(contact)));
 
+    /// <summary>Joins through a contact of which only the address is known.</summary>
+    public void Join(int contact, NodeAddress address) =>
+        Act((node, turn) => node.Join(turn, new NodeId(contact), address));
+
     public void Leave() => Act((node, turn) => node.Leave(turn));
 
     public void Announce(string meta) => Act((node, turn) => node.Announce(turn, new MemberMeta(meta)));

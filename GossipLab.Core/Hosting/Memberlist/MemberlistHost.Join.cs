@@ -32,7 +32,7 @@ public sealed partial class MemberlistHost
         {
             if (contact != _options.Address && _book.AddContact(contact) is { IsValid: true } id)
             {
-                RunTurn((in turn) => _swim.Join(turn, id));
+                RunTurn((in turn) => _swim.Join(turn, id, _book.GetOrAddAddress(contact)));
             }
         }
 

@@ -22,6 +22,7 @@ public sealed partial class MemberlistHost
     private static MembershipOptions Protocol(MemberlistHostOptions options) => options.Membership with
     {
         MaxMembers = MemberlistCodec.MaxMembers,
+        Rejoin = true,
 
         // With memberlist's 100 %, nacks arrive too late with its LAN settings.
         NackAtShareOfTimeout = Ratio.Percent(80),

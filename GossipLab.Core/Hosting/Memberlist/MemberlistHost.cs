@@ -57,7 +57,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
             EventReceived = (sent, isOwn) => EventReceived?.Invoke(sent, isOwn),
             LeaveAnnounced = NoteLeave,
         };
-        _book.IsNeeded = id => _swim.Remembers(id) || id == _nonMember || (_book.IsContact(id) && _swim.IsJoining);
+        _book.IsNeeded = id => _swim.Remembers(id) || _book.IsContact(id);
         _book.RecordedAddress = _swim.AddressOf;
     }
 

@@ -57,6 +57,34 @@ public sealed class NodeHostTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_frozen_node_is_believed_dead_and_comes_back()
+    {
+        var hosts = _rig.Start(3);
+        await _rig.UntilAsync(hosts, "n2", MemberState.Alive);
+
+        using (await FrozenHost.FreezeAsync(hosts[2]))
+        {
+            await _rig.UntilAsync(hosts[..2], "n2", MemberState.Dead);
+        }
+
+        await _rig.UntilAsync(hosts[..2], "n2", MemberState.Alive);
+    }
+
+    [Fact]
+    public async Task A_node_that_leaves_sends_its_value_before_the_next_round()
+    {
+        var node = HostRig.Quick with { Dissemination = new() { Interval = TimeSpan.FromHours(1) } };
+        node = node with { Membership = node.Membership with { SuspicionMultiplier = 32 } };
+        var hosts = Array.ConvertAll([0, 1], index => _rig.Start(HostRig.Options(index) with { Node = node }));
+        await _rig.UntilAsync(hosts, "n0", MemberState.Alive);
+        await hosts[1].SetAsync(7, cancel: Cancel);
+
+        await hosts[1].LeaveAsync(Cancel);
+
+        await _rig.UntilAsync(() => Task.FromResult(hosts[0].Value?.Value == 7));
+    }
+
+    [Fact]
     public async Task A_node_that_returns_at_another_address_is_told_why_it_must_wait()
     {
         var quick = HostRig.Quick;
