@@ -42,6 +42,7 @@ public sealed partial class NodeHost
                 }
 
                 FireDue();
+                BeginQueuedSet();
                 Commit();
                 _timers.SetAlarm();
             }
@@ -75,6 +76,7 @@ public sealed partial class NodeHost
     {
         var wasLost = _status == OwnValueStatus.Lost;
         SaveAndPublish();
+        CheckRunningSet();
         CountMembers();
         foreach (var what in _events)
         {

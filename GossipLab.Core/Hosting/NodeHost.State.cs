@@ -11,7 +11,7 @@ public sealed partial class NodeHost
     // Writers are ordered by name, because the numbers are valid on this node only.
     private GossipNodeOptions Protocol(NodeHostOptions options) => options.Node with
     {
-        Value = options.Node.Value with { WriterOrder = _book },
+        Value = options.Node.Value with { WriterOrder = _book, TwoPhaseWrites = true },
         Membership = options.Node.Membership with
         {
             MaxMembers = options.MaxMembers,
@@ -70,10 +70,10 @@ public sealed partial class NodeHost
     private bool IsFounder(NodeId id) => id == AddressBook.Self
         || _options.Founders.Any(founder => founder.Name == _book.NameOf(id));
 
-    // A number is in use if the node knows the member, asks it to join, or holds a value that it wrote.
+    // A number is in use if the member votes, or the node knows it, asks it to join, or holds a value that it wrote.
     private bool IsNeeded(NodeId id)
     {
-        if (_book.IsContact(id) || (_node.Swim?.Remembers(id) ?? true))
+        if (id.Index < _options.Voters.Count || _book.IsContact(id) || (_node.Swim?.Remembers(id) ?? true))
         {
             return true;
         }

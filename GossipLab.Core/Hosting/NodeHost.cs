@@ -51,10 +51,11 @@ public sealed partial class NodeHost : IAsyncDisposable
         (_options, _transport, _store, _time) = (options, transport, store, time ?? TimeProvider.System);
         _timers = new TimerQueue(_time, () => _inputs.Writer.TryWrite(static () => { }));
         _book = new AddressBook(options.Name, options.Address, options.MaxMembers);
+        AddVoters(options);
         AddFounders(options);
         _random = RandomFor(options.Name, options.Seed);
         var disk = ReadStore();
-        _node = new GossipNode(AddressBook.Self, Protocol(options), new StaticRoster(0), disk);
+        _node = new GossipNode(AddressBook.Self, Protocol(options), new StaticRoster(options.Voters.Count), disk);
         _book.IsNeeded = IsNeeded;
         _book.RecordedAddress = id => _node.Swim?.AddressOf(id) ?? default;
         ShowFound(disk);
@@ -124,9 +125,9 @@ public sealed partial class NodeHost : IAsyncDisposable
     /// <param name="value">The new value.</param>
     /// <param name="expected">The generation that the current value must have; null for any.</param>
     /// <param name="cancel">Cancels the waiting. The value may be set nonetheless.</param>
-    /// <returns>The result, available after the state was saved.</returns>
+    /// <returns>The result, available after the state was saved; with voters, by a majority of them.</returns>
     public Task<SetOutcome> SetAsync(long value, long? expected = null, CancellationToken cancel = default) =>
-        AskAsync<SetOutcome>(() =>
+        _options.Voters.Count > 0 ? SetByMajorityAsync(value, expected, cancel) : AskAsync<SetOutcome>(() =>
         {
             var outcome = Set(value, expected);
             return () => Kept(outcome);
@@ -239,6 +240,17 @@ public enum SetResult
 
     /// <summary>The node does not know the value of the cluster yet. Nothing changed.</summary>
     NotCaughtUp,
+
+    /// <summary>No majority of the voters answered. Nothing changed.</summary>
+    NoMajority,
+
+    /// <summary>Too many sets wait for a majority, or this one has waited too long. Nothing changed.</summary>
+    Busy,
+
+    /// <summary>
+    /// The node has set the value, but no majority of the voters confirmed it in time. It may spread or be replaced.
+    /// </summary>
+    Unknown,
 }
 
 /// <summary>Result of an attempt to set the value, with the value that the node holds afterwards.</summary>

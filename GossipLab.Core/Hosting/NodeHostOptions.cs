@@ -32,6 +32,12 @@ public sealed record NodeHostOptions
     /// </summary>
     public IReadOnlyList<(string Name, string Address)> Founders { get; init; } = [];
 
+    /// <summary>
+    /// Names of the nodes of which a majority must store each write, this node included. All nodes need the same list.
+    /// Required with <see cref="Values.ValueOptions.NeedsMajority"/>, and otherwise empty, which is the default.
+    /// </summary>
+    public IReadOnlyList<string> Voters { get; init; } = [];
+
     /// <summary>Maximum number of members; 2 to 8,192, the number that fits into a message. Default 8,192.</summary>
     public int MaxMembers { get; init; } = Wire.WireCodec.MaxUpdates;
 

@@ -38,7 +38,8 @@ public sealed partial class GossipNode
             return Rule.ValueSetRefused;
         }
 
-        quorum.Start(turn, _roster, value, _options.Dissemination.Interval);
+        quorum.Value = value;
+        quorum.Start(turn, _roster, Message.Pull(), _options.Dissemination.Interval);
         turn.Report(NodeEvent.Of(NodeEventKind.Upkeep, Rule.ValueQuorumAsked, Id, quorum.RequiredAnswers));
         return quorum.TryComplete() ? SetNow(turn, value) : Rule.ValueQuorumAsked;
     }
@@ -53,6 +54,9 @@ public sealed partial class GossipNode
                 return;
             case MessageKind.PushFeedback:
                 _disseminator.HandleFeedback(turn, message.Flag);
+                return;
+            case MessageKind.Exchange or MessageKind.ExchangeReply when message.Flag:
+                ReceiveVote(turn, from, message);
                 return;
             case MessageKind.Exchange:
                 Answer(turn, from, message.Kind);
@@ -80,7 +84,7 @@ public sealed partial class GossipNode
             TakeConfirmed(turn, check);
         }
 
-        if (optional.Quorum is { IsPending: true } quorum)
+        if (optional is { Voters: null, Quorum: { IsPending: true } quorum })
         {
             quorum.AddAnswer(from);
             if (optional.Check?.IsWaiting(_store, turn.Now) is not true && quorum.TryComplete())

@@ -24,7 +24,8 @@ public sealed partial class GossipNode
     /// <param name="id">The number of the node.</param>
     /// <param name="options">The settings of the node.</param>
     /// <param name="list">
-    /// The fixed list of members, used with static membership, and the overlay, which every membership respects.
+    /// The fixed list of members, used with static membership and for writes in two phases, and the overlay, which
+    /// every membership respects.
     /// </param>
     /// <param name="kept">The content of the node's disk, or null for a new disk.</param>
     /// <param name="table">An empty member table; null to create one for this node only.</param>
@@ -116,7 +117,7 @@ public sealed partial class GossipNode
         {
             if (quorum.TryTimeOut(timer))
             {
-                turn.Report(NodeEvent.Of(NodeEventKind.Upkeep, Rule.ValueQuorumMissed, Id, quorum.RequiredAnswers));
+                TimeOutWrite(turn, quorum);
             }
 
             return;
@@ -160,6 +161,11 @@ public sealed partial class GossipNode
         {
             turn.Report(NodeEvent.OfValue(NodeEventKind.ValueIgnored, Rule.ValueSetBehind, Id, _store.Current));
             return Rule.ValueSetBehind;
+        }
+
+        if (_optional?.Voters is not null)
+        {
+            return TryBeginWrite(turn, new MajorityWrite(value)) ? Rule.ValueQuorumAsked : Rule.ValueSetRefused;
         }
 
         return _optional?.Quorum is { } quorum ? AskMajority(turn, quorum, value) : SetNow(turn, value);
@@ -208,6 +214,8 @@ public sealed partial class GossipNode
             {
                 Heartbeat = isBeating ? new HeartbeatMembership(id, NodeAddress.Of(id), options.Membership) : null,
                 Quorum = options.Value.NeedsMajority ? new QuorumWrite() : null,
+                Voters = options.Value is { NeedsMajority: true, TwoPhaseWrites: true, TieBreak: not TieBreak.Sum }
+                    ? list : null,
                 Kept = incarnation,
             };
         }

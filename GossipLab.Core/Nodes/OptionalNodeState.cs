@@ -14,6 +14,12 @@ internal sealed class OptionalNodeState
     /// <summary>The write that waits for a majority, if writes need one.</summary>
     public QuorumWrite? Quorum { get; set; }
 
+    /// <summary>The fixed list over which the majority is counted; null without writes in two phases.</summary>
+    public StaticRoster? Voters { get; init; }
+
+    /// <summary>The running or last write in two phases.</summary>
+    public MajorityWrite? Write { get; set; }
+
     /// <summary>The check of generations that are far ahead; null until the first one is offered.</summary>
     public GenerationCheck? Check { get; set; }
 
@@ -28,5 +34,6 @@ internal sealed class OptionalNodeState
     {
         Heartbeat = state.Sync(Heartbeat, static heartbeat => heartbeat.Copy());
         Quorum = state.Sync(Quorum, static quorum => quorum.Copy());
+        Write = state.Sync(Write, static write => write);
     }
 }

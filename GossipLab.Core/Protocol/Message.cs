@@ -22,7 +22,8 @@ public struct Message
 
     /// <summary>
     /// A flag whose meaning depends on the kind. Push feedback: the value of the push was already known. Ping: the
-    /// receiver is suspected. Ping request: the sender wants a nack. Sync: the sender is joining.
+    /// receiver is suspected. Ping request: the sender wants a nack. Sync: the sender is joining. Exchange and its
+    /// answer: part of a majority write.
     /// </summary>
     public bool Flag { readonly get; private set; }
 
@@ -53,7 +54,8 @@ public struct Message
 
     /// <summary>Whether this kind of message has a sequence number.</summary>
     public readonly bool HasSequence => Kind is MessageKind.Ping or MessageKind.Ack or MessageKind.PingRequest
-        or MessageKind.Nack or MessageKind.StreamPing or MessageKind.StreamAck or MessageKind.Heartbeat;
+        or MessageKind.Nack or MessageKind.StreamPing or MessageKind.StreamAck or MessageKind.Heartbeat
+        || (Flag && Kind is MessageKind.Exchange or MessageKind.ExchangeReply);
 
     /// <summary>Returns the same message with piggybacked updates.</summary>
     /// <param name="updates">The updates.</param>
@@ -76,6 +78,14 @@ public struct Message
 
     /// <summary>Creates the answer to an exchange.</summary>
     public static Message ExchangeReply(in VersionedValue value) => new(MessageKind.ExchangeReply, value);
+
+    /// <summary>Creates an exchange of a majority write. The receiver handles the value before it answers.</summary>
+    public static Message VoteRequest(in VersionedValue value, uint sequence) =>
+        new(MessageKind.Exchange, value) { Flag = true, Sequence = sequence };
+
+    /// <summary>Creates the answer to an exchange of a majority write.</summary>
+    public static Message Vote(in VersionedValue value, uint sequence) =>
+        new(MessageKind.ExchangeReply, value) { Flag = true, Sequence = sequence };
 
     /// <summary>Creates a ping. The receiver checks that it is the subject.</summary>
     public static Message Ping(NodeId subject, uint sequence, MemberUpdates updates = default) =>

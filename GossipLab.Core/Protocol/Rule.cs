@@ -151,4 +151,10 @@ public enum Rule : byte
     /// again.
     /// </summary>
     JoinBlocked,
+
+    /// <summary>A majority stores the value of a write in two phases. The write is done.</summary>
+    ValueQuorumStored,
+
+    /// <summary>A value was set, but no majority confirmed it in time. The outcome of the write is unknown.</summary>
+    ValueQuorumUnconfirmed,
 }

@@ -12,6 +12,8 @@ public static class RuleNames
         Rule.ValueSetRefused => "Value.Set.Refused",
         Rule.ValueQuorumAsked => "Value.Quorum.Asked",
         Rule.ValueQuorumMissed => "Value.Quorum.Missed",
+        Rule.ValueQuorumStored => "Value.Quorum.Stored",
+        Rule.ValueQuorumUnconfirmed => "Value.Quorum.Unconfirmed",
         Rule.ValueAccepted => "Value.Accepted",
         Rule.ValueTieWon => "Value.Tie.Won",
         Rule.ValueSiblingKept => "Value.Sibling.Kept",

@@ -5,12 +5,12 @@ namespace GossipLab.Core.Values;
 /// <summary>
 /// A write that waits until a majority of all members has answered: the first phase of a majority write (Attiya,
 /// Bar-Noy and Dolev 1995). The answers also bring the newest generation that these members hold. Consistency over
-/// availability: the smaller side of a partition refuses writes. A node runs one such write at a time.
+/// availability: the smaller side of a partition refuses writes. A node runs one such write at a time. A
+/// <see cref="MajorityWrite"/> waits in this way twice.
 /// </summary>
 internal sealed class QuorumWrite
 {
     private HashSet<NodeId> _answered = [];
-    private long _value;
     private uint _token;
     private int _wanted;
 
@@ -18,29 +18,29 @@ internal sealed class QuorumWrite
     public bool IsPending { get; private set; }
 
     /// <summary>The value to be written.</summary>
-    public long Value => _value;
+    public long Value { get; set; }
 
     /// <summary>Number of answers needed, the node itself included.</summary>
     public int RequiredAnswers => _wanted;
 
-    /// <summary>Starts a write and asks all members for their value.</summary>
+    /// <summary>Sends a request to all members and starts to wait for their answers.</summary>
     /// <param name="turn">The turn.</param>
     /// <param name="roster">The known members. The majority is calculated from all of them, live or not.</param>
-    /// <param name="value">The value to be written.</param>
+    /// <param name="request">The request.</param>
     /// <param name="timeout">Time until the write is refused.</param>
-    public void Start<TEffects>(in Turn<TEffects> turn, IRoster roster, long value, TimeSpan timeout)
+    public void Start<TEffects>(in Turn<TEffects> turn, IRoster roster, in Message request, TimeSpan timeout)
         where TEffects : struct, IEffects
     {
         _answered.Clear();
         _answered.Add(turn.Self);
-        (_value, IsPending) = (value, true);
+        IsPending = true;
         var members = 1;
         for (var place = 0; place < roster.PlaceCount; place++)
         {
             if (roster[place] is { IsValid: true } peer && peer != turn.Self)
             {
                 members++;
-                turn.Send(peer, Message.Pull());
+                turn.Send(peer, request);
             }
         }
 
@@ -75,6 +75,9 @@ internal sealed class QuorumWrite
         IsPending &= !isRefused;
         return isRefused;
     }
+
+    /// <summary>Ends the waiting without a result.</summary>
+    public void Cancel() => IsPending = false;
 
     /// <summary>Returns an independent copy in the same state.</summary>
     public QuorumWrite Copy()

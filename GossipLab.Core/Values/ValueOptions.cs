@@ -21,6 +21,14 @@ public sealed record ValueOptions
     public bool NeedsMajority { get; init; }
 
     /// <summary>
+    /// Whether a write with <see cref="NeedsMajority"/> counts the majority over the fixed list of all nodes, and is
+    /// done only when a majority stores it (<see cref="MajorityWrite"/>). Costs a second round trip. Default false: a
+    /// node that has forgotten dead members is its own majority. Real nodes use true. No effect with
+    /// <see cref="TieBreak.Sum"/>.
+    /// </summary>
+    public bool TwoPhaseWrites { get; init; }
+
+    /// <summary>
     /// Order of the writers; the highest writer wins a tie. Null, the default, orders by number, which is the same at
     /// all nodes of a simulation. Real nodes each assign their own numbers and therefore order by name.
     /// </summary>

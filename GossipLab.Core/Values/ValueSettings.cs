@@ -40,6 +40,13 @@ public static class ValueSettings
             Label = "Majority writes",
             Help = "Whether a write waits until a majority of all known members has answered.",
         },
+        Switch(nameof(ValueOptions.TwoPhaseWrites),
+            from => from.TwoPhaseWrites, (to, isOn) => to with { TwoPhaseWrites = isOn }) with
+        {
+            Label = "Two-phase writes",
+            Help = "Whether a majority write counts all nodes, also forgotten ones, and is done only when a majority "
+                + "stores it, as at real nodes. No effect on a sum.",
+        },
         Whole(nameof(ValueOptions.MaxGenerationJump), 1, ValueOptions.LargestGenerationJump,
             from => from.MaxGenerationJump, (to, jump) => to with { MaxGenerationJump = jump }) with
         {

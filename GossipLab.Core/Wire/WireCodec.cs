@@ -6,7 +6,7 @@ namespace GossipLab.Core.Wire;
 /// Encodes and decodes messages; all transports use this format. Invalid input is refused with a reason. Decoding never
 /// throws and never allocates more than the input could contain.
 /// <code>
-/// 'G' 'L' version kind flag | from, address | to | subject | sequence | value generation writer | n, update x n
+/// 'G' 'L' version kind flag | from, address | to | subject | value generation writer | sequence | n, update x n
 /// name, address: length, bytes       number: seven bits per byte, the lowest first
 /// update: state subject incarnation from, optional details: address, min max spoken versions, meta
 /// </code>
@@ -71,16 +71,17 @@ public static class WireCodec
             writer.Name(message.Subject);
         }
 
-        if (message.HasSequence)
-        {
-            writer.Number(message.Sequence);
-        }
-
         if (message.CarriesValue)
         {
             writer.Signed(message.Value.Value);
             writer.Signed(message.Value.Generation.Number);
             writer.Name(message.Value.Writer);
+        }
+
+        // After the value, so that a node that does not expect both refuses the message instead of misreading it.
+        if (message.HasSequence)
+        {
+            writer.Number(message.Sequence);
         }
 
         if (!message.IsAboutValue)
@@ -160,13 +161,12 @@ public static class WireCodec
 
         var (from, address, to) = (reader.Name(isSomebody: true), reader.Address(), reader.Name(isSomebody: false));
         var message = Message.OfKind(kind, flag == 1);
-        message = message.WithSubject(
-            message.HasSubject ? reader.Name(isSomebody: true) : NodeId.None,
-            message.HasSequence ? reader.Small() : 0);
+        var subject = message.HasSubject ? reader.Name(isSomebody: true) : NodeId.None;
         message = message.CarriesValue
             ? message.WithValue(new VersionedValue(
                 reader.Signed(), new Generation(reader.Signed()), reader.Name(isSomebody: false)))
             : message;
+        message = message.WithSubject(subject, message.HasSequence ? reader.Small() : 0);
         message = message.IsAboutValue ? message : message.WithUpdates(ReadUpdates(ref reader));
         return new Envelope(from, address, to, message);
     }

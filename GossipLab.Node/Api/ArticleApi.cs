@@ -58,13 +58,9 @@ public sealed class ArticleApi(NodeHost host, RequestGate gate, bool isAlone)
         }
 
         var outcome = await host.SetAsync(value, cancel: context.RequestAborted);
-        await (outcome.Result switch
-        {
-            SetResult.Set => WriteAsync(context, StatusCodes.Status200OK, Number(value)),
-            SetResult.NotKept => WriteAsync(context, StatusCodes.Status507InsufficientStorage, ValueApi.NotKept),
-            SetResult.NotCaughtUp => WriteAsync(context, StatusCodes.Status503ServiceUnavailable, ValueApi.Unknown),
-            _ => WriteAsync(context, StatusCodes.Status409Conflict, "the generation is at its bound"),
-        });
+        var (status, body) = outcome.Result == SetResult.Set
+            ? (StatusCodes.Status200OK, Number(value)) : SetAnswer.Of(outcome.Result);
+        await WriteAsync(context, status, body);
     }
 
     private async Task NotifyAsync(HttpContext context, string valueText, string generationText)

@@ -72,7 +72,7 @@ public sealed class StatusApi(
             settings.Preset.ToString(), protocol.Value.InitialValue, protocol.Dissemination.Interval.ToString(),
             protocol.Dissemination.FanOut, protocol.Value.TieBreak.ToString(), settings.Membership.ToString(),
             settings.DataFolder, settings.Secret is not null, settings.Api.ToString(), settings.AllowsFaults,
-            settings.AllowedHosts, settings.AcceptsVersion1);
+            settings.AllowedHosts, settings.AcceptsVersion1, settings.Voters);
         return context.Response.WriteAsJsonAsync(
             config, NodeJson.Default.ConfigResponse, cancellationToken: context.RequestAborted);
     }

@@ -16,9 +16,6 @@ public sealed class ValueApi(NodeHost host, RequestGate gate)
     internal const string Unknown =
         "this node does not know the current value yet; /readyz shows the reason. Use another member";
 
-    /// <summary>Response to clients when the value could not be written to disk.</summary>
-    internal const string NotKept = "the value could not be written to disk and was not set; /readyz shows the reason";
-
     private const string Path = "/v1/value";
 
     /// <summary>Adds the routes for the value.</summary>
@@ -31,13 +28,14 @@ public sealed class ValueApi(NodeHost host, RequestGate gate)
             .Produces<ProblemResponse>(StatusCodes.Status503ServiceUnavailable, Problems.MediaType);
         routes.MapPut(Path, (Delegate)SetAsync).WithName("PutValue").WithSummary("Sets the value")
             .WithDescription("With If-Match: \"3\", the value is set only if the generation is 3. "
-                + "The response is sent when the value is stored.")
+                + "The response is sent when the value is stored. With status 504 the outcome is unknown.")
             .Accepts<SetRequest>("application/json").Produces<NamedValue>()
             .Produces<ProblemResponse>(StatusCodes.Status400BadRequest, Problems.MediaType)
             .Produces<ProblemResponse>(StatusCodes.Status401Unauthorized, Problems.MediaType)
             .Produces<ProblemResponse>(StatusCodes.Status409Conflict, Problems.MediaType)
             .Produces<ProblemResponse>(StatusCodes.Status412PreconditionFailed, Problems.MediaType)
             .Produces<ProblemResponse>(StatusCodes.Status503ServiceUnavailable, Problems.MediaType)
+            .Produces<ProblemResponse>(StatusCodes.Status504GatewayTimeout, Problems.MediaType)
             .Produces<ProblemResponse>(StatusCodes.Status507InsufficientStorage, Problems.MediaType);
     }
 
@@ -72,10 +70,9 @@ public sealed class ValueApi(NodeHost host, RequestGate gate)
             SetResult.Set => ShowAsync(context, outcome.Value),
             SetResult.Changed => Problems.WriteAsync(context, StatusCodes.Status412PreconditionFailed,
                 Invariant($"the generation is {outcome.Value.Generation}, not {expected}")),
-            SetResult.NotKept => Problems.WriteAsync(context, StatusCodes.Status507InsufficientStorage, NotKept),
-            SetResult.NotCaughtUp => Problems.WriteAsync(context, StatusCodes.Status503ServiceUnavailable, Unknown),
-            _ => Problems.WriteAsync(context, StatusCodes.Status409Conflict,
+            SetResult.OutOfBounds => Problems.WriteAsync(context, StatusCodes.Status409Conflict,
                 Invariant($"the generation {outcome.Value.Generation} is the maximum")),
+            var other => Problems.WriteAsync(context, SetAnswer.Of(other).Status, SetAnswer.Of(other).Detail),
         });
     }
 

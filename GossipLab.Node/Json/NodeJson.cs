@@ -43,7 +43,7 @@ public sealed record StatusResponse(
 public sealed record ConfigResponse(
     string Name, string Bind, int Port, string Advertise, IReadOnlyList<string> Join, string Preset, long Value,
     string Interval, int FanOut, string TieBreak, string Membership, string? Data, bool HasSecret, string Api,
-    bool AllowsFaults, IReadOnlyList<string>? AllowedHosts, bool AcceptsVersion1);
+    bool AllowsFaults, IReadOnlyList<string>? AllowedHosts, bool AcceptsVersion1, IReadOnlyList<string>? Voters = null);
 
 /// <summary>JSON serialization settings for nodes and for programs that read their responses.</summary>
 [JsonSourceGenerationOptions(

@@ -1,4 +1,5 @@
 using GossipLab.Core.Hosting;
+using GossipLab.Core.Protocol;
 using GossipLab.Node.Api;
 using GossipLab.Node.Security;
 using GossipLab.Node.Settings;
@@ -172,12 +173,24 @@ public sealed class NodeServer : IAsyncDisposable
         readiness.Add(report => report.StoreFault is { } error
             ? $"the value cannot be written to disk: {error}. Writes are rejected until it works; retrying every second"
             : null);
+        readiness.Add(FindMissingMajority);
         readiness.Add(_posts.Refusals.FindReason);
         readiness.Add(report => report.Unconfirmed is { } offered
             ? $"{offered.From ?? "a member"} offers generation {offered.Generation}, this node has generation "
                 + $"{report.Value?.Generation}, and no other member confirms either; if this persists, restart the "
                 + "wrong node without its data" : null);
         return readiness;
+    }
+
+    private string? FindMissingMajority(HostReport report)
+    {
+        var voters = _settings.Voters;
+        var missing = voters.Except(report.Members
+            .Where(member => member.State is MemberState.Alive or MemberState.Suspect)
+            .Select(member => member.Name)).ToArray();
+        return missing.Length > (voters.Count - 1) / 2
+            ? $"sets need {voters.Count / 2 + 1} of {voters.Count} voters; missing: {string.Join(", ", missing)}"
+            : null;
     }
 
     private void LogStartup()

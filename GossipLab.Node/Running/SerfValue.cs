@@ -167,10 +167,11 @@ public sealed class SerfValue : IAsyncDisposable
             while (_order.TakeReceived(_host.Value?.Value) is { } value)
             {
                 var outcome = await _host.SetAsync(value, cancel: _stop.Token);
-                if (outcome.Result != SetResult.Set)
+                if (outcome.Result is not (SetResult.Set or SetResult.Unknown))
                 {
                     _order.OnRefused(value);
                     Report(outcome.Result == SetResult.NotKept ? "the node cannot write it to disk"
+                        : outcome.Result is SetResult.NoMajority or SetResult.Busy ? "no majority of the voters answers"
                         : "the node does not know the value of its own cluster");
                     await Task.Delay(RetryInterval, _stop.Token);
                 }

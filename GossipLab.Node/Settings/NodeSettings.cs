@@ -84,6 +84,9 @@ public sealed record NodeSettings
     /// <summary>Addresses of members that the node contacts to join the cluster.</summary>
     public IReadOnlyList<string> Join { get; init; } = [];
 
+    /// <summary>Names of the nodes of which a majority must store each set; empty for sets at one node.</summary>
+    public IReadOnlyList<string> Voters { get; init; } = [];
+
     /// <summary>All members of a cluster that starts as already formed. Not available on the command line.</summary>
     public IReadOnlyList<(string Name, string Address)> Founders { get; init; } = [];
 
@@ -173,6 +176,8 @@ public sealed record NodeSettings
                 {
                     InitialValue = Value ?? options.Value.InitialValue,
                     TieBreak = TieBreak ?? options.Value.TieBreak,
+                    NeedsMajority = Voters.Count > 0,
+                    TwoPhaseWrites = Voters.Count > 0,
                 },
                 Dissemination = pace with { FanOut = FanOut ?? pace.FanOut, Interval = Interval ?? pace.Interval },
                 Membership = OptionsOf(Membership) with
@@ -204,6 +209,7 @@ public sealed record NodeSettings
         Address = OwnAddress.Of(this),
         Node = Protocol,
         Contacts = Join,
+        Voters = Voters,
         Founders = Founders,
         MaxCatchUp = Preset == NodePreset.Article ? TimeSpan.Zero : NodeHostOptions.DefaultMaxCatchUp,
     };

@@ -16,14 +16,11 @@ public static class SettingTable
     private const int MinSecret = 16;
     private const int MaxSecretLength = 4096;
     private const int MaxTokens = 16;
+    private const int MaxVoters = 15;
     private const int MaxAllowedHosts = 32;
 
     private static readonly TimeSpan MinInterval = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan MaxInterval = TimeSpan.FromHours(1);
-
-    // Real nodes always use SWIM, and --tie-break excludes the rules that only simulations support.
-    private static readonly IReadOnlyList<RunSetting<GossipNodeOptions>> Changeable =
-        [.. GossipNodeSettings.All.Where(setting => setting.Path is not ("membership.kind" or "value.tieBreak"))];
 
     /// <summary>All settings, in the order of the help text.</summary>
     public static IReadOnlyList<Setting> All { get; } =
@@ -39,12 +36,17 @@ public static class SettingTable
             ArticleVariable = "ADVERTISE_ADDR",
         },
         new("join", "up to 16 of host or host:port, separated by commas",
-            "members to contact for joining the cluster, repeated until one answers",
+            "members to contact for joining the cluster, and again whenever they are missing",
             static (to, text) => Contacts(to.Join, text, NodeSettings.DefaultPort) is { } all
                 ? to with { Join = all } : null)
         {
             ArticleVariable = "CLUSTER_ADDR",
             Clear = static to => to with { Join = [] },
+        },
+        new("voters", "up to 15 different names of nodes, separated by commas",
+            "nodes of which a majority must store each set, the same at all nodes; requires --data (none)", Voters)
+        {
+            Clear = static to => to with { Voters = [] },
         },
         new("serf", "up to 16 of host or host:port, separated by commas",
             "members of a Serf cluster that receives the value as events and can set it (none)",
@@ -136,12 +138,19 @@ public static class SettingTable
         return added.Contains(null) || all.Length > NodeHostOptions.MaxContacts ? null : all;
     }
 
+    private static NodeSettings? Voters(NodeSettings to, string text)
+    {
+        string[] all = [.. to.Voters, .. text.Split(',', StringSplitOptions.TrimEntries)];
+        return all.Length <= MaxVoters && all.Distinct().Count(name => AddressBook.IsName(name)) == all.Length
+            ? to with { Voters = all } : null;
+    }
+
     private static NodeSettings? Change(NodeSettings to, string text)
     {
         foreach (var change in text.Split(',', StringSplitOptions.TrimEntries))
         {
             var (path, value) = change.Split('=', 2) is [var left, var right] ? (left, right) : (change, "");
-            if (Changeable.FirstOrDefault(setting => setting.Path == path) is not { } setting
+            if (GossipNodeSettings.All.FirstOrDefault(setting => setting.Path == path) is not { } setting
                 || SettingText.Read(setting, to.Protocol, value) is null)
             {
                 return null;

@@ -68,8 +68,33 @@ public static class SettingsReader
             "--serf: a key is missing (--serf-key-file); without it, anyone can set the value without the secret",
         _ when IPAddress.IsLoopback(settings.Listens) && settings.Serf.FirstOrDefault(IsElsewhere) is { } contact =>
             $"--serf: {contact} cannot reach this node, which listens on the loopback interface only (--bind)",
-        _ => settings.Protocol.Membership.Errors() is [var error, ..]
-            ? $"--set: {error.Name}: {error.Value} is not in {error.Allowed}" : null,
+        _ => ErrorOfChanges(settings) ?? ErrorOfVoters(settings),
+    };
+
+    private static string? ErrorOfChanges(NodeSettings settings)
+    {
+        foreach (var (setting, _) in settings.Changes)
+        {
+            if (ProtocolSettings.FindRefusal(setting) is { } reason)
+            {
+                return $"--set: {setting.Path} is only for simulations: {reason}";
+            }
+        }
+
+        return settings.Protocol.Membership.Errors() is [var error, ..]
+            ? $"--set: {error.Name}: {error.Value} is not in {error.Allowed}" : null;
+    }
+
+    private static string? ErrorOfVoters(NodeSettings settings) => settings switch
+    {
+        { Voters: [], Protocol.Value.NeedsMajority: true } =>
+            "--set: value.needsMajority requires the names of all nodes that count, for example --voters n1,n2,n3",
+        { Voters: [] } => null,
+        { Protocol.Value.NeedsMajority: false } => "--voters: cannot be used with value.needsMajority=false",
+        _ when !settings.Voters.Contains(settings.NameOrDefault) =>
+            $"--voters: must contain the name of this node, \"{settings.NameOrDefault}\" (--name)",
+        { DataFolder: null } => "--voters: a folder is missing (--data); without it, a restart loses stored sets",
+        _ => null,
     };
 
     private static bool IsElsewhere(string contact) => !contact.StartsWith("localhost:", StringComparison.Ordinal)

@@ -72,7 +72,20 @@ public sealed class SettingsTests
         "--secret-file: \"/nowhere\" is invalid; must be a file of 16 to 4096 bytes")]
     [InlineData("--allowed-hosts http://a",
         "--allowed-hosts: \"http://a\" is invalid; must be up to 32 of name, *.name or *, separated by commas")]
-    [InlineData("--set membership.kind=static", "--set: \"membership.kind=static\" is invalid; must be "
+    [InlineData("--set membership.kind=static",
+        "--set: membership.kind is only for simulations: real nodes always use SWIM")]
+    [InlineData("--set value.needsMajority=true",
+        "--set: value.needsMajority requires the names of all nodes that count, for example --voters n1,n2,n3")]
+    [InlineData("--name a --voters a,b,c",
+        "--voters: a folder is missing (--data); without it, a restart loses stored sets")]
+    [InlineData("--name d --voters a,b,c", "--voters: must contain the name of this node, \"d\" (--name)")]
+    [InlineData("--voters a --set value.needsMajority=false",
+        "--voters: cannot be used with value.needsMajority=false")]
+    [InlineData("--voters a,a",
+        "--voters: \"a,a\" is invalid; must be up to 15 different names of nodes, separated by commas")]
+    [InlineData("--voters a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p", "--voters: \"a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p\" is "
+        + "invalid; must be up to 15 different names of nodes, separated by commas")]
+    [InlineData("--set membership.size=3", "--set: \"membership.size=3\" is invalid; must be "
         + "setting=value, separated by commas, with names and values of docs/SCENARIOS.md")]
     [InlineData("--set membership.probeTimeoutMs=2000", "--set: ProbeTimeout: 2000 ms is not in 1 ms to 1000 ms")]
     [InlineData("--faults", "--faults: \"on\" requires a secret (--secret-file)")]

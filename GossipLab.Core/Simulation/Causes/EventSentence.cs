@@ -65,6 +65,8 @@ internal static class EventSentence
             $"{node} learned at {at} that {what.From} received no answer from {what.Subject} either",
         Rule.ValueQuorumAsked => $"{node} received a write at {at} and asked all members",
         Rule.ValueQuorumMissed => $"{node} rejected a write at {at}: no majority had answered",
+        Rule.ValueQuorumStored => $"{node} acknowledged a write at {at}: a majority had stored it",
+        Rule.ValueQuorumUnconfirmed => $"{node} gave up a write at {at}: no majority had confirmed it",
         Rule.ProbeFailed => $"{node} probed {what.Subject} and had received no answer by {at}",
         Rule.ProbeIndirect => $"{node} had no answer from {what.Subject} by {at} and asked helpers",
         Rule.ProbeStarted => $"{node} pinged {what.Subject} at {at}",

@@ -143,6 +143,8 @@ public sealed class WireCodecTests
         MessageKind.PushFeedback => Message.PushFeedback(sequence % 2 == 0),
         MessageKind.Pull => Message.Pull(),
         MessageKind.PullReply => Message.PullReply(body.Value),
+        MessageKind.Exchange when sequence % 2 == 0 => Message.VoteRequest(body.Value, sequence),
+        MessageKind.ExchangeReply when sequence % 2 == 0 => Message.Vote(body.Value, sequence),
         MessageKind.Exchange => Message.Exchange(body.Value),
         MessageKind.ExchangeReply => Message.ExchangeReply(body.Value),
         MessageKind.Ping => Message.Ping(subject, sequence, body.Updates),

@@ -108,6 +108,9 @@ internal static class EventText
     {
         Rule.ValueQuorumAsked => $"{node} receives a write and asks all members: it needs {Text(what.Number)} answers",
         Rule.ValueQuorumMissed => $"{node} rejects a write: fewer than {Text(what.Number)} members answered in time",
+        Rule.ValueQuorumStored => $"{node} acknowledges a write: {Text(what.Number)} members store it",
+        Rule.ValueQuorumUnconfirmed =>
+            $"{node} does not know the outcome of a write: fewer than {Text(what.Number)} members confirmed it in time",
         Rule.SpreadStarted => $"{node} starts to spread its value",
         Rule.SpreadStopped => $"{node} stops spreading its value: its stop rule applies",
         Rule.ProbeStarted => $"{node} pings {what.Subject}",
