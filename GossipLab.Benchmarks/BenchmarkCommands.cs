@@ -162,14 +162,16 @@ internal static class BenchmarkCommands
 
     private static Command Nodes()
     {
-        var count = CommandOptions.WholeNumber(
-            "--count", "Number of kills (crash, default 1000) or requests (flood, default 100000)", 1, 10_000_000);
+        var count = CommandOptions.WholeNumber("--count", "Number of kills (crash, default 1000), steps with faults "
+            + "(history, default 30) or requests (flood, default 100000)", 1, 10_000_000);
         var seed = CommandOptions.WholeNumber("--seed", "Random seed. Default: random", 0, int.MaxValue);
         var nodes = new Command("nodes", "Runs real nodes as processes.");
         foreach (var (name, description) in new[]
         {
             ("four", "Basic scenarios with four nodes."),
             ("crash", "Kills and restarts nodes during writes."),
+            ("restart", "Stops and starts each of two nodes. Exits with code 1 if they differ for more than 15 s."),
+            ("history", "Checks what clients of five nodes see during faults. Exits with code 1 at a contradiction."),
             ("flood", "Sends random requests to a node."),
             ("footprint", "Measures memory, processor time at rest and start time in a cluster of 10."),
             ("throughput", "Measures requests per second. Also writes docs/BENCHMARKS.md."),

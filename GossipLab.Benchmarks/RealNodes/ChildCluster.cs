@@ -37,13 +37,18 @@ public sealed class ChildCluster : IDisposable
     /// <summary>Starts a number of nodes and waits until all of them know each other.</summary>
     /// <param name="count">Number of nodes.</param>
     /// <param name="flags">Command-line flags of the nodes.</param>
-    public async Task StartAsync(int count, params string[] flags)
+    public Task StartAsync(int count, params string[] flags) => StartAsync(count, _ => flags);
+
+    /// <summary>Starts a number of nodes and waits until all of them know each other.</summary>
+    /// <param name="count">Number of nodes.</param>
+    /// <param name="flagsOf">Returns the command-line flags of the node with a number.</param>
+    public async Task StartAsync(int count, Func<int, string[]> flagsOf)
     {
-        Add(null, flags).Start();
+        Add(null, flagsOf(0)).Start();
         await UntilUpAsync(_nodes[0]);
         for (var index = 1; index < count; index++)
         {
-            Add(_nodes[0], flags).Start();
+            Add(_nodes[0], flagsOf(index)).Start();
         }
 
         foreach (var node in _nodes)

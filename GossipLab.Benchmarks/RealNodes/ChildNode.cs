@@ -120,6 +120,15 @@ public sealed class ChildNode : IDisposable
         return _process.ExitCode;
     }
 
+    /// <summary>Pauses the process with SIGSTOP, and on Linux waits until the signal has taken effect.</summary>
+    public async Task FreezeAsync()
+    {
+        await SignalAsync("STOP");
+        var status = FormattableString.Invariant($"/proc/{ProcessId}/status");
+        await UntilAsync(async () => !File.Exists(status)
+            || (await File.ReadAllTextAsync(status)).Contains("State:\tT", StringComparison.Ordinal));
+    }
+
     /// <summary>Sends a signal to the process.</summary>
     /// <param name="signal">Name of the signal without SIG: STOP pauses the process, CONT resumes it.</param>
     public async Task SignalAsync(string signal)

@@ -4,7 +4,8 @@ namespace GossipLab.Benchmarks.RealNodes;
 
 /// <summary>
 /// Repeatedly kills a node while clients set its value, restarts it, and checks whether every acknowledged write is
-/// still present. The node is alone, so no other member can restore lost data.
+/// still present. The node is alone, so no other member can restore lost data. Before every second kill, the node is
+/// frozen, resumed and frozen again.
 /// </summary>
 public static class CrashTrial
 {
@@ -27,7 +28,7 @@ public static class CrashTrial
         await node.StartAndWaitAsync();
         for (var cycle = 1; cycle <= cycles; cycle++)
         {
-            var sets = await RunAndKillAsync(node, cycle * 10_000_000L, random.Next(MaxLifeMs));
+            var sets = await RunAndKillAsync(node, cycle * 10_000_000L, random.Next(MaxLifeMs), cycle % 2 == 0);
             acknowledged += sets.Sum(set => set.Count);
             newest = Math.Max(newest, sets.Max(set => set.Newest));
             await node.StartAndWaitAsync();
@@ -48,7 +49,8 @@ public static class CrashTrial
         return (acknowledged, missing);
     }
 
-    private static async Task<(long Count, long Newest)[]> RunAndKillAsync(ChildNode node, long first, int lifeMs)
+    private static async Task<(long Count, long Newest)[]> RunAndKillAsync(
+        ChildNode node, long first, int lifeMs, bool freezes)
     {
         // Wait for at least one acknowledged write, even on a slow machine.
         var acknowledged = new TaskCompletionSource();
@@ -56,6 +58,13 @@ public static class CrashTrial
             .Select(client => SetUntilDeadAsync(node, first + client * 1_000_000, acknowledged)).ToArray();
         await Task.WhenAny(acknowledged.Task, Task.WhenAll(clients));
         await Task.Delay(lifeMs);
+        if (freezes && !OperatingSystem.IsWindows())
+        {
+            await node.FreezeAsync();
+            await node.SignalAsync("CONT");
+            await node.FreezeAsync();
+        }
+
         node.Kill();
         return await Task.WhenAll(clients);
     }

@@ -39,6 +39,7 @@ public static class FourNodes
             await cluster.Nodes[1].SetAsync(7);
             Note("a value that is set on one node reaches all four", await cluster.UntilAllHoldAsync("7"));
             await DieAndReturnAsync(cluster, isFull ? MinSuspicion + Slack : TimeSpan.MaxValue, Note);
+            await FreezeAndResumeAsync(cluster, isFull ? MinSuspicion + Slack : TimeSpan.MaxValue, Note);
             await LeaveAsync(cluster, Note);
         }
 
@@ -64,6 +65,20 @@ public static class FourNodes
         note("a restarted node rejoins automatically",
             await ChildCluster.UntilBelievedAsync(cluster.Nodes.Take(3), victim, MemberState.Alive), true);
         note("the restarted node receives the value", await cluster.UntilAllHoldAsync("7"), true);
+    }
+
+    private static async Task FreezeAndResumeAsync(
+        ChildCluster cluster, TimeSpan longest, Action<string, TimeSpan, bool> note)
+    {
+        var victim = cluster.Nodes[3];
+        await victim.FreezeAsync();
+        var dead = await ChildCluster.UntilBelievedAsync(cluster.Nodes.Take(3), victim, MemberState.Dead);
+        note("all others detect a frozen node within the minimum suspicion plus 3 s", dead, dead <= longest);
+        await cluster.Nodes[1].SetAsync(8);
+        await victim.SignalAsync("CONT");
+        note("a resumed node is believed alive again",
+            await ChildCluster.UntilBelievedAsync(cluster.Nodes.Take(3), victim, MemberState.Alive), true);
+        note("the resumed node receives the value", await cluster.UntilAllHoldAsync("8"), true);
     }
 
     private static async Task LeaveAsync(ChildCluster cluster, Action<string, TimeSpan, bool> note)

@@ -8,6 +8,7 @@ namespace GossipLab.Benchmarks.RealNodes;
 internal static class NodesBenchmark
 {
     private const int DefaultCycles = 1_000;
+    private const int DefaultFaultSteps = 30;
     private const int Requests = 100_000;
     private const int Connections = 10_000;
 
@@ -18,6 +19,8 @@ internal static class NodesBenchmark
         {
             "four" => await FourAsync(),
             "crash" => await CrashAsync(count ?? DefaultCycles, random),
+            "restart" => await GuaranteeBenchmark.RestartAsync(),
+            "history" => await GuaranteeBenchmark.HistoryAsync(count ?? DefaultFaultSteps, random),
             "flood" => await FloodAsync(count ?? Requests, random),
             "footprint" => await FootprintAsync(),
             _ => await ThroughputAsync(),
