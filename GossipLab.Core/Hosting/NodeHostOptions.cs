@@ -21,7 +21,8 @@ public sealed record NodeHostOptions
     public GossipNodeOptions Node { get; init; } = GossipNodeOptions.Swim;
 
     /// <summary>
-    /// Addresses of the members that the node asks in turn to join the cluster, until one answers; at most 16.
+    /// Addresses of the members that the node asks in turn to join the cluster, until one answers; at most 16. It asks
+    /// them again later: see <see cref="Membership.MembershipOptions.Rejoin"/>, which is always on.
     /// </summary>
     public IReadOnlyList<string> Contacts { get; init; } = [];
 
@@ -30,6 +31,12 @@ public sealed record NodeHostOptions
     /// empty.
     /// </summary>
     public IReadOnlyList<(string Name, string Address)> Founders { get; init; } = [];
+
+    /// <summary>
+    /// Names of the nodes of which a majority must store each write, this node included. All nodes need the same list.
+    /// Required with <see cref="Values.ValueOptions.NeedsMajority"/>, and otherwise empty, which is the default.
+    /// </summary>
+    public IReadOnlyList<string> Voters { get; init; } = [];
 
     /// <summary>Maximum number of members; 2 to 8,192, the number that fits into a message. Default 8,192.</summary>
     public int MaxMembers { get; init; } = Wire.WireCodec.MaxUpdates;

@@ -24,7 +24,8 @@ public sealed partial class GossipNode
     /// <param name="id">The number of the node.</param>
     /// <param name="options">The settings of the node.</param>
     /// <param name="list">
-    /// The fixed list of members, used with static membership, and the overlay, which every membership respects.
+    /// The fixed list of members, used with static membership and for writes in two phases, and the overlay, which
+    /// every membership respects.
     /// </param>
     /// <param name="kept">The content of the node's disk, or null for a new disk.</param>
     /// <param name="table">An empty member table; null to create one for this node only.</param>
@@ -75,10 +76,11 @@ public sealed partial class GossipNode
     /// <summary>Asks a contact to join the cluster, and repeats the request until a contact answers.</summary>
     /// <param name="turn">The turn.</param>
     /// <param name="contact">A member of the cluster.</param>
-    public void Join<TEffects>(in Turn<TEffects> turn, NodeId contact)
+    /// <param name="address">The address of a contact whose name is unknown.</param>
+    public void Join<TEffects>(in Turn<TEffects> turn, NodeId contact, NodeAddress address = default)
         where TEffects : struct, IEffects
     {
-        _swim?.Join(turn, contact);
+        _swim?.Join(turn, contact, address);
         Heartbeat?.Join(turn, contact);
     }
 
@@ -115,7 +117,7 @@ public sealed partial class GossipNode
         {
             if (quorum.TryTimeOut(timer))
             {
-                turn.Report(NodeEvent.Of(NodeEventKind.Upkeep, Rule.ValueQuorumMissed, Id, quorum.RequiredAnswers));
+                TimeOutWrite(turn, quorum);
             }
 
             return;
@@ -170,6 +172,11 @@ public sealed partial class GossipNode
             return Rule.ValueSetBehind;
         }
 
+        if (_optional?.Voters is not null)
+        {
+            return TryBeginWrite(turn, new MajorityWrite(value)) ? Rule.ValueQuorumAsked : Rule.ValueSetRefused;
+        }
+
         return _optional?.Quorum is { } quorum ? AskMajority(turn, quorum, value) : SetNow(turn, value);
     }
 
@@ -216,6 +223,8 @@ public sealed partial class GossipNode
             {
                 Heartbeat = isBeating ? new HeartbeatMembership(id, NodeAddress.Of(id), options.Membership) : null,
                 Quorum = options.Value.NeedsMajority ? new QuorumWrite() : null,
+                Voters = options.Value is { NeedsMajority: true, TwoPhaseWrites: true, TieBreak: not TieBreak.Sum }
+                    ? list : null,
                 Kept = incarnation,
             };
         }

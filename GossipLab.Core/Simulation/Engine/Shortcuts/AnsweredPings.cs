@@ -56,7 +56,7 @@ internal sealed class AnsweredPings
         var membership = cluster.Options.Node.Membership;
         IsOn = isAllowed && cluster.Options.Node.MembershipKind == MembershipKind.Swim
             && membership.GossipInterval > TimeSpan.Zero && membership.ProbeTimeout < membership.ProbeInterval
-            && !membership.AccusersRaiseIncarnation;
+            && !membership.AccusersRaiseIncarnation && !membership.Rejoin;
         Reset(IsOn ? cluster.Options.Nodes : 0);
     }
 
