@@ -80,7 +80,9 @@ public sealed class MalformedInputTests
         new("configuration", Configurations, text =>
         {
             var read = GossipConfiguration.Read(text);
-            return read.IsValid && read.Write(MembershipOptions.Wan) is null ? "nothing was written"
+            return read.IsValid && read.Write(MembershipOptions.Wan) is { } written
+                && GossipConfiguration.Read(written).ChangesTo(MembershipOptions.Wan) is [var lost, ..]
+                ? $"{lost.Key} was not written"
                 : read.Notes.Select(note => Unexpected(note.Text)).FirstOrDefault(error => error is not null);
         }),
         new("expression", ["share == 1 && now > 2.5", "belief(n0, n1) == 'dead'", "max(informed, -3) % 2"], text =>

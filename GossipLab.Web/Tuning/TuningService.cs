@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using GossipLab.Core.Experiments.Configuration;
 using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Core.Membership;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;
@@ -90,6 +91,14 @@ public sealed class TuningService(RunScheduler scheduler, TimeProvider time)
 public sealed record TuningSearch(
     string Id, LedgerRunner<TuningLedger, TuningRun> Runner, GossipConfiguration Configuration, VisitorId Owner)
 {
+    private Written? _last; // Pages ask at each render, and writing parses the text several times.
+
     /// <summary>The plan of the search.</summary>
     public TuningPlan Plan { get; } = Runner.Read(static ledger => ledger.Plan);
+
+    /// <inheritdoc cref="GossipConfiguration.Write"/>
+    public string? Write(MembershipOptions options) =>
+        (_last is { } last && last.Options == options ? last : _last = new(options, Configuration.Write(options))).Text;
+
+    private sealed record Written(MembershipOptions Options, string? Text);
 }

@@ -99,14 +99,7 @@ public sealed class GossipConfiguration
     public IReadOnlyList<SettingChange> ChangesTo(MembershipOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        return Program == GossipProgram.Serf
-            ? SerfReader.NameOf(options) == SerfReader.NameOf(Options) ? []
-                : [new SettingChange("profile", SerfReader.NameOf(Options), SerfReader.NameOf(options))]
-            : [
-                .. from key in _reading?.Format.Keys ?? []
-                   where key.Setting.Differs(Options, options)
-                   select new SettingChange(key.Name, key.ValueIn(Options), key.ValueIn(options)),
-            ];
+        return _reading is null ? [] : ConfigurationWriter.Changes(_reading, options);
     }
 
     /// <summary>
@@ -114,8 +107,12 @@ public sealed class GossipConfiguration
     /// the rest stays unchanged.
     /// </summary>
     /// <param name="options">The new settings. Settings that this format does not have are skipped.</param>
+    /// <returns>
+    /// The text; null if the settings cannot be written safely. Every result is parsed again in the language of each
+    /// text around the configuration, and must differ only in <see cref="ChangesTo"/>.
+    /// </returns>
     /// <exception cref="InvalidOperationException">The configuration has errors.</exception>
-    public string Write(MembershipOptions options)
+    public string? Write(MembershipOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         return _reading is not null && IsValid ? ConfigurationWriter.Write(_reading, options)

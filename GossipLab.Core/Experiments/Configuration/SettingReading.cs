@@ -19,7 +19,8 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
 {
     private const int MaxNotes = 200;
     private readonly List<(int At, ConfigurationNoteKind Kind, string Key, string Text)> _notes = [];
-    private readonly List<FoundSetting> _set = [];
+    private readonly Dictionary<string, FoundSetting> _set = []; // By the name of the setting.
+    private MembershipOptions? _unlimited;
 
     public FoundConfiguration Found => found;
 
@@ -58,11 +59,13 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     ];
 
     /// <summary>Returns the last, effective entry of a key; null if the key is not set.</summary>
-    public FoundSetting? Find(GossipKey key) => _set.FindLast(one => one.Key == key);
+    public FoundSetting? Find(GossipKey key) => _set.GetValueOrDefault(key.Setting.Name);
+
+    /// <summary>Returns the value that the program uses for a key, which may not be the measured one.</summary>
+    public object ValueOf(GossipKey key) => Find(key)?.Value ?? key.Setting.Get(_unlimited ?? Options);
 
     /// <summary>Returns the last entry of a setting under any of its keys; null if it is not set.</summary>
-    public ConfigurationEntry? FindEntry(string setting) =>
-        _set.FindLast(one => one.Key.Setting.Name == setting)?.Entry;
+    public ConfigurationEntry? FindEntry(string setting) => _set.GetValueOrDefault(setting)?.Entry;
 
     public void AddNote(ConfigurationNoteKind kind, string text) => AddNote(-1, kind, "", text);
 
@@ -128,7 +131,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         }
         else if (ReadValue(key, entry) is { } value)
         {
-            _set.Add(new FoundSetting(key, entry, value));
+            _set[key.Setting.Name] = new FoundSetting(key, entry, value);
             Apply(key.Setting, value, entry);
         }
     }
@@ -226,6 +229,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         }
 
         var least = TimeSpan.FromMilliseconds(1);
+        _unlimited = Options;
         Options = Options with { ProbeTimeout = timeout > interval ? interval : timeout < least ? least : timeout };
     }
 

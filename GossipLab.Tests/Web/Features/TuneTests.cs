@@ -141,6 +141,20 @@ public sealed class TuneTests : MudContext
     }
 
     [Fact]
+    public void Without_a_safe_file_the_answer_lists_the_settings_and_saves_nothing()
+    {
+        var answer = Render<TuneAnswer>(parameters => parameters
+            .Add(it => it.Picture, TuningPicture.Of(TuningRig.Finish(TuningRig.Plan(seconds: 5))))
+            .Add(it => it.Snippet, null)
+            .Add(it => it.Changes, [new SettingChange("probe_interval", "1s", "500ms")])
+            .Add(it => it.LinkOf, (_, _) => "/tune"));
+
+        Assert.Equal(TuneText.NotWritten, Find(answer, TuneTestIds.NotWritten).TextContent);
+        Assert.Equal("probe_interval = 500ms", Find(answer, TuneTestIds.Snippet).TextContent);
+        Assert.Equal(TuneText.Copy, Assert.Single(answer.FindAll("button")).TextContent.Trim());
+    }
+
+    [Fact]
     public void The_profiles_of_Serf_are_compared_by_name()
     {
         var serf = GossipConfiguration.Read("""{ "profile": "wan", "node_name": "a" }""");

@@ -65,6 +65,9 @@ internal static class TuneText
         "In brackets and after ≤: bounds with 95 % confidence. \"open\": there are too few runs to decide. Each "
         + "figure opens one of its runs.";
 
+    public const string NotWritten =
+        "GossipLab cannot write these settings into your text without changing other parts of it. Enter them by hand.";
+
     public const string RollOut =
         "Use the same configuration on all members. They read these settings at start: a reload is not enough.";
 
@@ -244,6 +247,7 @@ internal static class TuneTestIds
     public const string Changes = "tune-changes";
     public const string Comparison = "tune-comparison";
     public const string Snippet = "tune-snippet";
+    public const string NotWritten = "tune-not-written";
     public const string Region = "tune-region";
     public const string Chart = "tune-chart";
     public const string Table = "tune-table";

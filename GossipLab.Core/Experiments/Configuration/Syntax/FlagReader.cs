@@ -33,7 +33,7 @@ internal static partial class FlagReader
     // The value must not begin with a dash, or "-dev -node=a" would have the value "-node=a".
     [GeneratedRegex("""
         (?<![\w./=-])--?(?<key>[a-zA-Z][\w.-]*)
-        (?:(?:=["']?|["']?[ \t]*,?[ \t]*["']?)(?<value>[^\s"',\]\\-][^\s"',\]\\]*))?
+        (?:(?:=["']?|["']?[ \t]*,?[ \t]*["']?)(?<value>[^\s"',;)\]\\-][^\s"',;)\]\\]*))?
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Flag();
 }

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace GossipLab.Core.Experiments.Configuration.Syntax;
 
 /// <summary>
@@ -9,23 +11,38 @@ internal sealed class YamlReader
     private const int MaxDepth = 64;
 
     private readonly string _text;
+    private readonly bool _isExact;
+    private readonly Dictionary<ConfigurationEntry, StringBuilder> _continued = [];
     private readonly List<(int Indent, ConfigurationEntry Entry)> _open = [];
     private int _entries;
     private int _at;
 
-    private YamlReader(string text) => _text = text;
+    private YamlReader(string text, bool isExact) => (_text, _isExact) = (text, isExact);
 
     /// <summary>Reads the structure of a whole text.</summary>
     /// <returns>The whole text as a block without a key.</returns>
     /// <exception cref="ConfigurationError">A line is neither a key with a value nor an item of a list.</exception>
-    public static ConfigurationEntry Read(string text)
+    public static ConfigurationEntry Read(string text) => Read(text, isExact: false);
+
+    /// <summary>
+    /// Reads a text so that no part of it is skipped: a value contains all its lines, and a block text has no header.
+    /// </summary>
+    /// <exception cref="ConfigurationError">The text is not YAML that this class can read completely.</exception>
+    public static ConfigurationEntry ReadExactly(string text) => Read(text, isExact: true);
+
+    private static ConfigurationEntry Read(string text, bool isExact)
     {
         var root = new ConfigurationEntry("", 0) { Kind = ConfigurationKind.Block, Length = text.Length };
-        var reader = new YamlReader(text);
+        var reader = new YamlReader(text, isExact);
         reader._open.Add((-1, root));
         while (reader._at < text.Length)
         {
             reader.ReadLine();
+        }
+
+        foreach (var (entry, lines) in reader._continued)
+        {
+            entry.Value = lines.ToString();
         }
 
         return root;
@@ -76,26 +93,59 @@ internal sealed class YamlReader
     {
         if (entry.Length > 0)
         {
-            return; // A text continues on the next line.
+            Continue(entry, start, end);
+            return;
         }
 
         entry.Start = start;
         if (_text[start] is '|' or '>')
         {
             (entry.Kind, entry.Length) = (ConfigurationKind.Text, SkipBlockText(indent) - start);
-            entry.Value = _text.Substring(start, entry.Length);
+            var lines = _isExact ? _text[Math.Min(end, entry.End)..entry.End] : _text[start..entry.End];
+            entry.Value = _isExact && _text[start] == '>' ? lines.ReplaceLineEndings(" ") : lines;
         }
         else if (_text[start] is '{' or '[' or '"' or '\'')
         {
             ConfigurationParser.ReadValueAt(_text, ConfigurationSyntax.Yaml, entry);
             _at = Math.Max(_at, EndOfLine(entry.End) + 1);
+            Require(_text.AsSpan(entry.End..EndOfLine(entry.End)).Trim() is [] or ['#', ..], entry.End);
         }
         else
         {
-            var comment = _text.IndexOf(" #", start, end - start, StringComparison.Ordinal);
-            var raw = _text[start..(comment < 0 ? end : comment)].TrimEnd();
+            var raw = PlainText(start, end);
             (entry.Kind, entry.Value) = ConfigurationParser.Classify(raw);
             entry.Length = raw.Length;
+        }
+    }
+
+    // A text continues on the next line.
+    private void Continue(ConfigurationEntry entry, int start, int end)
+    {
+        if (_isExact)
+        {
+            Require(entry.Kind == ConfigurationKind.Bare, start);
+            if (!_continued.TryGetValue(entry, out var lines))
+            {
+                _continued[entry] = lines = new StringBuilder(entry.Value);
+            }
+
+            lines.Append(' ').Append(PlainText(start, end));
+        }
+    }
+
+    private string PlainText(int start, int end)
+    {
+        var comment = _text.IndexOf(" #", start, end - start, StringComparison.Ordinal);
+        var raw = _text[start..(comment < 0 ? end : comment)].TrimEnd();
+        Require(!raw.Contains(": ", StringComparison.Ordinal), start); // This would begin a mapping.
+        return raw;
+    }
+
+    private void Require(bool isValid, int at)
+    {
+        if (_isExact && !isValid)
+        {
+            throw new ConfigurationError(at, "unexpected text in a value");
         }
     }
 

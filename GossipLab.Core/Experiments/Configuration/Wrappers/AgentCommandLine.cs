@@ -11,6 +11,7 @@ internal static partial class AgentCommandLine
     /// <param name="masked">The same text without the expressions of a template.</param>
     public static FoundConfiguration? Find(EmbeddedText text, string masked)
     {
+        masked = CommentMask.Apply(masked);
         var flags = FlagReader.Read(masked);
         var program = flags.Entries.Any(flag => flag.Key.StartsWith("cluster.", StringComparison.Ordinal))
             ? GossipProgram.Alertmanager
@@ -27,9 +28,10 @@ internal static partial class AgentCommandLine
     }
 
     /// <summary>Returns whether a text starts a Consul agent in development mode, which has other defaults.</summary>
-    public static bool IsDevelopment(string text) => Development().IsMatch(text);
+    public static bool IsDevelopment(string text) => Development().IsMatch(CommentMask.Apply(text));
 
     /// <summary>Returns the position after the name and the command of an agent; 0 if there is none.</summary>
+    /// <param name="text">A text without comments.</param>
     public static int EndOfAgent(string text) => Agent().Match(text) is { Success: true } found
         ? found.Index + found.Length : 0;
 

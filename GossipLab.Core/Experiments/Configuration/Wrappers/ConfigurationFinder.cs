@@ -168,7 +168,7 @@ internal sealed class ConfigurationFinder
     {
         try
         {
-            if (CodeBlock.Find(masked) is { } root)
+            if (CodeBlock.Find(CommentMask.Apply(masked)) is { } root)
             {
                 _found.Add(new FoundConfiguration(text, ConfigurationSyntax.Code, root, GossipProgram.Consul));
             }

@@ -64,7 +64,7 @@ internal sealed class EmbeddedText
 
     /// <summary>Returns the content of a string in quotes, without its escapes.</summary>
     /// <param name="start">Position after the opening quote.</param>
-    /// <param name="quote">The quote; 0 for text without escapes.</param>
+    /// <param name="quote">The quote; a line break for text without quotes.</param>
     public EmbeddedText Quoted(int start, char quote)
     {
         var (text, places) = (new StringBuilder(), new List<int>());
@@ -86,8 +86,15 @@ internal sealed class EmbeddedText
         // A string on one line stays on it: not every language allows line breaks in strings.
         Func<string, string> lines = Text.AsSpan(start, at - start).Contains('\n') ? static inserted => inserted
             : static inserted => string.Join(' ', inserted.Split('\n').Select(line => line.TrimStart()));
-        return Part(text, places, at, quote != '"' ? lines : inserted => lines(inserted)
-            .Replace("\\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal));
+        return Part(text, places, at, quote switch
+        {
+            '"' => inserted => lines(inserted)
+                .Replace("\\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal),
+
+            // Without quotes, a space ends the word in a shell, and one after a colon begins a mapping in YAML.
+            '\n' => inserted => lines(inserted).Replace(" ", "", StringComparison.Ordinal),
+            _ => lines,
+        });
     }
 
     /// <summary>Returns the line and the column of a character in the whole text; the first are 1.</summary>

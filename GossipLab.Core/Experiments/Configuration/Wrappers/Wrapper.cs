@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Core.Experiments.Configuration.Syntax;
 
 namespace GossipLab.Core.Experiments.Configuration.Wrappers;
 
@@ -16,7 +17,7 @@ internal static partial class Wrapper
 
     private static IEnumerable<(EmbeddedText Part, GossipProgram Hint)> Strings(EmbeddedText text)
     {
-        foreach (Match found in Variable().Matches(text.Text))
+        foreach (Match found in Variable().Matches(CommentMask.Apply(text.Text)))
         {
             var quote = found.Groups["quote"].Success ? found.Groups["quote"].Value[0]
                 : found.Groups["open"].Success ? found.Groups["open"].Value[0] : '\n';
@@ -47,7 +48,8 @@ internal static partial class Wrapper
 
     private static IEnumerable<(EmbeddedText Part, GossipProgram Hint)> HereDocuments(EmbeddedText text)
     {
-        for (var found = HereDocument().Match(text.Text); found.Success;)
+        var plain = CommentMask.Apply(text.Text);
+        for (var found = HereDocument().Match(plain); found.Success;)
         {
             var (start, end) = (found.Index + found.Length, found.Index + found.Length);
             while (end < text.Text.Length && !text.Text.AsSpan(end, NextLine(text.Text, end) - end).Trim()
@@ -61,7 +63,7 @@ internal static partial class Wrapper
                 yield return (text.Lines(start, end), ProgramNamedIn(found.Value));
             }
 
-            found = HereDocument().Match(text.Text, end);
+            found = HereDocument().Match(plain, end);
         }
     }
 
@@ -88,6 +90,7 @@ internal static partial class Wrapper
         (?<open>["'])?CONSUL_LOCAL_CONFIG(?:["']?[ \t]*[=:][ \t]*|["']?,?\s*["']?[vV]alue["']?[ \t]*[=:][ \t]*)
             (?<quote>["'])?(?=\s*[{a-z])
         |(?<![\w-])--?hcl(?:=|[ \t]+)(?<quote>["'])
+        |(?<open>["'])--?hcl=
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Variable();
 

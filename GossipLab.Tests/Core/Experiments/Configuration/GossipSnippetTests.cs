@@ -33,7 +33,7 @@ public sealed class GossipSnippetTests
     [MemberData(nameof(Texts))]
     public void What_is_recommended_reads_as_recommended(string text)
     {
-        var written = GossipConfiguration.Read(text).Write(Wanted);
+        var written = Assert.IsType<string>(GossipConfiguration.Read(text).Write(Wanted));
 
         var read = GossipConfiguration.Read(written);
         Assert.True(read.IsValid, written);
@@ -60,7 +60,7 @@ public sealed class GossipSnippetTests
     {
         var read = GossipConfiguration.Read("gossip_lan { probe_interval = \"1s\" }");
 
-        var written = read.Write(read.Options with { SuspicionMultiplier = 6 });
+        var written = Assert.IsType<string>(read.Write(read.Options with { SuspicionMultiplier = 6 }));
 
         Assert.Equal("gossip_lan {\n  suspicion_mult = 6\n  probe_interval = \"1s\" }", written);
         Assert.Equal(

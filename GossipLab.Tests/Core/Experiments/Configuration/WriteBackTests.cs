@@ -41,6 +41,7 @@ public sealed class WriteBackTests
         var (written, changes) = (read.Write(best), read.ChangesTo(best));
 
         Assert.NotEmpty(changes);
+        Assert.NotNull(written);
         Assert.Equal(best, GossipConfiguration.Read(written).Options);
 
         // Apart from the old values, the whole text is still there, in its order.
