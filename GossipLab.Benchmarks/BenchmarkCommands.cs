@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GossipLab.Benchmarks.Inputs;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Benchmarks.Trust;
 using GossipLab.Benchmarks.Workers;
@@ -19,7 +20,7 @@ internal static class BenchmarkCommands
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
-            Workers(), Trust(), Memory(),
+            Workers(), Trust(), Memory(), Growth(),
         };
         return root.Parse(words).InvokeAsync();
     }
@@ -35,6 +36,15 @@ internal static class BenchmarkCommands
     {
         var command = new Command("memory", "Lists the bytes per simulated node by type, for 10,000 nodes.");
         command.SetAction(_ => MemoryCensus.Run());
+        return command;
+    }
+
+    private static Command Growth()
+    {
+        var only = new Option<string>("--only") { Description = "Part of the names", DefaultValueFactory = _ => "" };
+        var command = new Command("growth", "Compares the processor time for 50 KB and 500 KB of hostile input to "
+            + "/tune, /diagnose and /design. Exits with code 1 if a ratio is above 20.") { only };
+        command.SetAction(given => GrowthReport.Print(given.GetRequiredValue(only), Console.Out) ? 0 : 1);
         return command;
     }
 

@@ -17,8 +17,11 @@ internal sealed partial class ClusterLogBuilder
     private readonly List<LogEvent> _events = [];
     private readonly List<string> _texts = [];
     private readonly Dictionary<(LogEventKind, int, int), TimeSpan> _lastTexts = [];
+    private readonly NameSearch _search;
     private long _skipped;
     private long _untimed;
+
+    public ClusterLogBuilder() => _search = new NameSearch(_names.Names);
 
     /// <summary>Adds a message. Until all lines are read, its author is the number of the source.</summary>
     public void Add(LogSource source, LogMessage message, ReadOnlySpan<char> line)
@@ -55,13 +58,10 @@ internal sealed partial class ClusterLogBuilder
                      where author >= 0 && subject >= 0
                      orderby one.At
                      select one with { Author = author, Subject = subject };
+        var written = sources.ToLookup(source => authors[source.Index]);
         return new ClusterLog
         {
-            Members =
-            [
-                .. names.Select((name, place) =>
-                    Describe(name, [.. sources.Where(one => authors[one.Index] == place)])),
-            ],
+            Members = [.. names.Select((name, place) => Describe(name, [.. written[place]]))],
             Events = [.. events],
             Texts = _texts,
             SkippedEvents = _skipped,
@@ -184,13 +184,12 @@ internal sealed partial class ClusterLogBuilder
             return source.Name;
         }
 
-        var contained = _names.Names.Where(name => source.Name.Contains(name, StringComparison.OrdinalIgnoreCase))
-            .OrderByDescending(name => name.Length).Take(2).ToArray();
+        var contained = _search.FindIn(source.Name).OrderByDescending(name => name.Length).Take(2).ToArray();
         return contained is [var only] || (contained is [var longest, var next] && longest.Contains(next))
             ? contained[0] : source.Name;
     }
 
-    [GeneratedRegex("[0-9]+")]
+    [GeneratedRegex("[0-9]+", RegexOptions.NonBacktracking)]
     private static partial Regex Digits();
 }
 

@@ -20,12 +20,14 @@ internal static class OverloadedMembers
                     && silent[member] >= MinSilent && silent[member] >= Most * received[member])
                 .OrderByDescending(member => made[member] + received[member]).Take(Math.Max(1, facts.MemberCount / 4)),
         ];
-        for (var count = 1; count <= slow.Length; count++)
+        var added = CountAddedProblems(facts, slow);
+        var (suspicions, problems) = (0, 0);
+        foreach (var (rank, member) in slow.Index())
         {
-            int[] members = [.. slow.Take(count).Order()];
-            if (members.Sum(member => made[member] + received[member]) >= MinSuspicions && IsMost(facts, members))
+            (suspicions, problems) = (suspicions + made[member] + received[member], problems + added[rank]);
+            if (suspicions >= MinSuspicions && IsMost(facts, rank + 1, problems))
             {
-                return Describe(facts, members);
+                return Describe(facts, [.. slow.Take(rank + 1).Order()]);
             }
         }
 
@@ -57,11 +59,25 @@ internal static class OverloadedMembers
         return (made, received, silent);
     }
 
-    // Clearly more problems concern the members than if these were spread evenly over all pairs.
-    private static bool IsMost(LogFacts facts, int[] members)
+    // Returns for each member the number of problems that concern it, but none of the members before it.
+    private static int[] CountAddedProblems(LogFacts facts, int[] members)
     {
-        var share = (double)facts.Problems.Count(found => Concerns(found, members)) / facts.Problems.Count;
-        var others = (double)(facts.MemberCount - members.Length) / facts.MemberCount;
+        var ranks = members.Index().ToDictionary(member => member.Item, member => member.Index);
+        var added = new int[members.Length + 1];
+        foreach (var found in facts.Problems)
+        {
+            added[Math.Min(ranks.GetValueOrDefault(found.Author, members.Length),
+                ranks.GetValueOrDefault(found.Subject, members.Length))]++;
+        }
+
+        return added;
+    }
+
+    // Clearly more problems concern the members than if these were spread evenly over all pairs.
+    private static bool IsMost(LogFacts facts, int memberCount, int problemCount)
+    {
+        var share = (double)problemCount / facts.Problems.Count;
+        var others = (double)(facts.MemberCount - memberCount) / facts.MemberCount;
         var byChance = 1 - others * others;
         return share >= byChance + Most * (1 - byChance);
     }

@@ -4,6 +4,7 @@ namespace GossipLab.Core.Diagnosis;
 internal static class StoppedProcesses
 {
     private const int ManyMembers = 3;
+    private const int MaxCitedEnds = 8;
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(60);
 
     /// <summary>Returns the first processes that ended and that others missed.</summary>
@@ -71,11 +72,18 @@ internal static class StoppedProcesses
             yield return facts.Cite($"{LogFacts.Count(restarts.Count, "restart")} in the logs.", restarts.Contains);
         }
 
-        foreach (var outage in facts.Outages.Where(one => members.Contains(one.Member) && IsEndOfLog(facts, one)))
+        var ended = facts.Outages.Where(one => members.Contains(one.Member) && IsEndOfLog(facts, one)).ToList();
+        foreach (var outage in ended.Take(MaxCitedEnds))
         {
             var last = facts.Log.Members[outage.Member].Last ?? TimeSpan.Zero; // There is a log, because it has an end.
             yield return facts.Cite($"The log of {facts.NameOf(outage.Member)} ends at {LogTime.Write(last)}; others "
                 + "continue.", found => found.Subject == outage.Member && found.Kind == LogEventKind.Failed);
+        }
+
+        if (ended.Count > MaxCitedEnds)
+        {
+            yield return new LogEvidence(
+                $"The same holds for {LogFacts.Count(ended.Count - MaxCitedEnds, "more log")}.", []);
         }
 
         bool IsRefused(LogEvent found) =>

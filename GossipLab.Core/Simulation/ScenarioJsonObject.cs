@@ -96,19 +96,18 @@ internal sealed class ScenarioJsonObject
     public IReadOnlyList<T> Values<T>(string name, Func<JsonElement, T?> read, string expected)
         where T : struct
     {
-        var items = Items(name).ToList();
-        var values = items.Count == 0 ? [] : new T[items.Count]; // All empty lists are one, and so equal.
-        for (var index = 0; index < values.Length; index++)
+        var values = new List<T>();
+        foreach (var (item, path) in Items(name))
         {
-            var value = read(items[index].Item);
-            values[index] = value.GetValueOrDefault();
+            var value = read(item);
+            values.Add(value.GetValueOrDefault());
             if (value is null)
             {
-                AddErrorAt(items[index].Path, $"{ScenarioJsonScalar.Quote(items[index].Item)} is not {expected}");
+                AddErrorAt(path, $"{ScenarioJsonScalar.Quote(item)} is not {expected}");
             }
         }
 
-        return values;
+        return values.Count == 0 ? Array.Empty<T>() : values.ToArray(); // All empty lists are one, and so equal.
     }
 
     /// <summary>Reads a time in milliseconds.</summary>

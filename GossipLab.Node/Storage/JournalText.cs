@@ -112,7 +112,8 @@ internal static partial class JournalText
     // is damage, and its state may have been acknowledged.
     private static bool IsCutOff(ReadOnlySpan<byte> rest) => BeginningOfLine().IsMatch(Encoding.Latin1.GetString(rest));
 
-    [GeneratedRegex(@"\A(-?[0-9]*( -?[0-9]*( [0-9]*( [-A-Za-z0-9_.:@]*( [0-9a-f]{0,16})?)?)?)?)?\z")]
+    [GeneratedRegex(@"\A(-?[0-9]*( -?[0-9]*( [0-9]*( [-A-Za-z0-9_.:@]*( [0-9a-f]{0,16})?)?)?)?)?\z",
+        RegexOptions.NonBacktracking)]
     private static partial Regex BeginningOfLine();
 
     // The checksum identifies the flipped bit: another bit matches with a probability of only 1 in 2^52.

@@ -42,6 +42,21 @@ public sealed partial class SourceTextTests
             && SkipsCommas().IsMatch(Repository.Read(path))));
     }
 
+    /// <summary>With backtracking, the time of a pattern can grow with a power of the length of the text.</summary>
+    [Fact]
+    public void Every_pattern_of_the_product_runs_in_linear_time()
+    {
+        var slow = from file in SourceFile.All
+                   where !file.Path.StartsWith("GossipLab.Tests/") && !file.Path.StartsWith("GossipLab.Benchmarks/")
+                   from node in file.Syntax.DescendantNodes()
+                   where IsPattern(node) && !node.ToString().Contains("RegexOptions.NonBacktracking")
+                   select $"{file.At(node)} add RegexOptions.NonBacktracking";
+        var inMarkup = Texts.Where(path => path.EndsWith(".razor") && Repository.Read(path).Contains("Regex"))
+            .Select(path => $"{path}: move the pattern to a code file");
+
+        Faults.AssertNone(slow.Concat(inMarkup));
+    }
+
     [Fact]
     public void A_page_that_later_tests_use_gets_no_lasting_changes()
     {
@@ -120,6 +135,17 @@ public sealed partial class SourceTextTests
 
         Faults.AssertNone(left);
     }
+
+    private static bool IsPattern(Microsoft.CodeAnalysis.SyntaxNode node) => node switch
+    {
+        AttributeSyntax attribute => $"{attribute.Name}".EndsWith("GeneratedRegex"),
+        ObjectCreationExpressionSyntax created => $"{created.Type}".EndsWith("Regex"),
+        VariableDeclarationSyntax declared => $"{declared.Type}" is "Regex" or "Regex?",
+        PropertyDeclarationSyntax { AttributeLists: [] } property => $"{property.Type}" is "Regex" or "Regex?",
+        InvocationExpressionSyntax { Expression: MemberAccessExpressionSyntax called } =>
+            $"{called.Expression}".Split('.')[^1] == "Regex" && $"{called.Name}" != "Escape",
+        _ => false,
+    };
 
     [GeneratedRegex(@"(nuget|npmjs|pypi)\.(org|com|io)\b|(?<![\w.])/(home|root|Users)/\w+")]
     private static partial Regex PlacesOfOneMachine();

@@ -1,3 +1,5 @@
+using GossipLab.Benchmarks.Inputs;
+
 namespace GossipLab.Tests.TestKit;
 
 /// <summary>Makes small random changes to valid input. The same seed gives the same result.</summary>
@@ -35,6 +37,18 @@ internal static class Mutation
         }
 
         return text;
+    }
+
+    /// <summary>Returns texts that grow by repeating one slice of a sample, or one unusual character.</summary>
+    /// <param name="samples">Valid inputs.</param>
+    /// <param name="seed">The seed of all random choices.</param>
+    public static InputShape Growing(IReadOnlyList<string> samples, int seed)
+    {
+        var random = new Random(seed);
+        var text = samples[random.Next(samples.Count)];
+        var (start, length) = Slice(random, text);
+        var unit = length == 0 || random.Next(3) == 0 ? Mark(random) : text.Substring(start, length);
+        return InputShape.Of(text[..start], unit, random.Next(3) == 0 ? "" : text[start..]);
     }
 
     private static string Mark(Random random) => Marks[random.Next(Marks.Length)].ToString();

@@ -10,6 +10,7 @@ using GossipLab.Core.Wire;
 using GossipLab.Node.Api;
 using GossipLab.Node.Security;
 using GossipLab.Node.Settings;
+using GossipLab.Tests.Benchmarks;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Features.Lessons;
@@ -26,6 +27,7 @@ public sealed class MalformedInputTests
 {
     private const int Inputs = 100_000;
     private const int Parts = 10;
+    private const int GrowingInputs = 6; // For each sample.
 
     private const string Lesson =
         """
@@ -151,6 +153,15 @@ public sealed class MalformedInputTests
 
         Faults.AssertNone(errors);
     }
+
+    [Fact]
+    public void Repeating_a_part_of_valid_input_costs_no_parser_more_than_linear_time() => Faults.AssertNone(
+        from parser in Parsers
+        from seed in Enumerable.Range(0, GrowingInputs * parser.Samples.Count)
+        let shape = Mutation.Growing(parser.Samples, seed)
+        let error = InputGrowthTests.FindError(shape, text => parser.Read(text))
+        where error is not null
+        select $"{parser.Name}, seed {seed}: {error}");
 
     private static string? FindError(Parser parser, int part)
     {

@@ -82,7 +82,7 @@ public sealed partial class MemberNames
     private static string Cut(string name) => name.Length <= MaxShort ? name
         : $"{name[..KeptStart]}…{name[^(MaxShort - KeptStart - 1)..]}";
 
-    [GeneratedRegex(@"\bn[0-9]{1,5}\b", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"\bn[0-9]{1,5}\b", RegexOptions.CultureInvariant | RegexOptions.NonBacktracking)]
     private static partial Regex NodeNumber();
 
     private List<int> IndexesOf(Func<string, bool> isWanted) =>

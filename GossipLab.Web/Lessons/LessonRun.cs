@@ -209,6 +209,7 @@ internal static partial class EarliestEnd
         until.Text.Contains("now", StringComparison.Ordinal) || until.Text.Contains("round", StringComparison.Ordinal);
 
     // Only numbers and the interval are allowed: a value that changes during the run is not a bound.
-    [GeneratedRegex(@"^\s*now\s*>=?(?<end>(?:[\d\s.*+/-]|interval)+)(?:&&|$)", RegexOptions.ExplicitCapture)]
+    [GeneratedRegex(@"^\s*now\s*>=?(?<end>(?:[\d\s.*+/-]|interval)+)(?:&&|$)",
+        RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex TimeFirst();
 }

@@ -1,15 +1,11 @@
-using System.Text.RegularExpressions;
-
 namespace GossipLab.Web.Parts;
 
 /// <summary>Finds glossary terms in a text.</summary>
 internal static class TermFinder
 {
-    // Longer forms come first, so that "push-pull" does not match "push". A name with a dot is the name of a rule.
-    private static readonly Regex Words = new(
-        @"(?<![\w.-])(?:" + string.Join('|', Glossary.All.SelectMany(term => term.Forms.Append(term.Word))
-            .OrderByDescending(word => word.Length).Select(Regex.Escape)) + @")(?![\w-]|\.\w)",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+    // Longer forms come first, so that "push-pull" does not match "push".
+    private static readonly string[] Words =
+        [.. Glossary.All.SelectMany(term => term.Forms.Append(term.Word)).OrderByDescending(word => word.Length)];
 
     /// <summary>
     /// Splits a text into pieces. A piece that is a glossary term carries the term; each term is marked once.
@@ -17,19 +13,39 @@ internal static class TermFinder
     public static IEnumerable<(string Text, GlossaryTerm? Term)> Split(string text)
     {
         var seen = new HashSet<GlossaryTerm>();
-        var at = 0;
-        foreach (Match match in Words.Matches(text))
+        var start = 0;
+        for (var at = 0; at < text.Length; at++)
         {
-            if (Glossary.Find(match.Value) is not { } term || !seen.Add(term))
+            if (FindWord(text, at) is not { } word)
             {
                 continue;
             }
 
-            yield return (text[at..match.Index], null);
-            yield return (match.Value, term);
-            at = match.Index + match.Length;
+            if (Glossary.Find(word) is { } term && seen.Add(term))
+            {
+                yield return (text[start..at], null);
+                yield return (word, term);
+                start = at + word.Length;
+            }
+
+            at += word.Length - 1;
         }
 
-        yield return (text[at..], null);
+        yield return (text[start..], null);
     }
+
+    // A name with a dot is the name of a rule.
+    private static string? FindWord(string text, int at) =>
+        (at == 0 || !(IsOfWord(text[at - 1]) || text[at - 1] is '.' or '-'))
+        && Array.Find(Words, word => text.AsSpan(at).StartsWith(word, StringComparison.OrdinalIgnoreCase)
+            && IsEnd(text.AsSpan(at + word.Length))) is { } found ? text.Substring(at, found.Length) : null;
+
+    private static bool IsEnd(ReadOnlySpan<char> rest) => rest switch
+    {
+        ['.', var next, ..] => !IsOfWord(next),
+        [var next, ..] => !IsOfWord(next) && next != '-',
+        _ => true,
+    };
+
+    private static bool IsOfWord(char letter) => char.IsLetterOrDigit(letter) || letter == '_';
 }

@@ -75,6 +75,6 @@ internal sealed partial record ServerSetting(IReadOnlyList<PropertyInfo> Path)
             : Below(property.PropertyType, steps)
         select setting;
 
-    [GeneratedRegex("[A-Z][a-z0-9]*")]
+    [GeneratedRegex("[A-Z][a-z0-9]*", RegexOptions.NonBacktracking)]
     private static partial Regex Words();
 }

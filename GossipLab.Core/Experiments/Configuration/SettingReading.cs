@@ -58,6 +58,9 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
            select new ConfigurationNote(at.Line, at.Column, note.Kind, note.Key, note.Text),
     ];
 
+    private string RenderAdvice =>
+        field ??= $"render it first with {TemplateMask.FindRendering(found.Text.Text)}, and paste the result";
+
     /// <summary>Returns the last, effective entry of a key; null if the key is not set.</summary>
     public FoundSetting? Find(GossipKey key) => _set.GetValueOrDefault(key.Setting.Name);
 
@@ -90,8 +93,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         Section = section;
         if (TemplateMask.HasDirectives(found.Text.Text.Substring(section.Start, section.Length)))
         {
-            AddNote(section, ConfigurationNoteKind.Error, "depends on conditions of a template: render it first with "
-                + $"{TemplateMask.FindRendering(found.Text.Text)}, and paste the result");
+            AddNote(section, ConfigurationNoteKind.Error, $"depends on conditions of a template: {RenderAdvice}");
         }
 
         foreach (var entry in section.Settings)
@@ -126,8 +128,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
 
         if (entry.Value.Contains(ConfigurationScanner.Unknown))
         {
-            AddNote(entry, ConfigurationNoteKind.Error, "is filled in by a template: render it first with "
-                + $"{TemplateMask.FindRendering(found.Text.Text)}, and paste the result");
+            AddNote(entry, ConfigurationNoteKind.Error, $"is filled in by a template: {RenderAdvice}");
         }
         else if (ReadValue(key, entry) is { } value)
         {

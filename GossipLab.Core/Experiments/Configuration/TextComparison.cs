@@ -14,7 +14,7 @@ internal sealed class TextComparison(SettingReading reading, IReadOnlyCollection
     private const int MaxDepth = 8;
     private const string HclFlag = "-hcl=";
 
-    // The strictest language comes first. The last one reads every text.
+    // The strictest language comes first.
     private static readonly Func<string, ConfigurationEntry>[] Languages =
         [ReadDocument, ReadJsonList, YamlReader.ReadExactly, WordReader.Read];
 
@@ -27,11 +27,15 @@ internal sealed class TextComparison(SettingReading reading, IReadOnlyCollection
     private bool IsSame(string before, string after, int depth)
     {
         var (read, root) = Languages.Select(language => (language, Root: TryRead(language, before)))
-            .First(one => one.Root is not null);
+            .FirstOrDefault(one => one.Root is not null);
+        if (root is null)
+        {
+            return false;
+        }
 
         // Of a program, only the gossip blocks can be parsed. They are compared on their own.
-        return (reading.Syntax == ConfigurationSyntax.Code && read == Languages[^1] && !HasQuotedBlock(root!))
-            || (TryRead(read, after) is { } other && HaveSameEntries(root!, other, depth)); // It was read above.
+        return (reading.Syntax == ConfigurationSyntax.Code && read == Languages[^1] && !HasQuotedBlock(root))
+            || (TryRead(read, after) is { } other && HaveSameEntries(root, other, depth));
     }
 
     private bool HaveSameEntries(ConfigurationEntry before, ConfigurationEntry after, int depth)

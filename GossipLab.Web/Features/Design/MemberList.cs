@@ -138,10 +138,10 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
         ];
     }
 
-    [GeneratedRegex(@"\S+(?: \S+)*")]
+    [GeneratedRegex(@"\S+(?: \S+)*", RegexOptions.NonBacktracking)]
     private static partial Regex Column();
 
-    [GeneratedRegex(@"\b(?:dc|datacenter|zone|region|rack)=([^,\s]+)")]
+    [GeneratedRegex(@"\b(?:dc|datacenter|zone|region|rack)=([^,\s]+)", RegexOptions.NonBacktracking)]
     private static partial Regex ZoneTag();
 
     private readonly record struct Member(string Name, string Zone, decimal LatencyMs);

@@ -240,9 +240,9 @@ public sealed partial record TopologyProblem(string Text, IReadOnlyCollection<To
             && index < scenario.Network.Links.Count && scenario.Network.Links[index] is var link
                 ? [new TopologyItem(TopologyItemKind.NodeLink, link.From.Index, link.To.Index)] : [];
 
-    [GeneratedRegex(@"\bn(\d{1,6})\b")]
+    [GeneratedRegex(@"\bn(\d{1,6})\b", RegexOptions.NonBacktracking)]
     private static partial Regex NodeName();
 
-    [GeneratedRegex(@"^\$\.network\.links\[(\d{1,6})\]")]
+    [GeneratedRegex(@"^\$\.network\.links\[(\d{1,6})\]", RegexOptions.NonBacktracking)]
     private static partial Regex LinkPath();
 }

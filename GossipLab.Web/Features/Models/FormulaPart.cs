@@ -1,5 +1,3 @@
-using System.Text.RegularExpressions;
-
 namespace GossipLab.Web.Features.Models;
 
 /// <summary>The vertical position of a part of a formula.</summary>
@@ -21,7 +19,7 @@ public enum FormulaPlace
 /// </summary>
 /// <param name="Text">The text of the part.</param>
 /// <param name="Place">The position of the part.</param>
-public sealed partial record FormulaPart(string Text, FormulaPlace Place)
+public sealed record FormulaPart(string Text, FormulaPlace Place)
 {
     /// <summary>
     /// Splits a formula into parts. A letter, a number or an expression in parentheses must follow ^ or _.
@@ -49,12 +47,12 @@ public sealed partial record FormulaPart(string Text, FormulaPlace Place)
     private static FormulaPart Of(string text, FormulaPlace place)
     {
         var bare = place != FormulaPlace.Line && text is ['(', .. var inner, ')'] ? inner : text;
-        return new FormulaPart(Minus().Replace(bare, "−"), place);
+        return new FormulaPart(string.Concat(bare.Select((letter, at) => IsMinus(bare, at) ? '−' : letter)), place);
     }
 
     // Excludes the hyphen in words such as "log-normal".
-    [GeneratedRegex(@"(?<!\p{L})-|-(?!\p{L})")]
-    private static partial Regex Minus();
+    private static bool IsMinus(string text, int at) => text[at] == '-'
+        && !(at > 0 && char.IsLetter(text[at - 1]) && at + 1 < text.Length && char.IsLetter(text[at + 1]));
 
     private static int EndOf(string formula, int start)
     {

@@ -88,8 +88,7 @@ internal static class ConsulReader
         {
             reading.AddNote(entry, ConfigurationNoteKind.Error, error);
         }
-        else if (reading.Syntax == ConfigurationSyntax.Json
-            && reading.Root.Entries.Last(other => other.Key == entry.Key) != entry)
+        else if (reading.Syntax == ConfigurationSyntax.Json && reading.Root.Named(entry.Key).Last() != entry)
         {
             reading.AddNote(entry, ConfigurationNoteKind.Warning,
                 "appears again below; an agent reads only the last one");
@@ -112,7 +111,7 @@ internal static class ConsulReader
         : reading.Root.HasInTwoCases(entry.Key)
             ? "appears twice, in upper and lower case; a Consul agent does not start with both"
         : entry is { Kind: ConfigurationKind.List, Entries.Count: > 1 } || (reading.Syntax == ConfigurationSyntax.Hcl
-            && reading.Root.Entries.Count(other => other.Key == entry.Key) > 1)
+            && reading.Root.Named(entry.Key).Count() > 1)
             ? "appears twice; a Consul agent does not start with two of these blocks"
         : null;
 

@@ -28,9 +28,11 @@ internal static class SerfReader
             reading.AddNote(ConfigurationNoteKind.Error, "Serf accepts only JSON");
         }
 
+        var set = reading.Root.Entries.Where(HasValue).Select(entry => entry.Key)
+            .ToHashSet(StringComparer.OrdinalIgnoreCase);
         foreach (var entry in reading.Root.Entries)
         {
-            if (FindError(reading.Root, entry) is { } error)
+            if (FindError(reading.Root, entry, set) is { } error)
             {
                 reading.AddNote(entry, ConfigurationNoteKind.Error, error);
             }
@@ -93,7 +95,7 @@ internal static class SerfReader
         }
     }
 
-    private static string? FindError(ConfigurationEntry root, ConfigurationEntry entry)
+    private static string? FindError(ConfigurationEntry root, ConfigurationEntry entry, HashSet<string> set)
     {
         if (!SerfKeys.IsKnown(entry.Key))
         {
@@ -108,10 +110,10 @@ internal static class SerfReader
             return "appears twice, in upper and lower case; a Serf agent does not start with both";
         }
 
-        return SerfKeys.FindTypeError(entry) ?? FindValueError(root, entry);
+        return SerfKeys.FindTypeError(entry) ?? FindValueError(entry, set);
     }
 
-    private static string? FindValueError(ConfigurationEntry root, ConfigurationEntry entry)
+    private static string? FindValueError(ConfigurationEntry entry, HashSet<string> set)
     {
         var value = entry.Value;
         var number = entry.Kind == ConfigurationKind.Number && decimal.TryParse(value, out var parsed) ? parsed : 0;
@@ -121,22 +123,21 @@ internal static class SerfReader
                 $"must be one of {string.Join(", ", LogLevels)}",
             "protocol" when number >= 1 && number is < 2 or >= 6 => "must be 2 to 5",
             "user_event_size_limit" when number > MaxUserEventBytes => $"must be at most {MaxUserEventBytes}",
-            "tags_file" when value.Length > 0 && (Has(root, "tags") || Has(root, "role")) =>
+            "tags_file" when value.Length > 0 && (set.Contains("tags") || set.Contains("role")) =>
                 "cannot be used together with tags or role: a Serf agent does not start with both",
-            "keyring_file" when value.Length > 0 && Has(root, "encrypt_key") =>
+            "keyring_file" when value.Length > 0 && set.Contains("encrypt_key") =>
                 "cannot be used together with encrypt_key: a Serf agent does not start with both",
             "encrypt_key" when value.Length > 0 && !IsKey(value) => "must be 16, 24 or 32 bytes in Base64",
             "event_handlers" when entry.Entries.FirstOrDefault(item => !IsHandler(item.Value)) is { } wrong =>
                 $"contains \"{wrong.Value}\", whose event does not exist",
             "mdns" when entry.Entries.Any(inner => inner is { Key: "interface", Value.Length: > 0 })
-                && !Has(root, "discover") => "with an interface needs the key discover",
+                && !set.Contains("discover") => "with an interface needs the key discover",
             _ => null,
         };
     }
 
-    private static bool Has(ConfigurationEntry root, string key) => root.Entries.Any(entry =>
-        entry.Key.Equals(key, StringComparison.OrdinalIgnoreCase) && (entry.Value.Length > 0 || entry.Entries.Count > 0)
-        && !entry.IsNull);
+    private static bool HasValue(ConfigurationEntry entry) =>
+        (entry.Value.Length > 0 || entry.Entries.Count > 0) && !entry.IsNull;
 
     private static bool IsKey(string text)
     {

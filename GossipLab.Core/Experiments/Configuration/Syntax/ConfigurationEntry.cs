@@ -47,6 +47,8 @@ internal enum ConfigurationKind : byte
 internal sealed class ConfigurationEntry(string key, int keyAt)
 {
     private readonly List<ConfigurationEntry> _entries = [];
+    private ILookup<string, ConfigurationEntry>? _byKey;
+    private ILookup<string, ConfigurationEntry>? _byKeyInAnyCase;
 
     public string Key => key;
 
@@ -81,14 +83,22 @@ internal sealed class ConfigurationEntry(string key, int keyAt)
     /// <summary>Whether the value is <c>null</c>, which leaves the default.</summary>
     public bool IsNull => this is { Kind: ConfigurationKind.Word, Value: "null" };
 
-    public void Add(ConfigurationEntry entry) => _entries.Add(entry);
+    public void Add(ConfigurationEntry entry)
+    {
+        _entries.Add(entry);
+        (_byKey, _byKeyInAnyCase) = (null, null);
+    }
+
+    /// <summary>Returns the entries with a key. Counting them and taking the last one need no search.</summary>
+    public IEnumerable<ConfigurationEntry> Named(string name) =>
+        (_byKey ??= _entries.ToLookup(entry => entry.Key))[name];
 
     /// <summary>
     /// Returns whether a key appears in upper and in lower case. Go decoders take the exact one, and agents refuse the
     /// other as unknown.
     /// </summary>
-    public bool HasInTwoCases(string name) => _entries.Any(entry => entry.Key != name
-        && entry.Key.Equals(name, StringComparison.OrdinalIgnoreCase));
+    public bool HasInTwoCases(string name) => Named(name).Count()
+        < (_byKeyInAnyCase ??= _entries.ToLookup(entry => entry.Key, StringComparer.OrdinalIgnoreCase))[name].Count();
 
     /// <summary>
     /// Returns the first block that contains a block with one of the keys: this entry or one below it; null if there is

@@ -17,7 +17,7 @@ internal static partial class FlagReader
         for (var count = 0; found.Success && count < ConfigurationParser.MaxEntries; count++)
         {
             var value = found.Groups["value"];
-            root.Add(new ConfigurationEntry(found.Groups["key"].Value, found.Index)
+            root.Add(new ConfigurationEntry(found.Groups["key"].Value, found.Groups["dashes"].Index)
             {
                 Kind = ConfigurationKind.Bare,
                 Start = value.Success ? value.Index : found.Index + found.Length,
@@ -32,8 +32,8 @@ internal static partial class FlagReader
 
     // The value must not begin with a dash, or "-dev -node=a" would have the value "-node=a".
     [GeneratedRegex("""
-        (?<![\w./=-])--?(?<key>[a-zA-Z][\w.-]*)
+        (?:^|[^\w./=-])(?<dashes>--?)(?<key>[a-zA-Z][\w.-]*)
         (?:(?:=["']?|["']?[ \t]*,?[ \t]*["']?)(?<value>[^\s"',;)\]\\-][^\s"',;)\]\\]*))?
-        """, RegexOptions.IgnorePatternWhitespace)]
+        """, RegexOptions.IgnorePatternWhitespace | RegexOptions.NonBacktracking)]
     private static partial Regex Flag();
 }

@@ -4,7 +4,7 @@ namespace GossipLab.Core.Experiments.Configuration.Syntax;
 
 /// <summary>
 /// Splits a text into commands and words as a shell does. It also reads lists in brackets, so that it understands
-/// service files, Dockerfiles and the lists of arguments in programs. It accepts every text.
+/// service files, Dockerfiles and the lists of arguments in programs.
 /// </summary>
 internal sealed class WordReader
 {
@@ -25,6 +25,7 @@ internal sealed class WordReader
     /// A block with one block per command. Words have no key, except for assignments. A list with commas has one block
     /// per item.
     /// </returns>
+    /// <exception cref="ConfigurationError">Lists are nested too deeply.</exception>
     public static ConfigurationEntry Read(string text)
     {
         var (reader, root) = (new WordReader(text), Block(ConfigurationKind.Block, []));
@@ -71,7 +72,7 @@ internal sealed class WordReader
             }
             else
             {
-                words.Add(Next is '[' or '(' && depth < MaxDepth ? ReadList(depth + 1) : ReadWord(end));
+                words.Add(Next is '[' or '(' ? ReadList(depth + 1) : ReadWord(end));
             }
         }
 
@@ -80,6 +81,11 @@ internal sealed class WordReader
 
     private ConfigurationEntry ReadList(int depth)
     {
+        if (depth > MaxDepth)
+        {
+            throw new ConfigurationError(_at, $"lists are nested more than {MaxDepth} levels deep");
+        }
+
         var (end, items) = (Next == '[' ? ']' : ')', new List<List<ConfigurationEntry>>());
         do
         {

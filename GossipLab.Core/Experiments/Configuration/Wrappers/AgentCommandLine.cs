@@ -35,9 +35,9 @@ internal static partial class AgentCommandLine
     public static int EndOfAgent(string text) => Agent().Match(text) is { Success: true } found
         ? found.Index + found.Length : 0;
 
-    [GeneratedRegex("""\b(?<program>serf|consul)["',\s]+agent\b""")]
+    [GeneratedRegex("""\b(?<program>serf|consul)["',\s]+agent\b""", RegexOptions.NonBacktracking)]
     private static partial Regex Agent();
 
-    [GeneratedRegex("""\bconsul["',\s]+agent\b[^\n]*?[\s"']-dev\b""")]
+    [GeneratedRegex("""\bconsul["',\s]+agent\b[^\n]*?[\s"']-dev\b""", RegexOptions.NonBacktracking)]
     private static partial Regex Development();
 }

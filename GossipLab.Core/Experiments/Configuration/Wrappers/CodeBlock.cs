@@ -14,14 +14,14 @@ internal static partial class CodeBlock
     public static ConfigurationEntry? Find(string text)
     {
         var root = new ConfigurationEntry("", 0) { Kind = ConfigurationKind.Block };
-        foreach (Match found in Gossip().Matches(text))
+        for (var found = Gossip().Match(text); found.Success; found = Gossip().Match(text, root.Entries[^1].End))
         {
             root.Add(Read(text, found));
         }
 
-        foreach (var paths in Path().Matches(text).GroupBy(found => found.Groups["block"].Value))
+        foreach (var paths in ReadPaths(text).GroupBy(path => path.Block))
         {
-            root.Add(Read(text, paths.Key, [.. paths]));
+            root.Add(Join(paths.Key, [.. paths]));
         }
 
         return root.Entries.Count > 0 ? root
@@ -40,34 +40,43 @@ internal static partial class CodeBlock
     }
 
     // Nix names a value with its whole path: services.consul.extraConfig.gossip_lan.probe_interval = "1s".
-    private static ConfigurationEntry Read(string text, string key, List<Match> paths)
+    private static IEnumerable<(string Block, string Path, ConfigurationEntry Entry)> ReadPaths(string text)
     {
-        var block = new ConfigurationEntry(key, paths[0].Index)
+        for (var found = Path().Match(text); found.Success;)
         {
-            Kind = ConfigurationKind.Block,
-            Start = paths[0].Index,
-            PathOfEntries = paths[0].Groups["path"].Value,
-        };
-        foreach (var path in paths)
-        {
-            var entry = new ConfigurationEntry(path.Groups["key"].Value, path.Index)
+            var entry = new ConfigurationEntry(found.Groups["key"].Value, found.Groups["path"].Index)
             {
-                Start = path.Index + path.Length,
+                Start = found.Index + found.Length,
             };
             ConfigurationParser.ReadValueAt(text, ConfigurationSyntax.Code, entry);
-            block.Add(entry);
-            block.Length = entry.End - block.Start;
+            yield return (found.Groups["block"].Value, found.Groups["path"].Value, entry);
+            found = Path().Match(text, entry.End);
         }
+    }
 
+    private static ConfigurationEntry Join(
+        string key, List<(string Block, string Path, ConfigurationEntry Entry)> paths)
+    {
+        var start = paths[0].Entry.KeyAt;
+        var block = new ConfigurationEntry(key, start)
+        {
+            Kind = ConfigurationKind.Block,
+            Start = start,
+            Length = paths[^1].Entry.End - start,
+            PathOfEntries = paths[0].Path,
+        };
+        paths.ForEach(path => block.Add(path.Entry));
         return block;
     }
 
-    [GeneratedRegex("""(?<![\w.-])(?<path>(?:[\w-]+\.)*(?<block>gossip_lan|gossip_wan)\.)(?<key>\w+)\s*=\s*""")]
+    [GeneratedRegex("""(?:^|[^\w.-])(?<path>(?:[\w-]+\.)*(?<block>gossip_lan|gossip_wan)\.)(?<key>\w+)\s*=\s*""",
+        RegexOptions.NonBacktracking)]
     private static partial Regex Path();
 
-    [GeneratedRegex("""["']?\b(?<key>gossip_lan|gossip_wan)\b["']?\s*(?:=>|[=:])?\s*\{""")]
+    [GeneratedRegex("""["']?\b(?<key>gossip_lan|gossip_wan)\b["']?\s*(?:=>|[=:])?\s*\{""",
+        RegexOptions.NonBacktracking)]
     private static partial Regex Gossip();
 
-    [GeneratedRegex("""\b(?<key>extraConfig|consul_config)\s*=\s*\{""")]
+    [GeneratedRegex("""\b(?<key>extraConfig|consul_config)\s*=\s*\{""", RegexOptions.NonBacktracking)]
     private static partial Regex Settings();
 }

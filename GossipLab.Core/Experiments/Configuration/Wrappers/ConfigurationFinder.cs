@@ -11,8 +11,9 @@ internal sealed class ConfigurationFinder
 {
     private const int MaxDepth = 4;
 
-    // Of all parts together. Parts can overlap, so their number grows quickly with the length of some texts.
-    private const int MaxSearched = 4 * GossipConfiguration.MaxLength;
+    // Length of all parts together, as a multiple of the whole text. Parts can overlap, so their number grows quickly
+    // with the length of some texts.
+    private const int MaxSearchedFactor = 8;
 
     // Blocks of gossip settings, wherever they stand.
     private static readonly string[] Blocks = ["gossip_lan", "gossip_wan"];
@@ -45,7 +46,7 @@ internal sealed class ConfigurationFinder
         error = finder._error;
         return
         [
-            .. finder._found.DistinctBy(found => found.Text.PlaceOf(found.Root.Start)).OrderByDescending(HasSettings)
+            .. finder._found.DistinctBy(found => found.Text.SourceOf(found.Root.Start)).OrderByDescending(HasSettings)
                 .ThenBy(found => found.Syntax == ConfigurationSyntax.Flags),
         ];
     }
@@ -78,7 +79,8 @@ internal sealed class ConfigurationFinder
         var yaml = masked.AsSpan().TrimStart().StartsWith("{") ? null : ReadYaml(text, masked);
         if (_found.Count == before && depth < MaxDepth)
         {
-            foreach (var (part, program) in Wrapper.PartsOf(text).TakeWhile(_ => _searched < MaxSearched))
+            var maxSearched = MaxSearchedFactor * text.Whole.Length;
+            foreach (var (part, program) in Wrapper.PartsOf(text).TakeWhile(_ => _searched < maxSearched))
             {
                 Search(part, program, depth + 1);
             }
@@ -103,8 +105,11 @@ internal sealed class ConfigurationFinder
 
     private void AddError(EmbeddedText text, ConfigurationError error)
     {
-        var (line, column) = text.PlaceOf(error.At);
-        _error ??= new ConfigurationNote(line, column, ConfigurationNoteKind.Error, "", error.Message);
+        if (_error is null)
+        {
+            var (line, column) = text.PlaceOf(error.At);
+            _error = new ConfigurationNote(line, column, ConfigurationNoteKind.Error, "", error.Message);
+        }
     }
 
     // A file of an agent with a syntax error must not be mistaken for another language. Nix ends lines with semicolons.

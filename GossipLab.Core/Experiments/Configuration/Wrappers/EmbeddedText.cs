@@ -16,6 +16,7 @@ internal sealed class EmbeddedText
 {
     private readonly int[]? _places; // Null for the whole text.
     private readonly Func<string, string> _encode;
+    private int[]? _lineStarts;
 
     private EmbeddedText(string whole, string text, int[]? places, Func<string, string> encode) =>
         (Whole, Text, _places, _encode) = (whole, text, places, encode);
@@ -101,9 +102,16 @@ internal sealed class EmbeddedText
     /// <param name="at">Position of the character in this text.</param>
     public (int Line, int Column) PlaceOf(int at)
     {
-        var before = Whole.AsSpan(0, Math.Min(SourceOf(at), Whole.Length));
-        return (before.Count('\n') + 1, before.Length - before.LastIndexOf('\n'));
+        _lineStarts ??= [0, .. Enumerable.Range(1, Whole.Length).Where(place => Whole[place - 1] == '\n')];
+        var place = Math.Min(SourceOf(at), Whole.Length);
+        var found = Array.BinarySearch(_lineStarts, place);
+        var line = found >= 0 ? found : ~found - 1;
+        return (line + 1, place - _lineStarts[line] + 1);
     }
+
+    /// <summary>Returns the position of a character in the whole text, counted from 0.</summary>
+    /// <param name="at">Position of the character in this text.</param>
+    public int SourceOf(int at) => _places is null ? at : _places[Math.Min(at, _places.Length - 1)];
 
     /// <summary>Returns the whole text with changes in this part.</summary>
     /// <param name="edits">The changes. They must not overlap.</param>
@@ -118,8 +126,6 @@ internal sealed class EmbeddedText
 
         return text.ToString();
     }
-
-    private int SourceOf(int at) => _places is null ? at : _places[Math.Min(at, _places.Length - 1)];
 
     private EmbeddedText Part(StringBuilder text, List<int> places, int end, Func<string, string> encode) => new(
         Whole, text.ToString(), [.. places.Append(end).Select(SourceOf)], inserted => _encode(encode(inserted)));

@@ -38,9 +38,10 @@ internal static partial class TemplateMask
         });
 
     [GeneratedRegex(@"\{%[^%]*%\}|\{#[^#]*#\}|%\{[^}]*\}"
-        + @"|\{\{-?\s*(?:/\*|if\b|else\b|end\b|range\b|with\b|define\b|template\b|include\b|toYaml\b)[^}]*\}\}")]
+        + @"|\{\{-?\s*(?:/\*|if\b|else\b|end\b|range\b|with\b|define\b|template\b|include\b|toYaml\b)[^}]*\}\}",
+        RegexOptions.NonBacktracking)]
     private static partial Regex Directive();
 
-    [GeneratedRegex(@"\{\{[^}]*\}\}|\$\{[^}\n]*\}")]
+    [GeneratedRegex(@"\{\{[^}]*\}\}|\$\{[^}\n]*\}", RegexOptions.NonBacktracking)]
     private static partial Regex Expression();
 }

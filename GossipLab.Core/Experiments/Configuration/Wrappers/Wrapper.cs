@@ -21,7 +21,7 @@ internal static partial class Wrapper
         {
             var quote = found.Groups["quote"].Success ? found.Groups["quote"].Value[0]
                 : found.Groups["open"].Success ? found.Groups["open"].Value[0] : '\n';
-            var part = text.Quoted(found.Index + found.Length, quote);
+            var part = text.Quoted(found.Index + found.Length - found.Groups["first"].Length, quote);
             part.IsJsonOnly = found.ValueSpan.Contains("CONSUL_LOCAL_CONFIG", StringComparison.Ordinal);
             yield return (part, GossipProgram.Consul);
         }
@@ -88,16 +88,17 @@ internal static partial class Wrapper
 
     [GeneratedRegex("""
         (?<open>["'])?CONSUL_LOCAL_CONFIG(?:["']?[ \t]*[=:][ \t]*|["']?,?\s*["']?[vV]alue["']?[ \t]*[=:][ \t]*)
-            (?<quote>["'])?(?=\s*[{a-z])
-        |(?<![\w-])--?hcl(?:=|[ \t]+)(?<quote>["'])
+            (?<quote>["'])?(?<first>\s*[{a-z])
+        |(?:^|[^\w-])--?hcl(?:=|[ \t]+)(?<quote>["'])
         |(?<open>["'])--?hcl=
-        """, RegexOptions.IgnorePatternWhitespace)]
+        """, RegexOptions.IgnorePatternWhitespace | RegexOptions.NonBacktracking)]
     private static partial Regex Variable();
 
     [GeneratedRegex(@"^(?<indent> *(?:- +)*)[^\s#:][^:\n]*:[ \t]*[|>][-+0-9]*[ \t]*(?:#[^\n]*)?\r?\n",
-        RegexOptions.Multiline)]
+        RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex BlockText();
 
-    [GeneratedRegex(@"^[^\n]*<<[-~]?[ \t]*[""'\\]?(?<end>[A-Za-z_]\w*)[^\n]*\n", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^[^\n]*<<[-~]?[ \t]*[""'\\]?(?<end>[A-Za-z_]\w*)[^\n]*\n",
+        RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex HereDocument();
 }
