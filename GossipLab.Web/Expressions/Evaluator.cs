@@ -110,6 +110,14 @@ public sealed class Evaluator
 
         try
         {
+            for (var index = 0; index < given.Length; index++)
+            {
+                if (function.Parameters[index].FindError(function, expressionValues[index].Number) is { } error)
+                {
+                    throw new ExpressionException(error);
+                }
+            }
+
             var answer = function.Read(run, expressionValues);
             return function.ResultType switch
             {

@@ -68,6 +68,13 @@ internal static class FunctionTable
 
     public static FunctionParameter Number(string name) => new(name, ExpressionType.Number, []);
 
+    public static FunctionParameter Number(string name, string range, Func<double, bool> allows) =>
+        Number(name) with { Range = range, Allows = allows };
+
+    public static FunctionParameter Whole(string name, int min, int max) => Number(
+        name, FormattableString.Invariant($"a whole number from {min:N0} to {max:N0}"),
+        number => double.IsInteger(number) && number >= min && number <= max);
+
     public static FunctionParameter OneOf(string name, IEnumerable<string> choices) =>
         new(name, ExpressionType.Text, [.. choices]);
 
@@ -82,6 +89,8 @@ internal static class FunctionTable
 /// <summary>The arithmetic functions of expressions.</summary>
 internal static class Arithmetic
 {
+    private static readonly FunctionParameter Positive = Number("x", "more than 0", number => number > 0);
+
     public static IReadOnlyList<ExpressionFunction> All { get; } =
     [
         Of("abs", "The absolute value.", Math.Abs),
@@ -89,18 +98,19 @@ internal static class Arithmetic
         Of("ceil", "The number, rounded up to a whole number.", Math.Ceiling),
         Of("rounded", "The nearest whole number; halves are rounded away from 0.",
             number => Math.Round(number, MidpointRounding.AwayFromZero)),
-        Of("sqrt", "The square root.", Math.Sqrt),
+        Of("sqrt", "The square root.", Math.Sqrt, Number("x", "0 or more", number => number >= 0)),
         Of("exp", "e raised to this power.", Math.Exp),
-        Of("ln", "The natural logarithm.", Math.Log),
-        Of("log2", "The logarithm to base 2.", Math.Log2),
-        Of("log10", "The logarithm to base 10.", Math.Log10),
+        Of("ln", "The natural logarithm.", Math.Log, Positive),
+        Of("log2", "The logarithm to base 2.", Math.Log2, Positive),
+        Of("log10", "The logarithm to base 10.", Math.Log10, Positive),
         OfTwo("min", "The smaller of two numbers.", Math.Min),
         OfTwo("max", "The larger of two numbers.", Math.Max),
         OfTwo("pow", "x raised to the power y.", Math.Pow),
     ];
 
-    private static ExpressionFunction Of(string name, string meaning, Func<double, double> compute) =>
-        new(name, [Number("x")], ExpressionType.Number, meaning,
+    private static ExpressionFunction Of(
+        string name, string meaning, Func<double, double> compute, FunctionParameter? parameter = null) =>
+        new(name, [parameter ?? Number("x")], ExpressionType.Number, meaning,
             (_, given) => new ExpressionValue(compute(given[0].Number)));
 
     private static ExpressionFunction OfTwo(string name, string meaning, Func<double, double, double> compute) =>

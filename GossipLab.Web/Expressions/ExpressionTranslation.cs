@@ -110,6 +110,11 @@ internal sealed class ExpressionTranslation(string text)
         {
             _script.Append(index == 0 ? "" : ",");
             TranslateArgument(function.Parameters[index], given[index]);
+            if (FindConstant(given[index]) is { } number
+                && function.Parameters[index].FindError(function, number) is { } error)
+            {
+                throw ErrorAt(given[index], error);
+            }
         }
 
         return Write(")", function.ResultType);
@@ -126,6 +131,26 @@ internal sealed class ExpressionTranslation(string text)
 
         Expect(parameter.Type, given);
     }
+
+    // An argument that does not depend on the run is checked at once, the others in each evaluation.
+    private static double? FindConstant(Syntax part) => part switch
+    {
+        NumericLiteral literal => literal.Value,
+        UnaryExpression { Operator: Operator.UnaryNegation } unary => -FindConstant(unary.Argument),
+        UnaryExpression { Operator: Operator.UnaryPlus } unary => FindConstant(unary.Argument),
+        BinaryExpression binary when (FindConstant(binary.Left), FindConstant(binary.Right)) is ({ } x, { } y) =>
+            binary.Operator switch
+            {
+                Operator.Addition => x + y,
+                Operator.Subtraction => x - y,
+                Operator.Multiplication => x * y,
+                Operator.Division => x / y,
+                Operator.Remainder => x % y,
+                Operator.Exponentiation => Math.Pow(x, y),
+                _ => null,
+            },
+        _ => null,
+    };
 
     private static string Quote(string choice) => $"'{choice}'";
 

@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation;
 using static GossipLab.Web.Expressions.FunctionTable;
 
 namespace GossipLab.Web.Expressions;
@@ -52,13 +53,13 @@ internal static class MemberFunctions
             run => run.FalseBeliefs),
         OfNode("health", "Local health score of a node; 0 is healthy. Probe timeouts grow by a factor of score + 1.",
             (run, node) => run.Cluster.Node(run.Node(node)).Swim?.View().Health ?? 0),
-        new("suspicion_time", [Number("confirmations")], ExpressionType.Number,
+        new("suspicion_time", [Whole("confirmations", 0, Scenario.MaxNodes)], ExpressionType.Number,
             "Seconds until a suspicion times out with this number of confirmations.",
             (run, given) => new ExpressionValue(run.Cluster.Scenario.Node.Membership
                 .SuspicionTime(run.Cluster.NodeCount, (int)given[0].Number).TotalSeconds)),
-        new("strength", [OneOf("state", StatementStrength.States), Number("incarnation")], ExpressionType.Number,
+        new("strength", [OneOf("state", StatementStrength.States), Whole("incarnation", 1, 2)], ExpressionType.Number,
             "Number of the six statements (alive, suspect, dead at incarnation 1 or 2) that this one overrides.",
-            (_, given) => new ExpressionValue(StatementStrength.Of(given[0].Text ?? "", given[1].Number))),
+            (_, given) => new ExpressionValue(StatementStrength.Of(given[0].Text ?? "", (uint)given[1].Number))),
         Count("probe_interval", "Seconds between two probes of a node.",
             run => run.Cluster.Scenario.Node.Membership.ProbeInterval.TotalSeconds),
         Count("sync_interval", "Seconds between two push/pull synchronizations of a node; 0 if disabled.",

@@ -15,8 +15,6 @@ namespace GossipLab.Web.Expressions;
 public sealed class RunObservations(
     Func<SimulatedCluster> cluster, BeliefCensus beliefs, RunStatistics chronicle)
 {
-    private const double MaxRounds = 1_000_000;
-
     /// <summary>The present state of the cluster.</summary>
     public SimulatedCluster Cluster => cluster();
 
@@ -141,14 +139,14 @@ public sealed class RunObservations(
     /// Returns the number of running nodes that held the newest value a number of rounds after it was set.
     /// </summary>
     /// <exception cref="ExpressionException">No value was set, or the run has not reached that round yet.</exception>
-    public int InformedAfter(double rounds)
+    public int InformedAfter(int rounds)
     {
-        if (rounds is not (>= 0 and <= MaxRounds) || chronicle.NewestSince is not { } since)
+        if (chronicle.NewestSince is not { } since)
         {
-            throw new ExpressionException("the number of rounds must be 0 or more, and a value must have been set");
+            throw new ExpressionException("no value has been set yet");
         }
 
-        var end = new GossipRounds(Cluster.Scenario.Node.Dissemination, since).EndOf((long)rounds);
+        var end = new GossipRounds(Cluster.Scenario.Node.Dissemination, since).EndOf(rounds);
         return Cluster.Now >= end || Informed == Running ? chronicle.ReachedBefore(end)
             : throw new ExpressionException("the run has not reached this round yet");
     }
@@ -187,11 +185,6 @@ public sealed class RunObservations(
 
     private (Instant Since, Instant At) SpreadTo(double share)
     {
-        if (share is not (> 0 and <= 1))
-        {
-            throw new ExpressionException("the share must be greater than 0 and at most 1");
-        }
-
         // For a share of 1, all nodes must hold the same value: of two values that were set at the same time, nodes may
         // hold either one.
         var reached = share == 1 ? chronicle.ConvergedAt : chronicle.ReachedAt((int)Math.Ceiling(share * Running));

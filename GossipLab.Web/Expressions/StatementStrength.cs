@@ -25,11 +25,8 @@ internal static class StatementStrength
     /// Returns the number of the six statements (alive, suspect and dead at incarnations 1 and 2) that one of them
     /// overrides.
     /// </summary>
-    /// <exception cref="ExpressionException">The incarnation is not 1 or 2.</exception>
-    public static int Of(string state, double incarnation) => incarnation is 1 or 2
-        ? Statements.Count(other => Overrides(
-            (Enum.Parse<MemberState>(state, ignoreCase: true), (uint)incarnation), other))
-        : throw new ExpressionException("the incarnation must be 1 or 2");
+    public static int Of(string state, uint incarnation) =>
+        Statements.Count(other => Overrides((Enum.Parse<MemberState>(state, ignoreCase: true), incarnation), other));
 
     private static bool Overrides(
         (MemberState State, uint Incarnation) statement, (MemberState State, uint Incarnation) held)

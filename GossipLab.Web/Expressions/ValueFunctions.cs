@@ -8,6 +8,11 @@ namespace GossipLab.Web.Expressions;
 /// <summary>The functions for time, settings, values and traffic.</summary>
 internal static class ValueFunctions
 {
+    private const int MaxRounds = 1_000_000;
+
+    private static readonly FunctionParameter Share =
+        Number("share", "more than 0 and at most 1", share => share is > 0 and <= 1);
+
     private static readonly string[] Kinds = [.. Enum.GetValues<MessageKind>().Select(NameOf)];
 
     public static IReadOnlyList<ExpressionFunction> All { get; } =
@@ -39,15 +44,15 @@ internal static class ValueFunctions
             (run, node) => run.Cluster.Node(run.Node(node)).Store.Current.Value),
         OfNode("generation_of", "The generation of a node's value.",
             (run, node) => run.Cluster.Node(run.Node(node)).Store.Current.Generation.Number),
-        new("rounds_to", [Number("share")], ExpressionType.Number,
+        new("rounds_to", [Share], ExpressionType.Number,
             "Rounds from the set of the newest value until this share of the running nodes held it.",
             (run, given) => new ExpressionValue(run.RoundsTo(given[0].Number))),
-        new("time_to", [Number("share")], ExpressionType.Number,
+        new("time_to", [Share], ExpressionType.Number,
             "Seconds from the set of the newest value until this share of the running nodes held it.",
             (run, given) => new ExpressionValue(run.TimeTo(given[0].Number))),
-        new("informed_after", [Number("rounds")], ExpressionType.Number,
+        new("informed_after", [Whole("rounds", 0, MaxRounds)], ExpressionType.Number,
             "Number of running nodes that held the newest value this number of rounds after it was set.",
-            (run, given) => new ExpressionValue(run.InformedAfter(given[0].Number))),
+            (run, given) => new ExpressionValue(run.InformedAfter((int)given[0].Number))),
         Count("messages", "Number of messages sent.", run => run.Cluster.Counters.Sent),
         Count("value_messages", "Number of messages sent to spread the value, including replies.",
             run => run.Cluster.Counters.SentAboutValue()),

@@ -142,11 +142,12 @@ public sealed class ExpressionTests
     }
 
     [Theory]
-    [InlineData("strength('alive', 3)", "the incarnation must be 1 or 2")]
+    [InlineData("strength('alive', nodes)",
+        "in strength(state, incarnation), incarnation must be a whole number from 1 to 2, not 16")]
     [InlineData("up(n99)", "there is no n99: nodes are n0 to n15")]
     [InlineData("rounds_to(1)", "the newest value has not reached this share of the nodes yet")]
-    [InlineData("rounds_to(2)", "the share must be greater than 0 and at most 1")]
-    [InlineData("informed_after(0)", "the number of rounds must be 0 or more, and a value must have been set")]
+    [InlineData("rounds_to(nodes)", "in rounds_to(share), share must be more than 0 and at most 1, not 16")]
+    [InlineData("informed_after(0)", "no value has been set yet")]
     [InlineData("detection_time(n3)", "n3 never crashed")]
     [InlineData("first('Swim.Self.Refuted')", "Swim.Self.Refuted has not been used yet")]
     public void A_query_without_a_result_has_a_clear_message(string text, string message)
