@@ -36,7 +36,7 @@ internal static class Screenshots
             await page.GetByRole(AriaRole.Button, new() { Name = "Templates" }).ClickAsync();
             await page.GetByRole(AriaRole.Menuitem, new() { Name = "Three regions" }).ClickAsync();
             await Expect(page.GetByTestId("design-forecast")).ToContainTextAsync(
-                "Detected by all nodes", new() { Timeout = 120_000 });
+                "21 seeds", new() { Timeout = 120_000 });
         }),
         new("sweep-light", "/sweep", async page =>
         {

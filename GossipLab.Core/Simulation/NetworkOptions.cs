@@ -39,7 +39,7 @@ public sealed record NetworkOptions
 
     /// <summary>
     /// Latency added between zones, row by row from zone to zone. Empty for none, otherwise zones x zones values of 0
-    /// to 60 s.
+    /// to 60 s. Zones with neither latency nor loss between them use a path, see <see cref="Topology.ZoneRoutes"/>.
     /// </summary>
     public IReadOnlyList<TimeSpan> ZoneLatency { get; init; } = [];
 

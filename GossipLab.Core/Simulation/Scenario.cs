@@ -12,7 +12,7 @@ namespace GossipLab.Core.Simulation;
 public sealed record Scenario
 {
     /// <summary>Version of the engine. It changes whenever the same scenario would give other events.</summary>
-    public const string EngineVersion = "2";
+    public const string EngineVersion = "3";
 
     /// <summary>Maximum number of nodes.</summary>
     public const int MaxNodes = 1_000_000;

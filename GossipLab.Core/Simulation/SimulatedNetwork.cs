@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Topology;
 
 namespace GossipLab.Core.Simulation;
 
@@ -34,7 +35,7 @@ public sealed partial class SimulatedNetwork
     internal SimulatedNetwork(ulong seed, int nodes, NetworkOptions options)
     {
         Reseed(seed);
-        _options = options;
+        _options = ZoneRoutes.Complete(options);
         _zones = ZonesOf(options, nodes);
         _firstLinks = LinksOf(options);
         _links = new Dictionary<(int From, int To), LinkState>(_firstLinks);

@@ -49,7 +49,9 @@ public sealed class DesignJourneys(BrowserFixture browser)
         var saved = await visit.Page.RunAndWaitForDownloadAsync(() => visit.Find("design-save").ClickAsync());
 
         var known = await SimulateAsync(await saved.PathAsync(), zone: 2);
-        await Expect(visit.Find("design-forecast")).ToContainTextAsync($"in Far after {TimeText.Of(known)}");
+        var far = (await visit.Find("design-forecast").InnerTextAsync()).Split("in Far after")[1].Split('(', ')')[1];
+        var ends = far.Split(" to ").Select(end => double.Parse(end.TrimEnd(' ', 's'), null)).ToList();
+        Assert.InRange(double.Parse(TimeText.Of(known).TrimEnd(' ', 's'), null), ends[0], ends[1]);
         await visit.Find("design-run").ClickAsync();
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-nodes", "12");
         Faults.AssertNone(visit.Errors);

@@ -66,7 +66,7 @@ public sealed class ScenarioJsonTests
             """
             {
               "gossiplab": 1,
-              "engine": "2",
+              "engine": "3",
               "name": "hello",
               "seed": 7,
               "nodes": 16,

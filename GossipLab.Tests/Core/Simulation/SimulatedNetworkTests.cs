@@ -84,6 +84,24 @@ public sealed class SimulatedNetworkTests
     }
 
     [Fact]
+    public void Messages_between_the_ends_of_a_chain_of_zones_cross_both_links()
+    {
+        int[] milliseconds = [0, 40, 0, 40, 0, 40, 0, 40, 0];
+
+        var rig = Run(ClusterRig.Fixed(10) with
+        {
+            Zones = 3,
+            ZoneLatency = [.. milliseconds.Select(one => TimeSpan.FromMilliseconds(one))],
+        });
+
+        var network = rig.Cluster.Network;
+        var latencies = from sent in rig.Sent(MessageKind.Push)
+                        let links = network.ZoneOf(sent.Flight.From) - network.ZoneOf(sent.Flight.To)
+                        select (Math.Abs(links), (double)TakenMs(sent.Flight));
+        Assert.Equal([(0, 10.0), (1, 50.0), (2, 90.0)], latencies.Distinct().Order());
+    }
+
+    [Fact]
     public void Zones_are_blocks_of_node_numbers_with_the_latencies_of_the_matrix()
     {
         var rig = Run(ClusterRig.Fixed(10) with

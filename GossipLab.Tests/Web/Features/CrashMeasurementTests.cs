@@ -23,6 +23,17 @@ public sealed class CrashMeasurementTests
     }
 
     [Fact]
+    public void A_run_without_detection_counts_as_the_longest()
+    {
+        TimeSpan?[] times = [TimeSpan.FromSeconds(7), null, TimeSpan.FromSeconds(5)];
+
+        var ranges = DetectionRange.Of(
+            times.Select(time => new CrashMeasurement(default, default, [new(0, "A", time)])));
+
+        Assert.Equal([new DetectionRange("A", TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(7), null)], ranges);
+    }
+
+    [Fact]
     public void A_crashed_rack_itself_knows_nothing()
     {
         var measurement = CrashMeasurement.Measure(TopologyTemplate.All[2].Scenario, () => false);

@@ -67,6 +67,14 @@ public sealed class MemberListTests
     }
 
     [Fact]
+    public void Zones_at_the_same_place_have_a_short_link_of_their_own()
+    {
+        var scenario = MemberList.Read("name,zone,latency_ms\na,Rack 1,0\nb,Rack 2,0\nc,Tokyo,110").ToScenario();
+
+        Assert.Equal([1, 110, 110], TopologyLinks.Of(scenario).Select(link => (int)link.Latency.TotalMilliseconds));
+    }
+
+    [Fact]
     public void Zones_beyond_the_64th_become_one()
     {
         var lines = Enumerable.Range(0, 100).Select(member => $"m{member},z{member}");

@@ -186,7 +186,8 @@ public sealed class DesignPageTests : MudContext
         var page = await RenderPageAsync();
 
         await page.WaitForAssertionAsync(() => Assert.Matches(
-            @"n2 crashes at 5 s\. Detected by all nodes\s+in Frankfurt after .* s, in Virginia after .* s\.",
+            @"n2 crashes at 5 s\. Detected by all nodes \(median and range of 21 seeds\): "
+                + @"in Frankfurt after \S+ s \(\S+ s to \S+ s\), in Virginia after \S+ s \(\S+ s to \S+ s\)\.",
             Find(page, DesignTestIds.Forecast).TextContent));
     }
 

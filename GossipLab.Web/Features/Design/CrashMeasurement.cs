@@ -7,9 +7,10 @@ using GossipLab.Core.Simulation;
 namespace GossipLab.Web.Features.Design;
 
 /// <summary>When the nodes of a zone know of a crash.</summary>
+/// <param name="Index">The number of the zone, from 0.</param>
 /// <param name="Zone">The name of the zone.</param>
 /// <param name="After">The time from the crash until all running nodes know of it; null if some do not.</param>
-internal sealed record ZoneDetection(string Zone, TimeSpan? After);
+internal sealed record ZoneDetection(int Index, string Zone, TimeSpan? After);
 
 /// <summary>When each zone of a cluster knows of the first crash, measured in one run.</summary>
 /// <param name="Node">The node that crashes first.</param>
@@ -51,7 +52,7 @@ internal sealed record CrashMeasurement(NodeId Node, Instant At, IReadOnlyList<Z
         var node = CommandValidator.NodeOf(crash.Command);
         var zones = Enumerable.Range(0, scenario.Network.Zones)
             .Select(zone => Read(run, scenario.NodesOf(zone), node) is { } since
-                ? new ZoneDetection(
+                ? new ZoneDetection(zone,
                     TopologyDraft.NameOf(scenario.Network, zone), since == Instant.Max ? null : since - crash.At)
                 : null);
         return new CrashMeasurement(node, crash.At, [.. zones.OfType<ZoneDetection>()]);

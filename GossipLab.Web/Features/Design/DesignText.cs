@@ -76,7 +76,9 @@ internal static class DesignText
     public const string BothWays = "Both ways";
     public const string LatencyHint = "One direction. A ping shows twice as much.";
     public const string LinksHint =
-        "Latency and loss are added to those of the network. Without a link, only those of the network apply.";
+        "Latency and loss are added to those of the network. Zones without a link use the shortest path of links; "
+        + "without a path, only those of the network apply.";
+    public const string OverLimit = "more than 2 minutes";
     public const string EmptyLink = "Latency or loss must be more than 0. Delete the link to remove it.";
     public const string From = "From";
     public const string To = "To";
@@ -173,11 +175,12 @@ internal static class DesignText
 
     public static string ZoneName(int number) => $"Zone {number}";
 
-    public static string Crash(string node, string time) => $"{node} crashes at {time}. Detected by all nodes";
+    public static string Crash(string node, string time, int seeds) =>
+        $"{node} crashes at {time}. Detected by all nodes (median and range of {seeds} seeds):";
 
-    public static string KnownIn(string zone, string span) => $"in {zone} after {span}";
-
-    public static string NotKnownIn(string zone) => $"in {zone} not within 2 minutes";
+    public static string KnownIn(string zone, string? median, string? min, string? max) =>
+        min is null ? $"in {zone} not within 2 minutes"
+            : $"in {zone} after {median ?? OverLimit} ({min} to {max ?? OverLimit})";
 
     public static string NameOfNode(int number) => FormattableString.Invariant($"Name of n{number}");
 

@@ -51,8 +51,12 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
         NodeNames = NodeNames(),
         Network = TopologyTemplate.WithLatencies(
             [.. Zones.Select(zone => (zone.Name, zone.Members))],
-            (from, to) => (int)(Zones[from].LatencyMs + Zones[to].LatencyMs)),
+            LatencyMsBetween),
     });
+
+    // Without a link, two zones at the same place would reach each other through a distant one.
+    private int LatencyMsBetween(int from, int to) =>
+        Zones.Any(zone => zone.LatencyMs > 0) ? Math.Max(1, (int)(Zones[from].LatencyMs + Zones[to].LatencyMs)) : 0;
 
     private static MemberList Group(IEnumerable<Member> rows)
     {

@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;
 
@@ -92,6 +93,8 @@ internal static class TopologyBranch
     /// <summary>Latency and loss of the links of a drawing, beside those of the network.</summary>
     private sealed class LinkTable(Scenario scenario)
     {
+        private readonly NetworkOptions _routed = ZoneRoutes.Complete(scenario.Network);
+
         private readonly Dictionary<(NodeId From, NodeId To), SetLink> _own = scenario.Network.Links
             .SelectMany(link => link.BothWays ? new[] { (link.From, link.To), (link.To, link.From) }
                 : [(link.From, link.To)], (link, ends) => (Ends: ends, Link: link))
@@ -103,7 +106,7 @@ internal static class TopologyBranch
 
         public (TimeSpan Latency, decimal Loss) BetweenZones(NodeId from, NodeId to)
         {
-            var network = scenario.Network;
+            var network = _routed;
             var place = network.ZoneOf(from.Index, scenario.Nodes) * network.Zones
                 + network.ZoneOf(to.Index, scenario.Nodes);
             return (network.ZoneLatency.ElementAtOrDefault(place),
