@@ -98,10 +98,10 @@ public sealed record LessonStep
     /// <param name="change">The index of the variation; null for the step's own scenario.</param>
     public Scenario ScenarioOf(int? change) => change is { } index ? Variations[index].Scenario : Scenario;
 
-    /// <summary>Returns the explanation for the step's own run or for one of its variations.</summary>
+    /// <summary>Returns the variation with a scenario; null for the step's own scenario.</summary>
     /// <param name="scenario">The scenario of the step or of one of its variations.</param>
-    public Phrase ExplanationOf(Scenario scenario) =>
-        Variations.FirstOrDefault(change => ReferenceEquals(change.Scenario, scenario))?.Explanation ?? Explanation;
+    public LessonExperiment? FindVariation(Scenario scenario) =>
+        Variations.FirstOrDefault(change => ReferenceEquals(change.Scenario, scenario));
 
     /// <summary>All scenarios that are played, including those of variations and of single options.</summary>
     public IEnumerable<Scenario> Scenarios => Variations.Select(change => change.Scenario).Prepend(Scenario)
@@ -127,6 +127,6 @@ public sealed record LessonView
 /// <param name="Scenario">The changed scenario.</param>
 public sealed record LessonExperiment(string Text, Scenario Scenario)
 {
-    /// <summary>The explanation for the variation; null if the explanation of the step also applies here.</summary>
+    /// <summary>The explanation for the variation; null to show that of the original run.</summary>
     public Phrase? Explanation { get; init; }
 }

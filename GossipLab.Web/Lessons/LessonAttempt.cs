@@ -105,15 +105,21 @@ public sealed class LessonAttempt
     /// <summary>The answers of runs with other seeds, in words.</summary>
     public string BandText => Band.IsSignificant ? Question.FormatBand(this) : LessonText.Counting;
 
-    /// <summary>The explanation of the result.</summary>
-    public string Explanation => Run?.FormatOrDash(Step.ExplanationOf(Scenario)) ?? "";
+    /// <summary>
+    /// The explanation of the result. The claims of a step hold for its own scenario only, so a variation without an
+    /// explanation shows that of the original run, with the numbers of that run.
+    /// </summary>
+    public string Explanation { get; private set; } = "";
 
-    /// <summary>The explanation of the misconception that leads to the prediction; null if there is none.</summary>
+    /// <summary>
+    /// The explanation of the misconception that leads to the prediction; null if there is none, and in a variation.
+    /// </summary>
     public string? Misconception
     {
         get
         {
-            if (Run is not { } run || Prediction is not { Values: [var given] } || Prediction == Answer)
+            if (Run is not { } run || Prediction is not { Values: [var given] } || Prediction == Answer
+                || Step.FindVariation(Scenario) is not null)
             {
                 return null;
             }
@@ -134,6 +140,13 @@ public sealed class LessonAttempt
         Prediction = prediction;
         Run = LessonRun.Play(Step, Scenario, _evaluator);
         Answer = Question.FindAnswer(Run);
+        Explanation = Step.FindVariation(Scenario) switch
+        {
+            null => Run.FormatOrDash(Step.Explanation),
+            { Explanation: { } own } => Run.FormatOrDash(own),
+            _ => LessonText.OfOriginalRun(
+                LessonRun.Play(Step, Step.Scenario, _evaluator).FormatOrDash(Step.Explanation)),
+        };
         Phase = LessonPhase.Run;
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using GossipLab.Web.Expressions;
 
 namespace GossipLab.Web.Lessons;
@@ -51,7 +52,7 @@ public sealed record LessonClaim(Phrase Sentences, Phrase When)
 }
 
 /// <summary>Finds the sentences that a claim covers, and those that no claim covers.</summary>
-internal static class ClaimedText
+internal static partial class ClaimedText
 {
     private const string Gap = " ... ";
 
@@ -72,6 +73,24 @@ internal static class ClaimedText
     public static IEnumerable<string> FindUnclaimed(string text, IReadOnlyCollection<string> quoted) =>
         Sentences(text).Select(sentence => text[sentence.Start..sentence.End])
             .Where(sentence => !quoted.Any(claimed => claimed.Contains(sentence, StringComparison.Ordinal)));
+
+    /// <summary>Returns the numbers after words such as "about", without separators of thousands.</summary>
+    public static IEnumerable<(string Sentence, string Number)> FindEstimates(string text) =>
+        from place in Sentences(text)
+        let sentence = text[place.Start..place.End]
+        from found in Estimate().Matches(sentence)
+        select (sentence, found.Groups["number"].Value.Replace(",", "", StringComparison.Ordinal));
+
+    /// <summary>Returns whether a condition contains a number, and not only as a part of another one.</summary>
+    public static bool HasNumber(string condition, string number) =>
+        Word().Matches(condition).Any(word => word.Value == number);
+
+    [GeneratedRegex(@"\b(?:[Aa]bout|[Nn]early|[Rr]oughly|(?:more|less|fewer) than) (?<number>[0-9]+(?:[,.][0-9]+)*)",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex Estimate();
+
+    [GeneratedRegex("[A-Za-z0-9_.]+", RegexOptions.NonBacktracking)]
+    private static partial Regex Word();
 
     private static (int Start, int End) PlaceOf(string text, string quotation)
     {

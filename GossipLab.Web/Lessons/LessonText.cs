@@ -41,10 +41,7 @@ internal static class LessonText
     public const string NoIdeaVerdict = "Here is what happened.";
     public const string Exact = "Correct.";
     public const string Within = "Correct: close enough to this run.";
-    public const string InBand = "Good estimate: this run differed, but most runs land where you said.";
-    public const string Close = "Close, but few runs end like this.";
     public const string Surprised = "Not this time. Look at what happened.";
-    public const string OtherNode = "It was another node in this run. The answer cannot be predicted.";
     public const string Waiting = "Not in this run. Other seeds are being simulated.";
     public const string Progress = "Steps answered";
     public const string DeleteProgress = "Delete my progress";
@@ -53,7 +50,8 @@ internal static class LessonText
     public const string InvalidFiles = "These files could not be used";
     public const string Sheet = "Lesson";
     public const string Shaded = "shaded area";
-    public const string CurveRight = "Correct: your curve is typical of such runs.";
+    public const string CurveRight =
+        "Correct: each of your points is close to this run or in the range of other runs.";
     public const string EmptyCurve = "Empty grid for the curve";
 
     public const string PresenterQuestion = "Question";
@@ -70,8 +68,22 @@ internal static class LessonText
 
     public static string PresenterPlace(int step, int steps) => $"Step {step} of {steps}";
 
+    // A verdict says of other runs only what was counted.
+    public static string InBand(string others) => $"Good estimate: this run differed, but {others}.";
+
+    public static string Close(string others) => $"Close: {others}.";
+
+    public static string OtherNode(string others) => $"It was another node in this run; {others}.";
+
+    public static string OtherRuns(int count, int all, string answer) => $"{count} of {all} other runs gave {answer}";
+
+    public static string Between(string low, string high) => low == high ? low : $"{low} to {high}";
+
+    public static string OfOriginalRun(string explanation) => $"In the original run: {explanation}";
+
     public static string CurveInside(int inside, int all) =>
-        $"{inside} of your {all} points {(inside == 1 ? "is" : "are")} where 90 % of runs are. Compare the shapes.";
+        $"{inside} of your {all} points {(inside == 1 ? "is" : "are")} close to this run or in the range of other "
+        + "runs. Compare the shapes.";
 
     public static string CurveDescription(string heights) => $"This run's curve: {heights}";
 
@@ -90,7 +102,7 @@ internal static class LessonText
         count < wanted ? $"{count} of {wanted} seeds" : $"{count} other seeds";
 
     public static string BandOf(string low, string high) =>
-        low == high ? $"{low} in 90 % of runs" : $"{low} to {high} in 90 % of runs";
+        $"{Between(low, high)} in at least 90 % of runs";
 
     public static string InAll(string answer, int runs) => $"{answer} in all {runs} runs";
 

@@ -33,6 +33,7 @@ public static class LessonVerifier
         return
         [
             .. FindUnclaimedInTakeaway(lesson), .. lesson.Steps.SelectMany(FindUnclaimed),
+            .. lesson.Steps.SelectMany(FindUntestedNumbers),
             .. tallies.SelectMany(tally => tally.FindErrors(seeds)),
         ];
     }
@@ -44,15 +45,29 @@ public static class LessonVerifier
             .Select(sentence => new LessonError(1, $"takeaway: no claim covers \"{sentence}\""));
     }
 
-    /// <summary>Finds sentences in explanations that no claim covers.</summary>
+    /// <summary>Finds sentences in explanations of results and of misconceptions that no claim covers.</summary>
     /// <returns>One error per sentence.</returns>
     private static IEnumerable<LessonError> FindUnclaimed(LessonStep step, int index)
     {
         var quoted = step.Claims.Select(claim => claim.Sentences.Source).ToList();
-        return step.Variations.Select(change => change.Explanation).OfType<Phrase>().Prepend(step.Explanation)
-            .SelectMany(text => ClaimedText.FindUnclaimed(text.Source, quoted))
+        return ExplanationsOf(step).SelectMany(text => ClaimedText.FindUnclaimed(text.Source, quoted))
             .Select(sentence => new LessonError(step.Line, $"step {index + 1}: no claim covers \"{sentence}\""));
     }
+
+    /// <summary>Finds estimates such as "about 9" whose number is in no condition of their sentence.</summary>
+    private static IEnumerable<LessonError> FindUntestedNumbers(LessonStep step, int index) =>
+        from text in ExplanationsOf(step).Append(step.Text).Append(step.Question.Text)
+        from estimate in ClaimedText.FindEstimates(text.Source)
+        where !step.Claims.Any(claim => claim.Sentences.Source.Contains(estimate.Sentence, StringComparison.Ordinal)
+            && ClaimedText.HasNumber(claim.When.Source, estimate.Number))
+        select new LessonError(
+            step.Line, $"step {index + 1}: no condition tests the number {estimate.Number} in \"{estimate.Sentence}\"");
+
+    private static IEnumerable<Phrase> ExplanationsOf(LessonStep step) =>
+    [
+        step.Explanation, .. step.Variations.Select(change => change.Explanation).OfType<Phrase>(),
+        .. step.Question.Misconceptions.Select(model => model.Text),
+    ];
 
     private sealed class StepTally(LessonStep step)
     {

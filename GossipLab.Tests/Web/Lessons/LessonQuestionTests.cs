@@ -23,12 +23,12 @@ public sealed class LessonQuestionTests
 
         Assert.Equal(mark, attempt.Verdict.Mark);
         Assert.Equal("69 of 100", attempt.AnswerText);
-        Assert.Equal("43 to 79 in 90 % of runs", attempt.BandText);
+        Assert.Equal("43 to 79 in at least 90 % of runs", attempt.BandText);
     }
 
     [Theory]
     [InlineData("rumour", 3, new[] { 3.0 }, "right", "n3")]
-    [InlineData("rumour", 3, new[] { 4.0 }, "close", "n4")]
+    [InlineData("rumour", 3, new[] { 4.0 }, "open", "n4")]
     [InlineData("two-crowns", 1, new[] { 0.0 }, "right", "the one at n2")]
     [InlineData("two-crowns", 1, new[] { 2.0 }, "surprised", "both")]
     [InlineData("rumour", 5, new[] { 3.0, 9, 25, 58, 98, 121, 128, 128 }, "right",
@@ -39,6 +39,32 @@ public sealed class LessonQuestionTests
         var attempt = Answered(slug, step, new LessonAnswer(prediction));
 
         Assert.Equal((mark, text), (attempt.Verdict.Mark, attempt.PredictionText));
+    }
+
+    [Theory]
+    [InlineData(1, 9, "right", "Good estimate: this run differed, but 5 of 40 other runs gave 8 to 10.")]
+    [InlineData(1, 11, "close", "Close: 0 of 40 other runs gave 10 to 12.")]
+    [InlineData(3, 9, "close", "It was another node in this run; 5 of 40 other runs gave n9.")]
+    [InlineData(3, 0, "surprised", "It was another node in this run; 0 of 40 other runs gave n0.")]
+    public void A_verdict_counts_the_runs_that_agree(int step, double prediction, string mark, string text)
+    {
+        var attempt = Answered("rumour", step, new LessonAnswer(prediction));
+
+        attempt.Band = new([.. Enumerable.Range(0, 40).Select(run => new LessonAnswer(run < 5 ? 9 : 6))], 40);
+
+        Assert.Equal(new LessonVerdict(mark, text), attempt.Verdict);
+    }
+
+    [Fact]
+    public void A_variation_shows_no_sentence_that_was_checked_only_for_another_run()
+    {
+        var step = Catalog.Find("rumour")!.Steps[2];
+        var attempt = new LessonAttempt(step, step.Variations[0].Scenario);
+
+        attempt.Play(new LessonAnswer(4));
+
+        Assert.Equal($"In the original run: {Answered("rumour", 2, null).Explanation}", attempt.Explanation);
+        Assert.Null(attempt.Misconception);
     }
 
     [Fact]

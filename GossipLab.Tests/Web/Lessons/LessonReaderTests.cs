@@ -120,9 +120,9 @@ public sealed class LessonReaderTests
         Assert.Empty(LessonCatalog.Check(tries, out var lesson));
         var step = lesson!.Steps[0];
 
-        Assert.Same(step.Explanation, step.ExplanationOf(step.Scenario));
-        Assert.Same(step.Explanation, step.ExplanationOf(step.Variations[0].Scenario));
-        Assert.Same(step.Variations[1].Explanation, step.ExplanationOf(step.Variations[1].Scenario));
+        Assert.Null(step.FindVariation(step.Scenario));
+        Assert.Null(step.FindVariation(step.Variations[0].Scenario)!.Explanation);
+        Assert.NotNull(step.FindVariation(step.Variations[1].Scenario)!.Explanation);
     }
 
     [Theory]

@@ -51,6 +51,10 @@ public sealed class LessonVerifierTests
     [InlineData("It ends.", "It stops.", "line 25: no text here contains \"A larger cluster ... ends\"")]
     [InlineData("It ends.", "It ends. So it is.", "line 16: step 1: no claim covers \"So it is.\"")]
     [InlineData("It was small.", "It was small. So it is.", "line 1: takeaway: no claim covers \"So it is.\"")]
+    [InlineData("answer: informed }", "answer: informed, models: [{ text: Too few., when: \"1\" }] }",
+        "line 16: step 1: no claim covers \"Too few.\"")]
+    [InlineData("needs longer.", "needs about 9 more rounds.",
+        "line 16: step 1: no condition tests the number 9 in \"A larger cluster needs about 9 more rounds.\"")]
     [InlineData("now >= 1.5", "informed == 9",
         "line 26: step 1, seed 3: \"informed == 9\" does not become true (wrong with 2 of 2 seeds)")]
     public void A_false_sentence_is_reported_with_step_and_seed(string right, string wrong, string error) =>

@@ -70,7 +70,7 @@ public sealed partial class LibraryLessonTests
             var run = LessonRun.Play(step, change.Scenario, new Evaluator());
             Assert.True(run.IsReached, change.Text);
             Assert.NotNull(step.Question.FindAnswer(run));
-            Assert.NotEmpty(run.Format(step.ExplanationOf(change.Scenario)));
+            Assert.NotEmpty(run.Format(change.Explanation ?? step.Explanation));
         });
     }
 

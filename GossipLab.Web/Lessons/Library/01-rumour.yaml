@@ -37,6 +37,8 @@ steps:
     claims:
       - says: so {informed} know the value. ... no other node sends
         when: informed == 1 + fanout && wasted == 0
+      - says: That leaves out n0, which knew it before
+        when: useful == fanout && informed == useful + 1
   - title: Redundant messages
     text: >-
       Now {informed} nodes know the value, and in the next round each of them tells {fanout} others. They select these
@@ -70,6 +72,12 @@ steps:
       - says: at least doubles each round
         when: informed >= 2 * informed_after(1) && informed <= 3 * informed_after(1)
         percent: 90
+      - says: That is growth by a fixed ... node tells others
+        when: value_messages == fanout + fanout * informed_after(1)
+      - says: That would require every message to ... an uninformed node
+        when: (informed == pow(1 + fanout, 2)) == (wasted == 0)
+      - says: That is too many. Only {(1 ... in this round
+        when: informed < nodes && value_messages - fanout == (1 + fanout) * fanout
   - title: Until all nodes know
     text: >-
       The same run from the start. Without redundant messages, three times as many nodes would know the value after
@@ -88,7 +96,7 @@ steps:
         - text: That would be the case if only n0 sent the value, each time to new nodes.
           when: ceil((nodes - 1) / fanout)
         - text: That would be one new node per round.
-          when: nodes
+          when: nodes - 1
     explain: >-
       Half of the nodes knew after {rounds_to(0.5)} rounds, all after {rounds_to(1)}. The last nodes wait until a sender
       happens to select them.
@@ -99,6 +107,12 @@ steps:
         when: informed_after(1) == 3 && wasted / (wasted + useful) < {wasted / (wasted + useful)}
         until: now >= 2.5 * interval
         percent: 95
+      - says: That would be doubling in every round
+        when: informed_after(1) > 2
+      - says: That would be the case if ... to new nodes
+        when: value_messages > fanout * rounds_to(1)
+      - says: That would be one new node per round
+        when: rounds_to(1) < nodes - 1
     try:
       - { text: fan-out 1, change: { dissemination: { fanOut: 1 } } }
       - { text: fan-out 3, change: { dissemination: { fanOut: 3 } } }
@@ -150,6 +164,10 @@ steps:
         when: useful == nodes - 1
       - says: were redundant ... every node is informed
         when: wasted > 0.2 * (wasted + useful) && value_messages >= wasted + useful && informed == nodes
+      - says: Senders do select the same node ... nodes are informed
+        when: wasted / (wasted + useful) < {wasted / (wasted + useful)}
+        until: now >= 2.5 * interval
+        percent: 95
     try:
       - { text: fan-out 1, change: { dissemination: { fanOut: 1 } } }
       - { text: fan-out 4, change: { dissemination: { fanOut: 4 } } }

@@ -43,6 +43,10 @@ steps:
       - says: nearly all messages go to informed nodes
         when: informed_after(rounds_to(1) - 1) >= 0.85 * nodes && wasted > 2 * useful
         percent: 95
+      - says: That would be doubling without any redundant message
+        when: wasted > 0 && rounds_to(1) > log2(nodes)
+      - says: That would be one new node per round
+        when: rounds_to(1) < nodes - 1
     try:
       - { text: fan-out 2, change: { dissemination: { fanOut: 2 } } }
       - { text: fan-out 3, change: { dissemination: { fanOut: 3 } } }
@@ -76,6 +80,8 @@ steps:
         when: informed_after(1) == 2 && rounds_to(1) - rounds_to(0.5) >= {rounds_to(1) - rounds_to(0.5)}
         change: { dissemination: { mode: push } }
         percent: 90
+      - says: Pull is slow only at first, ... an informed node
+        when: rounds_to(1) - rounds_to(0.9) <= 3 && rounds_to(1) < nodes / 2
   - title: The curve of pull
     text: >-
       The same run once more, as a curve. In a round of pull every uninformed node asks one other node. What happens
@@ -210,6 +216,11 @@ steps:
     claims:
       - says: in each round, without end ... nothing changes
         when: value_messages == 20 * nodes && useful == 0
+      - says: An idle push cluster is silent. ... is nothing new
+        when: value_messages == 0 && {value_messages} > 0
+        change: { dissemination: { mode: push } }
+      - says: That is the number of requests. ... request is answered
+        when: value_messages / 10 == 2 * nodes
     try:
       - text: with push
         change: { dissemination: { mode: push } }

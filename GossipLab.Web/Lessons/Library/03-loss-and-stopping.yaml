@@ -114,7 +114,7 @@ steps:
         when: informed < nodes && value_messages == fanout * stop_after * informed
         percent: 95
       - says: about 80 % of a large cluster
-        when: abs(1 - exp(-2 * 0.797) - 0.797) < 0.001 && abs(informed / nodes - 0.797) < 0.15
+        when: abs(1 - exp(-2 * 0.797) - 0.797) < 0.001 && abs(100 * informed / nodes - 80) < 15
         percent: 90
       - says: only if informed nodes continued to send
         when: informed == nodes
@@ -164,6 +164,10 @@ steps:
         when: nodes - informed > {nodes - informed}
         change: { nodes: 512 }
         percent: 90
+      - says: One round of sending missed some nodes
+        when: informed < nodes
+        change: { dissemination: { stopAfter: 1 } }
+        percent: 95
   - title: What memberlist does
     text: >-
       memberlist, the library inside Consul and many other programs, sends each update a limited number of times: 4 ×
@@ -194,3 +198,5 @@ steps:
         when: informed == nodes
         change: { nodes: 1000, dissemination: { stopAfter: 8 } }
         percent: 95
+      - says: That is the multiplier alone, for ... up to 9
+        when: "4 * ceil(log10(9 + 1)) == stop_after && 4 * ceil(log10(10 + 1)) > stop_after"

@@ -46,6 +46,10 @@ steps:
         when: count('Value.Tie.Lost') > 0 && !holds('equal-generation-equal-value')
       - says: Without a total order or a merge
         when: distinct_values == 2 && generation == 1
+      - says: That would be ideal. But both ... replace the other
+        when: generation == 1 && distinct_values == 2
+      - says: An uninformed node takes the first ... than those set
+        when: holders(5) + holders(7) == nodes
     try:
       - text: a third client, 9 at n12
         change:
@@ -126,6 +130,12 @@ steps:
         when: generation == 2 && holders(9) == nodes
       - says: But 5 and 7 were both accepted ... no client was informed
         when: count('Value.Set') == 3 && holders(5) == 0 && holders(7) == 0
+      - says: so 9 gets generation 2
+        when: generation_of(n5) == 2 && value(n5) == 9
+      - says: The third value is newer than ... it replaces both
+        when: holders(9) == nodes
+      - says: Generation 2 is greater than 1 in both groups
+        when: generation == 2 && holders(5) + holders(7) == 0
   - title: An empty disk
     text: >-
       All nodes agree on generation 2. Then n3 crashes and restarts with an empty disk, and a client immediately sets 1
@@ -158,6 +168,8 @@ steps:
         at: start
       - says: The first value that n3 receives ... cannot order writes
         when: generation_of(n3) == 2 && value(n3) == 9 && count('Value.Set') == 3 && now - 44.3 < 10
+      - says: A write that was acknowledged should ... one does not
+        when: count('Value.Set') == 3 && holders(1) == 0
   - title: Which rule loses nothing?
     text: >-
       Two simultaneous writes again: 5 at n0 and 7 at n8. Both clients received a confirmation. What should a node do

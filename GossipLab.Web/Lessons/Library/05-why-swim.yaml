@@ -36,6 +36,8 @@ steps:
     claims:
       - says: because each of {nodes} nodes sends
         when: abs(messages / now - nodes * (nodes - 1)) < 0.1 * nodes * (nodes - 1)
+      - says: That is one per node. But ... to all others
+        when: messages / now / nodes > 0.9 * (nodes - 1)
   - title: Larger clusters
     text: >-
       The same heartbeats in clusters of other sizes, from 16 nodes to {nodes}.
@@ -96,6 +98,11 @@ steps:
         change: { nodes: 64 }
       - says: While all nodes are healthy
         when: messages == messages_of('ping') + messages_of('ack')
+      - says: That is the number of pings. ... ping is answered
+        when: abs(messages_of('ack') / messages_of('ping') - 1) < 0.1
+      - says: That is the number with heartbeats
+        when: abs(messages / now / nodes / (nodes - 1) - 1) < 0.1
+        change: { membership: { kind: heartbeat } }
     try:
       - { text: 64 nodes, change: { nodes: 64 } }
       - { text: 128 nodes, change: { nodes: 128 } }
@@ -130,6 +137,8 @@ steps:
         when: first_about('Swim.Suspect.Accepted', n3) - 5 <= 3 * probe_interval
         change: { nodes: 64 }
         percent: 60
+      - says: One given node may take that ... nodes send pings
+        when: first_about('Swim.Suspect.Accepted', n3) - 5 < (nodes - 1) / 2
     try:
       - { text: 64 nodes, change: { nodes: 64 } }
       - { text: 256 nodes, change: { nodes: 256 } }
@@ -169,6 +178,8 @@ steps:
         when: first_about('Swim.Probe.Failed', n3) - 5 > 0
       - says: two pings of the same node are never more
         when: first_about('Swim.Probe.Failed', n3) - 5 <= (2 * nodes - 2) * probe_interval
+      - says: That is the time if many ... only one does
+        when: count_about('Swim.Probe.Failed', n3) == 1 && count_at('Swim.Probe.Failed', n4) >= 1
     try:
       - text: ping a random node each time
         change: { membership: { probeInTurn: false } }
@@ -212,6 +223,8 @@ steps:
           count_about('Swim.Dead.Accepted', n3) >= nodes / 4
       - says: SWIM shares the work
         when: count_about('Swim.Probe.Failed', n3) < running && count_about('Swim.Dead.Accepted', n3) > 0
+      - says: Then all suspicions would have to ... the others end
+        when: count_about('Swim.Dead.Accepted', n3) > 0
   - title: The last node
     text: >-
       The same crash. One node declares n3 dead first; then the update has to reach the other {nodes - 2} nodes, which
@@ -237,5 +250,7 @@ steps:
     claims:
       - says: of {now - 5} s in total. ... at once
         when: now - first_about('Swim.Suspicion.Timeout', n3) < 0.2 * (now - 5)
+      - says: That is the time until the ... Updates spread faster
+        when: now - first_about('Swim.Suspicion.Timeout', n3) < first_about('Swim.Suspicion.Timeout', n3) - 5
     try:
       - { text: 128 nodes, change: { nodes: 128 } }

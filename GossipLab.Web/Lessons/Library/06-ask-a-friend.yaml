@@ -52,7 +52,9 @@ steps:
           abs(count('Swim.Probe.Failed') / now - nodes * (1 - pow(1 - loss, 2))) < 0.3 * nodes * (1 - pow(1 - loss, 2))
       - says: The accused nodes refuted
         when: refutations > 0
-      - says: nearly twice as high
+      - says: No node died. But a node ... cannot know that
+        when: running == nodes && count('Swim.Probe.Failed') > 0
+      - says: That counts only the lost pings. ... twice as high
         when: count('Swim.Probe.Failed') > 1.5 * nodes * now / probe_interval * loss
         percent: 95
     try:
@@ -93,6 +95,11 @@ steps:
       - says: Helpers make it unlikely
         when: count('Swim.Probe.Failed') > 10 * {count('Swim.Probe.Failed')}
         change: { membership: { indirectChecks: 0 } }
+      - says: Helpers do not divide the failures ... the probabilities multiply
+        when: count('Swim.Probe.Failed') < count('Swim.Probe.Indirect') / (helpers + 1) / 2
+      - says: That is the number without helpers
+        when: abs(count('Swim.Probe.Failed') / nodes / now / (1 - pow(1 - loss, 2)) - 1) < 0.3
+        change: { membership: { indirectChecks: 0 } }
     try:
       - { text: one helper, change: { membership: { indirectChecks: 1 } } }
       - { text: two helpers, change: { membership: { indirectChecks: 2 } } }
@@ -128,6 +135,11 @@ steps:
       - says: Before, this hardly ever happened
         when: count('Swim.Probe.Failed') < 0.1 * {count('Swim.Probe.Failed')}
         change: { network: { loss: 0.05 } }
+      - says: That is four times the number ... than the loss
+        when: "8 * count('Swim.Probe.Failed') < {count('Swim.Probe.Failed')}"
+        change: { network: { loss: 0.05 } }
+      - says: With this loss, three helpers cannot ... all false verdicts
+        when: running == nodes && count('Swim.Probe.Failed') > 0
     try:
       - { text: six helpers, change: { membership: { indirectChecks: 6 } } }
   - title: One cut link
@@ -199,6 +211,8 @@ steps:
       - says: They help little against
         when: count('Swim.Probe.Failed') < 2 * {count('Swim.Probe.Failed')}
         change: { membership: { indirectChecks: 0 } }
+      - says: Helpers are useful if their paths ... the same proxy
+        when: lost == 0 && count('Swim.Probe.Failed') > nodes / 2
     try:
       - { text: eight helpers, change: { membership: { indirectChecks: 8 } } }
       - { text: no helpers, change: { membership: { indirectChecks: 0 } } }

@@ -49,6 +49,10 @@ steps:
       - says: so the wait grows with it
         when: suspicion_time(nodes) > {suspicion_time(nodes)}
         change: { nodes: 100 }
+      - says: That leaves out the logarithm of ... number of nodes
+        when: abs(suspicion_time(nodes) - 4 * log10(nodes)) < 0.01
+      - says: That is the length if no ... node confirms it
+        when: suspicion_time(0) > suspicion_time(1)
     try:
       - { text: 100 nodes, change: { nodes: 100 } }
       - { text: "1,000 nodes", change: { nodes: 1000 } }
@@ -64,7 +68,7 @@ steps:
       answer: count_about('Swim.Suspicion.Timeout', n3) + count_about('Swim.Dead.Accepted', n3)
       unit: nodes
       models:
-        - text: These nodes suspected n3. But a suspicion leaves time to answer.
+        - text: That counts a suspicion as a death. But a suspicion leaves time to answer.
           when: nodes - 1
     explain: >-
       {count_about('Swim.Suspect.Accepted', n3)} nodes suspected n3, and {false_deaths} believed it dead. A suspicion
@@ -74,6 +78,9 @@ steps:
         when: false_deaths == 0 && suspicion_time(nodes) > 2.5
       - says: n3 resumed in time to refute it
         when: count_about('Swim.Suspect.Accepted', n3) > 0 && refutations > 0
+        percent: 80
+      - says: That counts a suspicion as a ... time to answer
+        when: count_about('Swim.Suspect.Accepted', n3) > 0 && false_deaths == 0
         percent: 80
   - title: Incarnations
     text: >-
@@ -155,6 +162,8 @@ steps:
       - says: No detector can distinguish
         when: burying(n3) == {burying(n3)}
         change: { commands: [ { atMs: 4000, do: kill-node, node: 3 } ] }
+      - says: n3 itself does not believe it
+        when: belief(n3, n3) != 'dead' && burying(n3) < nodes
   - title: Refuting a death
     text: >-
       The same pause of 20 seconds, and then n3 resumes. Pings and accusations are waiting for it, all about its old

@@ -42,6 +42,8 @@ steps:
         when: count_at('Swim.Probe.Failed', n7) >= 13 && count_at('Swim.Probe.Failed', n7) <= 20
       - says: Each time n7 told the others ... only n7 is overloaded
         when: running == nodes && nodes - live_members(n7) >= 3
+      - says: The other nodes are healthy and ... answers too late
+        when: running == nodes && lost == 0 && count_at('Swim.Probe.Failed', n7) > 0
   - title: False deaths
     text: >-
       The same run. n7 spreads its suspicions. The accused nodes refute them, but n7 also reads the refutations late. A
@@ -72,7 +74,9 @@ steps:
         when: refutations >= 5
       - says: n7 also answers others too late ... the whole cluster
         when: count_about('Swim.Suspect.Accepted', n7) >= 5
-      - says: the latest suspicions have not ended
+      - says: No node died. But n7 declares what it believes
+        when: running == nodes && count_at('Swim.Suspicion.Timeout', n7) > 0
+      - says: That is the number of accusations. ... not ended yet
         when: count_at('Swim.Suspicion.Timeout', n7) < count_at('Swim.Probe.Failed', n7) && suspicions > 0
   - title: The health score
     text: >-
@@ -100,6 +104,8 @@ steps:
       - says: instead of about one per second
         when: count_at('Swim.Probe.Failed', n7) > {count_at('Swim.Probe.Failed', n7)}
         change: { membership: { healthAwareProbe: false } }
+      - says: That is the score of a healthy node
+        when: health(n8) <= 1 && health(n7) > health(n8)
   - title: With all of Lifeguard
     text: >-
       The same 20 seconds of overload, now with all parts of Lifeguard. Without Lifeguard n7 declared a dozen healthy
@@ -133,6 +139,9 @@ steps:
       - says: should doubt itself first ... healthy nodes dead
         when: count_at('Swim.Suspicion.Timeout', n7) > 4 * {count_at('Swim.Suspicion.Timeout', n7)}
         change: { membership: { healthAwareProbe: false, dynamicSuspicion: false, buddySystem: false } }
+      - says: That is the number of accusations. ... arrives in time
+        when: count_at('Swim.Suspicion.Timeout', n7) == 0 && suspicion_time(0) > 4 * suspicion_time(nodes)
+        percent: 90
     try:
       - text: health score only
         change: { membership: { dynamicSuspicion: false, buddySystem: false } }
@@ -219,6 +228,10 @@ steps:
       - says: Lifeguard costs hardly any time
         when: abs(detection_time(n9) - {detection_time(n9)}) < 3
         change: { membership: { healthAwareProbe: false, dynamicSuspicion: false, buddySystem: false } }
+      - says: That is the length of an ... and confirm it
+        when: detection_time(n9) < suspicion_time(0)
+      - says: That is the length with one ... to the minimum
+        when: detection_time(n9) < suspicion_time(1) && suspicion_time(2) == suspicion_time(nodes)
     try:
       - text: without Lifeguard
         change: { membership: { healthAwareProbe: false, dynamicSuspicion: false, buddySystem: false } }

@@ -39,6 +39,8 @@ steps:
       - says: n0 counts {live_members(n0)} ... can know better
         when: live_members(n0) == nodes / 2 && live_members(n15) == nodes / 2 && running == nodes
         percent: 90
+      - says: That is the actual number, but ... arrives any more
+        when: running == nodes && live_members(n0) < running
   - title: Two writes
     text: >-
       The network is partitioned. Now one client writes 7 at n3 and another writes 9 at n12. At 40 seconds the partition
@@ -67,6 +69,8 @@ steps:
     claims:
       - says: "{distinct_values} values ... all nodes share does"
         when: holders(7) > 0 && holders(9) > 0 && holders(7) + holders(9) == nodes
+      - says: Gossip brings every value to every ... refuses the other
+        when: count('Value.Tie.Lost') > 0 && distinct_values == 2
     try:
       - text: the node with the higher number wins
         change: { value: { tieBreak: highest-writer } }
@@ -115,6 +119,8 @@ steps:
         when: now - 30 < 60
       - says: The accused nodes refuted
         when: refutations >= nodes / 2
+      - says: The partition is over, but beliefs ... a higher incarnation
+        when: now > 30 && refutations >= nodes / 2
   - title: A long partition
     text: >-
       Now the partition lasts for a minute, and two mechanisms are off: full state exchanges with other nodes, and
@@ -188,6 +194,9 @@ steps:
       - says: A split heals when nodes try
         when: "{false_beliefs} < 0.1 && false_beliefs > 0.4"
         change: { membership: { reconnectIntervalMs: 0 } }
+      - says: That is the interval of each ... attempt is enough
+        when: now - 70 < reconnect_interval
+        percent: 90
     try:
       - { text: try every 5 s, change: { membership: { reconnectIntervalMs: 5000 } } }
   - title: After the time limit
@@ -254,3 +263,7 @@ steps:
       - says: "{rounds_to(1) - 40 / interval} rounds ... take longer"
         when: informed_after(41) - nodes / 2 >= nodes / 4
         percent: 90
+      - says: That is about the number for ... send at once
+        when: abs(rounds_to(1) - log2(nodes)) <= 1 && {rounds_to(1) - 40 / interval} < log2(nodes)
+        change: { commands: [ { atMs: 600, do: set-value, node: 3, value: 7 } ] }
+        percent: 75

@@ -64,8 +64,8 @@ steps:
       tolerance: 2.5
       unit: beliefs
       models:
-        - text: That would be the case if no crash had been detected. The earlier crash was detected.
-          when: 100 * (nodes - running) / nodes
+        - text: That would require every crash to be known at once. But detection takes seconds.
+          when: 0 * nodes
     explain: >-
       {100 * false_beliefs} of 100. {nodes - running} nodes are down. The node that crashed six seconds ago is suspected
       by nearly all, the one that crashed one second ago by none. Views agree about the past, but they are always behind
@@ -78,6 +78,8 @@ steps:
         percent: 50
       - says: "{100 * false_beliefs} of 100."
         when: false_beliefs > 0
+      - says: That would require every crash ... takes seconds
+        when: "!up(n18) && burying(n18) == 0 && false_beliefs > 0"
   - title: A lost disk
     text: >-
       n3 pauses for 14 seconds, is declared dead and refutes it: its incarnation rises. Later it crashes, its disk is
@@ -107,6 +109,11 @@ steps:
       - says: A node that returns needs
         when: burying(n3) == running && incarnation(n3) < {incarnation(n3)}
         until: now >= 85
+      - says: is declared dead and refutes it
+        when: false_deaths > 0 && incarnation(n3) > incarnation(n4)
+        until: now >= 59
+      - says: That is the first incarnation of ... would always win
+        when: incarnation(n3) > incarnation(n4)
   - title: A surviving disk
     text: >-
       The same events, but the disk survives. It holds n3's incarnation, and n3 announces the next one when it restarts.
@@ -135,6 +142,8 @@ steps:
     claims:
       - says: "{now - 90} s. ... spread like any other"
         when: now - 90 < 5 && incarnation(n3) > incarnation(n4) && count_at('Swim.Self.Refuted', n3) == 1
+      - says: That is the time between full ... does the rest
+        when: now - 90 < sync_interval / 4
   - title: A power failure
     text: >-
       At 30 seconds a power failure ends all {nodes} processes; one second later all of them restart with empty disks.
@@ -206,6 +215,8 @@ steps:
     claims:
       - says: "{live_members(n1)} of {running}. ... of 100)"
         when: live_members(n1) == nodes && false_beliefs == 0
+      - says: No node was left that remembered ... is believed dead
+        when: deaths == 0 && live_members(n1) == nodes
   - title: More frequent exchanges
     text: >-
       The churn of the first step again. Besides gossip, each node exchanges its full state with another node from time

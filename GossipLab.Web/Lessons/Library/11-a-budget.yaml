@@ -119,6 +119,8 @@ steps:
         when: abs(value_messages / nodes / now / 2 - 1) < 0.2
         change: { dissemination: { intervalMs: 1000 } }
         until: now >= 40
+      - says: That is the number of rounds, ... rounds per second
+        when: time_to(1) < rounds_to(1) && 2 * interval == 1
   - title: The cost of failure detection
     text: >-
       Now the failure detector: memberlist's LAN settings, {nodes} nodes, no failures. Each node pings one other node
@@ -154,6 +156,9 @@ steps:
         when: bandwidth > 2000 && {bandwidth} > {bytes / nodes / now}
         change: { nodes: 4000 }
         until: now >= 1
+      - says: That is the total of all nodes
+        when: abs(bytes / {bytes} - 2) < 0.3
+        change: { nodes: 128 }
     try:
       - { text: 128 nodes, change: { nodes: 128 } }
   - title: Faster detection
@@ -196,6 +201,11 @@ steps:
       - says: Measure the slowest runs
         when: detection_time(n9) > suspicion_time(2) + 3 * probe_interval
         percent: 5
+      - says: That is only the suspicion. Before ... n9 must fail
+        when: detection_time(n9) > suspicion_time(2)
+      - says: That is the suspicion with the ... depend on it
+        when: abs(suspicion_time(2) - 2 * {suspicion_time(2)}) < 0.01
+        change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
   - title: Three limits
     text: >-
       Three limits: a crash is detected within 6 seconds, the bandwidth per node is at most 500 bytes per second, and

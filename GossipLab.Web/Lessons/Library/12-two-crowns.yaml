@@ -38,6 +38,8 @@ steps:
     claims:
       - says: "{nodes - holders(7)} readers get the old value ... without agreement"
         when: holders(7) == 4 && value(n8) != 7
+      - says: The write was confirmed. But only ... cross the partition
+        when: count('Value.Set') == 1 && holders(7) == 4
   - title: Majority writes
     text: >-
       A new rule: before a node accepts a write, more than half of all {nodes} nodes must have answered it. During the
@@ -103,6 +105,10 @@ steps:
     claims:
       - says: There are {leaders} leaders ... a single leader
         when: leaders == 2 && live_members(n0) == 4 && live_members(n8) == 5
+      - says: All use the same rule. But ... to different beliefs
+        when: leaders == 2 && live_members(n0) != live_members(n8)
+      - says: The nodes on each side agree ... has one leader
+        when: leaders == 2 && live_members(n0) + live_members(n8) == nodes
     try:
       - text: a second partition
         change:
@@ -139,6 +145,8 @@ steps:
         when: value(n0) == 0 && holders(0) == nodes && count('Value.Set') == 2
       - says: Gossip gives eventual
         when: holders(0) == nodes
+      - says: That would be the correct balance, ... of items sold
+        when: count('Value.Set') == 2 && value(n0) == 0
   - title: A mergeable counter
     text: >-
       Now each node stores the changes of every writer and adds them up: a mergeable counter (PN-counter). The same two
@@ -165,3 +173,6 @@ steps:
     claims:
       - says: "All nodes read {value(n0)}. The counter ... coordination before the write"
         when: value(n0) == -1 && value(n8) == -1
+      - says: That was the result when the ... lost no sale
+        when: value(n0) == {value(n0)} + 1
+        change: { value: { tieBreak: highest-writer } }

@@ -43,6 +43,10 @@ steps:
         when: rounds_to(1) > 0.65 * nodes && rounds_to(1) < 1.4 * nodes
       - says: grows only at its two ends ... one node per round
         when: informed_after(20) >= 10 && informed_after(20) <= 32
+      - says: That would be doubling. On a ... an uninformed neighbor
+        when: informed_after(10) <= 1 + 2 * 10
+      - says: That would be one step per ... the wrong neighbor
+        when: rounds_to(1) > 0.65 * nodes
     try:
       - text: fan-out 2
         change: { dissemination: { fanOut: 2 } }
@@ -139,12 +143,17 @@ steps:
         - text: On a grid, the time grows with the square root of the nodes; on a random graph, with the logarithm.
           when: 14 * 4
     explain: >-
-      {rounds_to(1)} rounds: not 16 times as many, but about 9 more. The time grows with the logarithm of the number of
-      nodes.
+      {rounds_to(1)} rounds: not 16 times as many, but {rounds_to(1) - 14} more than 14. The time grows with the
+      logarithm of the number of nodes.
     claims:
       - says: "{rounds_to(1)} rounds: not 16 times as many ... of nodes"
-        when: rounds_to(1) >= 19 && rounds_to(1) <= 30
+        when: rounds_to(1) - 14 >= 5 && rounds_to(1) - 14 <= 16
       - says: With 64 nodes, it took about 14 rounds
-        when: rounds_to(1) >= 10 && rounds_to(1) <= 18
+        when: abs(rounds_to(1) - 14) <= 4
         change: { nodes: 64 }
         percent: 95
+      - says: That would be sixteen times as ... in each round
+        when: rounds_to(1) < 14 * 4 && informed_after(12) > 2 * informed_after(8)
+      - says: On a grid, the time grows ... with the logarithm
+        when: rounds_to(1) > 2 * {rounds_to(1)}
+        change: { overlay: { kind: grid } }

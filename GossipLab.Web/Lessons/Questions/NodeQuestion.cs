@@ -24,6 +24,11 @@ public sealed class NodeQuestion : LessonQuestion
 
     private protected override LessonAnswer Compute(LessonRun run) => new(run.Answer(_answer).Number);
 
-    private protected override LessonVerdict JudgeDifference(LessonAnswer prediction, LessonAttempt attempt) =>
-        new("close", LessonText.OtherNode);
+    private protected override LessonVerdict JudgeDifference(LessonAnswer prediction, LessonAttempt attempt)
+    {
+        var (band, count) = (attempt.Band, attempt.Band.Answers.Count(other => other == prediction));
+        return !band.IsSignificant ? new LessonVerdict("open", LessonText.Waiting)
+            : new LessonVerdict(count > 0 ? "close" : "surprised",
+                LessonText.OtherNode(LessonText.OtherRuns(count, band.Answers.Count, Format(prediction, attempt))));
+    }
 }

@@ -3,7 +3,8 @@ using GossipLab.Web.Expressions;
 namespace GossipLab.Web.Lessons.Questions;
 
 /// <summary>
-/// A question for a number, such as a count of rounds. An answer within the range of most runs is right.
+/// A question for a number, such as a count of rounds. An answer within the range of most runs is right, if some of
+/// them gave it.
 /// </summary>
 public sealed class NumberQuestion : LessonQuestion
 {
@@ -37,7 +38,7 @@ public sealed class NumberQuestion : LessonQuestion
         var (low, _, high) = band.Range;
         var (from, to) = (Phrase.FormatNumber(low), Phrase.FormatNumber(high));
         return band.Answers.All(answer => answer.Value >= low && answer.Value <= high)
-            ? LessonText.InAll(from == to ? from : $"{from} to {to}", band.Answers.Count)
+            ? LessonText.InAll(LessonText.Between(from, to), band.Answers.Count)
             : LessonText.BandOf(from, to);
     }
 
@@ -59,9 +60,12 @@ public sealed class NumberQuestion : LessonQuestion
         // A close number is off by at most the width of the band, and by at most half of the band's nearer end.
         var (low, _, high) = attempt.Band.Range;
         var distance = Math.Max(low - given, given - high);
-        return distance <= 0 ? new LessonVerdict("right", LessonText.InBand)
+        var count = attempt.Band.Answers.Count(other => Math.Abs(other.Value - given) <= tolerance);
+        var others = LessonText.OtherRuns(count, attempt.Band.Answers.Count,
+            LessonText.Between(Phrase.FormatNumber(given - tolerance), Phrase.FormatNumber(given + tolerance)));
+        return distance <= 0 && count > 0 ? new LessonVerdict("right", LessonText.InBand(others))
             : distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(given < low ? low : high) / 2)
-                ? new LessonVerdict("close", LessonText.Close)
+                ? new LessonVerdict("close", LessonText.Close(others))
             : base.JudgeDifference(prediction, attempt);
     }
 }
