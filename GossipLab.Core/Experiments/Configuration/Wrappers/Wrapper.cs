@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Core.Experiments.Configuration.Syntax;
 
 namespace GossipLab.Core.Experiments.Configuration.Wrappers;
 
@@ -16,11 +17,11 @@ internal static partial class Wrapper
 
     private static IEnumerable<(EmbeddedText Part, GossipProgram Hint)> Strings(EmbeddedText text)
     {
-        foreach (Match found in Variable().Matches(text.Text))
+        foreach (Match found in Variable().Matches(CommentMask.Apply(text.Text)))
         {
             var quote = found.Groups["quote"].Success ? found.Groups["quote"].Value[0]
                 : found.Groups["open"].Success ? found.Groups["open"].Value[0] : '\n';
-            var part = text.Quoted(found.Index + found.Length, quote);
+            var part = text.Quoted(found.Index + found.Length - found.Groups["first"].Length, quote);
             part.IsJsonOnly = found.ValueSpan.Contains("CONSUL_LOCAL_CONFIG", StringComparison.Ordinal);
             yield return (part, GossipProgram.Consul);
         }
@@ -47,7 +48,8 @@ internal static partial class Wrapper
 
     private static IEnumerable<(EmbeddedText Part, GossipProgram Hint)> HereDocuments(EmbeddedText text)
     {
-        for (var found = HereDocument().Match(text.Text); found.Success;)
+        var plain = CommentMask.Apply(text.Text);
+        for (var found = HereDocument().Match(plain); found.Success;)
         {
             var (start, end) = (found.Index + found.Length, found.Index + found.Length);
             while (end < text.Text.Length && !text.Text.AsSpan(end, NextLine(text.Text, end) - end).Trim()
@@ -61,7 +63,7 @@ internal static partial class Wrapper
                 yield return (text.Lines(start, end), ProgramNamedIn(found.Value));
             }
 
-            found = HereDocument().Match(text.Text, end);
+            found = HereDocument().Match(plain, end);
         }
     }
 
@@ -86,15 +88,17 @@ internal static partial class Wrapper
 
     [GeneratedRegex("""
         (?<open>["'])?CONSUL_LOCAL_CONFIG(?:["']?[ \t]*[=:][ \t]*|["']?,?\s*["']?[vV]alue["']?[ \t]*[=:][ \t]*)
-            (?<quote>["'])?(?=\s*[{a-z])
-        |(?<![\w-])--?hcl(?:=|[ \t]+)(?<quote>["'])
-        """, RegexOptions.IgnorePatternWhitespace)]
+            (?<quote>["'])?(?<first>\s*[{a-z])
+        |(?:^|[^\w-])--?hcl(?:=|[ \t]+)(?<quote>["'])
+        |(?<open>["'])--?hcl=
+        """, RegexOptions.IgnorePatternWhitespace | RegexOptions.NonBacktracking)]
     private static partial Regex Variable();
 
     [GeneratedRegex(@"^(?<indent> *(?:- +)*)[^\s#:][^:\n]*:[ \t]*[|>][-+0-9]*[ \t]*(?:#[^\n]*)?\r?\n",
-        RegexOptions.Multiline)]
+        RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex BlockText();
 
-    [GeneratedRegex(@"^[^\n]*<<[-~]?[ \t]*[""'\\]?(?<end>[A-Za-z_]\w*)[^\n]*\n", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^[^\n]*<<[-~]?[ \t]*[""'\\]?(?<end>[A-Za-z_]\w*)[^\n]*\n",
+        RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex HereDocument();
 }
