@@ -27,9 +27,11 @@ internal static class JoinCommand
         Description = "Port for gossip, UDP and TCP. Default: any free port",
     };
 
-    private static readonly Option<MembershipPreset> Profile = new("--profile")
+    private static readonly Option<MembershipPreset?> Profile = new("--profile")
     {
-        Description = "Intervals and timeouts of the cluster: lan, wan or local. Default: lan", HelpName = "PROFILE",
+        Description = "Intervals and timeouts of the cluster: lan, wan or local. Default: lan for Serf and Consul's "
+            + "LAN pool, wan for other programs",
+        HelpName = "PROFILE",
     };
 
     private static readonly Option<string?> Label = KeyFile.LabelOption();
@@ -39,7 +41,8 @@ internal static class JoinCommand
     public static Command Create(Terminal terminal)
     {
         var command = new Command("join", "Joins a running Serf, Consul or memberlist cluster as a member and prints "
-            + "changes and events. The others list it, probe it and send it gossip, until Ctrl+C: then it leaves.")
+            + "changes and events. The others list it, probe it and send it gossip, until Ctrl+C: then it leaves. "
+            + "Exit code 2: no member answers, or the cluster refuses the join, as Nomad and Consul's WAN pool do.")
         {
             Address, Name, Port, Profile, Label, Keys,
         };
@@ -54,7 +57,7 @@ internal static class JoinCommand
             Name = given.GetRequiredValue(Name),
             Port = given.GetValue(Port),
             Label = given.GetValue(Label) ?? "",
-            Protocol = NodeSettings.OptionsOf(given.GetValue(Profile)),
+            Protocol = given.GetValue(Profile) is { } profile ? NodeSettings.OptionsOf(profile) : null,
         };
         options.Contacts.Add(given.GetRequiredValue(Address));
         options.Tags.Add("role", "gossiplab");
@@ -81,7 +84,7 @@ internal static class JoinCommand
         catch (Exception refused) when (refused is TimeoutException or InvalidOperationException)
         {
             throw new FormatException(
-                $"{options.Contacts[0]}: {member.JoinProblem ?? "no member of a cluster answers there"}", refused);
+                member.JoinProblem ?? $"{options.Contacts[0]}: no member of a cluster answers there", refused);
         }
         catch (OperationCanceledException)
         {
@@ -89,6 +92,11 @@ internal static class JoinCommand
         }
 
         await member.LeaveAsync(CancellationToken.None);
+        if (!member.HasJoined)
+        {
+            return ExitCode.Interrupted;
+        }
+
         Note(terminal, $"{member.Name} left the cluster.");
         return ExitCode.Done;
     }

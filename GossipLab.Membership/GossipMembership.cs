@@ -59,7 +59,7 @@ public sealed class GossipMembership : IAsyncDisposable
     /// </summary>
     public IReadOnlyDictionary<string, GossipMember> Members => _members;
 
-    /// <summary>Whether a contact has accepted this member; also true if there are no contacts.</summary>
+    /// <summary>Whether a contact has listed this member as alive; also true if there are no contacts.</summary>
     public bool HasJoined => _host?.HasJoined ?? false;
 
     /// <summary>
@@ -122,10 +122,11 @@ public sealed class GossipMembership : IAsyncDisposable
         _ = EndAsync(_host.Completion);
     }
 
-    /// <summary>Waits until a contact has accepted this member.</summary>
+    /// <summary>Waits until a contact lists this member as alive.</summary>
     /// <param name="cancel">Cancels the waiting.</param>
     /// <exception cref="InvalidOperationException">
-    /// Another member uses the name. This one continues to try: after it has joined, the method succeeds.
+    /// The join was refused: a contact answers but does not list this member, which stops trying. Or another member
+    /// uses the name: this one continues to try, and after it has joined, the method succeeds.
     /// </exception>
     public Task WaitForJoinAsync(CancellationToken cancel = default) => Host.WaitForJoinAsync(cancel);
 
@@ -160,7 +161,7 @@ public sealed class GossipMembership : IAsyncDisposable
     /// <param name="cancel">Cancels the waiting.</param>
     /// <exception cref="ArgumentException">The event is too large.</exception>
     /// <exception cref="InvalidOperationException">
-    /// Another member uses the name of this one, or the cluster has no events.
+    /// The join was refused, another member uses the name of this one, or the cluster has no events.
     /// </exception>
     public Task SendEventAsync(
         string name, ReadOnlyMemory<byte> payload = default, CancellationToken cancel = default) =>
@@ -173,7 +174,7 @@ public sealed class GossipMembership : IAsyncDisposable
     /// <param name="cancel">Cancels the waiting.</param>
     /// <exception cref="ArgumentException">The event is too large.</exception>
     /// <exception cref="InvalidOperationException">
-    /// Another member uses the name of this one, or the cluster has no events.
+    /// The join was refused, another member uses the name of this one, or the cluster has no events.
     /// </exception>
     public Task SendEventAsync(GossipEvent sent, CancellationToken cancel)
     {

@@ -44,10 +44,12 @@ public sealed class GossipMembershipOptions
     public string Label { get; set; } = "";
 
     /// <summary>
-    /// Intervals and timeouts of the protocol; the same as those of the other members. Default
-    /// <see cref="MembershipOptions.Lan"/>, as in Serf and Consul.
+    /// Intervals and timeouts of the protocol; the same as those of the other members. With shorter ones,
+    /// this member declares slow members dead. Default null: the defaults of the program that the contact's member list
+    /// shows. These are <see cref="MembershipOptions.Lan"/> for Serf, Consul's LAN pool and a member without contacts,
+    /// and <see cref="MembershipOptions.Wan"/> for all others. Set it if the cluster does not use its defaults.
     /// </summary>
-    public MembershipOptions Protocol { get; set; } = MembershipOptions.Lan;
+    public MembershipOptions? Protocol { get; set; }
 
     /// <summary>
     /// Returns whether the program may send messages to an address. Other members and DNS name the addresses. Default:

@@ -62,7 +62,7 @@ internal sealed class GossipOptionsValidator : IValidateOptions<GossipMembership
             yield return $"Label must have at most {MemberlistAccess.MaxLabelBytes} bytes.";
         }
 
-        foreach (var error in options.Protocol.Errors())
+        foreach (var error in options.Protocol?.Errors() ?? [])
         {
             yield return $"Protocol.{error.Name} must be {error.Allowed}, not {error.Value}.";
         }

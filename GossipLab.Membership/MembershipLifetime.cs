@@ -66,7 +66,7 @@ internal sealed partial class MembershipLifetime(GossipMembership membership, IL
     [LoggerMessage(Level = LogLevel.Information, Message = "{Name} listens for gossip on {Address}")]
     private partial void LogStart(string name, System.Net.IPEndPoint? address);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Name} cannot join the cluster yet: {Problem}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Name} has not joined the cluster: {Problem}")]
     private partial void LogJoinProblem(string name, string problem);
 
     [LoggerMessage(Level = LogLevel.Critical, Message = "{Name} is no longer a member of the cluster after an error")]

@@ -52,6 +52,16 @@ public sealed partial class SwimMembership
     /// <summary>Incarnation of the node itself; 0 before it starts.</summary>
     public Incarnation Incarnation { get; private set; }
 
+    /// <summary>
+    /// The settings. Only intervals, timeouts and multipliers may change after the start; timers that are set keep
+    /// their time.
+    /// </summary>
+    internal MembershipOptions Options
+    {
+        get => _options;
+        set => _options = value;
+    }
+
     /// <summary>The queued membership updates.</summary>
     internal RumorQueue Rumors =>
         _rumors ??= _table.Updates is { } updates ? new RumorQueue(updates) : new RumorQueue();

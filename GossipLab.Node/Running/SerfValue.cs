@@ -47,7 +47,9 @@ public sealed class SerfValue : IAsyncDisposable
             Name = settings.NameOrDefault,
             BindAddress = settings.Listens.ToString(),
             Port = 0,
-            Protocol = NodeSettings.OptionsOf(settings.Membership),
+
+            // The preset is that of the nodes. Timeouts shorter than those of the agents would declare slow ones dead.
+            Protocol = settings.Membership == MembershipPreset.Wan ? NodeSettings.OptionsOf(settings.Membership) : null,
         };
         options.Tags.Add("role", "gossiplab");
         foreach (var contact in settings.Serf)

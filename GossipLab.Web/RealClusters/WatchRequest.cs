@@ -46,8 +46,11 @@ public sealed class WatchRequest(WatchedProgram program, string address)
     /// <summary>The key of these interfaces, Serf's "rpc_auth"; empty if there is none.</summary>
     public string AgentKey { get; init; } = "";
 
-    /// <summary>The settings of the cluster, for the simulation beside it.</summary>
-    public MembershipPreset Settings { get; init; } = MembershipPreset.Lan;
+    /// <summary>
+    /// The settings of the cluster, for the simulation beside it and for a join; null for the defaults of the
+    /// recognized program.
+    /// </summary>
+    public MembershipPreset? Settings { get; init; }
 
     /// <summary>Whether the nodes of a Redis Cluster accept only TLS.</summary>
     public bool UsesTls { get; init; }

@@ -18,6 +18,18 @@ public sealed partial class MemberlistHost
     private readonly NodeId _nonMember;
     private volatile bool _hasJoined;
 
+    private enum JoinFailure
+    {
+        // Callers continue to wait.
+        Temporary,
+
+        // Callers get an error, and the node continues to try.
+        NameInUse,
+
+        // Callers get an error, and the node stops.
+        Final,
+    }
+
     /// <summary>Reason why the cluster does not accept the node at present; null if there is none.</summary>
     public string? JoinProblem { get; private set; }
 
@@ -60,33 +72,38 @@ public sealed partial class MemberlistHost
     }
 
     // If it fails, the membership repeats the request.
-    private async Task JoinAsync(NodeId contact, string address, Message request)
+    private async Task JoinAsync(NodeId contact, string address)
     {
-        if (await _transport.AskAsync(address, Question, _stop.Token).ConfigureAwait(false) is not PushPullMessage list)
+        if (await ReadListAsync(address).ConfigureAwait(false) is not { } list)
         {
-            Refuse($"{address} does not answer, has another key or label, or is this member itself.");
-            return;
-        }
-
-        if (list.Members is [var only] && only.Name == Name && AddressOf(only) == _options.Address)
-        {
-            Refuse($"{address} is this member itself.");
             return;
         }
 
         var own = list.Members.FirstOrDefault(member => member.Name == Name);
         if (own is null || await TryFreeNameAsync(address, own).ConfigureAwait(false))
         {
-            var join = await AskAsync(() =>
-            {
-                NoteProgram(list);
-                return _translator.ToStream(request, State());
-            }, _stop.Token).ConfigureAwait(false);
-            await ExchangeAsync(contact, address, join).ConfigureAwait(false);
+            await RequestAdmissionAsync(contact, address, list).ConfigureAwait(false);
         }
     }
 
-    private void Refuse(string problem, bool isNameInUse = false) => _inputs.Writer.TryWrite(() =>
+    private async Task<PushPullMessage?> ReadListAsync(string address)
+    {
+        if (await _transport.AskAsync(address, Question, _stop.Token).ConfigureAwait(false) is not PushPullMessage list)
+        {
+            Refuse($"{address} does not answer, has another key or label, or is this member itself.");
+            return null;
+        }
+
+        if (list.Members is [var only] && only.Name == Name && AddressOf(only) == _options.Address)
+        {
+            Refuse($"{address} is this member itself.");
+            return null;
+        }
+
+        return list;
+    }
+
+    private void Refuse(string problem, JoinFailure failure = JoinFailure.Temporary) => _inputs.Writer.TryWrite(() =>
     {
         if (!_swim.IsJoining)
         {
@@ -99,7 +116,13 @@ public sealed partial class MemberlistHost
             JoinRefused?.Invoke(problem);
         }
 
-        if (isNameInUse)
+        if (failure == JoinFailure.Final && !_hasJoined)
+        {
+            RunTurn((in turn) => _swim.Leave(turn));
+            _joined = _joined.Task.IsCompleted ? new TaskCompletionSource() : _joined; // The name was in use before.
+        }
+
+        if (failure != JoinFailure.Temporary)
         {
             _joined.TrySetException(new InvalidOperationException(problem));
         }
@@ -128,7 +151,7 @@ public sealed partial class MemberlistHost
         if (await _transport.AskAsync(old, new PingMessage(Name, 1, Source: null), _stop.Token).ConfigureAwait(false)
             is AckMessage)
         {
-            Refuse($"The name \"{Name}\" is in use by the member at {old}.", isNameInUse: true);
+            Refuse($"The name \"{Name}\" is in use by the member at {old}.", JoinFailure.NameInUse);
             return false;
         }
 

@@ -19,7 +19,7 @@ public sealed partial class MemberlistHost
 
     private delegate void TurnAct(in Turn<Effects> turn);
 
-    private static MembershipOptions Protocol(MemberlistHostOptions options) => options.Membership with
+    private static MembershipOptions Protocol(MembershipOptions options) => options with
     {
         MaxMembers = MemberlistCodec.MaxMembers,
 

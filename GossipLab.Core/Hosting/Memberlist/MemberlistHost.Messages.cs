@@ -28,7 +28,7 @@ public sealed partial class MemberlistHost
         }
         else if (message is { Kind: MessageKind.SyncRequest, Flag: true } && _swim.IsJoining)
         {
-            _ = ObserveAsync(JoinAsync(to, address, message));
+            _ = ObserveAsync(JoinAsync(to, address));
         }
         else
         {

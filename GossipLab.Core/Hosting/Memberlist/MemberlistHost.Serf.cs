@@ -82,15 +82,15 @@ public sealed partial class MemberlistHost
         if (!_hasSerfTick && _serf.Queue.Count > 0)
         {
             _hasSerfTick = true;
-            _timers.Add(_options.Membership.GossipInterval, Timer.Of(TimerKind.ValueTick));
+            _timers.Add(_swim.Options.GossipInterval, Timer.Of(TimerKind.ValueTick));
         }
     }
 
     private void SpreadSerf(in Turn<Effects> turn)
     {
         _hasSerfTick = false;
-        var limit = RumorQueue.LimitFor(_options.Membership.RetransmitMultiplier, _swim.Roster.Count);
-        Span<NodeId> peers = stackalloc NodeId[_options.Membership.GossipNodes];
+        var limit = RumorQueue.LimitFor(_swim.Options.RetransmitMultiplier, _swim.Roster.Count);
+        Span<NodeId> peers = stackalloc NodeId[_swim.Options.GossipNodes];
         var count = PeerPicker.Of(PeerSelection.Uniform).Pick(turn, _swim.Roster, peers);
         foreach (var peer in peers[..count])
         {

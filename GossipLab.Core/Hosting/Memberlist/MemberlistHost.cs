@@ -51,7 +51,8 @@ public sealed partial class MemberlistHost : IAsyncDisposable
         _book = new AddressBook(options.Name, options.Address, MemberlistCodec.MaxMembers, allowsAnyName: true);
         _nonMember = _book.AddContact("0.0.0.0:1"); // Replaced with each use.
         _translator = new MemberlistTranslator(_book, AddressOf);
-        _swim = new SwimMembership(AddressBook.Self, NodeAddress.Of(AddressBook.Self), Protocol(options));
+        _swim = new SwimMembership(AddressBook.Self, NodeAddress.Of(AddressBook.Self),
+            Protocol(options.Membership ?? MembershipOptions.Lan));
         _serf = new SerfMember(options.Name)
         {
             EventReceived = (sent, isOwn) => EventReceived?.Invoke(sent, isOwn),
@@ -70,7 +71,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     /// </summary>
     public IReadOnlyList<ListedMember> Members { get; private set; } = [];
 
-    /// <summary>Whether a member of the cluster has accepted the node.</summary>
+    /// <summary>Whether another member has listed the node as alive; also true if there are no contacts.</summary>
     public bool HasJoined => _hasJoined;
 
     /// <summary>
@@ -114,10 +115,11 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     public Task<MemberlistMessage?> AnswerAsync(MemberlistMessage message, CancellationToken cancel = default) =>
         AskAsync(() => Answer(message), cancel);
 
-    /// <summary>Waits until a member of the cluster has accepted the node.</summary>
+    /// <summary>Waits until another member lists the node as alive.</summary>
     /// <param name="cancel">Cancels the waiting.</param>
     /// <exception cref="InvalidOperationException">
-    /// Another member uses the name. The node continues to try: after it has joined, the method succeeds.
+    /// A contact answers but does not list the node, which stops trying. Or another member uses the name: the node
+    /// continues to try, and after it has joined, the method succeeds.
     /// </exception>
     public Task WaitForJoinAsync(CancellationToken cancel = default) => _joined.Task.WaitAsync(cancel);
 
@@ -128,7 +130,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     /// <param name="cancel">Cancels the waiting.</param>
     /// <exception cref="ArgumentException">Name and payload together are larger than the limit.</exception>
     /// <exception cref="InvalidOperationException">
-    /// Another member uses the name of this one, or the cluster has no events.
+    /// The join was refused, another member uses the name of this one, or the cluster has no events.
     /// </exception>
     public Task SendEventAsync(
         string name, ReadOnlyMemory<byte> payload, bool isCoalesced = false, CancellationToken cancel = default)
@@ -251,9 +253,10 @@ public sealed record MemberlistHostOptions
     public ReadOnlyMemory<byte> Meta { get; init; }
 
     /// <summary>
-    /// Settings of the protocol; the same as those of the other members. Default memberlist's LAN profile.
+    /// Settings of the protocol; the same as those of the other members. Default null: from the join on, the
+    /// <see cref="ClusterProgram.MemberOptions"/> of the recognized program, and before it memberlist's LAN profile.
     /// </summary>
-    public MembershipOptions Membership { get; init; } = MembershipOptions.Lan;
+    public MembershipOptions? Membership { get; init; }
 
     /// <summary>Seed of the random numbers; null for a random seed.</summary>
     public ulong? Seed { get; init; }

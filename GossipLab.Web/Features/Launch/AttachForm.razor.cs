@@ -24,7 +24,7 @@ public sealed partial class AttachForm
     private string _certificates = "";
     private string _agents = "";
     private string _agentKey = "";
-    private MembershipPreset _settings;
+    private MembershipPreset? _settings;
 
     [Parameter]
     public bool IsBusy { get; set; }

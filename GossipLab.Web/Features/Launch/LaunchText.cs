@@ -72,7 +72,8 @@ internal static class AttachText
 
     public const string AgentKey = "RPC key";
     public const string Settings = "Settings of the cluster";
-    public const string SettingsHint = "for the simulation beside it";
+    public const string SettingsHint = "for the simulation and for joining";
+    public const string ProgramDefaults = "Defaults of the recognized program";
     public const string UsesTls = "The nodes use TLS";
     public const string Certificates = "Certificates (PEM)";
     public const string CertificatesHint =

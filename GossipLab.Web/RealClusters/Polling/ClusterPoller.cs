@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using GossipLab.Core.Primitives;
+using GossipLab.Node.Settings;
 using GossipLab.Web.Clusters;
 
 namespace GossipLab.Web.RealClusters.Polling;
@@ -23,6 +24,9 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
 
     /// <summary>The program of the members; empty until one of them answered.</summary>
     public string Program { get; private set; } = "";
+
+    /// <summary>The default intervals and timeouts of the program; LAN if they are unknown.</summary>
+    public MembershipPreset Preset { get; private set; } = MembershipPreset.Lan;
 
     /// <summary>Whether the members are nodes of a Redis Cluster.</summary>
     public bool IsRedis => query is RedisQuery;
@@ -66,7 +70,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
     private async Task<string?> FindMembersAsync(string contact, CancellationToken cancel)
     {
         var answer = await query.AskAsync(contact, cancel);
-        Program = answer.Program;
+        (Program, Preset) = (answer.Program, answer.Preset);
         if (answer.Problem is null)
         {
             _listed = answer.Members;

@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Node.Settings;
 
 namespace GossipLab.Web.RealClusters.Polling;
 
@@ -25,6 +26,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
 {
     /// <summary>The program of the members, such as "Redis Cluster"; empty if there is no answer.</summary>
     public string Program { get; init; } = "";
+
+    /// <summary>The default intervals and timeouts of the program; LAN if they are unknown.</summary>
+    public MembershipPreset Preset { get; init; } = MembershipPreset.Lan;
 
     /// <summary>The Redis ids of the nodes that it suspects or calls failed.</summary>
     public IReadOnlyList<string> FailingIds { get; init; } = [];

@@ -1,7 +1,10 @@
 using System.Net;
 using System.Security.Cryptography;
+using GossipLab.Core.Hosting.Memberlist;
+using GossipLab.Core.Membership;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
+using GossipLab.Node.Settings;
 using GossipLab.Web.RealClusters.Nodes;
 
 namespace GossipLab.Web.RealClusters.Polling;
@@ -82,16 +85,14 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
             }
         }
 
+        var program = ClusterProgram.Of(list);
         return new PollAnswer(self?.Name, [.. members.OrderBy(member => member.Name.Length)
             .ThenBy(member => member.Name, StringComparer.Ordinal)])
         {
-            Program = state is not SerfState ? "memberlist"
-                : !hasBuilds ? "Serf"
-                : list.Members.Any(IsOfNomad) ? "Nomad" : "Consul",
+            Program = program.Name,
+            Preset = program.Defaults == MembershipOptions.Wan ? MembershipPreset.Wan : MembershipPreset.Lan,
         };
     }
-
-    private static bool IsOfNomad(ListedMember member) => SerfTags.Read(member.Meta).Contains(("role", "nomad"));
 
     // The order of tags differs between members, so they are sorted.
     private static string? ZoneOf(ListedMember member) => SerfTags.Read(member.Meta)

@@ -78,7 +78,7 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
             {
                 Kind = NodeKind.Watched,
                 Nodes = poller.Cluster.Count,
-                Membership = request.Settings,
+                Membership = request.Settings ?? poller.Preset,
                 Watched = new PolledSource(poller, logs)
                 {
                     Joining = poller.IsRedis ? null : () => FindMembership(request, poller.Listed, limits),
@@ -118,7 +118,7 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
                 ? "127.0.0.1" : "0.0.0.0",
             Port = 0,
             Label = request.Label,
-            Protocol = NodeSettings.OptionsOf(request.Settings),
+            Protocol = request.Settings is { } preset ? NodeSettings.OptionsOf(preset) : null,
             AllowsAddress = networks.Contains,
         };
         contacts.ForEach(options.Contacts.Add);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using GossipLab.Core.Hosting.Memberlist;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
@@ -83,23 +84,125 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
         Assert.Equal("This cluster has no events: its programs do not use Serf.", refusal.Message);
     }
 
+    [Fact]
+    public async Task A_member_that_is_answered_but_not_listed_stops_and_sends_no_packet()
+    {
+        (_cluster.Members, _cluster.Admits) = ([Contact, Member("slow", 2, MemberState.Suspect)], false);
+        _host.Start();
+        var join = _host.WaitForJoinAsync(TestContext.Current.CancellationToken);
+
+        await AdvanceUntilAsync(() => join.IsCompleted);
+        var end = _time.GetUtcNow() + TimeSpan.FromMinutes(2);
+        await AdvanceUntilAsync(() => _time.GetUtcNow() > end);
+
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => join);
+        Assert.Equal("The join was refused: cluster.example:7946 answers, but does not list \"self\" as a member. Its "
+            + "log has the reason.", refusal.Message);
+        Assert.False(_host.HasJoined);
+        Assert.Equal(("self", MemberState.Left), _host.Members.Select(one => (one.Name, one.State)).Single());
+        Assert.Empty(_cluster.Packets);
+    }
+
+    [Fact]
+    public async Task A_contact_that_lists_the_member_late_has_admitted_it()
+    {
+        (_cluster.Members, _cluster.Admits) = ([Contact], false);
+        _host.Start();
+        await AdvanceUntilAsync(() => _cluster.Lists >= 3, stepMs: 0); // The list after the request was read.
+
+        _cluster.Admits = true;
+        await AdvanceUntilAsync(() => _host.HasJoined || _host.JoinProblem is not null);
+
+        Assert.True(_host.HasJoined);
+    }
+
+    [Theory]
+    [InlineData(MemberState.Suspect)]
+    [InlineData(MemberState.Dead)]
+    [InlineData(MemberState.Left)]
+    public async Task A_restarted_member_refutes_its_old_record_to_be_listed(MemberState old)
+    {
+        _cluster.Members = [Contact, Member("self", 9, old) with { Incarnation = 7 }];
+        _host.Start();
+
+        await _host.WaitForJoinAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(8u, Assert.Single(_cluster.Announced).Incarnation);
+    }
+
+    [Theory]
+    [InlineData("nomad", "s1.global", 5)]
+    [InlineData("consul", "s1.dc1", 5)]
+    [InlineData("consul", "s1", 1)]
+    [InlineData("node", "c1.dc1", 1)]
+    [InlineData("serf", "n1", 1)]
+    [InlineData("memberlist", "ingester-1", 5)]
+    public async Task The_probe_interval_is_that_of_the_recognized_program(string role, string name, int seconds)
+    {
+        var meta = role is "serf" or "memberlist" ? [] : SerfTags.Write(("role", role), ("dc", "dc1"), ("build", "1"));
+        (_cluster.Members, _cluster.HasSerf) = ([Contact with { Name = name, Meta = meta }], role != "memberlist");
+        _cluster.Sent = ping => _host.Receive("10.0.0.1:7946", [new AckMessage(ping.SequenceNumber, default)]);
+        _host.Start();
+        await _host.WaitForJoinAsync(TestContext.Current.CancellationToken);
+
+        var end = _time.GetUtcNow() + TimeSpan.FromSeconds(100);
+        await AdvanceUntilAsync(() => _time.GetUtcNow() >= end);
+
+        // With two members, about every second tick starts a probe.
+        Assert.InRange(_cluster.Packets.OfType<PingMessage>().Count(), 45 / seconds, 101 / seconds);
+    }
+
+    // The host answers a ping in its loop, so it has handled all earlier inputs and timers by then.
+    private async Task AdvanceUntilAsync(Func<bool> isDone, int stepMs = 100)
+    {
+        while (!isDone())
+        {
+            _time.Advance(TimeSpan.FromMilliseconds(stepMs));
+            for (var round = 0; round < 2; round++)
+            {
+                await _host.AnswerAsync(new PingMessage("self", 1, null), TestContext.Current.CancellationToken);
+            }
+        }
+    }
+
     private static ListedMember Member(string name, byte host, MemberState state) =>
         new(name, new byte[] { 10, 0, 0, host }, 7946, 1, state) { Versions = new byte[] { 1, 5, 2, 2, 5, 5 } };
 
     /// <summary>A cluster whose only contact answers at once.</summary>
     private sealed class Cluster : IMemberlistTransport
     {
+        private readonly Lock _turn = new(); // Repeated joins overlap.
+
         public ListedMember[] Members { get; set; } = [];
 
         public bool IsOwnerThere { get; set; }
 
         public Func<MemberlistMessage, Task<MemberlistMessage?>>? Answer { get; set; }
 
+        /// <summary>Whether it lists who announces itself. It answers in both cases, as memberlist does.</summary>
+        public bool Admits { get; set; } = true;
+
+        public bool HasSerf { get; set; }
+
+        /// <summary>The number of member lists that it has sent.</summary>
+        public int Lists { get; private set; }
+
+        public Action<PingMessage>? Sent { get; set; }
+
         public List<ListedMember> Announced { get; } = [];
+
+        public ConcurrentQueue<MemberlistMessage> Packets { get; } = [];
 
         public void Send(string address, IReadOnlyList<MemberlistMessage> messages)
         {
-            // Packets do not matter here.
+            foreach (var message in messages)
+            {
+                Packets.Enqueue(message);
+                if (message is PingMessage ping)
+                {
+                    Sent?.Invoke(ping);
+                }
+            }
         }
 
         public Task<MemberlistMessage?> AskAsync(string address, MemberlistMessage message, CancellationToken cancel) =>
@@ -112,9 +215,17 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
                 return IsOwnerThere ? new AckMessage(ping.SequenceNumber, default) : null;
             }
 
-            var list = (PushPullMessage)message;
-            Announced.AddRange(list.Members);
-            return new PushPullMessage(IsJoin: false, Members, default);
+            lock (_turn)
+            {
+                var state = HasSerf ? SerfCodec.Write(new SerfMember("contact").State([])) : [];
+                var answer = new PushPullMessage(IsJoin: false, Members, state);
+                var list = ((PushPullMessage)message).Members;
+                Announced.AddRange(list);
+                Members = !Admits ? Members : [.. Members.Concat(list)
+                    .OrderByDescending(member => member.Incarnation).DistinctBy(member => member.Name)];
+                Lists++;
+                return answer;
+            }
         }
     }
 }
