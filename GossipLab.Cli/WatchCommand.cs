@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Net;
+using System.Net.Sockets;
 using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Node.Settings;
 using GossipLab.Web.RealClusters.Nodes;
@@ -11,9 +13,6 @@ internal static class WatchCommand
 {
     private const int MaxFileBytes = 4096;
     private const int MaxPemBytes = 100_000;
-
-    // Whoever runs the command can connect to these networks anyway.
-    private const string AllNetworks = "0.0.0.0/0,::/0";
 
     private static readonly Argument<string> Address = new("address")
     {
@@ -29,6 +28,13 @@ internal static class WatchCommand
     };
 
     private static readonly Option<bool> Json = new("--json") { Description = "Prints one JSON object per line" };
+
+    private static readonly Option<string?> Networks = new("--networks")
+    {
+        Description = "Networks in which members are asked and get the Redis password, such as 10.0.0.0/8,fd00::/8. "
+            + "Default: the network of the first address (/24, or /64 for IPv6). Entered addresses are always allowed",
+        HelpName = "LIST",
+    };
 
     private static readonly Option<string?> Label = KeyFile.LabelOption();
     private static readonly Option<string?> Keys = KeyFile.Option();
@@ -56,19 +62,20 @@ internal static class WatchCommand
             + "Redis cluster. Read-only: the cluster does not list GossipLab. Exit code 0: all members answered and "
             + "agree; 3: they do not.")
         {
-            Address, Redis, Once, Json, Label, Keys, User, PasswordFile, Tls, CertificateFile,
+            Address, Redis, Once, Json, Networks, Label, Keys, User, PasswordFile, Tls, CertificateFile,
         };
-        command.SetAction((given, interrupt) =>
+        command.SetAction(async (given, interrupt) =>
         {
-            var query = QueryOf(given);
+            var port = given.GetValue(Redis) ? RedisQuery.DefaultPort : MemberlistQuery.DefaultPort;
             var addresses = given.GetRequiredValue(Address).Split(',', StringSplitOptions.TrimEntries)
-                .Select(entry => OwnAddress.TryComplete(entry, query.DefaultPort)
+                .Select(entry => OwnAddress.TryComplete(entry, port)
                     ?? throw new FormatException($"{entry}: must be HOST or HOST:PORT")).ToArray();
+            var query = QueryOf(given, await NetworksOfAsync(given.GetValue(Networks), addresses));
             IWatchWriter writer = given.GetValue(Json)
                 ? new WatchJsonWriter(terminal.Out, TimeProvider.System)
                 : new WatchTextWriter(terminal.Out, TimeProvider.System);
-            return RunAsync(new ClusterPoller(query, TimeProvider.System), writer, addresses, given.GetValue(Once),
-                interrupt);
+            return await RunAsync(
+                new ClusterPoller(query, TimeProvider.System), writer, addresses, given.GetValue(Once), interrupt);
         });
         return command;
     }
@@ -109,9 +116,42 @@ internal static class WatchCommand
         return last.IsUnanimous ? ExitCode.Done : ExitCode.NotWhole;
     }
 
-    private static IMemberQuery QueryOf(ParseResult given)
+    // Any member can list any address, also one of this machine, and each question to Redis begins with the password.
+    private static async Task<AllowedNetworks> NetworksOfAsync(string? listed, string[] contacts)
     {
-        var connections = new GuardedConnections(new AllowedNetworks(AllNetworks));
+        if (listed is not null && new AllowedNetworks.ListAttribute() is var form && !form.IsValid(listed))
+        {
+            throw new FormatException($"--networks must be {form.ErrorMessage}, not \"{listed}\"");
+        }
+
+        var entered = await Task.WhenAll(contacts.Select(ResolveAsync));
+        var wide = listed ?? string.Join(',', entered[0].Select(AllowedNetworks.NetworkOf).Distinct());
+        var single = entered.SelectMany(addresses => addresses.Select(address => address.GetAddressBytes()))
+            .Select(bytes => new IPNetwork(new IPAddress(bytes), 8 * bytes.Length));
+        return new AllowedNetworks($"{wide},{string.Join(',', single)}")
+        {
+            IncludesLoopback = false,
+            Refusal = $"not asked, because its address is link-local or outside {wide} (--networks lists the allowed "
+                + "networks)",
+        };
+    }
+
+    private static async Task<IPAddress[]> ResolveAsync(string contact)
+    {
+        try
+        {
+            return await GuardedConnections.ResolveAsync(
+                contact[..contact.LastIndexOf(':')].Trim('[', ']'), CancellationToken.None);
+        }
+        catch (SocketException unknown)
+        {
+            throw new FormatException($"{contact}: {ReachText.Of(unknown)}", unknown);
+        }
+    }
+
+    private static IMemberQuery QueryOf(ParseResult given, AllowedNetworks networks)
+    {
+        var connections = new GuardedConnections(networks);
         if (given.GetValue(Redis))
         {
             var access = new RedisAccess(given.GetValue(User) ?? "", given.GetValue(PasswordFile) is { } passwordFile

@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json;
 using GossipLab.Cli;
 using GossipLab.Tests.TestKit;
@@ -47,7 +49,30 @@ public sealed class WatchCommandTests : IDisposable
         Assert.Equal("alive", $"{last.GetProperty("believes").GetProperty("n0").GetProperty("state")}");
     }
 
+    [Fact]
+    public async Task The_Redis_password_goes_only_to_the_allowed_networks()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only Linux has all loopback addresses by default.");
+        var (cancel, file) = (TestContext.Current.CancellationToken, Path.GetTempFileName());
+        await File.WriteAllTextAsync(file, "the password", cancel);
+        using var stranger = new TcpListener(IPAddress.Parse("127.0.9.1"), 0);
+        stranger.Start();
+        using var nodes = await RedisNodes.StartListingAsync($"{stranger.LocalEndpoint}", "the password");
+        string[] line = ["watch", nodes.AddressOf(0), "--redis", "--once", "--password-file", file];
+
+        var code = await RunAsync(line);
+        var wasAsked = stranger.Pending();
+        await RunAsync([.. line, "--networks", "127.0.9.0/24"]);
+        File.Delete(file);
+
+        Assert.False(wasAsked);
+        Assert.Equal(ExitCode.NotWhole, code);
+        Assert.Contains("outside 127.0.0.0/24 (--networks", $"{_out}", StringComparison.Ordinal);
+        Assert.True(stranger.Pending());
+    }
+
     [Theory]
+    [InlineData("--networks must be networks such as 10.0.0.0/8", "127.0.0.1", "--networks", "10.0.0.1")]
     [InlineData("a b: must be HOST or HOST:PORT", "a b")]
     [InlineData("no program listens on this port", "127.0.0.1:1")]
     [InlineData("nowhere: file not found", "127.0.0.1", "--key-file", "nowhere")]

@@ -63,6 +63,31 @@ internal sealed class RedisNodes : IDisposable
         }
     }
 
+    /// <summary>Starts one node that needs a password and lists a second node, which nobody has started.</summary>
+    /// <param name="listed">The IP address and port of the second node.</param>
+    /// <param name="password">The password.</param>
+    public static async Task<RedisNodes> StartListingAsync(string listed, string password)
+    {
+        var program = await Redis.FindOrSkipAsync();
+        var nodes = new RedisNodes();
+        var folder = Directory.CreateDirectory(Path.Combine(nodes._folder, "0")).FullName;
+        await File.WriteAllLinesAsync(Path.Combine(folder, "nodes.conf"),
+        [
+            $"{new string('a', 40)} :0@0 myself,master - 0 0 0 connected",
+            $"{new string('b', 40)} {listed}@1 master - 0 0 1 connected",
+        ], TestContext.Current.CancellationToken);
+        try
+        {
+            nodes._nodes.Add(await nodes.LaunchAsync(program, 0, ["--requirepass", password]));
+            return nodes;
+        }
+        catch
+        {
+            nodes.Dispose();
+            throw;
+        }
+    }
+
     public string AddressOf(int node) => _nodes[node].Address;
 
     /// <summary>Runs a command at a node.</summary>

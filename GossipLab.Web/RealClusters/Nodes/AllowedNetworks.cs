@@ -20,10 +20,28 @@ internal sealed class AllowedNetworks(string networks)
 
     private readonly IPNetwork[] _networks = [.. Split(networks).Select(IPNetwork.Parse)];
 
+    /// <summary>Whether the loopback is allowed even if it is not listed. Default true.</summary>
+    public bool IncludesLoopback { get; init; } = true;
+
+    /// <summary>The reason that is shown for an address outside the networks.</summary>
+    public string Refusal { get; init; } =
+        "this server may not connect to that network (--real-networks lists the allowed networks)";
+
+    /// <summary>Returns the network of an address: its first 24 bits for IPv4, its first 64 bits for IPv6.</summary>
+    /// <param name="address">The address; not an IPv4 address in IPv6 form.</param>
+    public static IPNetwork NetworkOf(IPAddress address)
+    {
+        var bytes = address.GetAddressBytes();
+        var kept = bytes.Length == 4 ? 3 : 8;
+        bytes.AsSpan(kept).Clear();
+        return new IPNetwork(new IPAddress(bytes), 8 * kept);
+    }
+
     /// <summary>Returns whether an address is in one of the networks.</summary>
     /// <param name="address">The resolved address that the server is about to connect to, not its host name.</param>
     public bool Contains(IPAddress address) =>
-        IPAddress.IsLoopback(address) || (Array.Exists(_networks, network => network.Contains(address))
+        (IncludesLoopback && IPAddress.IsLoopback(address))
+        || (Array.Exists(_networks, network => network.Contains(address))
             && !Array.Exists(Forbidden, network => network.Contains(address)));
 
     private static string[] Split(string networks) =>

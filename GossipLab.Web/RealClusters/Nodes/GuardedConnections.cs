@@ -29,6 +29,17 @@ internal sealed class GuardedConnections(AllowedNetworks networks)
             await ConnectAsync(context.DnsEndPoint, cancel).ConfigureAwait(false),
     };
 
+    /// <summary>Returns the addresses of a host, IPv4 addresses always in their short form.</summary>
+    /// <param name="host">A host name or an IP address.</param>
+    /// <param name="cancel">Cancels the lookup.</param>
+    /// <exception cref="SocketException">The name is unknown.</exception>
+    public static async Task<IPAddress[]> ResolveAsync(string host, CancellationToken cancel)
+    {
+        IPAddress[] addresses = IPAddress.TryParse(host, out var literal)
+            ? [literal] : await Dns.GetHostAddressesAsync(host, cancel).ConfigureAwait(false);
+        return [.. addresses.Select(address => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).Distinct()];
+    }
+
     /// <summary>Opens a connection.</summary>
     /// <param name="target">The host as it was entered, and the port.</param>
     /// <param name="cancel">Cancels the connection attempt.</param>
@@ -38,14 +49,10 @@ internal sealed class GuardedConnections(AllowedNetworks networks)
     /// <exception cref="SocketException">No program accepts connections at the address.</exception>
     public async Task<Stream> ConnectAsync(DnsEndPoint target, CancellationToken cancel)
     {
-        IPAddress[] addresses = IPAddress.TryParse(target.Host, out var literal)
-            ? [literal] : await Dns.GetHostAddressesAsync(target.Host, cancel).ConfigureAwait(false);
-        var allowed = addresses.Select(address => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address)
-            .Where(networks.Contains).Distinct().ToArray();
+        var allowed = Array.FindAll(await ResolveAsync(target.Host, cancel).ConfigureAwait(false), networks.Contains);
         if (allowed.Length == 0)
         {
-            throw new AddressRefusedException(
-                "this server may not connect to that network (--real-networks lists the allowed networks)");
+            throw new AddressRefusedException(networks.Refusal);
         }
 
         // A name such as localhost resolves to an IPv4 and an IPv6 address, and a server may listen on only one of

@@ -9,9 +9,6 @@ namespace GossipLab.Web.RealClusters.Polling;
 /// </summary>
 internal interface IMemberQuery
 {
-    /// <summary>The port that the program uses by default.</summary>
-    int DefaultPort { get; }
-
     /// <summary>Asks one member. Does not throw: a failure is an answer with a problem.</summary>
     /// <param name="address">The host and port of the member.</param>
     /// <param name="cancel">Cancels the question.</param>

@@ -17,9 +17,10 @@ namespace GossipLab.Web.RealClusters.Polling;
 /// <param name="access">The label and keys of the cluster. They stay in memory.</param>
 internal sealed class MemberlistQuery(GuardedConnections connections, MemberlistAccess access) : IMemberQuery
 {
-    private static readonly PushPullMessage Question = new(IsJoin: false, [], default);
+    /// <summary>The port that memberlist uses by default.</summary>
+    public const int DefaultPort = 7946;
 
-    public int DefaultPort => 7946;
+    private static readonly PushPullMessage Question = new(IsJoin: false, [], default);
 
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {

@@ -50,8 +50,9 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
         IMemberQuery query = request.Program == WatchedProgram.Redis
             ? new RedisQuery(connections, access)
             : new MemberlistQuery(connections, new MemberlistAccess { Label = request.Label, Keys = keys });
+        var port = query is RedisQuery ? RedisQuery.DefaultPort : MemberlistQuery.DefaultPort;
         var contacts = request.Address.Split(',', StringSplitOptions.TrimEntries)
-            .Select(entry => OwnAddress.TryComplete(entry, query.DefaultPort)).ToArray();
+            .Select(entry => OwnAddress.TryComplete(entry, port)).ToArray();
         if (contacts.Contains(null) || contacts.Length > limits.MaxInProcess)
         {
             return (null, $"Address: \"{request.Address}\" is not a host or host:port, such as 10.0.0.7:7946.");

@@ -13,6 +13,9 @@ namespace GossipLab.Web.RealClusters.Polling;
 /// <param name="access">The user and the encryption.</param>
 internal sealed class RedisQuery(GuardedConnections connections, RedisAccess access) : IMemberQuery
 {
+    /// <summary>The port that Redis uses by default.</summary>
+    public const int DefaultPort = 6379;
+
     private const int MaxBytes = 1 << 20;
 
     // Votes are asked for a few nodes only: each costs the server a command.
@@ -22,8 +25,6 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
     // A refused command is an entry in the security log of the node, so it is not sent again.
     private volatile bool _hasOnlyNodes;
-
-    public int DefaultPort => 6379;
 
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {

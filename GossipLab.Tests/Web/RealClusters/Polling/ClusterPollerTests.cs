@@ -21,8 +21,6 @@ public sealed class ClusterPollerTests
 
     private sealed class OneMember : IMemberQuery
     {
-        public int DefaultPort => 7946;
-
         public Task<PollAnswer> AskAsync(string address, CancellationToken cancel) =>
             Task.FromResult(new PollAnswer("n0", [new("n0", address, MemberState.Alive, 1)]));
     }
