@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Claims;
 using GossipLab.Web.Visitors;
 
@@ -13,6 +14,14 @@ internal static class TestVisitors
     /// <summary>A teacher who signed in.</summary>
     public static Visitor SignedIn(string id) => Visitor.Of(new ClaimsPrincipal(new ClaimsIdentity(
         [new Claim(Visitor.IdClaim, id), new Claim(Visitor.TeacherClaim, "test")], "test")));
+
+    /// <summary>A visitor without a cookie, who connects from an IP address.</summary>
+    public static Visitor From(string address, params Claim[] more) => Visitor.Of(new ClaimsPrincipal(
+        new ClaimsIdentity(
+        [
+            new Claim(Visitor.IdClaim, VisitorId.New().Text),
+            new Claim(Visitor.AddressClaim, VisitorId.AddressOf(IPAddress.Parse(address))), .. more,
+        ])));
 
     /// <summary>A visitor who has not signed in, on a server with sign-in.</summary>
     public static Visitor Student(string id = "student") => Visitor.Of(new ClaimsPrincipal(new ClaimsIdentity(

@@ -25,7 +25,7 @@ public sealed class LabDirectory : IAsyncDisposable
     private readonly LabLimits _limits;
     private readonly LabHost _host;
     private readonly ITimer _look;
-    private int _reserved;
+    private readonly List<VisitorId?> _reserved = []; // The owners of the labs that are being created.
 
     /// <summary>Creates a directory without labs.</summary>
     public LabDirectory(LabLimits limits, TimeProvider time, ILogger<LabDirectory> logger)
@@ -56,22 +56,23 @@ public sealed class LabDirectory : IAsyncDisposable
             throw new LabLimitException(refusal);
         }
 
+        var owner = visitor?.Id;
         lock (_opening)
         {
             MakeRoom(visitor);
-            _reserved++;
+            _reserved.Add(owner);
         }
 
         Lab? lab = null;
         try
         {
-            return lab = new Lab(NewId(), scenario, start, _host) { Owner = visitor?.Id };
+            return lab = new Lab(NewId(), scenario, start, _host) { Owner = owner };
         }
         finally
         {
             lock (_opening)
             {
-                _reserved--;
+                _reserved.RemoveAt(_reserved.FindIndex(other => other == owner && other?.Address == owner?.Address));
                 _ = lab is null ? null : _labs[lab.Id] = lab;
             }
         }
@@ -159,7 +160,17 @@ public sealed class LabDirectory : IAsyncDisposable
                 $"You have reached the limit of {own.Count} open labs. Close one of their tabs."));
         }
 
-        while (_labs.Values.Count(lab => !lab.IsShared) + _reserved >= _limits.MaxCount)
+        var near = _labs.Values.Where(lab => visitor?.Id.SharesAddressWith(lab.Owner) is true).ToList();
+        if (near.Count + _reserved.Count(owner => visitor?.Id.SharesAddressWith(owner) is true)
+            >= _limits.MaxPerAddress)
+        {
+            var oldest = near.MaxBy(lab => lab.Unwatched);
+            Close(oldest is { IsParked: true } ? oldest : throw new LabLimitException(
+                $"Visitors with your IP address have reached the limit of {_limits.MaxPerAddress} open labs. Close "
+                + "unused tabs, and try again in a minute."));
+        }
+
+        while (_labs.Values.Count(lab => !lab.IsShared) + _reserved.Count >= _limits.MaxCount)
         {
             var oldest = _labs.Values.Where(lab => !lab.IsShared).MaxBy(lab => lab.Unwatched);
             Close(oldest is { IsParked: true } ? oldest : throw new LabLimitException(

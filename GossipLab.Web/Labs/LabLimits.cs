@@ -11,6 +11,7 @@ public sealed record LabLimits
     public static LabLimits Public => new()
     {
         MaxPerVisitor = 4,
+        MaxPerAddress = 120,
         MaxNodes = 2_000,
         MaxNodesWithTables = 500,
         EvictAfter = TimeSpan.FromMinutes(5),
@@ -23,6 +24,13 @@ public sealed record LabLimits
     /// <summary>Maximum number of labs of one visitor who is not a teacher. Default 20.</summary>
     [Range(1, 10_000)]
     public int MaxPerVisitor { get; init; } = 20;
+
+    /// <summary>
+    /// Maximum number of labs of all visitors with the same IP address, except teachers. It still holds when a visitor
+    /// drops the cookie, and must be enough for a class behind one router. Default 150.
+    /// </summary>
+    [Range(1, 10_000)]
+    public int MaxPerAddress { get; init; } = 150;
 
     /// <summary>Maximum number of viewers of one lab. Default 1,000.</summary>
     [Range(1, 10_000)]

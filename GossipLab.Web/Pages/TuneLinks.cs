@@ -5,6 +5,7 @@ using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Tuning;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
 
 namespace GossipLab.Web.Pages;
 
@@ -15,9 +16,9 @@ internal static class TuneLinks
     private static readonly TimeSpan Before = TimeSpan.FromSeconds(2);
 
     /// <summary>Redirects to the lab with a run, shortly before its crash or its first false death.</summary>
-    public static IResult Open(
-        string id, int candidate, int run, TuningService service, LabDirectory labs)
+    public static IResult Open([AsParameters] RunRoute route, TuningService service, LabDirectory labs, Visitor visitor)
     {
+        var (id, candidate, run) = route;
         if (service.Find(id) is not { } search || candidate < 0 || run < 0 || run >= search.Plan.Runs
             || search.Runner.Read(ledger => candidate < ledger.Candidates.Count) is false)
         {
@@ -37,7 +38,7 @@ internal static class TuneLinks
         try
         {
             // The scenario is too long for a link, so the lab is opened here and addressed by its identifier.
-            var lab = labs.Open(scenario, new LabStart { PauseAt = Instant.Zero + standAt });
+            var lab = labs.Open(scenario, new LabStart { PauseAt = Instant.Zero + standAt }, visitor);
             return Results.Redirect(string.Create(CultureInfo.InvariantCulture, $"{PageRoutes.Lab}?lab={lab.Id}"));
         }
         catch (LabLimitException limit)
@@ -50,4 +51,10 @@ internal static class TuneLinks
     public static IResult GetTable(string id, TuningService service) => service.Find(id) is { } search
         ? Results.File(Encoding.UTF8.GetBytes(search.Runner.Read(TuningText.Csv)), "text/csv", $"tune-{id}.csv")
         : Results.NotFound();
+
+    /// <summary>The parts of the address of a run.</summary>
+    /// <param name="Id">The id of the search.</param>
+    /// <param name="Candidate">The index of the candidate.</param>
+    /// <param name="Run">The index of the candidate's run.</param>
+    internal sealed record RunRoute(string Id, int Candidate, int Run);
 }

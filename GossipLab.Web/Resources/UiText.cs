@@ -69,6 +69,9 @@ internal static class UiText
         public static string TooManyOfVisitor(int count) => string.Create(CultureInfo.InvariantCulture,
             $"You have {count:N0} unfinished sweeps and searches. Cancel one, or wait until one has finished.");
 
+        public static string TooManyOfAddress(int count) => string.Create(CultureInfo.InvariantCulture,
+            $"Visitors with your IP address have {count:N0} unfinished sweeps and searches. Try again later.");
+
         public static string TooManyOfServer(int count) => string.Create(CultureInfo.InvariantCulture,
             $"This server has {count:N0} unfinished sweeps and searches, its maximum. Try again in a few minutes.");
 

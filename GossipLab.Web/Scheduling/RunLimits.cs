@@ -6,7 +6,7 @@ namespace GossipLab.Web.Scheduling;
 public sealed record RunLimits
 {
     /// <summary>Limits for a public server.</summary>
-    public static RunLimits Public => new() { MaxJobs = 300, MaxJobsPerVisitor = 3 };
+    public static RunLimits Public => new() { MaxJobs = 300, MaxJobsPerVisitor = 3, MaxJobsPerAddress = 90 };
 
     /// <summary>
     /// Maximum number of runs that are measured at the same time; 0 for one per processor. Default 0.
@@ -21,6 +21,13 @@ public sealed record RunLimits
     /// <summary>Maximum number of unfinished jobs of one visitor. Default 8.</summary>
     [Range(1, 1_000)]
     public int MaxJobsPerVisitor { get; init; } = 8;
+
+    /// <summary>
+    /// Maximum number of unfinished jobs of all visitors with the same IP address, except teachers. It still holds when
+    /// a visitor drops the cookie, and must be enough for a class behind one router. Default 60.
+    /// </summary>
+    [Range(1, 1_000)]
+    public int MaxJobsPerAddress { get; init; } = 60;
 
     /// <summary>Time for which a job continues after its last page was closed. Default 1 min.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "1.00:00:00")]

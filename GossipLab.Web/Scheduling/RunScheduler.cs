@@ -70,7 +70,9 @@ public sealed partial class RunScheduler : IDisposable
                 return before;
             }
 
+            var near = _sweeps.Jobs.Count(job => owner.SharesAddressWith(job.Owner) && !job.IsStopping);
             refusal = own.Count >= _limits.MaxJobsPerVisitor ? UiText.Jobs.TooManyOfVisitor(own.Count)
+                : near >= _limits.MaxJobsPerAddress ? UiText.Jobs.TooManyOfAddress(near)
                 : _sweeps.Jobs.Count >= _limits.MaxJobs ? UiText.Jobs.TooManyOfServer(_sweeps.Jobs.Count) : null;
             return refusal is null ? Add(owner, source, isAnswer: false) : null;
         }

@@ -35,8 +35,8 @@ public sealed record ServerOptions
     public int MaxConnections { get; init; } = 2_000;
 
     /// <summary>
-    /// Folder for the keys that sign cookies, so that visitors and teachers are recognized after a container was
-    /// restarted. Default: the folder that ASP.NET Core selects for the user.
+    /// Folder for the keys that sign cookies and for the list of sign-ins, so that visitors and teachers are recognized
+    /// after a container was restarted. Default: the folder that ASP.NET Core selects for the user.
     /// </summary>
     public string KeyFolder { get; init; } = "";
 

@@ -2,6 +2,7 @@ using System.Net;
 using GossipLab.Web.RealClusters.Joining;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.DataProtection;
+using Microsoft.AspNetCore.DataProtection.Repositories;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace GossipLab.Web.Server;
@@ -24,10 +25,13 @@ internal static partial class ServerServices
         services.AddSignIn(options.Teacher);
         services.AddHostedService<AbandonedMembers>();
         var protection = services.AddDataProtection().SetApplicationName("GossipLab");
-        if (options.KeyFolder.Length > 0)
+        var keys = options.KeyFolder.Length > 0 ? new DirectoryInfo(options.KeyFolder) : null;
+        if (keys is not null)
         {
-            protection.PersistKeysToFileSystem(new DirectoryInfo(options.KeyFolder));
+            protection.PersistKeysToFileSystem(keys);
         }
+
+        services.AddSingleton(_ => new SignIns(keys ?? FileSystemXmlRepository.DefaultKeyStorageDirectory));
     }
 
     /// <summary>

@@ -30,7 +30,7 @@ internal static class SignInServices
         var authentication = services.AddAuthentication(Scheme).AddCookie(cookie =>
         {
             cookie.Cookie.Name = BrowserKeys.SignIn;
-            cookie.ExpireTimeSpan = SignOuts.CookieLifetime;
+            cookie.ExpireTimeSpan = SignIns.CookieLifetime;
             cookie.SlidingExpiration = false;
             cookie.LoginPath = PageRoutes.SignIn;
             cookie.Events.OnValidatePrincipal = ValidateAsync;
@@ -59,7 +59,7 @@ internal static class SignInServices
         return context.SignInAsync(Scheme, new ClaimsPrincipal(new ClaimsIdentity(
             [
                 new Claim(Visitor.TeacherClaim, "password"), new Claim(PasswordClaim, password.Version),
-                SignOuts.NewSignIn(),
+                context.RequestServices.GetRequiredService<SignIns>().Begin(),
             ],
             Scheme)));
     }
@@ -67,7 +67,7 @@ internal static class SignInServices
     /// <summary>Signs a visitor out, also on other open pages of the same browser.</summary>
     public static Task SignOutAsync(HttpContext context)
     {
-        context.RequestServices.GetRequiredService<SignOuts>().Add(context.User);
+        context.RequestServices.GetRequiredService<SignIns>().End(context.User);
         return context.SignOutAsync(Scheme);
     }
 
@@ -76,7 +76,7 @@ internal static class SignInServices
     {
         var services = context.HttpContext.RequestServices;
         var version = context.Principal?.FindFirstValue(PasswordClaim);
-        if (services.GetRequiredService<SignOuts>().Contains(context.Principal)
+        if (services.GetRequiredService<SignIns>().HasEnded(context.Principal)
             || (version is not null && version != services.GetRequiredService<TeacherPassword>().Version))
         {
             context.RejectPrincipal();
@@ -128,7 +128,7 @@ internal static class SignInServices
         context.Principal = new ClaimsPrincipal(new ClaimsIdentity(
             [
                 new Claim(Visitor.TeacherClaim, "account"), new Claim(Visitor.IdClaim, $"account:{subject}"),
-                SignOuts.NewSignIn(),
+                context.HttpContext.RequestServices.GetRequiredService<SignIns>().Begin(),
             ],
             Scheme));
         return Task.CompletedTask;

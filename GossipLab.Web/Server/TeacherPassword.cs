@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Threading.RateLimiting;
+using GossipLab.Web.Visitors;
 
 namespace GossipLab.Web.Server;
 
@@ -25,7 +26,7 @@ internal sealed class TeacherPassword(string? password) : IDisposable
     private const int MaxAttempts = 10;
     private const int Rounds = 100_000;
 
-    private readonly PartitionedRateLimiter<IPAddress> _attempts = PartitionedRateLimiter.Create<IPAddress, IPAddress>(
+    private readonly PartitionedRateLimiter<string> _attempts = PartitionedRateLimiter.Create<string, string>(
         static address => RateLimitPartition.GetFixedWindowLimiter(address, static _ => new()
         {
             PermitLimit = MaxAttempts,
@@ -41,7 +42,7 @@ internal sealed class TeacherPassword(string? password) : IDisposable
     /// <param name="from">The address of the visitor.</param>
     public PasswordAnswer Check(string? attempt, IPAddress? from)
     {
-        using var permit = _attempts.AttemptAcquire(from ?? IPAddress.None);
+        using var permit = _attempts.AttemptAcquire(VisitorId.AddressOf(from));
         return !permit.IsAcquired ? PasswordAnswer.TooMany
             : password is not null && CryptographicOperations.FixedTimeEquals(Hash(password), Hash(attempt ?? ""))
                 ? PasswordAnswer.Right : PasswordAnswer.Wrong;

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Claims;
 using System.Security.Cryptography;
 
@@ -15,8 +16,13 @@ public sealed class Visitor
     /// <summary>The claim that marks a teacher.</summary>
     public const string TeacherClaim = "gossiplab:teacher";
 
+    /// <summary>The claim that contains <see cref="VisitorId.Address"/>.</summary>
+    public const string AddressClaim = "gossiplab:address";
+
+    private VisitorId _id = VisitorId.New();
+
     /// <summary>Identifies the visitor; the same for all pages and hubs of one browser.</summary>
-    public VisitorId Id { get; private set; } = VisitorId.New();
+    public VisitorId Id => IsTeacher ? _id with { Address = null } : _id;
 
     /// <summary>
     /// Whether the visitor has all permissions: use real nodes, and exceed the limits per visitor. True for everyone on
@@ -67,7 +73,7 @@ public sealed class Visitor
     {
         if (user?.FindFirst(IdClaim) is { } claim)
         {
-            Id = new VisitorId(claim.Value);
+            _id = new VisitorId(claim.Value) { Address = user.FindFirstValue(AddressClaim) };
         }
 
         IsSignedIn = user?.Identities.Any(identity => identity.IsAuthenticated) ?? false;
@@ -87,6 +93,34 @@ public sealed class Visitor
 public readonly record struct VisitorId(string Text)
 {
     private const int Bytes = 16;
+
+    /// <summary>
+    /// The address of the visitor's connection, for the limits that still hold when a visitor drops the cookie. Null if
+    /// no such limit applies, as for teachers. It is not part of the identity: a visitor can change networks.
+    /// </summary>
+    public string? Address { get; init; }
+
+    /// <summary>
+    /// Returns the address under which limits count a connection. A machine with IPv6 can choose the last 64 bits of
+    /// its address, so they are left out.
+    /// </summary>
+    /// <param name="remote">The address of the other end; null if it has none, as with a Unix socket.</param>
+    public static string AddressOf(IPAddress? remote) => remote?.GetAddressBytes() switch
+    {
+        null => "unknown",
+        { Length: 4 } => $"{remote}",
+        _ when remote.IsIPv4MappedToIPv6 => $"{remote.MapToIPv4()}",
+        var bytes => $"{new IPAddress([.. bytes[..8], .. new byte[8]])}/64",
+    };
+
+    /// <summary>Returns whether this visitor and another one count toward the limits of the same address.</summary>
+    public bool SharesAddressWith(VisitorId? other) => Address is not null && Address == other?.Address;
+
+    /// <inheritdoc/>
+    public bool Equals(VisitorId other) => Text == other.Text;
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => Text?.GetHashCode(StringComparison.Ordinal) ?? 0;
 
     /// <summary>Returns a new identifier for a browser.</summary>
     public static VisitorId New() => new(Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(Bytes)));

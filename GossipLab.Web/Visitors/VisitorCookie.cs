@@ -22,6 +22,7 @@ internal sealed class VisitorCookie(IDataProtectionProvider protection, bool eve
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var claims = new ClaimsIdentity();
+        claims.AddClaim(new Claim(Visitor.AddressClaim, VisitorId.AddressOf(context.Connection.RemoteIpAddress)));
         if (!context.User.HasClaim(claim => claim.Type == Visitor.IdClaim))
         {
             claims.AddClaim(new Claim(Visitor.IdClaim, (Read(context.Request) ?? Issue(context)).Text));

@@ -14,7 +14,6 @@ internal static class VisitorServices
     public static void AddVisitors(this IServiceCollection services, bool everybodyIsTeacher)
     {
         services.AddScoped<Visitor>();
-        services.AddSingleton(_ => new SignOuts(TimeProvider.System));
         services.AddScoped<CircuitHandler, VisitorCircuit>();
         services.AddSingleton(provider =>
             new VisitorCookie(provider.GetRequiredService<IDataProtectionProvider>(), everybodyIsTeacher));
@@ -29,7 +28,7 @@ internal static class VisitorServices
 /// Sets the <see cref="Visitor"/> of a circuit before its first component is created, and updates it when the browser
 /// connects or disconnects, or when the visitor signs out on another page.
 /// </summary>
-internal sealed class VisitorCircuit(Visitor visitor, AuthenticationStateProvider state, SignOuts signOuts)
+internal sealed class VisitorCircuit(Visitor visitor, AuthenticationStateProvider state, SignIns signIns)
     : CircuitHandler
 {
     private string? _signIn;
@@ -37,10 +36,10 @@ internal sealed class VisitorCircuit(Visitor visitor, AuthenticationStateProvide
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
         var user = (await state.GetAuthenticationStateAsync()).User;
-        _signIn = user.FindFirstValue(SignOuts.SignInClaim);
+        _signIn = user.FindFirstValue(SignIns.SignInClaim);
         visitor.SetUser(user);
-        signOuts.Ended += OnEnded;
-        if (signOuts.Contains(user))
+        signIns.Ended += OnEnded;
+        if (signIns.HasEnded(user))
         {
             visitor.SignOut();
         }
@@ -48,7 +47,7 @@ internal sealed class VisitorCircuit(Visitor visitor, AuthenticationStateProvide
 
     public override Task OnCircuitClosedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
-        signOuts.Ended -= OnEnded;
+        signIns.Ended -= OnEnded;
         return Task.CompletedTask;
     }
 

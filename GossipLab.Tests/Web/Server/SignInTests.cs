@@ -1,6 +1,8 @@
 using System.Net;
+using System.Security.Claims;
 using System.Text.RegularExpressions;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Hosting;
 
 namespace GossipLab.Tests.Web.Server;
@@ -63,6 +65,40 @@ public sealed partial class SignInTests : IDisposable
         _connections.CookieContainer.Add(server.Address, copy);
 
         Assert.False(await HasRealNodesAsync(server));
+    }
+
+    [Fact]
+    public async Task A_copied_cookie_is_still_refused_after_a_restart()
+    {
+        await using (var server = WithPassword())
+        {
+            await PostAsync(server, "sign-in", Password);
+        }
+
+        await using (var second = WithPassword())
+        {
+            Assert.True(await HasRealNodesAsync(second));
+            var copy = _connections.CookieContainer.GetCookies(second.Address)
+                .Select(cookie => new Cookie(cookie.Name, cookie.Value, "/")).ToList();
+            await PostAsync(second, "sign-out");
+            copy.ForEach(cookie => _connections.CookieContainer.Add(second.Address, cookie));
+        }
+
+        await using var third = WithPassword();
+        Assert.False(await HasRealNodesAsync(third));
+    }
+
+    [Fact]
+    public void A_sign_in_above_the_limit_ends_the_oldest_one()
+    {
+        var keys = Directory.CreateTempSubdirectory();
+        var signIns = new SignIns(keys, maxCount: 1);
+
+        ClaimsPrincipal[] users =
+            [new(new ClaimsIdentity([signIns.Begin()])), new(new ClaimsIdentity([signIns.Begin()]))];
+
+        Assert.Equal([true, false], users.Select(signIns.HasEnded));
+        keys.Delete(recursive: true);
     }
 
     [Fact]
