@@ -198,16 +198,23 @@ internal static class BenchmarkCommands
     {
         var kills = CommandOptions.WholeNumber(
             "--kills", "Number of processes to kill. Default: compares 1 to 4 processes instead", 1, 10_000);
+        var freezes = CommandOptions.WholeNumber(
+            "--freezes", "Number of processes to freeze with SIGSTOP for 2 to 25 s", 1, 10_000);
+        var losses = CommandOptions.WholeNumber(
+            "--losses", "Number of workers to kill and to freeze, to measure how soon the others notice it", 1, 1_000);
         var cancels = CommandOptions.WholeNumber(
             "--cancels", "Number of sweeps to cancel, to measure how soon another process is idle", 1, 1_000);
         var seed = CommandOptions.WholeNumber(
-            "--seed", "Random seed of the kills and cancels. Default: random", 0, int.MaxValue);
+            "--seed", "Random seed of the kills, freezes and cancels. Default: random", 0, int.MaxValue);
         var address = new Option<string?>("--farm")
         {
             Description = "Redis server on this machine, for example redis:localhost:6379. Default: none",
         };
         var command = new Command("workers", "Compares sweeps that several processes share with those of one process. "
-            + "Exits with code 1 if a result differs.") { kills, cancels, seed, address };
+            + "Exits with code 1 if a result differs, or a loss is noticed late.")
+        {
+            kills, freezes, losses, cancels, seed, address,
+        };
         command.SetAction(async (given, _) =>
         {
             var chosen = given.GetValue(seed) ?? Random.Shared.Next();
@@ -217,9 +224,11 @@ internal static class BenchmarkCommands
                 return 0;
             }
 
-            return await (given.GetValue(kills) is { } count
-                ? WorkerBenchmark.KillAsync(count, chosen, given.GetValue(address), Console.Out)
-                : WorkerBenchmark.CompareAsync(given.GetValue(address), Console.Out)) ? 0 : 1;
+            var (farm, to) = (given.GetValue(address), Console.Out);
+            return await (given.GetValue(losses) is { } lost ? LossBenchmark.RunAsync(lost, farm, to)
+                : (given.GetValue(kills) ?? given.GetValue(freezes)) is { } count
+                    ? WorkerBenchmark.KillAsync(count, isFreeze: given.GetValue(kills) is null, chosen, farm, to)
+                : WorkerBenchmark.CompareAsync(farm, to)) ? 0 : 1;
         });
         return command;
     }

@@ -162,6 +162,12 @@ internal sealed class ClusterSession(WorkerClusterOptions options, int cores, Ac
                 {
                     await JoinAgainAsync(left);
                 }
+                else if (row.Members[0].Item1.Status == SiloStatus.Dead && !left.IsCancellationRequested)
+                {
+                    // Nobody tells a process that was frozen. Orleans reads the list only once a minute.
+                    ReportOnce("The other machines took this one for lost; joining again.");
+                    await left.CancelAsync();
+                }
             }
             catch (RedisClusteringException)
             {

@@ -14,9 +14,11 @@ internal static class WorkerSilo
 {
     private const string ServiceName = "gossiplab";
 
-    // Together they decide that a lost machine is noticed after about 10 s, also when most are lost at once.
+    // Three missed probes are a vote, so a killed or frozen machine is noticed after about 10 s.
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(3);
-    private static readonly TimeSpan AliveInterval = TimeSpan.FromSeconds(5);
+
+    // If most machines are lost at once, their votes are needed until they have missed three of these intervals.
+    private static readonly TimeSpan AliveInterval = TimeSpan.FromSeconds(3);
 
     private static readonly TimeSpan MaxJoinTime = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan MaxConnectTime = TimeSpan.FromSeconds(5);
@@ -42,9 +44,7 @@ internal static class WorkerSilo
                 cluster => (cluster.ClusterId, cluster.ServiceId) = (name, ServiceName));
             silo.Configure<EndpointOptions>(end => (end.AdvertisedIPAddress, end.SiloPort, end.GatewayPort,
                 end.SiloListeningEndpoint) = (own.Address, own.Port, 0, own));
-            silo.Configure<ClusterMembershipOptions>(members => (members.ProbeTimeout,
-                members.IAmAliveTablePublishTimeout, members.MaxJoinAttemptTime) =
-                (ProbeTimeout, AliveInterval, MaxJoinTime));
+            silo.Configure<ClusterMembershipOptions>(SetTimes);
             UseList(silo, options);
             if (options.Secret is { } secret)
             {
@@ -52,6 +52,14 @@ internal static class WorkerSilo
             }
         });
         return builder.Build();
+    }
+
+    // A frozen machine keeps its connections open. Orleans casts no vote against it until they have been silent for
+    // three times MaxProbeTimeout, which is four times ProbeTimeout by default.
+    private static void SetTimes(ClusterMembershipOptions members)
+    {
+        (members.ProbeTimeout, members.MaxProbeTimeout) = (ProbeTimeout, ProbeTimeout);
+        (members.IAmAliveTablePublishTimeout, members.MaxJoinAttemptTime) = (AliveInterval, MaxJoinTime);
     }
 
     private static void UseList(ISiloBuilder silo, WorkerClusterOptions options)

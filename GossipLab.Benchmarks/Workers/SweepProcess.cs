@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using GossipLab.Cli;
+using GossipLab.Web.RealClusters.Nodes;
 
 namespace GossipLab.Benchmarks.Workers;
 
@@ -69,10 +70,28 @@ internal sealed class SweepProcess : IDisposable
         return isRunning;
     }
 
+    /// <summary>Sends SIGKILL and does not wait for the end.</summary>
+    public void Kill() => _process.Kill();
+
+    /// <summary>Stops the process with SIGSTOP. Its connections stay open, as those of a machine that hangs.</summary>
+    public void Freeze() => Send(Signals.Stop);
+
+    /// <summary>Lets a frozen process continue.</summary>
+    public void Resume() => Send(Signals.Continue);
+
     public void Dispose()
     {
         _process.Kill();
         _process.Dispose();
+    }
+
+    // The id of a process that has ended can belong to another one.
+    private void Send(Action<int> signal)
+    {
+        if (!_process.HasExited)
+        {
+            signal(_process.Id);
+        }
     }
 
     private bool IsMeasuring()

@@ -5,7 +5,7 @@ using GossipLab.Core.Experiments;
 
 namespace GossipLab.Benchmarks.Workers;
 
-/// <summary>Checks that processes which share a sweep give the results of one, also if some are killed.</summary>
+/// <summary>Checks that processes which share a sweep give the results of one, also if some are lost.</summary>
 internal static partial class WorkerBenchmark
 {
     private const int MaxProcesses = 4;
@@ -27,13 +27,14 @@ internal static partial class WorkerBenchmark
             & await CompareAsync("SWIM, 1,000 nodes", SharedSweep.Swim(900), address, to);
     }
 
-    /// <summary>Kills a random process of a sweep again and again, and restarts it.</summary>
-    /// <param name="kills">Number of kills.</param>
+    /// <summary>Kills a random process of a sweep again and again and restarts it, or freezes it for a while.</summary>
+    /// <param name="kills">Number of kills or freezes.</param>
+    /// <param name="isFreeze">Whether the process is frozen for 2 to 25 s instead of killed.</param>
     /// <param name="seed">Random seed for the victims and the times.</param>
     /// <param name="address">The server that lists the processes; null to use this machine without one.</param>
     /// <param name="to">Receives the progress and the result.</param>
     /// <returns>Whether no run was lost and none counted twice.</returns>
-    public static async Task<bool> KillAsync(int kills, int seed, string? address, TextWriter to)
+    public static async Task<bool> KillAsync(int kills, bool isFreeze, int seed, string? address, TextWriter to)
     {
         var random = new Random(seed);
         using var sweep = new SharedSweep(SharedSweep.Push(2_000), address);
@@ -42,17 +43,19 @@ internal static partial class WorkerBenchmark
             await alone.EndAsync();
         }
 
-        var (killed, begun) = (new int[2], 0);
+        var (killed, begun, fault) = (new int[2], 0, isFreeze ? "frozen" : "killed");
         var isSame = true;
         while (killed.Sum() < kills)
         {
             var kept = $"kept{begun++}";
-            await KillDuringAsync(sweep, kept, kills, killed, random);
+            await (isFreeze
+                ? FreezeDuringAsync(sweep, kept, kills, killed, random)
+                : KillDuringAsync(sweep, kept, kills, killed, random));
             var (runs, expected) = (sweep.RunsIn(kept), sweep.RunsIn("alone"));
             var isEqual = sweep.ResultsOf(kept) == sweep.ResultsOf("alone") && runs == expected;
             isSame &= isEqual;
             await to.WriteLineAsync(string.Create(CultureInfo.InvariantCulture,
-                $"sweep {begun}: {killed[0]} workers and {killed[1]} coordinators killed so far, {runs:N0} of {
+                $"sweep {begun}: {killed[0]} workers and {killed[1]} coordinators {fault} so far, {runs:N0} of {
                     expected:N0} runs stored, {(isEqual ? "same" : "OTHER")} results"));
         }
 
@@ -88,6 +91,27 @@ internal static partial class WorkerBenchmark
         }
     }
 #pragma warning restore CA2000
+
+    // Some freezes end before the others notice them, and some after they have declared the process dead.
+    private static async Task FreezeDuringAsync(
+        SharedSweep sweep, string kept, int freezes, int[] frozen, Random random)
+    {
+        using var coordinator = sweep.Start(kept);
+        using var first = sweep.Help();
+        using var second = sweep.Help();
+        var end = coordinator.EndAsync();
+        while (await Task.WhenAny(end, Task.Delay(random.Next(2_000, 12_000))) != end && frozen.Sum() < freezes)
+        {
+            var victim = new[] { first, second, coordinator }[random.Next(3)];
+            frozen[victim == coordinator ? 1 : 0]++;
+            victim.Freeze();
+            await Task.WhenAny(end, Task.Delay(random.Next(2_000, 25_000)));
+            victim.Resume();
+        }
+
+        await end;
+        await Task.WhenAll(first.KillAsync(), second.KillAsync());
+    }
 
     private static async Task<bool> CompareAsync(string name, SweepPlan plan, string? address, TextWriter to)
     {

@@ -1,9 +1,11 @@
 using System.Diagnostics;
+using System.Threading.Channels;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Cli;
 using GossipLab.Core.Experiments;
 using GossipLab.Tests.Core.Experiments;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.RealClusters.Nodes;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Sweeps;
 using GossipLab.Web.Visitors;
@@ -54,6 +56,33 @@ public sealed class WorkCommandTests : IDisposable
             new("redis-cli", ["-p", port, "FLUSHALL"]), Patience, TestContext.Current.CancellationToken);
 
         await worker.UntilAsync("has lost the list of machines; joining again. Start Redis with --appendonly yes");
+    }
+
+    [Fact]
+    public async Task A_frozen_worker_is_lost_and_joins_again_when_it_continues()
+    {
+        var (address, cancel) = ($"localhost:{ChildNode.FreePort()}", TestContext.Current.CancellationToken);
+        var changes = Channel.CreateUnbounded<string>();
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        end.CancelAfter(Patience);
+        var options = WorkerClusterOptions.Read(address, null, null, out _)!; // Valid.
+        var use = WorkerCluster.UseAsync(options, (_, lost) =>
+        {
+            changes.Writer.TryWrite("joined");
+            lost.Register(() => changes.Writer.TryWrite("lost"));
+            return Task.CompletedTask;
+        }, static _ => { }, end.Token);
+        async Task<string> NextAsync() => await changes.Reader.ReadAsync(end.Token);
+        using var frozen = await LoggedProcess.StartCommandAsync(["work", "--farm", address], "Joined the cluster");
+        Assert.Equal("joined", await NextAsync());
+
+        Signals.Stop(frozen.Id);
+        Assert.Equal("lost", await NextAsync());
+        Signals.Continue(frozen.Id);
+
+        Assert.Equal("joined", await NextAsync());
+        await end.CancelAsync();
+        await use;
     }
 
     [Theory]

@@ -1,5 +1,9 @@
+using System.Net;
 using GossipLab.Core.Experiments;
 using GossipLab.Workers;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace GossipLab.Tests.Workers;
 
@@ -24,6 +28,18 @@ public sealed class WorkerTests
             Answer(older).Refusal, StringComparison.Ordinal);
         Assert.Contains("NewerField", Answer(unknown).Refusal, StringComparison.Ordinal);
         Assert.Null(Answer(unknown).Failure);
+    }
+
+    [Fact]
+    public void The_open_connections_of_a_frozen_machine_delay_its_detection_by_at_most_10_s()
+    {
+        var options = WorkerClusterOptions.Read("localhost:11111", null, null, out _)!; // Valid.
+        var capacity = new WorkerCapacity(1);
+        using var silo = WorkerSilo.Create(options, new IPEndPoint(IPAddress.Loopback, 11111), capacity, _ => { });
+
+        var members = silo.Services.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value;
+
+        Assert.InRange((members.MaxProbeTimeout * members.NumMissedProbesLimit).TotalSeconds, 1, 10);
     }
 
     private static RunRequest RequestOf(string version, string definition) => new(version, definition, [0], [0]);
