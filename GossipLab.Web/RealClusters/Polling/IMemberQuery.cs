@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Node.Settings;
 
 namespace GossipLab.Web.RealClusters.Polling;
 
@@ -8,9 +9,6 @@ namespace GossipLab.Web.RealClusters.Polling;
 /// </summary>
 internal interface IMemberQuery
 {
-    /// <summary>The port that the program uses by default.</summary>
-    int DefaultPort { get; }
-
     /// <summary>Asks one member. Does not throw: a failure is an answer with a problem.</summary>
     /// <param name="address">The host and port of the member.</param>
     /// <param name="cancel">Cancels the question.</param>
@@ -25,6 +23,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
 {
     /// <summary>The program of the members, such as "Redis Cluster"; empty if there is no answer.</summary>
     public string Program { get; init; } = "";
+
+    /// <summary>The default intervals and timeouts of the program; LAN if they are unknown.</summary>
+    public MembershipPreset Preset { get; init; } = MembershipPreset.Lan;
 
     /// <summary>The Redis ids of the nodes that it suspects or calls failed.</summary>
     public IReadOnlyList<string> FailingIds { get; init; } = [];
