@@ -26,8 +26,9 @@ public sealed partial class MemberlistHost
         {
             _transport.Send(address, _translator.ToPacket(message));
         }
-        else if (message is { Kind: MessageKind.SyncRequest, Flag: true } && _swim.IsJoining)
+        else if (message is { Kind: MessageKind.SyncRequest, Flag: true })
         {
+            // Also for later joins and reconnects: another program can have the address by then.
             _ = ObserveAsync(JoinAsync(to, address));
         }
         else

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using GossipLab.Core.Hosting.Memberlist;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
+using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Core.Hosting.Memberlist;
@@ -117,6 +118,24 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_reconnect_takes_over_members_only_from_a_cluster_that_lists_the_member(bool admits)
+    {
+        _cluster.Members = [Contact];
+        _host.Start();
+        await _host.WaitForJoinAsync(TestContext.Current.CancellationToken);
+        await AdvanceUntilAsync(() => _host.Members.Any(member => member.State == MemberState.Dead), stepMs: 500);
+
+        (_cluster.Admits, _cluster.Members) = (admits, [Member("other", 1, MemberState.Alive)]);
+        var refusedAt = _cluster.Lists + 9; // One question, then four requests with a question each.
+        bool IsListed() => _host.Members.Any(member => member.Name == "other");
+        await AdvanceUntilAsync(() => IsListed() || (!admits && _cluster.Lists >= refusedAt), stepMs: 500);
+
+        Assert.Equal(admits, IsListed());
+    }
+
+    [Theory]
     [InlineData(MemberState.Suspect)]
     [InlineData(MemberState.Dead)]
     [InlineData(MemberState.Left)]
@@ -155,12 +174,13 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
     // The host answers a ping in its loop, so it has handled all earlier inputs and timers by then.
     private async Task AdvanceUntilAsync(Func<bool> isDone, int stepMs = 100)
     {
+        using var patience = new CancellationTokenSource(Patience.Max);
         while (!isDone())
         {
             _time.Advance(TimeSpan.FromMilliseconds(stepMs));
             for (var round = 0; round < 2; round++)
             {
-                await _host.AnswerAsync(new PingMessage("self", 1, null), TestContext.Current.CancellationToken);
+                await _host.AnswerAsync(new PingMessage("self", 1, null), patience.Token);
             }
         }
     }
