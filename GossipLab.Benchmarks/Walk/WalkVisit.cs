@@ -241,10 +241,11 @@ public sealed class WalkVisit : IAsyncDisposable
         }
     }
 
-    // ASP.NET Core 10.0 logs this minutes after a page was closed at the moment at which it removed a virtualized list.
-    private static bool IsOfClosedPage(string error) =>
-        error.Contains("TaskCanceledException", StringComparison.Ordinal)
-        && error.Contains("VirtualizeJsInterop.DisposeAsync", StringComparison.Ordinal);
+    // Blazor's Virtualize and MudBlazor's menu do not expect that their page closes during a call into the browser. The
+    // server logs that minutes later, when it ends the circuit. The same error in our own code counts.
+    private static bool IsOfClosedPage(string error) => !error.Contains(" at GossipLab.", StringComparison.Ordinal)
+        && (error.Contains("JSDisconnectedException", StringComparison.Ordinal)
+            || error.Contains("VirtualizeJsInterop.DisposeAsync", StringComparison.Ordinal));
 
     private PageError? FindError() =>
         _dashboard.TakeErrors().FirstOrDefault(logged => !IsOfClosedPage(logged)) is { } first
