@@ -169,6 +169,13 @@ public sealed partial class NodeHost
             host.Counters.FarAhead += what.Rule == Rule.ValueFarAhead ? 1 : 0;
             host.Counters.RefusedIncarnations += what.Rule == Rule.IncarnationRefused ? 1 : 0;
             host._events.Add(what);
+
+            // A reconnect needs the address of a failed member, also of one that never sent to this node.
+            if (what.Kind == NodeEventKind.BeliefChanged && host._book.AddressOf(what.Subject) is null)
+            {
+                host._book.SetAddress(what.Subject, host._node.Swim?.AddressOf(what.Subject) ?? default);
+            }
+
             if (what.Rule == Rule.LeaveSpread)
             {
                 var left = host._left;

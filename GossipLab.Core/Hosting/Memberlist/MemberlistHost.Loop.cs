@@ -142,6 +142,12 @@ public sealed partial class MemberlistHost
 
     private void Report(in NodeEvent what)
     {
+        // A reconnect needs the address of a failed member long after it was removed from the table.
+        if (what.Kind == NodeEventKind.BeliefChanged)
+        {
+            _book.SetAddress(what.Subject, _swim.AddressOf(what.Subject));
+        }
+
         var name = _book.NameOf(what.Subject) ?? "";
         if (what.Rule is Rule.AliveJoined or Rule.AliveRevives)
         {

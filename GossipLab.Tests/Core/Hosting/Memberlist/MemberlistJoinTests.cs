@@ -135,6 +135,23 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
         Assert.Equal(admits, IsListed());
     }
 
+    /// <summary>Serf tries its failed members for 24 hours, which heals a long partition.</summary>
+    [Fact]
+    public async Task A_failed_member_is_asked_again_after_it_was_removed_from_the_list()
+    {
+        _cluster.Members = [Contact, Member("other", 2, MemberState.Alive)];
+        _host.Start();
+        await AdvanceUntilAsync(() => _host.Members.Any(member => member.Name == "other"));
+        _cluster.Answer = _ => Task.FromResult<MemberlistMessage?>(null);
+        await AdvanceUntilAsync(() => _host.Members.All(member => member.Name != "other"), stepMs: 1_000);
+        _cluster.Asked.Clear();
+        var end = _time.GetUtcNow() + TimeSpan.FromMinutes(20);
+
+        await AdvanceUntilAsync(() => _time.GetUtcNow() > end, stepMs: 5_000);
+
+        Assert.Contains("10.0.0.2:7946", _cluster.Asked);
+    }
+
     [Theory]
     [InlineData(MemberState.Suspect)]
     [InlineData(MemberState.Dead)]
@@ -213,6 +230,8 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
 
         public ConcurrentQueue<MemberlistMessage> Packets { get; } = [];
 
+        public ConcurrentQueue<string> Asked { get; } = [];
+
         public void Send(string address, IReadOnlyList<MemberlistMessage> messages)
         {
             foreach (var message in messages)
@@ -225,8 +244,11 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
             }
         }
 
-        public Task<MemberlistMessage?> AskAsync(string address, MemberlistMessage message, CancellationToken cancel) =>
-            Answer?.Invoke(message) ?? Task.FromResult(Take(message));
+        public Task<MemberlistMessage?> AskAsync(string address, MemberlistMessage message, CancellationToken cancel)
+        {
+            Asked.Enqueue(address);
+            return Answer?.Invoke(message) ?? Task.FromResult(Take(message));
+        }
 
         private MemberlistMessage? Take(MemberlistMessage message)
         {
