@@ -18,7 +18,7 @@ internal sealed class DetectionStatistics
     {
         var crash = scenario.Commands.FirstOrDefault(timed => timed.Command is KillNode);
         HasCrash = crash is not null;
-        if (scenario.Node.MembershipKind == MembershipKind.Static)
+        if (!scenario.Node.MembershipKind.DetectsFailures)
         {
             // Without a failure detector there are no beliefs, and a census would only cost time.
             Cluster = pool.Start(scenario, others);

@@ -66,6 +66,8 @@ public sealed class Forecaster
 
         return cluster.Census.Newest == Generation.Zero ? Unavailable("No forecast: no value has been set yet.")
             : cluster.Census.IsConverged ? Unavailable("All running nodes have the newest value.")
+            : _scenario.Protocol is { CanCopyNodes: false }
+                ? Unavailable("No forecast: the nodes of this protocol cannot be copied.")
             : ForecastFrom(cluster);
     }
 

@@ -2,6 +2,7 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols;
 
 namespace GossipLab.Core.Experiments;
 
@@ -38,7 +39,9 @@ public static class SteadyTraffic
     internal static double ExchangedPerSecond(GossipNodeOptions options, int nodes)
     {
         var interval = options.Membership.SyncInterval;
-        if (options.MembershipKind == MembershipKind.Static || interval == TimeSpan.Zero || nodes < 2)
+        var exchanges = options.MembershipKind == MembershipKind.Swim
+            || options.MembershipKind is ProtocolDefinition { ExchangesMemberLists: true };
+        if (!exchanges || interval == TimeSpan.Zero || nodes < 2)
         {
             return 0;
         }

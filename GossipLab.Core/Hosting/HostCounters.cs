@@ -11,9 +11,9 @@ namespace GossipLab.Core.Hosting;
 public sealed class HostCounters
 {
     private readonly long[] _refused = new long[Enum.GetValues<WireError>().Length];
-    private readonly long[] _sent = new long[(int)MessageKind.Heartbeat + 1];
+    private readonly long[] _sent = new long[MessageKinds.Count];
     private readonly int[] _members = new int[(int)MemberState.Left + 1];
-    private readonly long[] _received = new long[(int)MessageKind.Heartbeat + 1];
+    private readonly long[] _received = new long[MessageKinds.Count];
 
     private long _overflows;
 

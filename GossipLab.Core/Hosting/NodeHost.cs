@@ -48,6 +48,11 @@ public sealed partial class NodeHost : IAsyncDisposable
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Contacts.Count, NodeHostOptions.MaxContacts);
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxMembers, 2);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.MaxMembers, WireCodec.MaxUpdates);
+        if (options.Node.MembershipKind is { IsBuiltIn: false } kind)
+        {
+            throw new ArgumentException($"the protocol {kind} runs only in the simulator", nameof(options));
+        }
+
         (_options, _transport, _store, _time) = (options, transport, store, time ?? TimeProvider.System);
         _timers = new TimerQueue(_time, () => _inputs.Writer.TryWrite(static () => { }));
         _book = new AddressBook(options.Name, options.Address, options.MaxMembers);

@@ -4,7 +4,7 @@ using GossipLab.Core.Protocol;
 namespace GossipLab.Core.Membership;
 
 /// <summary>The contacts that a joining node asks in turn until one answers.</summary>
-internal struct JoinAttempts
+public struct JoinAttempts
 {
     /// <summary>Maximum number of contacts; further contacts are ignored.</summary>
     public const int MaxContacts = 16;
@@ -18,6 +18,7 @@ internal struct JoinAttempts
     private List<NodeId>? _contacts;
     private int _next;
 
+    /// <summary>Whether the node still waits for an answer.</summary>
     public readonly bool IsTrying => _contacts is { Count: > 0 };
 
     /// <summary>Distinguishes the current retry timer from those of earlier attempts.</summary>
@@ -29,8 +30,10 @@ internal struct JoinAttempts
     /// <summary>Why the last contact that answered refuses the node; null if none did.</summary>
     public NameConflict? Conflict { get; set; }
 
+    /// <summary>Returns whether a node is one of the contacts.</summary>
     public readonly bool Has(NodeId contact) => _contacts?.Contains(contact) ?? false;
 
+    /// <summary>Adds a contact; returns false if it is known or the list is full.</summary>
     public bool TryAdd(NodeId contact)
     {
         _contacts ??= [];
@@ -75,13 +78,6 @@ internal struct JoinAttempts
         (_next, Token, Delay) = (state.Sync(_next), state.Sync(Token), state.Sync(Delay));
         _contacts = state.Sync(IsTrying ? _contacts : null, static contacts => [.. contacts]);
         Conflict = state.Sync(Conflict, static conflict => conflict);
-    }
-
-    public readonly JoinAttempts Copy()
-    {
-        var copy = this;
-        copy._contacts = IsTrying ? [.. _contacts!] : null;
-        return copy;
     }
 
     /// <summary>Ends the join and removes all contacts.</summary>

@@ -5,7 +5,7 @@ using GossipLab.Core.Settings;
 namespace GossipLab.Core.Membership;
 
 /// <summary>
-/// Settings of SWIM with Lifeguard, and of the heartbeat membership that it is compared with. The names of memberlist's
+/// Settings of SWIM with Lifeguard, some of which other failure detectors share. The names of memberlist's
 /// settings are given in parentheses. The defaults are memberlist's LAN profile, with Serf's reconnect.
 /// </summary>
 public sealed record MembershipOptions
@@ -23,7 +23,7 @@ public sealed record MembershipOptions
         GossipNodes = 4,
         GossipInterval = TimeSpan.FromMilliseconds(500),
         GossipToTheDeadTime = TimeSpan.FromSeconds(60),
-        HeartbeatTimeout = TimeSpan.FromSeconds(30),
+        SilenceTimeout = TimeSpan.FromSeconds(30),
     };
 
     /// <summary>memberlist's profile for a single machine: short timeouts and intervals.</summary>
@@ -36,11 +36,11 @@ public sealed record MembershipOptions
         SyncInterval = TimeSpan.FromSeconds(15),
         GossipInterval = TimeSpan.FromMilliseconds(100),
         GossipToTheDeadTime = TimeSpan.FromSeconds(15),
-        HeartbeatTimeout = TimeSpan.FromSeconds(3),
+        SilenceTimeout = TimeSpan.FromSeconds(3),
     };
 
     /// <summary>
-    /// Time between two probes (ProbeInterval) and between two heartbeats; 1 ms to 1 h, default 1 s. A longer interval
+    /// Time between two probes (ProbeInterval); 1 ms to 1 h, default 1 s. A longer interval
     /// costs fewer messages but detects failures later; suspicion timeouts are a multiple of it.
     /// </summary>
     public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromSeconds(1);
@@ -138,11 +138,11 @@ public sealed record MembershipOptions
     public TimeSpan LeaveTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Time without a heartbeat after which a member is considered dead (heartbeat membership only); 1 ms to 24 h,
-    /// default 4 s, the minimum suspicion timeout of SWIM's LAN profile. A longer timeout causes fewer false detections
-    /// but detects real failures later.
+    /// Time without a message after which a detector with a fixed timeout considers a member dead. Default 4 s, the
+    /// minimum suspicion timeout of the profile. SWIM does not use it; a detector that does defines its setting. A
+    /// longer timeout causes fewer false detections but detects real failures later.
     /// </summary>
-    public TimeSpan HeartbeatTimeout { get; init; } = TimeSpan.FromSeconds(4);
+    public TimeSpan SilenceTimeout { get; init; } = TimeSpan.FromSeconds(4);
 
     /// <summary>
     /// Maximum number of members; 1 to 1,000,000, default 100,000. Member numbers must be lower than this; members with

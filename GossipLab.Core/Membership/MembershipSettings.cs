@@ -5,7 +5,7 @@ using static GossipLab.Core.Settings.SettingNumber;
 
 namespace GossipLab.Core.Membership;
 
-/// <summary>Describes every setting of <see cref="MembershipOptions"/>, in the order of scenario files.</summary>
+/// <summary>Describes SWIM's settings in <see cref="MembershipOptions"/>, in the order of scenario files.</summary>
 public static class MembershipSettings
 {
     /// <summary>Maximum number of helpers and of gossip targets.</summary>
@@ -20,7 +20,7 @@ public static class MembershipSettings
             from => from.ProbeInterval, (to, span) => to with { ProbeInterval = span }) with
         {
             Label = "Probe interval",
-            Help = "Time between two probes, or between two heartbeats.",
+            Help = "Time between two probes, or between two rounds of another failure detector.",
             Group = SettingGroup.Detector,
             Memberlist = "ProbeInterval",
             IsInConsul = true,
@@ -150,16 +150,6 @@ public static class MembershipSettings
             Help = "Maximum time that a leaving node keeps running to spread its announcement (Serf).",
             Group = SettingGroup.Detector,
         },
-        Time(nameof(MembershipOptions.HeartbeatTimeout), 1, Day,
-            from => from.HeartbeatTimeout, (to, span) => to with { HeartbeatTimeout = span }) with
-        {
-            Label = "Heartbeat timeout",
-            Help = "Time without a heartbeat after which a member is believed dead.",
-            Group = SettingGroup.Detector,
-            Trial = new(Rule.HeartbeatMissed,
-                now => Milliseconds(now.HeartbeatTimeout + now.ProbeInterval),
-                now => Milliseconds(now.HeartbeatTimeout) / 2),
-        },
         Count(nameof(MembershipOptions.MaxMembers), 1, 1_000_000,
             from => from.MaxMembers, (to, count) => to with { MaxMembers = count }) with
         {
@@ -178,14 +168,4 @@ public static class MembershipSettings
     /// <summary>All settings in the order of the parameter panel, which is the order of validation.</summary>
     internal static IReadOnlyList<RunSetting<MembershipOptions>> Checked { get; } =
         [.. All.Where(setting => setting.GetNumber is not null).OrderBy(setting => setting.Group)];
-
-    /// <summary>Returns whether all-to-all heartbeats use a setting.</summary>
-    /// <param name="setting">The setting.</param>
-    public static bool IsUsedByHeartbeats(RunSetting setting) =>
-        IsOnlyForHeartbeats(setting) || setting.Name == nameof(MembershipOptions.ProbeInterval);
-
-    /// <summary>Returns whether SWIM does not use a setting.</summary>
-    /// <param name="setting">The setting.</param>
-    public static bool IsOnlyForHeartbeats(RunSetting setting) =>
-        setting.Name == nameof(MembershipOptions.HeartbeatTimeout);
 }

@@ -48,7 +48,7 @@ public sealed record MembershipView
     /// <summary>Number of pings that the node has sent for other members and that are still open.</summary>
     public int Relays { get; init; }
 
-    /// <summary>Time of the next probe, or of the next heartbeats.</summary>
+    /// <summary>Time of the next probe, or of the next round of another failure detector.</summary>
     public Instant NextProbe { get; init; }
 
     /// <summary>Time of the next gossip tick; null while there are no updates to send.</summary>

@@ -14,7 +14,7 @@ namespace GossipLab.Core.Membership;
 /// </code>
 /// </summary>
 [SkipLocalsInit] // Selected peers are written to the stack before they are read.
-public sealed partial class SwimMembership
+public sealed partial class SwimMembership : IFailureDetector
 {
     private readonly NodeId _self;
     private MembershipOptions _options;

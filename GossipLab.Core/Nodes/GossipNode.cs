@@ -51,14 +51,17 @@ public sealed partial class GossipNode
     /// <summary>The SWIM membership, or null if the node uses another kind.</summary>
     public SwimMembership? Swim => _swim;
 
-    /// <summary>The heartbeat membership, or null if the node uses another kind.</summary>
-    public HeartbeatMembership? Heartbeat => _optional?.Heartbeat;
+    /// <summary>The failure detector of any kind, or null if the node has none.</summary>
+    public IFailureDetector? Detector => _swim ?? Protocol as IFailureDetector;
+
+    /// <summary>The node's part of a protocol that is not built in, or null.</summary>
+    public INode? Protocol => _optional?.Protocol?.Node;
 
     // The members that the node may contact to spread the value.
     private IRoster Peers => _optional?.Neighbors ?? _roster;
 
     /// <summary>The state that the node would find on its disk after a crash at this time.</summary>
-    public NodeDisk Disk => new(_store.Current, _swim?.Incarnation ?? Heartbeat?.Incarnation ?? Incarnation.Zero);
+    public NodeDisk Disk => new(_store.Current, Detector?.Incarnation ?? default) { Stored = Protocol?.Stored };
 
     /// <summary>Starts the node. Must be the first call.</summary>
     /// <param name="turn">The turn.</param>
@@ -69,8 +72,11 @@ public sealed partial class GossipNode
     {
         var kept = _optional?.Kept ?? default;
         _swim?.Start(turn, known, kept, together);
-        Heartbeat?.Start(turn, known, kept, together);
-        _disseminator.Start(turn);
+        _optional?.Protocol?.Start(turn, known);
+        if (!_options.MembershipKind.HandlesWrites)
+        {
+            _disseminator.Start(turn);
+        }
     }
 
     /// <summary>Asks a contact to join the cluster, and repeats the request until a contact answers.</summary>
@@ -81,7 +87,7 @@ public sealed partial class GossipNode
         where TEffects : struct, IEffects
     {
         _swim?.Join(turn, contact, address);
-        Heartbeat?.Join(turn, contact);
+        _optional?.Protocol?.Execute(turn, new ClientRequest.Join(contact));
     }
 
     /// <summary>Handles a message from another node.</summary>
@@ -98,7 +104,7 @@ public sealed partial class GossipNode
         }
 
         _swim?.Receive(turn, from, message);
-        Heartbeat?.Receive(turn, from, message);
+        _optional?.Protocol?.Receive(turn, from, message);
     }
 
     /// <summary>Handles a timer that the node requested.</summary>
@@ -124,7 +130,7 @@ public sealed partial class GossipNode
         }
 
         _swim?.Fire(turn, timer);
-        Heartbeat?.Fire(turn, timer);
+        _optional?.Protocol?.Fire(turn, timer);
     }
 
     /// <summary>Handles the timer <see cref="TimerKind.ValueTick"/>.</summary>
@@ -161,11 +167,17 @@ public sealed partial class GossipNode
     /// <returns>
     /// <see cref="Rule.ValueSet"/> if the value was set; <see cref="Rule.ValueSetRefused"/> or
     /// <see cref="Rule.ValueSetBehind"/> if nothing changed; <see cref="Rule.ValueQuorumAsked"/> if the write waits for
-    /// a majority.
+    /// a majority or for the protocol that handles writes.
     /// </returns>
     public Rule Set<TEffects>(in Turn<TEffects> turn, long value)
         where TEffects : struct, IEffects
     {
+        if (_options.MembershipKind.HandlesWrites)
+        {
+            _optional?.Protocol?.Execute(turn, new ClientRequest.Write(value));
+            return Rule.ValueQuorumAsked;
+        }
+
         if (_optional?.Check is { } check && check.IsWaiting(_store, turn.Now))
         {
             turn.Report(NodeEvent.OfValue(NodeEventKind.ValueIgnored, Rule.ValueSetBehind, Id, _store.Current));
@@ -188,7 +200,7 @@ public sealed partial class GossipNode
         where TEffects : struct, IEffects
     {
         _swim?.Leave(turn);
-        Heartbeat?.Leave(turn);
+        _optional?.Protocol?.Execute(turn, new ClientRequest.Leave());
     }
 
     /// <summary>Returns a snapshot of the node's state for an inspector.</summary>
@@ -202,7 +214,8 @@ public sealed partial class GossipNode
         IsSpreading = _disseminator.IsSpreading,
         Rounds = _disseminator.Rounds,
         Neighbors = _optional?.Neighbors is { } all ? [.. Enumerable.Range(0, all.Count).Select(at => all[at])] : null,
-        Membership = _swim?.View() ?? Heartbeat?.View(),
+        Membership = Detector?.View(),
+        Facts = Protocol?.Inspect() ?? [],
     };
 
     /// <summary>Returns to the state of a new node with the same number; see the constructor.</summary>
@@ -216,12 +229,13 @@ public sealed partial class GossipNode
         _swim?.Reset(NodeAddress.Of(id), options.Membership, table);
         _swim = options.MembershipKind == MembershipKind.Swim
             ? _swim ?? new SwimMembership(id, NodeAddress.Of(id), options.Membership, table) : null;
-        var isBeating = options.MembershipKind == MembershipKind.Heartbeat;
-        if (isBeating || options.Value.NeedsMajority || incarnation != default)
+        var protocol = options.MembershipKind.IsBuiltIn ? null
+            : options.MembershipKind.CreateNode(new NodeContext(id, options, list, kept ?? default));
+        if (protocol is not null || options.Value.NeedsMajority || incarnation != default)
         {
             _optional = new OptionalNodeState
             {
-                Heartbeat = isBeating ? new HeartbeatMembership(id, NodeAddress.Of(id), options.Membership) : null,
+                Protocol = protocol is null ? null : new ProtocolAdapter(protocol),
                 Quorum = options.Value.NeedsMajority ? new QuorumWrite() : null,
                 Voters = options.Value is { NeedsMajority: true, TwoPhaseWrites: true, TieBreak: not TieBreak.Sum }
                     ? list : null,
@@ -229,7 +243,7 @@ public sealed partial class GossipNode
             };
         }
 
-        _roster = _swim?.Roster ?? Heartbeat?.Roster ?? list;
+        _roster = _swim?.Roster ?? Detector?.Roster ?? list;
         Restrict(list);
     }
 
@@ -241,18 +255,18 @@ public sealed partial class GossipNode
         _store.SyncState(state);
         _disseminator.SyncState(state);
         _swim?.SyncState(state, withTable);
-        if (_options.MembershipKind == MembershipKind.Heartbeat || _options.Value.NeedsMajority)
+        if (_optional?.Protocol is not null || _options.Value.NeedsMajority)
         {
             _optional!.SyncState(state); // not null with these settings
         }
 
         SyncCheck(state);
 
-        _roster = _swim?.Roster ?? Heartbeat?.Roster ?? _roster;
+        _roster = _swim?.Roster ?? Detector?.Roster ?? _roster;
         _optional?.Neighbors?.Members = _roster;
     }
 
-    // Heartbeats still go to every member: a member without heartbeats would be considered dead.
+    // Other protocols choose their peers themselves: a detector might consider a silent member dead.
     private void Restrict(StaticRoster list)
     {
         if (list.Overlay is not null)

@@ -1,21 +1,9 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Membership;
+using GossipLab.Core.Settings;
 using GossipLab.Core.Values;
 
 namespace GossipLab.Core.Nodes;
-
-/// <summary>How a node learns which other members exist.</summary>
-public enum MembershipKind : byte
-{
-    /// <summary>From a fixed list. No member is ever considered dead.</summary>
-    Static,
-
-    /// <summary>By SWIM with Lifeguard, as in memberlist.</summary>
-    Swim,
-
-    /// <summary>By heartbeats from every node to every node; for comparison.</summary>
-    Heartbeat,
-}
 
 /// <summary>All settings of a node. They are the same for all nodes of a simulated cluster.</summary>
 public sealed record GossipNodeOptions
@@ -29,8 +17,11 @@ public sealed record GossipNodeOptions
     /// <summary>Kind of the membership. Default static.</summary>
     public MembershipKind MembershipKind { get; init; } = MembershipKind.Static;
 
-    /// <summary>Settings of SWIM and of the heartbeat membership. Default memberlist's LAN profile.</summary>
+    /// <summary>Settings of the membership. Default memberlist's LAN profile.</summary>
     public MembershipOptions Membership { get; init; } = MembershipOptions.Lan;
+
+    /// <summary>The values of the settings that other protocols define.</summary>
+    internal SettingValues ProtocolValues { get; init; } = SettingValues.None;
 
     /// <summary>
     /// The article's program with its bugs: only a strictly higher generation is accepted, generations are unlimited,

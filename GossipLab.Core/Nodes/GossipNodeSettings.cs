@@ -8,16 +8,16 @@ namespace GossipLab.Core.Nodes;
 /// <summary>Describes the settings that all nodes of a cluster share.</summary>
 public static class GossipNodeSettings
 {
-    /// <summary>The kind of the membership.</summary>
-    public static RunSetting<GossipNodeOptions> Membership { get; } = SettingFactory<GossipNodeOptions>.Choice(
-        nameof(Membership), from => from.MembershipKind, (to, kind) => to with { MembershipKind = kind },
-        (MembershipKind.Static, "static list"), (MembershipKind.Swim, "SWIM"),
-        (MembershipKind.Heartbeat, "all-to-all heartbeats")) with
+    /// <summary>The kind of the membership, with the kinds that real nodes run.</summary>
+    public static RunSetting<GossipNodeOptions> Membership { get; } = new(nameof(Membership))
     {
+        Get = from => from.MembershipKind,
+        With = (to, kind) => to with { MembershipKind = (MembershipKind)kind },
+        Choices = [ChoiceOf(MembershipKind.Static), ChoiceOf(MembershipKind.Swim)],
         Section = "membership",
         Key = "kind",
         Label = "Membership",
-        Help = "How nodes know the members and detect failures. With SWIM and heartbeats each node stores a table of "
+        Help = "How nodes know the members and detect failures. With a failure detector each node stores a table of "
             + "all members, so the maximum number of nodes is lower than with a static list.",
         Group = SettingGroup.Protocol,
     };
@@ -33,14 +33,10 @@ public static class GossipNodeSettings
         .. MembershipSettings.All.Select(setting => setting.Within<GossipNodeOptions>(
             "membership", node => node.Membership, (node, options) => node with { Membership = options }) with
         {
-            Applies = node => IsUsedBy(node.MembershipKind, setting),
+            Applies = node => node.MembershipKind.Uses(setting),
         }),
     ];
 
-    private static bool IsUsedBy(MembershipKind kind, RunSetting setting) => kind switch
-    {
-        MembershipKind.Swim => !MembershipSettings.IsOnlyForHeartbeats(setting),
-        MembershipKind.Heartbeat => MembershipSettings.IsUsedByHeartbeats(setting),
-        _ => false,
-    };
+    /// <summary>Returns a kind as a value of <see cref="Membership"/>.</summary>
+    internal static SettingChoice ChoiceOf(MembershipKind kind) => new(kind, kind.Label);
 }

@@ -38,4 +38,7 @@ public sealed record NodeView
 
     /// <summary>Snapshot of the membership, or null with static membership.</summary>
     public required MembershipView? Membership { get; init; }
+
+    /// <summary>The rows that another protocol adds to the inspector.</summary>
+    public IReadOnlyList<NodeFact> Facts { get; init; } = [];
 }

@@ -8,8 +8,8 @@ namespace GossipLab.Core.Nodes;
 /// <summary>State that most nodes do not need. Created on first use.</summary>
 internal sealed class OptionalNodeState
 {
-    /// <summary>The heartbeat membership, if the node uses it.</summary>
-    public HeartbeatMembership? Heartbeat { get; set; }
+    /// <summary>The node's part of a protocol that is not built in; null without one.</summary>
+    public ProtocolAdapter? Protocol { get; init; }
 
     /// <summary>The write that waits for a majority, if writes need one.</summary>
     public QuorumWrite? Quorum { get; set; }
@@ -32,7 +32,7 @@ internal sealed class OptionalNodeState
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     public void SyncState(StateSerializer state)
     {
-        Heartbeat = state.Sync(Heartbeat, static heartbeat => heartbeat.Copy());
+        Protocol?.Node.SyncState(state);
         Quorum = state.Sync(Quorum, static quorum => quorum.Copy());
         Write = state.Sync(Write, static write => write);
     }

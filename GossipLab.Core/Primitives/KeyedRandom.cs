@@ -52,6 +52,9 @@ public enum DrawPurpose : byte
 
     /// <summary>The edges of a random overlay.</summary>
     Overlay,
+
+    /// <summary>A choice of a protocol of the catalog. Draws in one turn need different salts.</summary>
+    Protocol,
 }
 
 /// <summary>

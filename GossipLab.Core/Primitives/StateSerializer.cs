@@ -7,7 +7,7 @@ namespace GossipLab.Core.Primitives;
 /// stores its argument and returns it. When reading, it ignores its argument and returns the stored value, in the same
 /// order. One method per type therefore defines both directions.
 /// </summary>
-internal sealed class StateSerializer
+public sealed class StateSerializer
 {
     private const int MaxNumberBytes = 10;
     private const int PayloadBits = 7;
@@ -98,6 +98,10 @@ internal sealed class StateSerializer
         _objects.Add(copy(thing!)); // not null: checked above
         return thing;
     }
+
+    /// <summary>Writes or reads an array by copying it.</summary>
+    /// <param name="items">The array; its elements must not refer to mutable objects.</param>
+    public T[] SyncArray<T>(T[] items) => Sync(items, static all => [.. all]) ?? [];
 
     /// <summary>Writes or reads a struct by copying it.</summary>
     /// <param name="value">The struct.</param>

@@ -13,7 +13,8 @@ public readonly struct MemberUpdates
     // Shortest array that the pool lends. Arrays of other lengths were not rented.
     private const int MinRented = 16;
 
-    // An array or a MemberRecords.
+    // An array or a MemberRecords. A protocol's own message has no updates and keeps its MessageContent here, so that
+    // the messages of SWIM need no further field.
     private readonly object? _source;
     private readonly int _count;
 
@@ -37,6 +38,8 @@ public readonly struct MemberUpdates
         _count = records.Count;
     }
 
+    internal MemberUpdates(MessageContent content) => _source = content;
+
     /// <summary>Number of updates in the message.</summary>
     public int Count => _count;
 
@@ -48,7 +51,8 @@ public readonly struct MemberUpdates
     {
         null => [],
         MemberUpdate[] items => items.AsSpan(0, _count),
-        _ => ((MemberRecords)_source).Items,
+        MemberRecords records => records.Items,
+        _ => [],
     };
 
     /// <summary>The object that holds the updates, or null if there are none.</summary>
@@ -56,6 +60,9 @@ public readonly struct MemberUpdates
 
     /// <summary>The updates in the driver's own format, or null if they are an array.</summary>
     internal MemberRecords? Records => _source as MemberRecords;
+
+    /// <summary>The content of a protocol's own message, or null.</summary>
+    internal MessageContent? Content => _source as MessageContent;
 
     /// <summary>Creates updates from a copy of a list.</summary>
     /// <param name="items">The list.</param>
@@ -74,7 +81,8 @@ public readonly struct MemberUpdates
     {
         null => default,
         MemberUpdate[] items => new MemberUpdates(items.AsSpan(0, _count).ToArray(), _count),
-        _ => ((MemberRecords)_source).Copy(),
+        MemberRecords records => records.Copy(),
+        _ => this,
     };
 
     /// <summary>

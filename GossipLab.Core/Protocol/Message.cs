@@ -39,6 +39,15 @@ public struct Message
     /// <summary>The membership updates that the message carries, alone or piggybacked.</summary>
     public MemberUpdates Updates { readonly get; private set; }
 
+    /// <summary>The type of a protocol's own message; null for the named kinds.</summary>
+    public readonly MessageType? Type => Updates.Content?.Type;
+
+    /// <summary>The content of a protocol's own message; null if it has none.</summary>
+    public readonly MessageBody? Body => Updates.Content?.Body;
+
+    /// <summary>The name of the kind in traces, for example <c>PingRequest</c>.</summary>
+    public readonly string KindName => Type?.TraceName ?? Kind.ToString();
+
     /// <summary>Whether the message uses a stream (TCP): it is never lost at random, but it is slower.</summary>
     public readonly bool IsStream => Kind.IsStream();
 
@@ -54,7 +63,7 @@ public struct Message
 
     /// <summary>Whether this kind of message has a sequence number.</summary>
     public readonly bool HasSequence => Kind is MessageKind.Ping or MessageKind.Ack or MessageKind.PingRequest
-        or MessageKind.Nack or MessageKind.StreamPing or MessageKind.StreamAck or MessageKind.Heartbeat
+        or MessageKind.Nack or MessageKind.StreamPing or MessageKind.StreamAck
         || (Flag && Kind is MessageKind.Exchange or MessageKind.ExchangeReply);
 
     /// <summary>Returns the same message with piggybacked updates.</summary>
@@ -132,8 +141,9 @@ public struct Message
     /// <summary>Creates the answer to a ping over a stream.</summary>
     public static Message StreamAck(uint sequence) => new(MessageKind.StreamAck) { Sequence = sequence };
 
-    /// <summary>Creates a heartbeat of the sender. The sequence number counts the heartbeats.</summary>
-    public static Message Heartbeat(uint sequence) => new(MessageKind.Heartbeat) { Sequence = sequence };
+    /// <summary>Creates a protocol's own message.</summary>
+    internal static Message Of(MessageContent content, uint sequence) =>
+        new(content.Type.Kind, content.Body?.Subject ?? default, sequence, new MemberUpdates(content));
 
     /// <summary>
     /// Creates a message with a kind and a flag only; for decoders, which set the other fields later.

@@ -1,6 +1,9 @@
 namespace GossipLab.Core.Protocol;
 
-/// <summary>Kind of a message. The numbers are part of the frame format and never change.</summary>
+/// <summary>
+/// Kind of a message. The numbers are part of the frame format and never change. Higher numbers belong to the protocol
+/// of the run; see <see cref="MessageType"/>.
+/// </summary>
 public enum MessageKind : byte
 {
     /// <summary>Sends the sender's value (the article's notify). Needs no answer.</summary>
@@ -52,19 +55,20 @@ public enum MessageKind : byte
 
     /// <summary>Answer to a stream ping, over the same stream.</summary>
     StreamAck = 14,
-
-    /// <summary>
-    /// Tells every member that the sender is alive (the all-to-all detector that SWIM is compared with).
-    /// </summary>
-    Heartbeat = 15,
 }
 
 /// <summary>Transport properties of message kinds.</summary>
 internal static class MessageKinds
 {
+    /// <summary>Number of the named kinds; also the first number of a protocol's own datagrams.</summary>
+    public const int Count = (int)MessageKind.StreamAck + 1;
+
+    /// <summary>First number of a protocol's own messages over a stream.</summary>
+    public const int FirstOwnStream = Count + MessageType.MaxCount;
+
     /// <summary>Returns whether the kind uses a stream (TCP): never lost at random, but slower.</summary>
     public static bool IsStream(this MessageKind kind) =>
-        kind is >= MessageKind.SyncRequest and <= MessageKind.StreamAck;
+        kind is (>= MessageKind.SyncRequest and <= MessageKind.StreamAck) or >= (MessageKind)FirstOwnStream;
 
     /// <summary>
     /// Returns whether the sender opens a connection for this kind. Answers use the connection of the request.

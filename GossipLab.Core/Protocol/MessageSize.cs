@@ -155,9 +155,12 @@ public static class MessageSize
             PingRequest + NameBytes(message.Subject) + IntegerBytes(message.Sequence) + NameBytes(from),
         MessageKind.Nack => Nack + IntegerBytes(message.Sequence),
         MessageKind.SyncRequest or MessageKind.SyncReply => Sync + IntegerBytes((uint)message.Updates.Count),
-        MessageKind.Heartbeat => 17 + IntegerBytes(message.Sequence),
-        _ => 0,
+        MessageKind.Gossip => 0,
+        _ => OfOwn(message),
     };
+
+    private static int OfOwn(in Message message) =>
+        (message.Type?.HeaderBytes ?? 0) + IntegerBytes(message.Sequence) + (message.Body?.Bytes ?? 0);
 
     // The byte for the message type, the header of the map and the names of its fields.
     private static int Map(params ReadOnlySpan<string> fields)

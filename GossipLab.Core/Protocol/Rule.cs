@@ -1,9 +1,13 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace GossipLab.Core.Protocol;
 
 /// <summary>
 /// The protocol rule that allowed an event. The dotted name of the rule (<see cref="RuleNames"/>) is shown to users and
-/// explained in docs/PROTOCOL.md.
+/// explained in docs/PROTOCOL.md. The numbers are part of trace hashes and never change. Numbers without a name belong
+/// to the protocol of the run.
 /// </summary>
+[SuppressMessage("Design", "CA1027", Justification = "The numbers have a gap, but they are no flags.")]
 public enum Rule : byte
 {
     /// <summary>A client set the value at this node.</summary>
@@ -114,14 +118,8 @@ public enum Rule : byte
     /// <summary>The node announced its leave often enough.</summary>
     LeaveSpread,
 
-    /// <summary>A heartbeat did not arrive in time.</summary>
-    HeartbeatMissed,
-
-    /// <summary>A heartbeat arrived from a member that was believed dead.</summary>
-    HeartbeatReturned,
-
     /// <summary>A message was refused because it was malformed or out of bounds.</summary>
-    MessageRefused,
+    MessageRefused = 38,
 
     /// <summary>A client's write waits until a majority of the members has answered.</summary>
     ValueQuorumAsked,

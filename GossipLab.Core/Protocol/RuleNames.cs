@@ -53,8 +53,6 @@ public static class RuleNames
         Rule.JoinTried => "Swim.Join.Tried",
         Rule.JoinBlocked => "Swim.Join.Blocked",
         Rule.LeaveSpread => "Swim.Leave.Spread",
-        Rule.HeartbeatMissed => "Heartbeat.Missed",
-        Rule.HeartbeatReturned => "Heartbeat.Returned",
         Rule.IncarnationRefused => "Swim.Incarnation.Refused",
         Rule.MessageRefused => "Message.Refused",
         _ => throw new ArgumentOutOfRangeException(nameof(rule), rule, "unknown rule"),

@@ -1,8 +1,13 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
 namespace GossipLab.Core.Protocol;
 
-/// <summary>Purpose of a timer.</summary>
+/// <summary>
+/// Purpose of a timer. The numbers are part of random draws and never change. Higher numbers belong to the protocol of
+/// the run; see <see cref="TimerType"/>.
+/// </summary>
+[SuppressMessage("Design", "CA1027", Justification = "The numbers have a gap, but they are no flags.")]
 public enum TimerKind : byte
 {
     /// <summary>Spread the value to some peers.</summary>
@@ -38,11 +43,8 @@ public enum TimerKind : byte
     /// <summary>End of the time in which the announcement of a leave spreads.</summary>
     LeaveTimeout,
 
-    /// <summary>Send heartbeats and look for missing ones.</summary>
-    HeartbeatTick,
-
     /// <summary>Timeout of a write that waits for a majority.</summary>
-    QuorumTimeout,
+    QuorumTimeout = 12,
 
     /// <summary>
     /// Repeats a failed attempt to open a connection, as TCP does. Only simulated nodes use it. The token is twice the

@@ -34,6 +34,12 @@ public readonly ref struct Turn<TEffects>
     /// <summary>Time at which the input is processed.</summary>
     public Instant Now { get; }
 
+    /// <summary>The random numbers of the node.</summary>
+    internal KeyedRandom Random => _random;
+
+    /// <summary>The side effects.</summary>
+    internal ref TEffects Effects => ref _effects;
+
     /// <inheritdoc cref="KeyedRandom.Draw"/>
     public Rng Draw(DrawPurpose purpose, ulong salt = 0) => _random.Draw(purpose, Now, salt);
 

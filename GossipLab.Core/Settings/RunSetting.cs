@@ -41,7 +41,7 @@ public enum SettingGroup
 }
 
 /// <summary>A value of a setting with a fixed list of values.</summary>
-/// <param name="Value">A boolean or a member of an enumeration.</param>
+/// <param name="Value">A boolean, a member of an enumeration, or a kind of membership.</param>
 /// <param name="Label">The label of the value in forms.</param>
 public sealed record SettingChoice(object Value, string Label);
 

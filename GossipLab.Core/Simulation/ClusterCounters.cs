@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Simulation;
@@ -7,8 +8,8 @@ namespace GossipLab.Core.Simulation;
 /// </summary>
 public sealed class ClusterCounters
 {
-    private long[] _sent = new long[(int)MessageKind.Heartbeat + 1];
-    private long[] _bytes = new long[(int)MessageKind.Heartbeat + 1];
+    private long[] _sent = new long[MessageKinds.Count];
+    private long[] _bytes = new long[MessageKinds.Count];
     private long[] _lost = new long[(int)LossReason.OldAddress + 1];
 
     /// <summary>Number of messages sent, including duplicates made by the network.</summary>
@@ -39,10 +40,10 @@ public sealed class ClusterCounters
     public long ValuesAccepted { get; internal set; }
 
     /// <summary>Returns the number of messages of a kind that were sent.</summary>
-    public long SentOf(MessageKind kind) => _sent[(int)kind];
+    public long SentOf(MessageKind kind) => (int)kind < _sent.Length ? _sent[(int)kind] : 0;
 
     /// <summary>Returns the number of bytes sent in messages of a kind.</summary>
-    public long BytesOf(MessageKind kind) => _bytes[(int)kind];
+    public long BytesOf(MessageKind kind) => (int)kind < _bytes.Length ? _bytes[(int)kind] : 0;
 
     /// <summary>Returns the number of messages lost for a reason.</summary>
     public long LostTo(LossReason reason) => _lost[(int)reason];
@@ -69,6 +70,11 @@ public sealed class ClusterCounters
 
     internal void CountSent(MessageKind kind, long bytes, long messages = 1)
     {
+        if ((int)kind >= _sent.Length)
+        {
+            Grow(kind);
+        }
+
         Sent += messages;
         Bytes += bytes;
         _sent[(int)kind] += messages;
@@ -79,5 +85,13 @@ public sealed class ClusterCounters
     {
         Lost++;
         _lost[(int)reason]++;
+    }
+
+    // A protocol's own kinds get their places when they are first sent.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void Grow(MessageKind kind)
+    {
+        Array.Resize(ref _sent, (int)kind + 1);
+        Array.Resize(ref _bytes, (int)kind + 1);
     }
 }

@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Protocols;
 
 namespace GossipLab.Core.Simulation;
 
@@ -32,7 +33,15 @@ public enum CauseKind : byte
 /// </param>
 /// <param name="Timer">Kind of the timer if the cause is a timer.</param>
 public readonly record struct TraceStamp(
-    long Id, Instant At, NodeId Node, CauseKind CauseKind, long Cause, TimerKind Timer);
+    long Id, Instant At, NodeId Node, CauseKind CauseKind, long Cause, TimerKind Timer)
+{
+    /// <summary>The protocol that explains the unnamed rules and timers of the run; null if there are none.</summary>
+    public ProtocolDefinition? Protocol { get; init; }
+
+    /// <summary>Returns the dotted name of a rule of this run.</summary>
+    /// <param name="rule">The rule of an event with this stamp.</param>
+    public string NameOf(Rule rule) => Protocol?.FindRule(rule)?.Name ?? RuleNames.Of(rule);
+}
 
 /// <summary>Why a message did not arrive.</summary>
 public enum LossReason : byte

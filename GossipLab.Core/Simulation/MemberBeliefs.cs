@@ -21,7 +21,7 @@ public static class MemberBeliefs
     {
         ArgumentNullException.ThrowIfNull(node);
         return node.Swim is { } swim ? swim.StateOf(subject)
-            : node.Heartbeat is { } heartbeat ? heartbeat.StateOf(subject)
+            : node.Detector is { } detector ? detector.StateOf(subject)
             : MemberState.Alive;
     }
 
@@ -31,7 +31,7 @@ public static class MemberBeliefs
     public static bool HasFailureDetector(SimulatedCluster cluster)
     {
         ArgumentNullException.ThrowIfNull(cluster);
-        return cluster.Node(new NodeId(0)) is not { Swim: null, Heartbeat: null };
+        return cluster.Node(new NodeId(0)).Detector is not null;
     }
 
     /// <summary>

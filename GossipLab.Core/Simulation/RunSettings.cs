@@ -1,5 +1,7 @@
+using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Settings;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Core.Simulation.Topology;
 
 namespace GossipLab.Core.Simulation;
@@ -18,11 +20,23 @@ public static class RunSettings
         CommonValues = [4, 16, 64, 1_000, 10_000],
     };
 
+    /// <summary>
+    /// All settings of a node. Those of the catalog's protocols precede the limits and switches of SWIM.
+    /// </summary>
+    internal static IReadOnlyList<RunSetting<GossipNodeOptions>> OfNode { get; } =
+    [
+        .. GossipNodeSettings.All.TakeWhile(IsBeforeProtocols).Select(setting =>
+            setting.Name != GossipNodeSettings.Membership.Name ? setting
+                : setting with { Choices = [.. ProtocolCatalog.Kinds.Select(GossipNodeSettings.ChoiceOf)] }),
+        .. ProtocolSetting.OfCatalog,
+        .. GossipNodeSettings.All.SkipWhile(IsBeforeProtocols),
+    ];
+
     /// <summary>All settings of a run.</summary>
     public static IReadOnlyList<RunSetting<Scenario>> All { get; } =
     [
         Nodes,
-        .. GossipNodeSettings.All.Select(setting => setting.Within<Scenario>(
+        .. OfNode.Select(setting => setting.Within<Scenario>(
             setting.Section, scenario => scenario.Node, (scenario, node) => scenario with { Node = node })),
         .. NetworkSettings.Latency.Select(setting => setting.Within<Scenario>(
             "network.latency", scenario => scenario.Network.Latency,
@@ -36,4 +50,6 @@ public static class RunSettings
     /// <summary>The kind of the membership.</summary>
     public static RunSetting<Scenario> Membership { get; } =
         All.First(setting => setting.Name == GossipNodeSettings.Membership.Name);
+
+    private static bool IsBeforeProtocols(RunSetting setting) => setting.Name != nameof(MembershipOptions.MaxMembers);
 }

@@ -1,6 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Core.Simulation.Topology;
 
 namespace GossipLab.Core.Simulation;
@@ -65,6 +66,9 @@ public sealed record Scenario
 
     /// <summary>Branches of the run; at most <see cref="ScenarioBranch.Max"/>.</summary>
     public IReadOnlyList<ScenarioBranch> Branches { get; init; } = [];
+
+    /// <summary>The protocol of the nodes; null with a fixed list and with SWIM.</summary>
+    public ProtocolDefinition? Protocol => Node.MembershipKind as ProtocolDefinition;
 
     /// <summary>Returns the name of a node; without one, its number.</summary>
     /// <param name="node">The node.</param>

@@ -1,5 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
+using GossipLab.Core.Settings;
+using GossipLab.Core.Simulation.Protocols;
 
 namespace GossipLab.Core.Simulation;
 
@@ -9,12 +11,15 @@ namespace GossipLab.Core.Simulation;
 /// </summary>
 internal static class ScenarioJsonMembership
 {
-    private static readonly (Preset Preset, MembershipOptions Options)[] Presets =
+    private static readonly (Preset Preset, GossipNodeOptions Node)[] Presets =
     [
-        (Preset.Lan, MembershipOptions.Lan),
-        (Preset.Wan, MembershipOptions.Wan),
-        (Preset.Local, MembershipOptions.Local),
+        (Preset.Lan, new() { Membership = MembershipOptions.Lan }),
+        (Preset.Wan, new() { Membership = MembershipOptions.Wan }),
+        (Preset.Local, new() { Membership = MembershipOptions.Local }),
     ];
+
+    private static readonly RunSetting<GossipNodeOptions>[] Settings =
+        [.. RunSettings.OfNode.Where(setting => setting is { Section: "membership", Key: not "kind" })];
 
     private enum Preset
     {
@@ -28,17 +33,16 @@ internal static class ScenarioJsonMembership
     /// </summary>
     public static void Write(ScenarioJsonFields json, GossipNodeOptions node) => json.PutObject("membership", fields =>
     {
-        fields.Put("kind", node.MembershipKind);
-        var options = node.Membership;
-        if (node.MembershipKind == MembershipKind.Static && options == MembershipOptions.Lan)
+        fields.Put("kind", node.MembershipKind.Name);
+        var (preset, nearest) = Presets.MinBy(entry => Settings.Count(setting => setting.Differs(node, entry.Node)));
+        if (node.MembershipKind == MembershipKind.Static && preset == Preset.Lan
+            && !Settings.Any(setting => setting.Differs(node, nearest)))
         {
             return;
         }
 
-        var (preset, nearest) = Presets.MinBy(
-            entry => MembershipSettings.All.Count(setting => setting.Differs(options, entry.Options)));
         fields.Put("preset", preset);
-        fields.PutAll(MembershipSettings.All, options, nearest);
+        fields.PutAll(Settings, node, nearest);
     });
 
     /// <summary>Reads the kind and the settings of the membership. All other options keep their defaults.</summary>
@@ -50,10 +54,10 @@ internal static class ScenarioJsonMembership
             return node;
         }
 
-        var kind = json.Member("kind", node.MembershipKind);
+        var kind = json.OneOf("kind", ProtocolCatalog.Kinds, node.MembershipKind);
         var preset = json.Member("preset", Preset.Lan);
-        var options = json.All(MembershipSettings.All, Presets.First(entry => entry.Preset == preset).Options);
+        node = json.All(Settings, Presets.First(entry => entry.Preset == preset).Node);
         json.Finish();
-        return node with { MembershipKind = kind, Membership = options };
+        return node with { MembershipKind = kind };
     }
 }

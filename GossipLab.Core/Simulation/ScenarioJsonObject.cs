@@ -125,6 +125,26 @@ internal sealed class ScenarioJsonObject
     public T Member<T>(string name, T fallback)
         where T : struct, Enum => (T)(object)Member(name, (Enum)(object)fallback);
 
+    /// <summary>Reads one of several values by its word in the file.</summary>
+    public T OneOf<T>(string name, IReadOnlyList<T> values, T fallback)
+        where T : class
+    {
+        if (Require(name) is not { } member)
+        {
+            return fallback;
+        }
+
+        var text = ScenarioJsonScalar.Text(member);
+        if (values.FirstOrDefault(value => ScenarioJsonScalar.Word($"{value}") == text) is { } found)
+        {
+            return found;
+        }
+
+        var words = string.Join(", ", values.Select(value => ScenarioJsonScalar.Word($"{value}")));
+        AddError(name, $"{ScenarioJsonScalar.Quote(member)} is not one of {words}");
+        return fallback;
+    }
+
     /// <summary>Reads an object with settings; null if it is absent.</summary>
     public TOptions? Section<TOptions>(string name, IEnumerable<RunSetting<TOptions>> settings, TOptions usual)
         where TOptions : class
@@ -210,24 +230,8 @@ internal sealed class ScenarioJsonObject
         _ => Member(name, (Enum)fallback),
     };
 
-    private Enum Member(string name, Enum fallback)
-    {
-        if (Require(name) is not { } member)
-        {
-            return fallback;
-        }
-
-        var values = Enum.GetValues(fallback.GetType()).Cast<Enum>().ToList();
-        var text = ScenarioJsonScalar.Text(member);
-        if (values.Find(value => ScenarioJsonScalar.Word($"{value}") == text) is { } found)
-        {
-            return found;
-        }
-
-        var words = string.Join(", ", values.Select(value => ScenarioJsonScalar.Word($"{value}")));
-        AddError(name, $"{ScenarioJsonScalar.Quote(member)} is not one of {words}");
-        return fallback;
-    }
+    private Enum Member(string name, Enum fallback) =>
+        OneOf(name, [.. Enum.GetValues(fallback.GetType()).Cast<Enum>()], fallback);
 
     private T? Read<T>(string name, JsonElement? member, Func<JsonElement, T?> read, string expected)
         where T : struct

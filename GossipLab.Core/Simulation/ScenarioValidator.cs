@@ -3,6 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Core.Simulation.Topology;
 using GossipLab.Core.Values;
 
@@ -23,9 +24,6 @@ public static class ScenarioValidator
     /// <summary>Maximum number of nodes with SWIM membership.</summary>
     public const int MaxSwimNodes = 100_000;
 
-    /// <summary>Maximum number of nodes with heartbeat membership, where each node sends to all others.</summary>
-    public const int MaxHeartbeatNodes = 2_000;
-
     private const string MainList = "$.commands";
 
     /// <summary>Returns all errors of a scenario, in the order of the file; empty for a valid scenario.</summary>
@@ -37,7 +35,9 @@ public static class ScenarioValidator
         CheckShape(scenario, errors);
         Check(errors, "$.value", ValueSettings.All, scenario.Node.Value);
         Check(errors, "$.dissemination", DisseminationSettings.All, scenario.Node.Dissemination);
-        foreach (var error in scenario.Node.Membership.Errors())
+        var own = ProtocolSetting.OfCatalog.UnionBy(scenario.Protocol?.Settings ?? [], setting => setting.Name);
+        foreach (var error in scenario.Node.Membership.Errors()
+            .Concat(own.Select(setting => setting.FindError(scenario.Node)).OfType<SettingError>()))
         {
             errors.Add(new ScenarioError(
                 $"$.membership.{error.Setting.Key}", $"{error.Value} is not in {error.Allowed}"));
@@ -55,12 +55,8 @@ public static class ScenarioValidator
 
     /// <summary>Returns the maximum number of nodes for a kind of membership.</summary>
     /// <param name="kind">The kind of membership.</param>
-    public static int MaxNodes(MembershipKind kind) => kind switch
-    {
-        MembershipKind.Swim => MaxSwimNodes,
-        MembershipKind.Heartbeat => MaxHeartbeatNodes,
-        _ => Scenario.MaxNodes,
-    };
+    public static int MaxNodes(MembershipKind kind) => kind is ProtocolDefinition protocol ? protocol.MaxNodes
+        : kind == MembershipKind.Swim ? MaxSwimNodes : Scenario.MaxNodes;
 
     internal static ScenarioError? ValidateLatency(string path, LatencyOptions latency)
     {

@@ -46,7 +46,7 @@ public sealed partial class SimulatedCluster
         Nodes = finished?.Nodes ?? new();
         Network = new SimulatedNetwork(scenario.Seed, scenario.Nodes, scenario.Network);
         Roster = new StaticRoster(scenario.Nodes, OverlayGraph.Create(scenario.Overlay, scenario.Nodes, scenario.Seed));
-        Recorder = new EventRecorder(observers);
+        Recorder = new EventRecorder(observers, scenario.Protocol);
         Router = new MessageRouter(this, finished?.Router.Messages ?? new(), switches.OverTheWire);
         Commands = new CommandRunner(this);
         Shortcuts = new NodeShortcuts(this, switches, finished?.Shortcuts);
@@ -72,6 +72,9 @@ public sealed partial class SimulatedCluster
 
     /// <summary>Number of nodes, running or not.</summary>
     public int NodeCount => Nodes.Count;
+
+    /// <inheritdoc cref="Scenario.Protocol"/>
+    public Protocols.ProtocolDefinition? Protocol => Options.Protocol;
 
     /// <summary>The simulated network between the nodes.</summary>
     public SimulatedNetwork Network { get; private set; }

@@ -45,6 +45,9 @@ public sealed record TraceEntry
 
     /// <summary>The command that was carried out.</summary>
     public ClusterCommand? Command { get; init; }
+
+    /// <summary>The protocol's own rule that a node reported; null for all other events.</summary>
+    public Protocols.ProtocolRule? OwnRule => Kind == TraceKind.Reported ? Stamp.Protocol?.FindRule(What.Rule) : null;
 }
 
 /// <summary>

@@ -23,10 +23,7 @@ public sealed class TraceHash : IRewindable, IMessageObserver
     public void OnCommand(in TraceStamp stamp, ClusterCommand command)
     {
         Mix(1, stamp.At.Microseconds, stamp.Node.Index);
-        foreach (var letter in TextOf(command))
-        {
-            _hash = KeyedRandom.Mix(_hash ^ letter);
-        }
+        Mix(TextOf(command));
     }
 
     /// <inheritdoc/>
@@ -36,6 +33,7 @@ public sealed class TraceHash : IRewindable, IMessageObserver
         Mix((int)message.Kind, flight.DueAt.Microseconds, flight.To.Index);
         Mix((int)message.Sequence, message.Value.Value, (int)message.Value.Generation.Number);
         Mix(message.Updates.Count, message.Subject.Index, message.Flag ? 1 : 0);
+        Mix(message.Body?.Text);
         foreach (ref readonly var update in message.Updates.Items)
         {
             Mix((int)update.State, (long)update.Subject.Index << 32 | update.Incarnation.Number, update.From.Index);
@@ -75,6 +73,14 @@ public sealed class TraceHash : IRewindable, IMessageObserver
         RemovePartition partition => $"remove wall {partition.Name}",
         _ => CommandText.Of(command),
     };
+
+    private void Mix(ReadOnlySpan<char> text)
+    {
+        foreach (var letter in text)
+        {
+            _hash = KeyedRandom.Mix(_hash ^ letter);
+        }
+    }
 
     private void Mix(int first, long second, int third)
     {

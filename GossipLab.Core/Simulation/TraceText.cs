@@ -17,8 +17,8 @@ public static class TraceText
             TraceKind.Sent => $"{at} {entry.Flight.From} -> {entry.Flight.To} {MessageOf(entry.Message)}",
             TraceKind.Arrived => $"{at} {entry.Flight.To} <- {entry.Flight.From} {MessageOf(entry.Message)}",
             TraceKind.Lost =>
-                $"{at} {entry.Flight.From} -x {entry.Flight.To} {entry.Message.Kind} lost: {entry.Reason}",
-            _ => $"{at} {entry.Stamp.Node} {ReportOf(entry.What)}",
+                $"{at} {entry.Flight.From} -x {entry.Flight.To} {entry.Message.KindName} lost: {entry.Reason}",
+            _ => $"{at} {entry.Stamp.Node} {ReportOf(entry.Stamp.NameOf(entry.What.Rule), entry.What)}",
         };
     }
 
@@ -28,7 +28,7 @@ public static class TraceText
     /// <param name="message">The message to format.</param>
     public static string MessageOf(in Message message)
     {
-        var text = message.Kind.ToString();
+        var text = message.Body is { } body ? $"{message.KindName} {body.Text}" : message.KindName;
         if (message.CarriesValue)
         {
             text += $" {message.Value}";
@@ -53,9 +53,8 @@ public static class TraceText
             ? text + FormattableString.Invariant($" + {message.Updates.Count - 3} more") : text;
     }
 
-    private static string ReportOf(in NodeEvent what)
+    private static string ReportOf(string name, in NodeEvent what)
     {
-        var name = RuleNames.Of(what.Rule);
         var from = what.From.IsValid ? $" from {what.From}" : "";
         return what.Kind switch
         {

@@ -15,6 +15,11 @@ internal sealed class WireRoundTrip
     /// <exception cref="InvalidOperationException">The message cannot be decoded: the codec is wrong.</exception>
     public Message Carry(NodeId from, NodeId to, in Message message)
     {
+        if (message.Type is not null)
+        {
+            return message; // Real nodes do not send the messages of other protocols.
+        }
+
         if (_bytes.Length < WireCodec.MaxBytesOf(message))
         {
             _bytes = new byte[2 * WireCodec.MaxBytesOf(message)];

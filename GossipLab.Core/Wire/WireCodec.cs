@@ -136,7 +136,7 @@ public static class WireCodec
         }
 
         var kind = (MessageKind)reader.Byte();
-        if (kind > MessageKind.Heartbeat)
+        if ((int)kind >= MessageKinds.Count)
         {
             return WireError.Kind;
         }

@@ -36,7 +36,7 @@ public static class ProtocolSettings
         "value.tieBreak" => "use --tie-break",
         "dissemination.stop" or "dissemination.stopAfter" => "a node that was down would never receive the value",
         "dissemination.phase" => "real nodes have no common clock",
-        "membership.kind" or "membership.heartbeatTimeoutMs" => "real nodes always use SWIM",
+        "membership.kind" => "real nodes always use SWIM",
         "membership.accusersRaiseIncarnation" => "it demonstrates a bug",
         _ => "it is fixed at real nodes",
     };

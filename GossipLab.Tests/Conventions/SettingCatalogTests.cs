@@ -5,6 +5,7 @@ using GossipLab.Core.Experiments;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Core.Simulation.Topology;
 using GossipLab.Core.Values;
 using GossipLab.Tests.TestKit;
@@ -25,12 +26,13 @@ public sealed class SettingCatalogTests
         typeof(LatencyOptions), typeof(OverlayOptions),
     ];
 
-    // The order of writers belongs to the node program, the latency has settings of its own, and the others are lists
-    // that describe a single topology.
+    // The order of writers belongs to the node program, the latency has settings of its own, the lists describe a
+    // single topology, and a protocol defines the setting of the silence timeout.
     private static readonly string[] Excluded =
     [
         nameof(ValueOptions.WriterOrder), nameof(NetworkOptions.Latency), nameof(NetworkOptions.ZoneSizes),
         nameof(NetworkOptions.ZoneNames), nameof(NetworkOptions.Links), nameof(OverlayOptions.Edges),
+        nameof(MembershipOptions.SilenceTimeout),
     ];
 
     // With two zones, a latency between them has an effect.
@@ -45,7 +47,8 @@ public sealed class SettingCatalogTests
         var options = Options.SelectMany(type => type.GetProperties())
             .Count(property => property.SetMethod is { IsStatic: false } && !Excluded.Contains(property.Name));
 
-        Assert.Equal(options, RunSettings.All.Count - 2); // The nodes and the kind of membership are elsewhere.
+        // The nodes and the kind of membership are elsewhere, and protocols define their own settings.
+        Assert.Equal(options, RunSettings.All.Count - 2 - ProtocolCatalog.All.Sum(one => one.Settings.Count));
         Assert.Equal(RunSettings.All.Count, RunSettings.All.Select(setting => setting.Name).Distinct().Count());
     }
 

@@ -3,6 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 using GossipLab.Core.Values;
 
 namespace GossipLab.Tests.TestKit;
@@ -12,6 +13,20 @@ internal static class RandomScenarios
 {
     private static readonly Instant FaultsEnd = Instant.FromMilliseconds(30_000);
     private static readonly Instant LongFaultsEnd = Instant.FromMilliseconds(100_000);
+
+    /// <summary>The kinds of membership. New protocols are left out, so that a number keeps its scenario.</summary>
+    public static IReadOnlyList<MembershipKind> Kinds { get; } =
+        [MembershipKind.Static, MembershipKind.Swim, HeartbeatProtocol.Definition];
+
+    /// <summary>Returns the kind of membership with a name.</summary>
+    public static MembershipKind KindOf(string name) => Kinds.Single(kind => kind.Name == name);
+
+    /// <summary>Returns the scenario for a number, with a given kind of membership.</summary>
+    public static Scenario Of(ulong number, MembershipKind kind)
+    {
+        var scenario = Of(number);
+        return scenario with { Node = scenario.Node with { MembershipKind = kind } };
+    }
 
     /// <summary>Returns the moment when the faults of a scenario end.</summary>
     public static Instant FaultsEndOf(ulong number) => IsLong(number) ? LongFaultsEnd : FaultsEnd;
@@ -58,7 +73,7 @@ internal static class RandomScenarios
             Phase = Pick<TickPhase>(ref rng),
             PushUnwritten = rng.Below(4) == 0,
         },
-        MembershipKind = Pick<MembershipKind>(ref rng),
+        MembershipKind = Kinds[rng.Below(Kinds.Count)],
     };
 
     private static NetworkOptions Network(ref Rng rng)

@@ -73,14 +73,14 @@ public sealed class BeliefSnapshot(int nodes)
     private void Copy(SimulatedCluster cluster, int observer)
     {
         var node = cluster.Node(new NodeId(observer));
+        var detector = node.Detector;
         SetUp(observer, node.Store.Current);
         for (var subject = 0; subject < nodes; subject++)
         {
             var id = new NodeId(subject);
             var member = new Member { State = MemberState.Alive };
-            var isListed = node.Swim is { } swim ? swim.TryFind(id, out member)
-                : node.Heartbeat is not { } heartbeat || heartbeat.TryFind(id, out member);
-            var own = node.Swim?.Incarnation ?? node.Heartbeat?.Incarnation;
+            var isListed = detector is null || detector.TryFind(id, out member);
+            var own = detector?.Incarnation;
             Set(observer, subject, ObservedBeliefs.Of(isListed ? member.State : null),
                 observer == subject ? own?.Number ?? 0 : isListed ? member.Incarnation.Number : 0);
         }

@@ -91,7 +91,7 @@ public sealed class RunStatistics : IRewindable
             Count((what.Rule, what.Subject.Index, true), stamp.At);
         }
 
-        if (what.Rule is Rule.SuspicionTimeout or Rule.HeartbeatMissed or Rule.DeadAccepted
+        if (what is { Kind: NodeEventKind.BeliefChanged, State: MemberState.Dead, Rule: not Rule.MemberReaped }
             && _crashes.TryGetValue(what.Subject.Index, out var crash) && crash is { IsDown: true, DetectedAt: null })
         {
             _crashes[what.Subject.Index] = crash with { DetectedAt = stamp.At };

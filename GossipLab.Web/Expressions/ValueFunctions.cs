@@ -1,6 +1,8 @@
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols;
 using static GossipLab.Web.Expressions.FunctionTable;
 
 namespace GossipLab.Web.Expressions;
@@ -13,7 +15,10 @@ internal static class ValueFunctions
     private static readonly FunctionParameter Share =
         Number("share", "more than 0 and at most 1", share => share is > 0 and <= 1);
 
-    private static readonly string[] Kinds = [.. Enum.GetValues<MessageKind>().Select(NameOf)];
+    private static readonly string[] Kinds = [.. Enum.GetNames<MessageKind>().Select(NameOf)];
+
+    private static readonly FunctionParameter OneKind = OneOf("kind", Kinds.Union(
+        ProtocolCatalog.All.SelectMany(protocol => protocol.Messages, (_, type) => NameOf(type.TraceName))));
 
     public static IReadOnlyList<ExpressionFunction> All { get; } =
     [
@@ -56,8 +61,8 @@ internal static class ValueFunctions
         Count("messages", "Number of messages sent.", run => run.Cluster.Counters.Sent),
         Count("value_messages", "Number of messages sent to spread the value, including replies.",
             run => run.Cluster.Counters.SentAboutValue()),
-        new("messages_of", [OneOf("kind", Kinds)], ExpressionType.Number, "Number of messages sent of this kind.",
-            (run, given) => new ExpressionValue(run.Cluster.Counters.SentOf(KindOf(given[0].Text)))),
+        new("messages_of", [OneKind], ExpressionType.Number, "Number of messages sent of this kind.",
+            (run, given) => new ExpressionValue(SentOf(run.Cluster, given[0].Text))),
         Count("bytes", "Number of bytes sent.", run => run.Cluster.Counters.Bytes),
         Count("bandwidth", "Bytes per node and second, uncompressed; full exchanges count with their average cost.",
             run => SteadyTraffic.BytesPerNodeSecond(run.Cluster, run.Cluster.Now - Instant.Zero)),
@@ -70,8 +75,11 @@ internal static class ValueFunctions
             run => run.Cluster.Counters.ValuesIgnored),
     ];
 
-    private static string NameOf(MessageKind kind) => string.Concat(kind.ToString().Select(
+    private static string NameOf(string kind) => string.Concat(kind.Select(
         (letter, index) => index > 0 && char.IsUpper(letter) ? $"-{letter}" : $"{letter}")).ToLowerInvariant();
 
-    private static MessageKind KindOf(string? name) => (MessageKind)Array.IndexOf(Kinds, name);
+    private static long SentOf(SimulatedCluster cluster, string? name) =>
+        cluster.Protocol?.Messages.FirstOrDefault(type => NameOf(type.TraceName) == name) is { } own
+            ? cluster.Counters.SentOf(own.Kind)
+            : Array.IndexOf(Kinds, name) is >= 0 and var kind ? cluster.Counters.SentOf((MessageKind)kind) : 0;
 }

@@ -82,7 +82,7 @@ public sealed class CaptionWriter
             return (DescribeConvergence(run), NodeId.None, null);
         }
 
-        if (watch.Report is { } report && ClusterEventText.Of(report.Node, report.What) is { } text)
+        if (watch.Report is { } report && watch.Caption is { } text)
         {
             return (text, report.Node, report.At);
         }

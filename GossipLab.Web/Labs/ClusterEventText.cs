@@ -39,7 +39,6 @@ internal static class ClusterEventText
     public static string? Of(NodeId node, in NodeEvent what) => what.Rule switch
     {
         Rule.SuspicionTimeout => $"{node} declares {what.Subject} dead: the suspicion timed out.",
-        Rule.HeartbeatMissed => $"{node} missed {what.Subject}'s heartbeats and believes it dead.",
         Rule.SelfRefuted => $"{node} refutes a false report about itself with incarnation {what.Number}.",
         Rule.AliveClearsSuspect => $"{node} receives {what.Subject}'s refutation and no longer suspects it.",
         Rule.AliveRevives => $"{node} believes that {what.Subject} is alive again.",

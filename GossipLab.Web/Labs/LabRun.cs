@@ -270,8 +270,8 @@ public sealed class LabRun : IStageSource
                 continue;
             }
 
-            if (Cluster.Node(observer).Swim is { } swim && swim.SuspicionDeadline(subject) is { } end
-                && swim.TryFind(subject, out var member) && (first is null || end < first.Value.End))
+            if (Cluster.Node(observer).Detector is { } detector && detector.SuspicionDeadline(subject) is { } end
+                && detector.TryFind(subject, out var member) && (first is null || end < first.Value.End))
             {
                 first = (member.Since, end);
             }

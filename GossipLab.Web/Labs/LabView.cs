@@ -3,6 +3,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
 using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Core.Simulation.Topology;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs.Rules;
@@ -155,7 +156,11 @@ public sealed record FlightView(
 public readonly record struct CurvePoint(Instant At, int Informed, int Running);
 
 /// <summary>The number of messages and bytes of one kind.</summary>
-public sealed record KindCount(MessageKind Kind, long Sent, long Bytes);
+public sealed record KindCount(MessageKind Kind, long Sent, long Bytes)
+{
+    /// <summary>The type of a protocol's own message; null for the named kinds.</summary>
+    public MessageType? Type { get; init; }
+}
 
 /// <summary>The counters of sent, delivered and lost messages.</summary>
 public sealed record CounterView
@@ -185,14 +190,16 @@ public sealed record CounterView
     public IReadOnlyList<KindCount> Kinds { get; init; } = [];
 
     /// <summary>Reads the counters of a cluster.</summary>
-    public static CounterView Of(ClusterCounters counters)
+    public static CounterView Of(ClusterCounters counters, ProtocolDefinition? protocol)
     {
         var kinds = new List<KindCount>();
-        foreach (var kind in Enum.GetValues<MessageKind>())
+        var own = protocol?.Messages ?? [];
+        foreach (var kind in Enum.GetValues<MessageKind>().Concat(own.Select(type => type.Kind)))
         {
             if (counters.SentOf(kind) > 0)
             {
-                kinds.Add(new KindCount(kind, counters.SentOf(kind), counters.BytesOf(kind)));
+                var type = own.FirstOrDefault(type => type.Kind == kind);
+                kinds.Add(new KindCount(kind, counters.SentOf(kind), counters.BytesOf(kind)) { Type = type });
             }
         }
 

@@ -16,6 +16,7 @@ public sealed class LatestEvents : IRewindable
 
     private const int BeliefPriority = 5;
 
+    private TraceStamp _reported;
     private int _learners;
     private bool _hasNewLearner;
 
@@ -38,11 +39,16 @@ public sealed class LatestEvents : IRewindable
     /// </summary>
     public (NodeId Node, NodeEvent What, Instant At)? Report { get; private set; }
 
+    /// <summary>The caption for <see cref="Report"/>; null if there is none.</summary>
+    public string? Caption => Report is not { } report ? null
+        : _reported.Protocol?.FindRule(report.What.Rule) is { } own ? $"{own.Describe(_reported, report.What)}."
+        : ClusterEventText.Of(report.Node, report.What);
+
     /// <summary>
     /// How important <see cref="Report"/> is; 0 if there is none. A declared death is more important than a missing
     /// reply.
     /// </summary>
-    public int Importance => Report is { } report ? Priority(report.What.Rule) : 0;
+    public int Importance => Report is { } report ? Priority(_reported, report.What.Rule) : 0;
 
     /// <summary>The last command since <see cref="Clear"/>.</summary>
     public ClusterCommand? Command { get; private set; }
@@ -76,12 +82,13 @@ public sealed class LatestEvents : IRewindable
             LastValue = what.Value;
         }
 
-        var priority = Priority(what.Rule);
-        if (Report is not { } report ? priority > 0 : priority > Priority(report.What.Rule)
+        var priority = Priority(stamp, what.Rule);
+        if (Report is not { } report ? priority > 0 : priority > Importance
             || (priority >= BeliefPriority && stamp.At - report.At > MaxLeadOfReport)
             || (what.Rule == Rule.SelfRefuted && report.What.Rule == what.Rule && report.Node == stamp.Node))
         {
             Report = (stamp.Node, what, stamp.At);
+            _reported = stamp;
         }
     }
 
@@ -96,10 +103,9 @@ public sealed class LatestEvents : IRewindable
         LearnedAt = Instant.Zero;
     }
 
-    private static int Priority(Rule rule) => rule switch
+    private static int Priority(in TraceStamp stamp, Rule rule) => rule switch
     {
         Rule.SuspicionTimeout => 9,
-        Rule.HeartbeatMissed => 8,
         Rule.SelfRefuted => 8,
         Rule.AliveClearsSuspect => 7,
         Rule.AliveRevives => 7,
@@ -113,7 +119,7 @@ public sealed class LatestEvents : IRewindable
         Rule.ReconnectTried => 2,
         Rule.ValueTieLost => 2,
         Rule.ValueTieWon => 2,
-        _ => 0,
+        _ => stamp.Protocol?.FindRule(rule)?.Importance ?? 0,
     };
 
     private sealed record Nothing() : ObserverState(Bytes: 24);

@@ -17,7 +17,7 @@ public static class LogRetentionFilter
     {
         KeepsReport = static what => IsNotable(what),
         KeepsMessage = static (kind, message) => kind == TraceKind.Lost || message.IsAboutValue
-            || message.Kind is MessageKind.PingRequest or MessageKind.Nack
+            || message.Kind is MessageKind.PingRequest or MessageKind.Nack || message.Type is { IsPeriodic: false }
             || (message.Kind == MessageKind.Gossip && kind == TraceKind.Sent),
     };
 

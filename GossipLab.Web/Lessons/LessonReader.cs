@@ -17,8 +17,7 @@ internal sealed partial class LessonReader
     private const int MaxErrors = 20;
     private const double MaxSeconds = 3_600;
 
-    private static readonly string[] Invariants =
-        [.. CheckedCluster.ExpectedToBreak().Concat(CheckedCluster.All(new Scenario())).Select(check => check.Name)];
+    private static readonly string[] Invariants = CheckedCluster.Names();
 
     private readonly List<LessonError> _errors = [];
     private int _line = 1; // The line of the current step.

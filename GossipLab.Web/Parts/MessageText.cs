@@ -11,6 +11,8 @@ internal static class MessageText
     {
         var what = message.Kind switch
         {
+            _ when message.Type is { } type =>
+                message.Body is { } body ? $"{type.NameWithArticle} ({body.Text})" : type.NameWithArticle,
             MessageKind.Push or MessageKind.PullReply or MessageKind.Exchange or MessageKind.ExchangeReply =>
                 string.Create(CultureInfo.InvariantCulture, $"{Article(message.Kind)} of {message.Value.Value}"),
             MessageKind.PushFeedback => message.Flag ? "the feedback \"already known\"" : "the feedback \"new\"",
@@ -22,8 +24,13 @@ internal static class MessageText
             ? what : string.Create(CultureInfo.InvariantCulture, $"{what} (updates: {message.Updates.Count})");
     }
 
+    /// <summary>Returns the name of a message, for tables.</summary>
+    public static string NameOf(in Message message) => Of(message.Kind, message.Type);
+
     /// <summary>Returns the name of a message kind, for tables.</summary>
-    public static string Of(MessageKind kind) => kind switch
+    /// <param name="kind">The kind.</param>
+    /// <param name="type">Its type, if it is a protocol's own.</param>
+    public static string Of(MessageKind kind, MessageType? type = null) => kind switch
     {
         MessageKind.Push => "push",
         MessageKind.PushFeedback => "push feedback",
@@ -40,7 +47,7 @@ internal static class MessageText
         MessageKind.SyncReply => "full sync answer",
         MessageKind.StreamPing => "stream ping",
         MessageKind.StreamAck => "stream ack",
-        _ => "heartbeat",
+        _ => type?.Name ?? "message",
     };
 
     private static string Article(MessageKind kind) => kind == MessageKind.Ack ? "an ack" : $"a {Of(kind)}";

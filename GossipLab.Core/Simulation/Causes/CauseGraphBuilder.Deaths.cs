@@ -1,11 +1,12 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Settings;
 
 namespace GossipLab.Core.Simulation.Causes;
 
-/// <content>Explains expired suspicions and missing heartbeats.</content>
+/// <content>Explains expired suspicions and the timeouts of other protocols.</content>
 internal sealed partial class CauseGraphBuilder
 {
-    private const int MaxHeartbeats = 5;
+    private const int MaxMissing = 5;
 
     private void ExplainTimeout(CauseNode node, TraceEntry entry)
     {
@@ -116,41 +117,44 @@ internal sealed partial class CauseGraphBuilder
         return null;
     }
 
-    private void ExplainMissingHeartbeats(CauseNode node, TraceEntry entry)
+    private void ExplainMissing(CauseNode node, TraceEntry entry, MessageType awaited)
     {
         var (observer, subject) = (entry.Stamp.Node, entry.What.Subject);
-        var heard = _record.LastBefore(entry.Stamp.Id, other => other.Kind == TraceKind.Arrived
-            && other.Flight.From == subject && other.Flight.To == observer
-            && other.Message.Kind == MessageKind.Heartbeat);
-        var beats = _record.Between(heard?.Stamp.Id ?? 0, entry.Stamp.Id).Where(sent => sent.Kind == TraceKind.Sent
-            && sent.Flight.From == subject && sent.Flight.To == observer && sent.Message.Kind == MessageKind.Heartbeat)
-            .TakeLast(MaxHeartbeats).ToArray();
-        foreach (var beat in beats)
+        bool IsAwaited(TraceEntry other, TraceKind kind) => other.Kind == kind && other.Flight.From == subject
+            && other.Flight.To == observer && other.Message.Type == awaited;
+        var heard = _record.LastBefore(entry.Stamp.Id, other => IsAwaited(other, TraceKind.Arrived));
+        var missing = _record.Between(heard?.Stamp.Id ?? 0, entry.Stamp.Id)
+            .Where(other => IsAwaited(other, TraceKind.Sent)).TakeLast(MaxMissing).ToArray();
+        foreach (var sent in missing)
         {
-            if (_record.Messages.TryGetValue(beat.Flight.Id, out var way) && Named(way, entry) is { } obstacle)
+            if (_record.Messages.TryGetValue(sent.Flight.Id, out var way) && Named(way, entry) is { } obstacle)
             {
-                AddMissingHeartbeat(node, beat, obstacle);
+                AddMissing(node, sent, awaited, obstacle);
             }
         }
 
-        if (beats.Length == 0)
+        if (missing.Length == 0)
         {
             var since = heard is null ? "" : $" since {CausePhrases.Time(heard.Flight.SentAt)}";
-            AddSilence(node, entry, $"{subject} sent {observer} no heartbeat{since}");
+            AddSilence(node, entry, $"{subject} sent {observer} no {awaited.Name}{since}");
         }
 
-        AddLeaf(node, CauseForm.Setting,
-            $"HeartbeatTimeout is {CommandText.Span(_scenario.Node.Membership.HeartbeatTimeout)}");
+        foreach (var setting in _scenario.Protocol?.Settings.Where(own => own.Trial?.Rule == entry.What.Rule) ?? [])
+        {
+            var value = setting.Get(_scenario.Node) is TimeSpan span
+                ? CommandText.Span(span) : SettingText.Write(setting, _scenario.Node);
+            AddLeaf(node, CauseForm.Setting, $"{setting.Name} is {value}");
+        }
     }
 
-    private void AddMissingHeartbeat(CauseNode node, TraceEntry beat, Obstacle obstacle) => Add(node, new CauseNode
+    private void AddMissing(CauseNode node, TraceEntry sent, MessageType type, Obstacle obstacle) => Add(node, new()
     {
         Form = CauseForm.Absence,
-        Key = FormattableString.Invariant($"beat:{beat.Flight.From}:{beat.Flight.To}:{beat.Stamp.At.Microseconds}"),
-        Text = $"the heartbeat sent at {CausePhrases.Time(beat.Stamp.At)} did not arrive: {obstacle.Text}",
-        At = beat.Stamp.At,
-        Node = beat.Flight.To,
-        Event = beat.Stamp.Id,
+        Key = FormattableString.Invariant($"awaited:{sent.Flight.From}:{sent.Flight.To}:{sent.Stamp.At.Microseconds}"),
+        Text = $"the {type.Name} sent at {CausePhrases.Time(sent.Stamp.At)} did not arrive: {obstacle.Text}",
+        At = sent.Stamp.At,
+        Node = sent.Flight.To,
+        Event = sent.Stamp.Id,
         Removal = obstacle.Removal,
     }, absence => AddObstacle(absence, obstacle));
 

@@ -23,6 +23,8 @@ internal sealed partial class CauseGraphBuilder
             At = stamp.At,
             Node = stamp.Node,
             Rule = entry.Kind == TraceKind.Command ? null : what.Rule,
+            OwnRule = entry.OwnRule,
+            Belief = what.Kind == NodeEventKind.BeliefChanged ? what.State : null,
             Event = stamp.Id,
             IsNeeded = true,
         }, node => ExplainEvent(node, entry));
@@ -63,8 +65,8 @@ internal sealed partial class CauseGraphBuilder
             case Rule.SuspicionTimeout: ExplainTimeout(node, entry); return;
             case Rule.ProbeFailed: ExplainFailedProbe(node, entry); return;
             case Rule.ProbeIndirect: ExplainIndirectProbe(node, entry); return;
-            case Rule.HeartbeatMissed: ExplainMissingHeartbeats(node, entry); return;
             case Rule.MemberReaped: ExplainReaping(node, entry); return;
+            case var _ when entry.OwnRule?.Awaits is { } awaited: ExplainMissing(node, entry, awaited); return;
         }
 
         switch (entry.Stamp.CauseKind)
@@ -82,7 +84,7 @@ internal sealed partial class CauseGraphBuilder
                 break;
             case CauseKind.Timer when FailureBehind(entry) is { } failure: AddEvent(node, failure); break;
             case CauseKind.Timer:
-                AddLeaf(node, CauseForm.Timer, $"the {TimerText.NameOf(entry.Stamp.Timer)} timer fired");
+                AddLeaf(node, CauseForm.Timer, $"the {TimerText.NameOf(entry.Stamp)} timer fired");
                 break;
             default: AddLeaf(node, CauseForm.Start, "initial state of the run"); break;
         }

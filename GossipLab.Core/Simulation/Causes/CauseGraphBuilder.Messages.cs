@@ -22,9 +22,9 @@ internal sealed partial class CauseGraphBuilder
             Key = FormattableString.Invariant(
                 $"message:{flight.From}:{flight.To}:{flight.SentAt.Microseconds}:{message.Kind}{subject}"),
             Text = about is null
-                ? $"{flight.From} sent {flight.To} {CausePhrases.Message(message.Kind)} "
+                ? $"{flight.From} sent {flight.To} {CausePhrases.Message(message)} "
                     + $"at {CausePhrases.Time(flight.SentAt)}{arrived}"
-                : $"{flight.From} told {flight.To} in {CausePhrases.Message(message.Kind)} sent at "
+                : $"{flight.From} told {flight.To} in {CausePhrases.Message(message)} sent at "
                     + $"{CausePhrases.Time(flight.SentAt)}{arrived}",
             At = flight.SentAt,
             Node = flight.From,
@@ -42,7 +42,7 @@ internal sealed partial class CauseGraphBuilder
             {
                 AddEvent(node, source);
             }
-            else
+            else if (way.Sent.Message.Type is null || about.What.Kind == NodeEventKind.BeliefChanged)
             {
                 AddLeaf(node, CauseForm.Start, Origin(way.Sent.Flight.From, about));
             }
@@ -98,6 +98,14 @@ internal sealed partial class CauseGraphBuilder
                 && other.What.Value == about.What.Value);
         }
 
+        // The content of a protocol's own message is unknown here. A belief that the sender shares is its source.
+        if (way.Sent.Message.Type is not null)
+        {
+            return about.What.Kind == NodeEventKind.BeliefChanged
+                && _record.LastBefore(sent, other => IsBelief(other, sender, about.What.Subject)) is { } belief
+                && belief.What.State == about.What.State ? belief : null;
+        }
+
         return UpdateIn(way, about.What.Subject) is { } update ? SourceOf(sender, update, sent) : null;
     }
 
@@ -149,9 +157,13 @@ internal sealed partial class CauseGraphBuilder
             case CauseKind.Command when _record.Find(stamp.Cause) is { } command:
                 AddCommand(node, command);
                 break;
+            case CauseKind.Message when _record.Find(stamp.Cause) is { Message.Type: not null } own
+                && _record.Messages.TryGetValue(own.Flight.Id, out var before):
+                AddMessage(node, before, about: null);
+                break;
             case CauseKind.Message when _record.Find(stamp.Cause) is { } cause:
                 AddLeaf(node, CauseForm.Timer,
-                    $"it answered {CausePhrases.Message(cause.Message.Kind)} "
+                    $"it answered {CausePhrases.Message(cause.Message)} "
                         + $"from {cause.Flight.From} ({CausePhrases.Time(stamp.At)})");
                 break;
             case CauseKind.Message:
@@ -162,12 +174,12 @@ internal sealed partial class CauseGraphBuilder
 
     private static string DescribeTrigger(TraceEntry sent)
     {
-        var (flight, timer, at) = (sent.Flight, TimerText.NameOf(sent.Stamp.Timer), CausePhrases.Time(sent.Stamp.At));
+        var (flight, timer, at) = (sent.Flight, TimerText.NameOf(sent.Stamp), CausePhrases.Time(sent.Stamp.At));
         return sent.Message.Kind switch
         {
             MessageKind.Ping => $"at {at} {flight.To} was next in {flight.From}'s random probe order",
             MessageKind.PingRequest => $"{flight.From} chose {flight.To} at random as a helper ({at})",
-            MessageKind.Nack or MessageKind.StreamPing or MessageKind.Heartbeat =>
+            var kind when kind is MessageKind.Nack or MessageKind.StreamPing || sent.Message.Type is not null =>
                 $"{flight.From}'s {timer} timer fired ({at})",
             _ => $"{flight.From}'s {timer} timer fired, and it chose {flight.To} at random ({at})",
         };

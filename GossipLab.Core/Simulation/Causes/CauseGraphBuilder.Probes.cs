@@ -142,17 +142,17 @@ internal sealed partial class CauseGraphBuilder
     // Returns the obstacle with the name of the affected message in front of its text.
     private Obstacle? Named(MessageHistory way, TraceEntry end)
     {
-        var (flight, kind) = (way.Sent.Flight, way.Sent.Message.Kind);
+        var (flight, message) = (way.Sent.Flight, way.Sent.Message);
         return FindObstacle(way, end.Stamp.Id, end.Stamp.At) is { } obstacle
             ? obstacle with
             {
-                Text = $"{CausePhrases.Message(kind)} {flight.From} → {flight.To} was {obstacle.Text}"
+                Text = $"{CausePhrases.Message(message)} {flight.From} → {flight.To} was {obstacle.Text}"
             }
             : null;
     }
 
     private static Obstacle Silent(TraceEntry arrived) =>
-        new($"{arrived.Flight.To} received {CausePhrases.Message(arrived.Message.Kind)} and did not answer it",
+        new($"{arrived.Flight.To} received {CausePhrases.Message(arrived.Message)} and did not answer it",
             CauseForm.ActualState);
 
     private MessageHistory? Answer(TraceEntry arrived, MessageKind kind, NodeId to)

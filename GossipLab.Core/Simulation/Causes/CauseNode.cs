@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Protocols;
 
 namespace GossipLab.Core.Simulation.Causes;
 
@@ -62,6 +63,12 @@ public sealed record CauseNode
 
     /// <summary>The protocol rule that was applied (see docs/PROTOCOL.md); null if none was.</summary>
     public Rule? Rule { get; init; }
+
+    /// <summary>The description of <see cref="Rule"/>, if it is a protocol's own; otherwise null.</summary>
+    public ProtocolRule? OwnRule { get; init; }
+
+    /// <summary>The new state of the member, if the effect is a changed belief; otherwise null.</summary>
+    public MemberState? Belief { get; init; }
 
     /// <summary>Number of the event; 0 if it is not an event.</summary>
     public long Event { get; init; }

@@ -19,8 +19,8 @@ internal static class CausePhrases
     public static string Chance(double chance) => chance is > 0 and < 0.001
         ? FormattableString.Invariant($"{chance:0.0e0}") : FormattableString.Invariant($"{chance:0.###}");
 
-    /// <summary>Returns the name of a message kind with its article.</summary>
-    public static string Message(MessageKind kind) => kind switch
+    /// <summary>Returns the name of a message with its article.</summary>
+    public static string Message(in Message message) => message.Kind switch
     {
         MessageKind.Push => "a push",
         MessageKind.PushFeedback => "the feedback to a push",
@@ -37,7 +37,7 @@ internal static class CausePhrases
         MessageKind.SyncReply => "the answer to a full sync",
         MessageKind.StreamPing => "a ping over a stream",
         MessageKind.StreamAck => "an ack over a stream",
-        _ => "a heartbeat",
+        _ => message.Type?.NameWithArticle ?? "a message",
     };
 
     /// <summary>Returns a member state as an adjective.</summary>
@@ -53,8 +53,8 @@ internal static class CausePhrases
 /// <summary>Names of timers for explanations.</summary>
 internal static class TimerText
 {
-    /// <summary>Returns the name of a timer, for example <c>gossip interval</c>.</summary>
-    public static string NameOf(TimerKind timer) => timer switch
+    /// <summary>Returns the name of the timer that caused an event, for example <c>gossip interval</c>.</summary>
+    public static string NameOf(in TraceStamp stamp) => stamp.Timer switch
     {
         TimerKind.ValueTick => "dissemination interval",
         TimerKind.ProbeTick => "probe interval",
@@ -69,6 +69,6 @@ internal static class TimerText
         TimerKind.LeaveTimeout => "leave timeout",
         TimerKind.ConnectRetry => "connection retry",
         TimerKind.QuorumTimeout => "quorum timeout",
-        _ => "heartbeat interval",
+        _ => stamp.Protocol?.FindTimer(stamp.Timer)?.Name ?? "unnamed",
     };
 }

@@ -9,7 +9,7 @@ internal static class EventSentence
     public static string Of(TraceEntry entry)
     {
         var (node, what, at) = (entry.Stamp.Node, entry.What, CausePhrases.Time(entry.Stamp.At));
-        return what.Kind switch
+        return entry.OwnRule?.DescribePast(entry.Stamp, what) ?? what.Kind switch
         {
             NodeEventKind.BeliefChanged => Belief(node, what, at),
             NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored => Value(node, what, at),
@@ -30,8 +30,6 @@ internal static class EventSentence
             Rule.AliveClearsSuspect =>
                 $"{node} no longer suspected {subject} at {at}: it refuted with incarnation {number}",
             Rule.AliveRevives => $"{node} marked {subject} as alive again at {at}, with incarnation {number}",
-            Rule.HeartbeatMissed => $"{node} marked {subject} as dead at {at}: its heartbeats were missing",
-            Rule.HeartbeatReturned => $"{node} received a heartbeat from {subject} again at {at}",
             Rule.MemberReaped => $"{node} removed {subject} from its member list at {at}",
             Rule.AliveJoined => $"{node} first heard of {subject} at {at}",
             _ => $"{node} marked {subject} as {CausePhrases.State(what.State)} at {at}, with incarnation {number}",

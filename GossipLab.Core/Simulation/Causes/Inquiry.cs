@@ -96,7 +96,8 @@ public sealed class Inquiry
 
     private void SaveCheckpoint()
     {
-        if (_cluster.NextDue >= _nextCheckpoint && _checkpoints.Count < MaxCheckpoints)
+        if (_cluster.NextDue >= _nextCheckpoint && _checkpoints.Count < MaxCheckpoints
+            && _scenario.Protocol is not { CanCopyNodes: false })
         {
             _checkpoints.Add((_cluster.Now, _cluster.Save()));
             _nextCheckpoint += new TimeSpan((_at - Instant.Zero).Ticks / MaxCheckpoints);

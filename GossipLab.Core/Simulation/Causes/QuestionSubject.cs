@@ -33,7 +33,7 @@ internal static class QuestionSubject
             return $"{question.Node} is not running";
         }
 
-        return (node.Swim?.StateOf(question.Subject) ?? node.Heartbeat?.StateOf(question.Subject)) is { } state
+        return node.Detector?.StateOf(question.Subject) is { } state
             ? $"{question.Node} lists {question.Subject} as {CausePhrases.State(state)}"
             : $"{question.Node} does not know {question.Subject}";
     }

@@ -3,6 +3,7 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Settings;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Core.Values;
 
 namespace GossipLab.Core.Simulation.Causes;
@@ -24,27 +25,33 @@ internal static class SettingChanges
             return rules.Distinct().SelectMany(rule => OfValue(rule, node)).DistinctBy(change => change.Text);
         }
 
-        if (node.MembershipKind == MembershipKind.Static)
+        if (node.MembershipKind is ProtocolDefinition protocol)
         {
-            return [];
+            var own = question.Kind == CauseQuestionKind.NotDead
+                ? Sooner(protocol.Rules.Select(rule => rule.Id), protocol.Settings, node)
+                : Later(rules, protocol.Settings, node);
+            return RunChanges(own, changed => changed);
         }
 
+        var (settings, now) = (MembershipSettings.All, node.Membership);
         var changes = question.Kind switch
         {
-            CauseQuestionKind.NotDead => Sooner(node.MembershipKind, node.Membership),
-            CauseQuestionKind.NotCleared => Later(Rule.SelfRefuted, node.Membership),
-            _ => rules.SelectMany(rule => Later(rule, node.Membership)),
+            _ when node.MembershipKind == MembershipKind.Static => [],
+            CauseQuestionKind.NotDead => Sooner([Rule.SuspicionTimeout, Rule.ProbeFailed], settings, now),
+            CauseQuestionKind.NotCleared => Later([Rule.SelfRefuted], settings, now),
+            _ => Later(rules, settings, now),
         };
-        return changes.DistinctBy(change => change.Name)
-            .Select(change => new RunChange($"if {change.Name} had been {change.Value}")
-            {
-                Node = node with { Membership = change.Options },
-            });
+        return RunChanges(changes, changed => node with { Membership = changed });
     }
 
-    private static IEnumerable<Change> Later(Rule rule, MembershipOptions now)
+    private static IEnumerable<RunChange> RunChanges<T>(
+        IEnumerable<Change<T>> changes, Func<T, GossipNodeOptions> apply) =>
+        from change in changes.DistinctBy(change => change.Name)
+        select new RunChange($"if {change.Name} had been {change.Value}") { Node = apply(change.Options) };
+
+    private static IEnumerable<Change<T>> Later<T>(IEnumerable<Rule> rules, IEnumerable<RunSetting<T>> settings, T now)
     {
-        foreach (var setting in MembershipSettings.All.Where(setting => setting.Trial?.Rule == rule))
+        foreach (var setting in rules.SelectMany(rule => settings.Where(setting => setting.Trial?.Rule == rule)))
         {
             if (setting.Trial?.Later is { } later)
             {
@@ -52,17 +59,14 @@ internal static class SettingChanges
             }
             else if (setting.Get(now) is false)
             {
-                yield return new Change(setting.Name, "on", setting.With(now, true));
+                yield return new Change<T>(setting.Name, "on", setting.With(now, true));
             }
         }
     }
 
-    private static IEnumerable<Change> Sooner(MembershipKind kind, MembershipOptions now)
+    private static IEnumerable<Change<T>> Sooner<T>(IEnumerable<Rule> rules, IEnumerable<RunSetting<T>> settings, T now)
     {
-        Rule[] rules = kind == MembershipKind.Heartbeat
-            ? [Rule.HeartbeatMissed] : [Rule.SuspicionTimeout, Rule.ProbeFailed];
-        foreach (var setting in rules.SelectMany(
-            rule => MembershipSettings.All.Where(setting => setting.Trial?.Rule == rule)))
+        foreach (var setting in rules.SelectMany(rule => settings.Where(setting => setting.Trial?.Rule == rule)))
         {
             if (setting.Trial?.Sooner is { } sooner)
             {
@@ -115,16 +119,16 @@ internal static class SettingChanges
     private static RunChange Spread(string text, GossipNodeOptions node, DisseminationOptions options) =>
         new($"if {text}") { Node = node with { Dissemination = options } };
 
-    private static Change Number(RunSetting<MembershipOptions> setting, MembershipOptions now, decimal number)
+    private static Change<T> Number<T>(RunSetting<T> setting, T now, decimal number)
     {
         var whole = decimal.Floor(number);
         var text = setting.Unit == SettingUnit.Milliseconds
             ? CommandText.Span(TimeSpan.FromMilliseconds((double)whole)) : CausePhrases.Number((long)whole);
-        return new Change(setting.Name, text, setting.WithNumber!(now, whole)); // Only numbers have a later value.
+        return new(setting.Name, text, setting.WithNumber!(now, whole)); // Only numbers have a later value.
     }
 
     private static TimeSpan WholeMilliseconds(TimeSpan span) =>
         TimeSpan.FromMilliseconds(Math.Floor(span.TotalMilliseconds));
 
-    private sealed record Change(string Name, string Value, MembershipOptions Options);
+    private sealed record Change<T>(string Name, string Value, T Options);
 }

@@ -47,6 +47,12 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         }
 
         var state = StateOf() is { } belief ? CausePhrases.State(belief) : "unknown";
+        if (inquiry.Scenario.Protocol is not null)
+        {
+            return Answer($"{_node} lists {_subject} as {state}: no rule has changed that yet. {truth}.",
+                FindMessages(way => way.Sent.Flight.From == _subject && way.Sent.Flight.To == _node));
+        }
+
         var since = (builder.MachineFaultHistory.Find(_subject, MachineFaultKind.Down, inquiry.At)
             ?? builder.MachineFaultHistory.Find(_subject, MachineFaultKind.Paused, inquiry.At))?.From;
         var answer = Answer($"{_node} lists {_subject} as {state}: no accusation has reached {_node}. {truth}.",
@@ -60,6 +66,12 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
     {
         var refuted = inquiry.Record.LastBefore(long.MaxValue, entry => entry.Kind == TraceKind.Reported
             && entry.Stamp.Node == _subject && entry.What.Rule == Rule.SelfRefuted);
+        if (refuted is null && inquiry.Scenario.Protocol is { } protocol)
+        {
+            return new WhyNotAnswer($"{_subject} has not refuted: the protocol \"{protocol.Label}\" has other rules. "
+                + $"{QuestionSubject.Of(inquiry.Question, _cluster)}.");
+        }
+
         if (refuted is null)
         {
             var state = builder.MachineFaultHistory.DescribeState(_subject, inquiry.At);
@@ -81,11 +93,7 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         return Answer(text, told);
     }
 
-    private MemberState? StateOf()
-    {
-        var node = _cluster.Node(_node);
-        return node.Swim?.StateOf(_subject) ?? node.Heartbeat?.StateOf(_subject);
-    }
+    private MemberState? StateOf() => _cluster.Node(_node).Detector?.StateOf(_subject);
 
     private MessageHistory[] Accusations() => FindMessages(way => way.Sent.Flight.To == _node && Mentions(way, false));
 
@@ -127,7 +135,7 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
     {
         var (flight, message) = (way.Sent.Flight, way.Sent.Message);
         var obstacle = builder.FindObstacle(way, long.MaxValue, inquiry.At);
-        return new Opportunity(flight.SentAt, $"{flight.From} sent {flight.To} {CausePhrases.Message(message.Kind)}",
+        return new Opportunity(flight.SentAt, $"{flight.From} sent {flight.To} {CausePhrases.Message(message)}",
             // Without an obstacle the message has arrived.
             obstacle?.Text ?? $"arrived at {CausePhrases.Time(way.Arrived!.Stamp.At)}",
             way.Arrived is null && way.Lost is null)

@@ -4,8 +4,14 @@ namespace GossipLab.Core.Simulation.Checkpoints;
 internal static class ClusterCopier
 {
     /// <summary>Returns a copy of a cluster's state and the memory allocated for it, in bytes.</summary>
+    /// <returns>Null if the nodes cannot be copied.</returns>
     public static (object Copy, long Bytes)? Save(SimulatedCluster cluster)
     {
+        if (cluster.Protocol is { CanCopyNodes: false })
+        {
+            return null;
+        }
+
         var before = GC.GetAllocatedBytesForCurrentThread();
         var copy = cluster.Save();
         return (copy, GC.GetAllocatedBytesForCurrentThread() - before);

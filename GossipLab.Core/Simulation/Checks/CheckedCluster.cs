@@ -1,4 +1,5 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Simulation.Protocols;
 
 namespace GossipLab.Core.Simulation.Checks;
 
@@ -52,8 +53,17 @@ public sealed class CheckedCluster
             new RumorsAreSentWithinLimit(scenario.Node.Membership),
             new MessagesAreConserved(),
             new PeersComeFromOwnView(),
+            .. (scenario.Protocol?.Invariants ?? []).Select(invariant => invariant.Copy()),
         ];
     }
+
+    /// <summary>Returns the names of all checks, including those of every protocol of the catalog.</summary>
+    public static string[] Names() =>
+    [
+        .. ExpectedToBreak().Concat(All(new Scenario()))
+            .Concat(ProtocolCatalog.All.SelectMany(protocol => protocol.Invariants))
+            .Select(check => check.Name).Distinct(),
+    ];
 
     /// <summary>
     /// Returns new checks of properties that newcomers expect, but that do not always hold: by design, by chance or

@@ -1,4 +1,3 @@
-using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -23,7 +22,7 @@ public sealed class OnlyOwnerRaisesIncarnation : ICheck
     public string? FindReasonToSkip(Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        return scenario.Node.MembershipKind == MembershipKind.Static
+        return !scenario.Node.MembershipKind.DetectsFailures
             ? "this run has a fixed list of members" : null;
     }
 

@@ -1,4 +1,3 @@
-using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Simulation.Checks;
@@ -22,7 +21,7 @@ public sealed class RecordedIncarnationNeverFalls : ICheck
     public string? FindReasonToSkip(Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        return scenario.Node.MembershipKind == MembershipKind.Static
+        return !scenario.Node.MembershipKind.DetectsFailures
             ? "this run has a fixed list of members" : null;
     }
 

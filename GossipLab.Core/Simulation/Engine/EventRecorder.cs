@@ -1,13 +1,15 @@
 using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Protocols;
 
 namespace GossipLab.Core.Simulation.Engine;
 
 /// <summary>Numbers and counts the events of a run, remembers their causes, and tells the observers.</summary>
 /// <param name="observers">The observers of the run.</param>
+/// <param name="protocol">The protocol of the run; see <see cref="TraceStamp.Protocol"/>.</param>
 [SkipLocalsInit]
-internal sealed class EventRecorder(IClusterObserver[] observers)
+internal sealed class EventRecorder(IClusterObserver[] observers, ProtocolDefinition? protocol)
 {
     /// <summary>The cause of the present turn. A field, so that its parts can be set one by one.</summary>
     public TurnCause Cause = new() { Kind = CauseKind.Start };
@@ -126,7 +128,7 @@ internal sealed class EventRecorder(IClusterObserver[] observers)
     }
 
     private TraceStamp StampOfLatest(Instant now, NodeId node) =>
-        new(Cause.Latest, now, node, Cause.Kind, Cause.Event, Cause.Timer.Kind);
+        new(Cause.Latest, now, node, Cause.Kind, Cause.Event, Cause.Timer.Kind) { Protocol = protocol };
 }
 
 /// <summary>What caused a turn of a node.</summary>

@@ -10,8 +10,8 @@ namespace GossipLab.Core.Simulation.Engine;
 /// </summary>
 internal struct ScheduledEvent
 {
-    private const int KindBits = 4;
-    private const int LifeBits = 20;
+    private const int KindBits = 5;
+    private const int LifeBits = 19;
     private const ulong KindMask = (1 << KindBits) - 1;
     private const ulong LifeMask = (1 << LifeBits) - 1;
 
@@ -71,7 +71,7 @@ internal struct ScheduledEvent
         set => _bits = _bits & (LifeMask << KindBits | KindMask) | (ulong)value << (KindBits + LifeBits);
     }
 
-    /// <summary>The life of the target that set the timer or began to process the message; below 2^20.</summary>
+    /// <summary>The life of the target that set the timer or began to process the message; below 2^19.</summary>
     public int Life
     {
         readonly get => (int)(_bits >> KindBits & LifeMask);

@@ -11,22 +11,13 @@ internal static class TimerQueues
     {
         var membership = options.Membership;
         var value = new FixedDelayQueue(TimerKind.ValueTick, options.Dissemination.Interval, isPeriodic: true);
-        return options.MembershipKind switch
-        {
-            MembershipKind.Swim =>
-            [
-                value,
-                new FixedDelayQueue(TimerKind.ProbeTick, membership.ProbeInterval, isPeriodic: true),
-                new FixedDelayQueue(TimerKind.ProbeTimeout, membership.ProbeTimeout, isPeriodic: false),
-                new FixedDelayQueue(TimerKind.ReconnectTick, membership.ReconnectInterval, isPeriodic: true),
-                new FixedDelayQueue(TimerKind.GossipTick, membership.GossipInterval, isPeriodic: false),
-            ],
-            MembershipKind.Heartbeat =>
-            [
-                value,
-                new FixedDelayQueue(TimerKind.HeartbeatTick, membership.ProbeInterval, isPeriodic: true),
-            ],
-            _ => [value],
-        };
+        return options.MembershipKind != MembershipKind.Swim ? [value] :
+        [
+            value,
+            new FixedDelayQueue(TimerKind.ProbeTick, membership.ProbeInterval, isPeriodic: true),
+            new FixedDelayQueue(TimerKind.ProbeTimeout, membership.ProbeTimeout, isPeriodic: false),
+            new FixedDelayQueue(TimerKind.ReconnectTick, membership.ReconnectInterval, isPeriodic: true),
+            new FixedDelayQueue(TimerKind.GossipTick, membership.GossipInterval, isPeriodic: false),
+        ];
     }
 }

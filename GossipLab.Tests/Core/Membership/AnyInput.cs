@@ -1,6 +1,7 @@
 using CsCheck;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Membership;
@@ -63,7 +64,7 @@ internal static class AnyInput
             MessageKind.SyncReply => Message.SyncReply(updates, flag),
             MessageKind.StreamPing => Message.StreamPing(new NodeId(subject), sequence),
             MessageKind.StreamAck => Message.StreamAck(sequence),
-            MessageKind.Heartbeat => Message.Heartbeat(sequence),
+            > MessageKind.StreamAck => HeartbeatProtocol.Heartbeat.Create(sequence: sequence),
             MessageKind.Pull => Message.Pull(),
             _ => Message.Gossip(updates),
         });

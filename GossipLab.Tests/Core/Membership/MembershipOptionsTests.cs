@@ -1,6 +1,8 @@
 using GossipLab.Core.Membership;
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 
 namespace GossipLab.Tests.Core.Membership;
 
@@ -74,7 +76,7 @@ public sealed class MembershipOptionsTests
 
         Assert.Equal(nameof(options.SuspicionMultiplier), thrown.ParamName);
         Assert.Contains("1 to 32", thrown.Message, StringComparison.Ordinal);
-        Assert.Throws<ArgumentOutOfRangeException>(() => new HeartbeatMembership(new NodeId(0), default, options));
+        Assert.Throws<ArgumentOutOfRangeException>(() => HeartbeatNodeOf(new NodeId(0), options));
     }
 
     [Fact]
@@ -96,7 +98,6 @@ public sealed class MembershipOptionsTests
             ReconnectInterval = TimeSpan.Zero,
             ReconnectTimeout = TimeSpan.Zero,
             LeaveTimeout = TimeSpan.Zero,
-            HeartbeatTimeout = TimeSpan.FromMilliseconds(1),
             MaxMembers = 1,
             MaxMetaBytes = 0,
         };
@@ -113,8 +114,11 @@ public sealed class MembershipOptionsTests
         var options = new MembershipOptions { MaxMembers = 3 };
 
         Assert.Throws<ArgumentOutOfRangeException>(() => new SwimMembership(new NodeId(3), default, options));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new HeartbeatMembership(NodeId.None, default, options));
+        Assert.Throws<ArgumentOutOfRangeException>(() => HeartbeatNodeOf(NodeId.None, options));
     }
 
     private static double Ms(TimeSpan span) => span.TotalMilliseconds;
+
+    private static HeartbeatNode HeartbeatNodeOf(NodeId id, MembershipOptions options) =>
+        new(new NodeContext(id, new GossipNodeOptions { Membership = options }, new StaticRoster(1), default));
 }

@@ -1,7 +1,9 @@
 using CsCheck;
 using GossipLab.Core.Membership;
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Membership;
@@ -30,10 +32,10 @@ public sealed class MembershipPropertyTests
         Gen.Select(Gen.Int[-1, 200_000], AnyInput.Messages).Array[1, 60].Sample(
             messages =>
             {
-                var node = new HeartbeatMembership(new NodeId(0), default, MembershipOptions.Lan);
-                var effects = new RecordingEffects([], [], []);
-                var turn = new Turn<RecordingEffects>(new NodeId(0), Instant.Zero, new KeyedRandom(1, 0), ref effects);
-                node.Start(turn, [], Incarnation.Zero, together: false);
+                var node = new HeartbeatNode(new NodeContext(new NodeId(0), new(), new StaticRoster(1), default));
+                var effects = new DriverEffects(new RecordingEffects([], [], []));
+                var turn = new Turn<DriverEffects>(new NodeId(0), Instant.Zero, new KeyedRandom(1, 0), ref effects);
+                node.Start(turn, []);
                 foreach (var (from, message) in messages)
                 {
                     node.Receive(turn, new NodeId(from), message);

@@ -3,6 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Papers;
@@ -87,20 +88,20 @@ public sealed class SwimPaperTests
     /// Section 1: the cost of SWIM per member does not depend on the size, while heartbeats need n times n messages.
     /// </summary>
     [Theory]
-    [InlineData(MembershipKind.Swim, 32, 64)]
-    [InlineData(MembershipKind.Swim, 64, 128)]
-    [InlineData(MembershipKind.Heartbeat, 32, 992)]
-    [InlineData(MembershipKind.Heartbeat, 64, 4_032)]
-    public void Messages_a_second_of_an_idle_cluster(MembershipKind kind, int nodes, int perSecond)
+    [InlineData("swim", 32, 64)]
+    [InlineData("swim", 64, 128)]
+    [InlineData("heartbeat", 32, 992)]
+    [InlineData("heartbeat", 64, 4_032)]
+    public void Messages_a_second_of_an_idle_cluster(string kind, int nodes, int perSecond)
     {
         var cluster = new ClusterRig(ClusterRig.Swim(nodes) with
         {
-            Node = new GossipNodeOptions { MembershipKind = kind },
+            Node = new GossipNodeOptions { MembershipKind = RandomScenarios.KindOf(kind) },
         }).RunUntil(10).Cluster;
 
         var counters = cluster.Counters;
         var probing = counters.SentOf(MessageKind.Ping) + counters.SentOf(MessageKind.Ack)
-            + counters.SentOf(MessageKind.Heartbeat);
+            + counters.SentOf(HeartbeatProtocol.Heartbeat.Kind);
         Assert.InRange(probing / 10.0, perSecond * 0.98, perSecond * 1.001);
     }
 

@@ -52,14 +52,14 @@ public sealed class ClusterPoolTests
     }
 
     [Theory]
-    [InlineData(MembershipKind.Static)]
-    [InlineData(MembershipKind.Swim)]
-    public void A_later_run_allocates_less_than_a_tenth_of_the_first(MembershipKind kind)
+    [InlineData("static")]
+    [InlineData("swim")]
+    public void A_later_run_allocates_less_than_a_tenth_of_the_first(string kind)
     {
         var scenario = new Scenario
         {
             Nodes = 1_000,
-            Node = new GossipNodeOptions { MembershipKind = kind },
+            Node = new GossipNodeOptions { MembershipKind = RandomScenarios.KindOf(kind) },
             Commands = [new(Instant.Zero, new SetValue(new(0), 7)), new(Instant.Zero, new KillNode(new(1)))],
         };
 

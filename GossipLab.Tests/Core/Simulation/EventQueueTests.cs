@@ -71,13 +71,13 @@ public sealed class EventQueueTests
 
     [Fact]
     public void An_event_keeps_every_kind_of_timer_with_the_highest_cause_and_life() =>
-        Assert.All(Enum.GetValues<TimerKind>(), kind =>
+        Assert.All(Enum.GetValues<TimerKind>().Append(new TimerType(TimerType.MaxCount - 1, "last").Kind), kind =>
         {
             var timer = GossipLab.Core.Protocol.Timer.Of(kind);
 
-            var due = new ScheduledEvent(1, 2, 3, timer) { Cause = 0xFF_FFFF_FFFF, Life = 0xFFFFF };
+            var due = new ScheduledEvent(1, 2, 3, timer) { Cause = 0xFF_FFFF_FFFF, Life = 0x7FFFF };
 
-            Assert.Equal((false, kind, 0xFF_FFFF_FFFF, 0xFFFFF), (due.IsMessage, due.Timer.Kind, due.Cause, due.Life));
+            Assert.Equal((false, kind, 0xFF_FFFF_FFFF, 0x7FFFF), (due.IsMessage, due.Timer.Kind, due.Cause, due.Life));
         });
 
     private static EventQueue Filled(IEnumerable<ScheduledEvent> events)

@@ -4,6 +4,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 using GossipLab.Core.Values;
 using GossipLab.Tests.TestKit;
 
@@ -144,7 +145,7 @@ public sealed class ScenarioJsonTests
                     Phase = TickPhase.LockStep,
                     PushUnwritten = true,
                 },
-                MembershipKind = MembershipKind.Heartbeat,
+                MembershipKind = HeartbeatProtocol.Definition,
             },
             Network = new NetworkOptions
             {

@@ -3,6 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Simulation;
@@ -21,12 +22,12 @@ public sealed class SimulatedClusterTests
     }
 
     [Theory]
-    [InlineData(MembershipKind.Static, 1_000_000)]
-    [InlineData(MembershipKind.Swim, 100_000)]
-    [InlineData(MembershipKind.Heartbeat, 2_000)]
-    public void The_maximum_number_of_nodes_depends_on_the_membership(MembershipKind kind, int most)
+    [InlineData("static", 1_000_000)]
+    [InlineData("swim", 100_000)]
+    [InlineData("heartbeat", 2_000)]
+    public void The_maximum_number_of_nodes_depends_on_the_membership(string kind, int most)
     {
-        var options = new GossipNodeOptions { MembershipKind = kind };
+        var options = new GossipNodeOptions { MembershipKind = RandomScenarios.KindOf(kind) };
 
         Assert.Empty(ScenarioValidator.Validate(new Scenario { Nodes = most, Node = options }));
         Assert.Single(ScenarioValidator.Validate(new Scenario { Nodes = most + 1, Node = options }));
@@ -38,7 +39,7 @@ public sealed class SimulatedClusterTests
         var cluster = new SimulatedCluster(new Scenario
         {
             Nodes = 2_000,
-            Node = new GossipNodeOptions { MembershipKind = MembershipKind.Heartbeat },
+            Node = new GossipNodeOptions { MembershipKind = HeartbeatProtocol.Definition },
         });
 
         Assert.Equal("a cluster with this membership has at most 2000 nodes", cluster.ErrorOf(new AddNode(N0)));

@@ -28,7 +28,7 @@ public sealed class WireCodecTests
         });
 
     private static readonly Gen<Message> AnyMessage = Gen.Select(
-        Gen.Byte[0, 15], AnyNode, Gen.UInt, Gen.Long, Gen.Long, AnyUpdate.Array[0, 20],
+        Gen.Byte[0, 14], AnyNode, Gen.UInt, Gen.Long, Gen.Long, AnyUpdate.Array[0, 20],
         (kind, subject, sequence, value, generation, updates) => Make(
             (MessageKind)kind, subject, sequence,
             (new VersionedValue(value, new Generation(generation), subject), MemberUpdates.Of(updates))));
@@ -82,7 +82,7 @@ public sealed class WireCodecTests
         Assert.Equal(WireError.NotOurs, Read("GET / HTTP/1.1"u8));
         Assert.Equal(WireError.NotOurs, Read([]));
         Assert.Equal(WireError.Version, Read(Changed(good, 2, 9)));
-        Assert.Equal(WireError.Kind, Read(Changed(good, 3, 16)));
+        Assert.Equal(WireError.Kind, Read(Changed(good, 3, 15)));
         Assert.Equal(WireError.Number, Read(Changed(good, 4, 2)));
         Assert.Equal(WireError.Trailing, Read([.. good, 0]));
         Assert.Equal(WireError.TooLong, Read(new byte[WireCodec.MaxBytes + 1]));
@@ -155,7 +155,6 @@ public sealed class WireCodecTests
         MessageKind.SyncRequest => Message.SyncRequest(body.Updates, sequence % 2 == 0),
         MessageKind.SyncReply => Message.SyncReply(body.Updates, sequence % 2 == 0),
         MessageKind.StreamPing => Message.StreamPing(subject, sequence),
-        MessageKind.StreamAck => Message.StreamAck(sequence),
-        _ => Message.Heartbeat(sequence),
+        _ => Message.StreamAck(sequence),
     };
 }

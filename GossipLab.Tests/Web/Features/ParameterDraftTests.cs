@@ -133,7 +133,7 @@ public sealed class ParameterDraftTests
     [InlineData("swim")]
     [InlineData("swim-suspicion")]
     [InlineData("swim-lifeguard")]
-    [InlineData("heartbeats")]
+    [InlineData("heartbeat")]
     public void Each_membership_choice_is_recognized(string choice)
     {
         var scenario = MembershipChoice.With(new Scenario(), choice);

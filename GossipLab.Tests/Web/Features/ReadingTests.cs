@@ -3,6 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Tests.TestKit;
 using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.Caption;
@@ -143,14 +144,12 @@ public sealed class ReadingTests : MudContext
     [Fact]
     public void The_legend_explains_every_kind_of_message()
     {
-        GossipNodeOptions[] detectors =
-            [GossipNodeOptions.Swim, GossipNodeOptions.Swim with { MembershipKind = MembershipKind.Heartbeat }];
-
-        var explained = detectors
+        var explained = ProtocolCatalog.Kinds.Select(kind => new GossipNodeOptions { MembershipKind = kind })
             .Select(options => new LabView { Newest = new Generation(1), Scenario = new Scenario { Node = options } })
             .SelectMany(view => LegendEntries.Of(view)).SelectMany(entry => entry.Filter?.Kinds ?? []);
 
-        Assert.Empty(Enum.GetValues<MessageKind>().Select(kind => (int)kind).Except(explained));
+        var own = ProtocolCatalog.All.SelectMany(protocol => protocol.Messages, (_, type) => type.Kind);
+        Assert.Empty(Enum.GetValues<MessageKind>().Concat(own).Select(kind => (int)kind).Except(explained));
     }
 
     [Fact]

@@ -5,6 +5,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 
 namespace GossipLab.Web.Features.Compare;
 
@@ -73,7 +74,7 @@ public sealed record ComparePair(
         new Scenario
         {
             Nodes = 32, Seed = 9, Network = Fast, Commands = [At(3_000, new KillNode(new NodeId(3)))],
-            Node = new GossipNodeOptions { MembershipKind = MembershipKind.Heartbeat },
+            Node = new GossipNodeOptions { MembershipKind = HeartbeatProtocol.Definition },
         },
         node => node with { MembershipKind = MembershipKind.Swim });
 

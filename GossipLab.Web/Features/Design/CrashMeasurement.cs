@@ -25,7 +25,7 @@ internal sealed record CrashMeasurement(NodeId Node, Instant At, IReadOnlyList<Z
 
     /// <summary>Returns whether a node crashes in a scenario and others can notice it.</summary>
     public static bool IsPossible(Scenario scenario) => FindCrash(scenario) is not null
-        && scenario.Nodes <= MaxNodes && scenario.Node.MembershipKind != MembershipKind.Static;
+        && scenario.Nodes <= MaxNodes && scenario.Node.MembershipKind.DetectsFailures;
 
     /// <summary>Simulates a scenario until all nodes know of the first crash, at most for 2 minutes.</summary>
     /// <param name="scenario">The scenario; it must be valid and have a crash.</param>

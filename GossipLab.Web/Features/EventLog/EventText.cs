@@ -19,7 +19,7 @@ internal static class EventText
             TraceKind.Sent => $"{entry.Flight.From} sends {MessageText.Of(entry.Message)} to {entry.Flight.To}",
             TraceKind.Arrived => $"{entry.Flight.To} gets {MessageText.Of(entry.Message)} from {entry.Flight.From}",
             TraceKind.Lost => Lost(entry),
-            _ => ReportedEvent(entry.Stamp.Node, entry.What),
+            _ => entry.OwnRule?.Describe(entry.Stamp, entry.What) ?? ReportedEvent(entry.Stamp.Node, entry.What),
         };
     }
 
@@ -32,10 +32,10 @@ internal static class EventText
         return entry.Kind switch
         {
             TraceKind.Command => "Command",
-            TraceKind.Sent => $"Sent.{entry.Message.Kind}",
-            TraceKind.Arrived => $"Arrived.{entry.Message.Kind}",
+            TraceKind.Sent => $"Sent.{entry.Message.KindName}",
+            TraceKind.Arrived => $"Arrived.{entry.Message.KindName}",
             TraceKind.Lost => $"Lost.{entry.Reason}",
-            _ => RuleNames.Of(entry.What.Rule),
+            _ => entry.Stamp.NameOf(entry.What.Rule),
         };
     }
 
@@ -99,8 +99,6 @@ internal static class EventText
         Rule.DeadAccepted => $"{node} believes {what.Subject} dead{SourceOf(node, what)}",
         Rule.LeftAccepted => $"{node} learns that {what.Subject} left",
         Rule.MemberReaped => $"{node} removes {what.Subject} from its member list",
-        Rule.HeartbeatMissed => $"{node} receives no heartbeats from {what.Subject} and believes it dead",
-        Rule.HeartbeatReturned => $"{node} receives a heartbeat from {what.Subject} again",
         _ => $"{node} now believes {what.Subject} {what.State.ToString().ToLowerInvariant()}",
     };
 

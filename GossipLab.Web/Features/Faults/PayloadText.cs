@@ -23,7 +23,7 @@ internal static class PayloadText
     /// <param name="cause">The number of the event that caused the send.</param>
     public static string CauseOf(in TraceStamp sent, string sender, string cause) => sent.CauseKind switch
     {
-        CauseKind.Timer => FlightText.ByTimer(sender, TimerText(sent.Timer)),
+        CauseKind.Timer => FlightText.ByTimer(sender, TimerText(sent)),
         CauseKind.Message => FlightText.ByMessage(sender, cause),
         CauseKind.Command => FlightText.ByCommand(cause),
         _ => FlightText.ByStart(sender),
@@ -37,7 +37,7 @@ internal static class PayloadText
         _ => UiText.Belief.Left,
     };
 
-    private static string TimerText(TimerKind timer) => timer switch
+    private static string TimerText(in TraceStamp sent) => sent.Timer switch
     {
         TimerKind.ValueTick => "value gossip",
         TimerKind.ProbeTick => "next probe",
@@ -52,6 +52,6 @@ internal static class PayloadText
         TimerKind.LeaveTimeout => "leave timeout",
         TimerKind.ConnectRetry => "next connection attempt",
         TimerKind.QuorumTimeout => "timeout of a majority write",
-        _ => "next heartbeat",
+        _ => sent.Protocol?.FindTimer(sent.Timer)?.Name ?? "unnamed",
     };
 }

@@ -13,7 +13,8 @@ internal static class MembershipText
     /// <summary>
     /// Returns facts about the node itself and its next actions; only its incarnation if it is not running.
     /// </summary>
-    public static IReadOnlyList<(string Name, string Text)> Facts(MembershipView view, Instant now, bool isUp)
+    public static IReadOnlyList<(string Name, string Text)> Facts(
+        MembershipView view, Instant now, bool isUp, bool isSwim)
     {
         var facts = new List<(string, string)>
         {
@@ -22,6 +23,11 @@ internal static class MembershipText
         if (!isUp)
         {
             return facts;
+        }
+
+        if (!isSwim)
+        {
+            return [.. facts, (InspectorText.NextRound, In(view.NextProbe, now))];
         }
 
         facts.Add((InspectorText.Health, InspectorText.HealthOf(view.Health, view.WorstHealth)));

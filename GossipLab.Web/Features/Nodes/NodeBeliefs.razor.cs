@@ -34,6 +34,8 @@ public sealed partial class NodeBeliefs
 
     private bool IsUp => Node.IsUp;
 
+    private bool IsSwim => View.Membership == MembershipKind.Swim;
+
     private IReadOnlyList<BeliefRow> Rows => View.SelectedBeliefs;
 
     private bool HasBeliefs => Rows.Any(row => row.Belief != ObservedBelief.Unknown);
@@ -43,7 +45,7 @@ public sealed partial class NodeBeliefs
 
     private List<BeliefRow> Unlisted => [.. Rows.Where(row => row.Belief == ObservedBelief.Absent)];
 
-    private string Summary => View.Membership == MembershipKind.Static ? InspectorText.NoMembership
+    private string Summary => !View.Membership.DetectsFailures ? InspectorText.NoMembership
         : !HasBeliefs ? InspectorText.NothingKnown
         : InspectorText.Counts(
             Count(ObservedBelief.Alive), Count(ObservedBelief.Suspect), Count(ObservedBelief.Dead),

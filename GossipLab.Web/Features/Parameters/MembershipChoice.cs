@@ -1,6 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Settings;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols;
 
 namespace GossipLab.Web.Features.Parameters;
 
@@ -14,7 +15,6 @@ internal static class MembershipChoice
     public const string Swim = "swim";
     public const string Suspicion = "swim-suspicion";
     public const string Lifeguard = "swim-lifeguard";
-    public const string Heartbeats = "heartbeats";
 
     /// <summary>The setting with all choices.</summary>
     public static RunSetting<Scenario> Setting { get; } = RunSettings.Membership with
@@ -22,7 +22,8 @@ internal static class MembershipChoice
         Choices =
         [
             new(List, "static list"), new(Swim, "SWIM"), new(Suspicion, "SWIM + suspicion"),
-            new(Lifeguard, "SWIM + Lifeguard"), new(Heartbeats, "all-to-all heartbeats"),
+            new(Lifeguard, "SWIM + Lifeguard"),
+            .. ProtocolCatalog.All.Select(protocol => new SettingChoice(protocol.Name, protocol.Label)),
         ],
         Get = Of,
         With = (scenario, choice) => With(scenario, (string)choice),
@@ -31,8 +32,8 @@ internal static class MembershipChoice
     /// <summary>Returns the choice that a scenario uses; for mixed flags, the nearest choice.</summary>
     public static string Of(Scenario scenario) => scenario.Node.MembershipKind switch
     {
-        MembershipKind.Static => List,
-        MembershipKind.Heartbeat => Heartbeats,
+        ProtocolDefinition protocol => protocol.Name,
+        var kind when kind == MembershipKind.Static => List,
         _ when !scenario.Node.Membership.UseSuspicion => Swim,
         _ => scenario.Node.Membership is { HealthAwareProbe: true, DynamicSuspicion: true } ? Lifeguard : Suspicion,
     };
@@ -42,17 +43,14 @@ internal static class MembershipChoice
     {
         var isLifeguard = choice == Lifeguard;
         var options = scenario.Node.Membership;
+        var kind = ProtocolCatalog.All.FirstOrDefault(protocol => protocol.Name == choice)
+            ?? (choice == List ? MembershipKind.Static : MembershipKind.Swim);
         return scenario with
         {
             Node = scenario.Node with
             {
-                MembershipKind = choice switch
-                {
-                    List => MembershipKind.Static,
-                    Heartbeats => MembershipKind.Heartbeat,
-                    _ => MembershipKind.Swim,
-                },
-                Membership = choice is List or Heartbeats ? options : options with
+                MembershipKind = kind,
+                Membership = kind != MembershipKind.Swim ? options : options with
                 {
                     UseSuspicion = choice != Swim,
                     HealthAwareProbe = isLifeguard,

@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs.Frames;
 using GossipLab.Web.Resources;
@@ -8,7 +9,15 @@ using GossipLab.Web.Resources;
 namespace GossipLab.Web.Features.Stage;
 
 /// <summary>A symbol of the stage, its meaning, and the filter that is applied when it is selected.</summary>
-public sealed record LegendEntry(string Mark, string Text, StageFilter? Filter = null);
+public sealed record LegendEntry(string Mark, string Text, StageFilter? Filter = null)
+{
+    /// <summary>The symbol of a protocol's own message; null if the style sheet draws the symbol.</summary>
+    public MessageMark? Shape { get; init; }
+
+    /// <summary>The corners of <see cref="Shape"/> for an SVG polygon.</summary>
+    public string Points => string.Join(' ', (Shape?.Points ?? []).Select(
+        point => string.Create(CultureInfo.InvariantCulture, $"{point.X},{point.Y}")));
+}
 
 /// <summary>The legend entries for the current state of a cluster.</summary>
 internal static class LegendEntries
@@ -35,15 +44,12 @@ internal static class LegendEntries
         new("sync", StageText.Sync, StageFilter.OfKinds((int)MessageKind.SyncRequest, (int)MessageKind.SyncReply)),
     ];
 
-    private static readonly LegendEntry Heartbeat =
-        new("heartbeat", StageText.Heartbeat, StageFilter.OfKinds((int)MessageKind.Heartbeat));
-
     /// <summary>Returns the entries. Messages are drawn only if the source knows them.</summary>
     public static IReadOnlyList<LegendEntry> Of(ClusterView view) =>
     [
         .. view.ExpectsValue ? Values(view) : [],
         .. view.Lens is null ? [new("down", StageText.Down)] : Beliefs,
-        .. view.Lens is null && view.Membership != MembershipKind.Static ? Counts : NoEntries,
+        .. view.Lens is null && view.Membership.DetectsFailures ? Counts : NoEntries,
         .. view.Beliefs.Forgotten > 0
             ? [new("unknown", view.Lens is null ? StageText.Forgotten : UiText.Belief.Absent, StageFilter.OfRing(6))]
             : NoEntries,
@@ -68,12 +74,12 @@ internal static class LegendEntries
     private static IEnumerable<LegendEntry> Messages(ClusterView view) =>
     [
         .. view.ExpectsValue ? [ValueMessages] : NoEntries,
-        .. view.Membership switch
-        {
-            MembershipKind.Swim => Probes,
-            MembershipKind.Heartbeat => [Heartbeat],
-            _ => NoEntries,
-        },
+        .. view.Membership == MembershipKind.Swim ? Probes : NoEntries,
+        .. from type in (view.Membership as ProtocolDefinition)?.Messages ?? []
+           select new LegendEntry($"own-{type.Number}", type.Name, StageFilter.OfKinds((int)type.Kind))
+           {
+               Shape = type.Mark,
+           },
     ];
 
     private static IEnumerable<LegendEntry> Values(ClusterView view) =>

@@ -41,7 +41,6 @@ internal static class StageText
     public const string Ack = "ack";
     public const string Update = "membership update";
     public const string Sync = "full sync";
-    public const string Heartbeat = "heartbeat";
     public const string Neighbors = "neighbors in the overlay";
 
     public const string SummaryTitle = "Screen summary";

@@ -122,9 +122,11 @@ internal sealed class CausePlot
 
     private static string MarkOf(CauseNode node) => node.Form switch
     {
+        CauseForm.Effect when node is { OwnRule: not null, Belief: { } belief and not MemberState.Left } =>
+            belief.ToString().ToLowerInvariant(),
         CauseForm.Effect => node.Rule switch
         {
-            Rule.DeadAccepted or Rule.SuspicionTimeout or Rule.HeartbeatMissed => "dead",
+            Rule.DeadAccepted or Rule.SuspicionTimeout => "dead",
             Rule.SuspectAccepted or Rule.SuspectConfirmed => "suspect",
             Rule.AliveAccepted or Rule.AliveClearsSuspect or Rule.AliveRevives or Rule.SelfRefuted => "alive",
             _ => "effect",

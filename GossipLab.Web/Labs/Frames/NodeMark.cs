@@ -29,7 +29,7 @@ public readonly record struct NodeMark(
         return new NodeMark(
             FillOf(run, node, condition), ring, BadgesOf(run, id, condition, lens, cue), aux, value.Value,
             (uint)Math.Clamp(value.Generation.Number, 0, uint.MaxValue),
-            (node.Swim?.Incarnation ?? node.Heartbeat?.Incarnation)?.Number ?? 0);
+            node.Detector?.Incarnation.Number ?? 0);
     }
 
     /// <summary>Returns the state in which an observer lists a member; null if it does not list the member.</summary>
@@ -83,7 +83,7 @@ public readonly record struct NodeMark(
     }
 
     private static (byte Ring, byte Aux) RingOf(LabRun run, NodeId subject, NodeId observer) =>
-        run.Cluster.Node(observer) is { Swim: null, Heartbeat: null }
+        run.Cluster.Node(observer).Detector is null
             ? ((byte)0, (byte)0) : (RingOf(ObservedBeliefs.Of(Believed(run, observer, subject))), (byte)0);
 
     private static (byte Ring, byte Aux) RingOfMost(LabRun run, NodeId subject)

@@ -38,6 +38,14 @@ public static class SceneText
         lens = scene.Lens?.Index,
         values = scene.Values.Select(
             held => new { slot = held.Slot, text = held.Value.ToString(CultureInfo.InvariantCulture) }),
+        marks = (scene.Protocol?.Messages ?? []).Select(type => new
+        {
+            kind = (int)type.Kind,
+            points = type.Mark.Points.Select(point => new[] { point.X, point.Y }),
+            letter = type.Mark.Letter,
+            isHollow = type.Mark.IsHollow,
+            isUpright = type.Mark.IsUpright,
+        }),
         cue = scene.Cue,
         epoch = scene.Epoch,
     }, Json);

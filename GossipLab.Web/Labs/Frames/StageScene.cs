@@ -2,6 +2,7 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols;
 using GossipLab.Core.Simulation.Topology;
 using GossipLab.Web.Clusters;
 
@@ -42,6 +43,9 @@ public sealed record StageScene(int Nodes, int Epoch)
     /// <summary>The newest values and the color slots in which they are drawn.</summary>
     public IReadOnlyList<(int Slot, long Value)> Values { get; init; } = [];
 
+    /// <summary>The protocol whose own messages need symbols; null if there is none.</summary>
+    public ProtocolDefinition? Protocol { get; init; }
+
     /// <summary>The index of a node to highlight.</summary>
     public int? Cue { get; init; }
 
@@ -76,6 +80,7 @@ public sealed record StageScene(int Nodes, int Epoch)
             ],
             Lens = run.Lens,
             Values = [.. run.Cluster.Census.Values.Select(held => (held.Slot, held.Value))],
+            Protocol = run.Options.Protocol,
             Cue = run.Cue,
         };
     }
@@ -88,7 +93,7 @@ public sealed record StageScene(int Nodes, int Epoch)
     public bool Equals(StageScene? other) => other is not null
         && (Nodes, Epoch, Lens, Cue) == (other.Nodes, other.Epoch, other.Lens, other.Cue)
         && ReferenceEquals(Names, other.Names) && ReferenceEquals(Overlay, other.Overlay)
-        && Layout == other.Layout && Network == other.Network
+        && Layout == other.Layout && Network == other.Network && Protocol == other.Protocol
         && Links.SequenceEqual(other.Links)
         && (Zones ?? []).SequenceEqual(other.Zones ?? [])
         && Cuts.SequenceEqual(other.Cuts) && Values.SequenceEqual(other.Values)

@@ -57,7 +57,7 @@ public sealed class ObservedCaption
                 $"All {census.Running} nodes know {value}. That took {seconds:0.00} s."), NodeId.None);
         }
 
-        if (watch.Report is { } report && ClusterEventText.Of(report.Node, report.What) is { } text)
+        if (watch.Report is { } report && watch.Caption is { } text)
         {
             return (text, report.Node);
         }

@@ -69,7 +69,7 @@ function drawLoss(ctx, picture, { type, flight, at, age, size }) {
   const base = ctx.globalAlpha * (1 - ghost);
   ctx.globalAlpha = base * 0.5;
   ctx.beginPath();
-  traceMark(ctx, markOf(flight.kind), place, size);
+  traceMark(ctx, markOf(picture.cluster.scene, flight.kind), place, size);
   ctx.lineWidth = 1.5;
   ctx.setLineDash([2.5, 2]);
   ctx.strokeStyle = palette.css(colourOf(palette, flight));

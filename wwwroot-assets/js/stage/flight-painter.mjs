@@ -5,7 +5,7 @@
 import { Fate } from './frame-format.mjs';
 import { shareAt } from './flights.mjs';
 import { linkBetween, pointOn } from './links.mjs';
-import { drawMark } from './message-marks.mjs';
+import { drawMark, markOf } from './message-marks.mjs';
 import { stopShare } from './partitions.mjs';
 
 const Margin = 5;
@@ -84,7 +84,7 @@ function drawFlight(ctx, picture, mark, { size, hasLetter }) {
   const grown = picture.isReduced ? 1 : Math.min(1, 0.35 + share * 6);
   drawMark(ctx, palette, {
     kind: flight.kind, colour: flight.colour, x: mark.x, y: mark.y, ux: link.ux, uy: link.uy,
-    size: size * grown, hasLetter: hasLetter && !isDim,
+    shape: markOf(picture.cluster.scene, flight.kind), size: size * grown, hasLetter: hasLetter && !isDim,
   });
   drawPips(ctx, palette, mark, size);
   if (flight.fate === Fate.Held) drawHeld(ctx, palette, mark, size);

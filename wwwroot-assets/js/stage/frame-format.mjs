@@ -31,9 +31,10 @@ export const Badge = Object.freeze({
   Down: 1, Paused: 2, Slow: 4, Crown: 8, Lossy: 16, Left: 32, Cue: 64,
 });
 
+/** The named kinds of messages. Higher numbers belong to the protocol of the run; the scene has their symbols. */
 export const Kind = Object.freeze({
   Push: 0, PushFeedback: 1, Pull: 2, PullReply: 3, Exchange: 4, ExchangeReply: 5, Ping: 6, Ack: 7,
-  PingRequest: 8, Nack: 9, Gossip: 10, SyncRequest: 11, SyncReply: 12, StreamPing: 13, StreamAck: 14, Heartbeat: 15,
+  PingRequest: 8, Nack: 9, Gossip: 10, SyncRequest: 11, SyncReply: 12, StreamPing: 13, StreamAck: 14,
 });
 
 const Answers = new Set([Kind.PushFeedback, Kind.PullReply, Kind.ExchangeReply, Kind.Ack, Kind.Nack, Kind.SyncReply,

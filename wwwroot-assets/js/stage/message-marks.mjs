@@ -11,8 +11,6 @@ const DoubleDart = [[1.25, 0], [0.3, 0.85], [0.3, 0.4], [-0.3, 0.4], [-0.3, 0.85
 const Hexagon = [0, 1, 2, 3, 4, 5].map(k => [Math.cos((k * Math.PI) / 3), Math.sin((k * Math.PI) / 3)]);
 const Triangle = [[1, 0], [-0.7, 0.95], [-0.7, -0.95]];
 const Square = [[0.82, 0.82], [-0.82, 0.82], [-0.82, -0.82], [0.82, -0.82]];
-const Heart = [[0, 0.95], [-0.62, 0.35], [-0.95, -0.12], [-0.9, -0.55], [-0.55, -0.8], [-0.2, -0.72], [0, -0.4],
-  [0.2, -0.72], [0.55, -0.8], [0.9, -0.55], [0.95, -0.12], [0.62, 0.35]];
 
 /**
  * @typedef {object} Mark
@@ -45,13 +43,16 @@ export const Marks = Object.freeze([
   [Kind.SyncReply, mark(Square, 's', { isUpright: true, isHollow: true })],
   [Kind.StreamPing, mark(null, 'p', { hasHalo: true })],
   [Kind.StreamAck, mark(null, '', { hasTick: true, hasHalo: true })],
-  [Kind.Heartbeat, mark(Heart, '', { isUpright: true })],
 ].map(([, shape]) => shape));
 
 const Unknown = mark(Square, '', { isHollow: true });
 
-/** @param {number} kind @returns {Mark} */
-export const markOf = kind => Marks[kind] ?? Unknown;
+/** @param {import('./scene.mjs').Scene} scene @param {number} kind @returns {Mark} */
+export const markOf = (scene, kind) => Marks[kind] ?? scene.marks.get(kind) ?? Unknown;
+
+/** Returns the symbol of a protocol's own message from its entry in the scene. @returns {Mark} */
+export const toMark = ({ points, letter, isHollow, isUpright }) =>
+  mark(points, String(letter ?? ''), { isHollow: isHollow === true, isUpright: isUpright === true });
 
 /** Width of the clear rim around a symbol, CSS px. */
 const HaloPx = 2;
@@ -59,9 +60,9 @@ const HaloPx = 2;
 /** Letters for membership updates: suspect, dead, alive. */
 const UpdateLetters = ['', '', '', '', '', 's', '×', 'o'];
 
-/** @param {number} kind @param {number} colour @returns {string} at most one character */
-export function letterOf(kind, colour) {
-  return kind === Kind.Gossip ? UpdateLetters[colour] ?? '' : markOf(kind).letter;
+/** @returns {string} at most one character */
+function letterOf({ kind, colour, shape }) {
+  return kind === Kind.Gossip ? UpdateLetters[colour] ?? '' : shape.letter;
 }
 
 /**
@@ -94,10 +95,10 @@ export function traceMark(ctx, shape, at, size) {
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./palette.mjs').Palette} palette
  * @param {{ kind: number, colour: number, x: number, y: number, ux: number, uy: number, size: number,
- *   hasLetter: boolean }} drawn
+ *   shape: Mark, hasLetter: boolean }} drawn
  */
 export function drawMark(ctx, palette, drawn) {
-  const shape = markOf(drawn.kind);
+  const { shape } = drawn;
   const name = palette.cargo[drawn.colour] ?? 'text2';
   const { size } = drawn;
   // Larger fills below smaller ones instead of outlines: filling is much faster than stroking.
@@ -139,12 +140,12 @@ function drawTick(ctx, { x, y, size }, ink) {
 }
 
 function drawLetter(ctx, palette, drawn, ink) {
-  const letter = letterOf(drawn.kind, drawn.colour);
+  const letter = letterOf(drawn);
   if (letter === '' || drawn.size < 6) return;
   ctx.font = `700 ${(drawn.size * 1.12).toFixed(1)}px ${palette.font}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   ctx.fillStyle = ink;
-  const back = markOf(drawn.kind).points === Dart ? drawn.size * 0.22 : 0;
+  const back = drawn.shape.points === Dart ? drawn.size * 0.22 : 0;
   ctx.fillText(letter, drawn.x - drawn.ux * back, drawn.y - drawn.uy * back + drawn.size * 0.08);
 }

@@ -16,18 +16,20 @@
  * @property {[number, number][]} cuts
  * @property {number | null} lens
  * @property {{ slot: number, text: string }[]} values
+ * @property {Map<number, import('./message-marks.mjs').Mark>} marks the symbols of a protocol's own messages, by kind
  * @property {number | null} cue
  * @property {number} epoch
  *
  * @typedef {{ from: number, to: number, isBothWays: boolean, text: string }} LinkLabel
  */
+import { toMark } from './message-marks.mjs';
 
 const Modes = new Set(['ring', 'cloud', 'grid']);
 
 /** @type {Readonly<Scene>} */
 export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
-  zoneLinks: [], links: [], walls: [], cuts: [], lens: null, values: [], cue: null, epoch: 0,
+  zoneLinks: [], links: [], walls: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
 });
 
 /**
@@ -55,6 +57,9 @@ export function toScene(raw) {
     lens: isNode(raw.lens) ? raw.lens : null,
     values: list(raw.values).filter(value => value && Number.isInteger(value.slot))
       .map(value => ({ slot: value.slot, text: String(value.text ?? '') })),
+    marks: new Map(list(raw.marks)
+      .filter(mark => list(mark?.points).length > 2 && mark.points.every(point => areNumbers(point, 2)))
+      .map(mark => [mark.kind, toMark(mark)])),
     cue: isNode(raw.cue) ? raw.cue : null,
     epoch: Number.isInteger(raw.epoch) ? raw.epoch : 0,
   };

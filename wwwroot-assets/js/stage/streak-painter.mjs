@@ -22,7 +22,7 @@ export function drawStreaks(ctx, picture) {
   for (const [key, group] of groups) {
     const colour = palette.css(palette.cargo[key >> 8] ?? 'text2');
     const isDim = (key & 0x80) !== 0;
-    drawGroup(ctx, picture, group, { colour, isDim, shape: markOf(key & 15) });
+    drawGroup(ctx, picture, group, { colour, isDim, shape: markOf(picture.cluster.scene, key & 0x7f) });
     marks.push(...group);
   }
   ctx.globalAlpha = 1;
@@ -40,7 +40,7 @@ function collect(picture, share) {
     const done = shareAt(flight, playheadMs);
     const isValue = flight.colour >= 1 && flight.colour <= 3;
     const isDim = !picture.isFlightBright(flight) || (isValue && cluster.slotOf(flight.to) === flight.colour);
-    const key = (flight.colour << 8) | (isDim ? 0x80 : 0) | (flight.kind & 15);
+    const key = (flight.colour << 8) | (isDim ? 0x80 : 0) | (flight.kind & 0x7f);
     if (!groups.has(key)) groups.set(key, []);
     flight.seen++;
     groups.get(key).push({ id: flight.id, tail: Math.min(StreakPx, link.length * done), ...pointOn(link, done) });

@@ -49,19 +49,20 @@ public sealed class NeededCauseTests(ITestOutputHelper output)
     public void The_rules_that_answers_name_stand_in_the_protocol()
     {
         var document = Repository.Read("docs", "PROTOCOL.md");
-        var named = new HashSet<Rule>();
+        var named = new HashSet<string>();
         for (var number = 1UL; number <= 60; number++)
         {
             var inquiry = Play(RandomScenarios.Of(number), Instant.FromMilliseconds(20_000));
             foreach (var effect in inquiry.Record.Entries.Where(entry => entry.Kind == TraceKind.Reported
                 && entry.What.Kind == NodeEventKind.BeliefChanged).TakeLast(5))
             {
-                named.UnionWith(Explain(inquiry, effect).Nodes.Select(node => node.Rule).OfType<Rule>());
+                named.UnionWith(Explain(inquiry, effect).Nodes.Where(node => node.Rule is not null)
+                    .Select(node => node.OwnRule?.Name ?? RuleNames.Of(node.Rule.GetValueOrDefault())));
             }
         }
 
         Assert.True(named.Count >= 10);
-        Assert.All(named, rule => Assert.Contains($"`{RuleNames.Of(rule)}`", document));
+        Assert.All(named, rule => Assert.Contains($"`{rule}`", document));
     }
 
     // Returns a random change of a belief, and one of its needed causes.

@@ -96,13 +96,13 @@ public sealed class OverlayRunTests
     }
 
     [Theory]
-    [InlineData(MembershipKind.Swim)]
-    [InlineData(MembershipKind.Heartbeat)]
-    public void Nodes_that_start_alone_find_each_other_through_their_contacts(MembershipKind kind)
+    [InlineData("swim")]
+    [InlineData("heartbeat")]
+    public void Nodes_that_start_alone_find_each_other_through_their_contacts(string kind)
     {
         var scenario = ClusterRig.Swim(20) with
         {
-            Node = new GossipNodeOptions { MembershipKind = kind },
+            Node = new GossipNodeOptions { MembershipKind = RandomScenarios.KindOf(kind) },
             Contacts = [.. Enumerable.Range(1, 19).Select(index => new JoinContact(new(index), new((index - 1) / 2)))],
         };
         var rig = new ClusterRig(scenario);

@@ -88,7 +88,7 @@ public sealed class RandomTopologyTests
         var loss = new Ratio((uint)rng.Below(30), 100);
         return scenario with
         {
-            Node = scenario.Node with { MembershipKind = (MembershipKind)rng.Below(3) },
+            Node = scenario.Node with { MembershipKind = RandomScenarios.Kinds[rng.Below(3)] },
             Network = scenario.Network with
             {
                 ZoneSizes = scenario.Network.Zones == 2 ? [1, 2] : [],

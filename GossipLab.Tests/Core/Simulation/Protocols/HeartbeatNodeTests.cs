@@ -1,24 +1,27 @@
 using GossipLab.Core.Membership;
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Simulation;
+using GossipLab.Core.Simulation.Protocols.Heartbeat;
 using GossipLab.Tests.TestKit;
 using Timer = GossipLab.Core.Protocol.Timer;
 
-namespace GossipLab.Tests.Core.Membership;
+namespace GossipLab.Tests.Core.Simulation.Protocols;
 
 /// <summary>All-to-all heartbeats, the failure detector that SWIM is compared with.</summary>
-public sealed class HeartbeatMembershipTests
+public sealed class HeartbeatNodeTests
 {
     private readonly List<Sending> _sent = [];
     private readonly List<(TimeSpan Delay, Timer Timer)> _timers = [];
     private readonly List<NodeEvent> _reports = [];
-    private readonly HeartbeatMembership _node = new(new NodeId(0), new NodeAddress(0, 7946), MembershipOptions.Lan);
+    private readonly HeartbeatNode _node = new(new NodeContext(new NodeId(0), new(), new StaticRoster(3), default));
     private Instant _now;
 
-    public HeartbeatMembershipTests() =>
-        Act(turn => _node.Start(turn, [new NodeId(1), new NodeId(2)], Incarnation.Zero, together: true));
+    public HeartbeatNodeTests() =>
+        Act(turn => _node.Start(turn, [new NodeId(1), new NodeId(2)]));
 
-    private delegate void Verb(Turn<RecordingEffects> turn);
+    private delegate void Verb(Turn<DriverEffects> turn);
 
     [Fact]
     public void Each_tick_sends_a_heartbeat_to_every_member()
@@ -34,16 +37,16 @@ public sealed class HeartbeatMembershipTests
     public void A_member_without_heartbeats_for_the_timeout_is_dead_and_still_receives_them()
     {
         Wait(3999);
-        Hear(1, Message.Heartbeat(1));
+        Hear(1, Heartbeat(1));
         Tick();
-        Assert.Equal(3, _node.CountOf(MemberState.Alive));
+        Assert.Equal(3, _node.View().Live);
 
         Wait(1);
         Tick();
 
         Assert.Equal(MemberState.Alive, _node.StateOf(new NodeId(1)));
         Assert.Equal(MemberState.Dead, _node.StateOf(new NodeId(2)));
-        Assert.Equal(Rule.HeartbeatMissed, Assert.Single(_reports).Rule);
+        Assert.Equal(HeartbeatProtocol.Missed.Id, Assert.Single(_reports).Rule);
         Assert.Equal(2, _sent[^1].To.Index);
     }
 
@@ -53,16 +56,16 @@ public sealed class HeartbeatMembershipTests
         Wait(4000);
         Tick();
 
-        Hear(2, Message.Heartbeat(9));
+        Hear(2, Heartbeat(9));
 
         Assert.Equal(MemberState.Alive, _node.StateOf(new NodeId(2)));
-        Assert.Equal(Rule.HeartbeatReturned, _reports[^1].Rule);
+        Assert.Equal(HeartbeatProtocol.Returned.Id, _reports[^1].Rule);
     }
 
     [Fact]
     public void A_heartbeat_adds_an_unknown_member()
     {
-        Hear(7, Message.Heartbeat(1));
+        Hear(7, Heartbeat(1));
 
         Assert.Equal(MemberState.Alive, _node.StateOf(new NodeId(7)));
         Assert.Equal(Rule.AliveJoined, Assert.Single(_reports).Rule);
@@ -71,7 +74,7 @@ public sealed class HeartbeatMembershipTests
     [Fact]
     public void A_joining_node_repeats_its_request_until_it_receives_the_member_list()
     {
-        Act(turn => _node.Join(turn, new NodeId(5)));
+        Act(turn => _node.Execute(turn, new ClientRequest.Join(new NodeId(5))));
         var members = MemberUpdates.Of(TestUpdates.Alive(5, 3), TestUpdates.Alive(6, 1),
             TestUpdates.Dead(7, 1, from: 5), TestUpdates.Left(8, 1));
         Hear(5, Message.SyncReply(members, joins: true));
@@ -111,11 +114,11 @@ public sealed class HeartbeatMembershipTests
     public void A_leave_is_announced_and_late_heartbeats_do_not_revert_it()
     {
         Hear(2, Message.Gossip(MemberUpdates.Of(TestUpdates.Left(2, 1))));
-        Hear(2, Message.Heartbeat(9));
+        Hear(2, Heartbeat(9));
         Assert.Equal(MemberState.Left, _node.StateOf(new NodeId(2)));
 
         Wait(4000);
-        Hear(2, Message.Heartbeat(1));
+        Hear(2, Heartbeat(1));
 
         Assert.Equal(MemberState.Alive, _node.StateOf(new NodeId(2)));
     }
@@ -123,13 +126,13 @@ public sealed class HeartbeatMembershipTests
     [Fact]
     public void A_leaving_node_tells_every_member_once_and_then_sends_nothing()
     {
-        Act(turn => _node.Leave(turn));
-        Act(turn => _node.Leave(turn));
+        Act(turn => _node.Execute(turn, new ClientRequest.Leave()));
+        Act(turn => _node.Execute(turn, new ClientRequest.Leave()));
         Tick();
 
         Assert.Equal([1, 2], _sent.Select(sending => sending.To.Index));
         Assert.All(_sent, sending => Assert.Equal("left n0 inc 1 from n0", Assert.Single(sending.Updates).ToString()));
-        Assert.True(_node.HasLeft);
+        Assert.True(_node.View().IsLeaving);
     }
 
     [Fact]
@@ -140,15 +143,44 @@ public sealed class HeartbeatMembershipTests
         Assert.Equal(MemberState.Alive, _node.StateOf(new NodeId(2)));
     }
 
+    // The hash was recorded while the detector was still a part of the node.
+    [Fact]
+    public void Runs_with_random_faults_keep_their_trace_hash()
+    {
+        var hash = new TraceHash();
+
+        for (var number = 1UL; number <= 40; number++)
+        {
+            var scenario = RandomScenarios.Of(number, HeartbeatProtocol.Definition);
+            new SimulatedCluster(scenario, hash).RunUntil(Instant.FromMilliseconds(70_000));
+        }
+
+        Assert.Equal("85b39b1c72ba30eb", hash.ToString());
+    }
+
+    [Theory]
+    [InlineData("lan", 4)]
+    [InlineData("wan", 30)]
+    [InlineData("local", 3)]
+    public void The_default_of_the_timeout_depends_on_the_preset_of_the_file(string preset, int seconds)
+    {
+        var file = $$"""{ "gossiplab": 1, "membership": { "kind": "heartbeat", "preset": "{{preset}}" } }""";
+
+        Assert.True(ScenarioJson.TryRead(file, out var scenario, out _));
+        Assert.Equal(TimeSpan.FromSeconds(seconds), HeartbeatProtocol.Timeout.Get(scenario.Node));
+    }
+
+    private static Message Heartbeat(uint sequence) => HeartbeatProtocol.Heartbeat.Create(sequence: sequence);
+
     private void Hear(int from, Message message) => Act(turn => _node.Receive(turn, new NodeId(from), message));
 
-    private void Tick() => Act(turn => _node.Fire(turn, Timer.Of(TimerKind.HeartbeatTick)));
+    private void Tick() => Act(turn => _node.Fire(turn, HeartbeatProtocol.Tick.Create()));
 
     private void Wait(int milliseconds) => _now += TimeSpan.FromMilliseconds(milliseconds);
 
     private void Act(Verb verb)
     {
-        var effects = new RecordingEffects(_sent, _timers, _reports);
-        verb(new Turn<RecordingEffects>(new NodeId(0), _now, new KeyedRandom(1, 0), ref effects));
+        var effects = new DriverEffects(new RecordingEffects(_sent, _timers, _reports));
+        verb(new Turn<DriverEffects>(new NodeId(0), _now, new KeyedRandom(1, 0), ref effects));
     }
 }

@@ -1,0 +1,75 @@
+namespace GossipLab.Core.Protocol;
+
+/// <summary>A kind of message that a protocol defines for itself. Only simulated nodes send such messages.</summary>
+public sealed class MessageType
+{
+    /// <summary>Maximum number of message types of one protocol.</summary>
+    public const int MaxCount = 32;
+
+    private readonly MessageContent _empty;
+
+    /// <summary>Creates a message type.</summary>
+    /// <param name="number">Distinguishes the types of one protocol; 0 to 31. It is part of trace hashes.</param>
+    /// <param name="name">The name in lowercase words, for example <c>vote request</c>.</param>
+    /// <exception cref="ArgumentException">The number is out of range, or the name is empty.</exception>
+    public MessageType(int number, string name)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(number);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(number, MaxCount);
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        (Number, Name, _empty) = (number, name, new MessageContent(this, null));
+    }
+
+    /// <summary>The number among the types of the protocol.</summary>
+    public int Number { get; }
+
+    /// <summary>The name in the log, the legend and tables.</summary>
+    public string Name { get; }
+
+    /// <summary>The symbol on the stage and in the legend. Default a filled square.</summary>
+    public MessageMark Mark { get; init; } = MessageMark.Square;
+
+    /// <summary>
+    /// Whether the message uses an open connection (TCP): it is never lost at random, duplicated or held back, but
+    /// partitions stop it. Each message has its own latency. Default false: a datagram.
+    /// </summary>
+    public bool IsStream { get; init; }
+
+    /// <summary>Size without the sequence number and the body, in bytes. Default 17.</summary>
+    public int HeaderBytes { get; init; } = 17;
+
+    /// <summary>Whether the message is sent all the time, so that the log lists only losses. Default false.</summary>
+    public bool IsPeriodic { get; init; }
+
+    /// <summary>The number of the type in messages, counters and frames.</summary>
+    public MessageKind Kind => (MessageKind)((IsStream ? MessageKinds.FirstOwnStream : MessageKinds.Count) + Number);
+
+    /// <summary>The name with its article, for example <c>an answer</c>.</summary>
+    public string NameWithArticle => $"{(Name[0] is 'a' or 'e' or 'i' or 'o' or 'u' ? "an" : "a")} {Name}";
+
+    /// <summary>The name in traces, for example <c>VoteRequest</c>.</summary>
+    public string TraceName => string.Concat(Name.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        .Select(word => char.ToUpperInvariant(word[0]) + word[1..]));
+
+    /// <summary>Creates a message of this type.</summary>
+    /// <param name="body">The content; null for none.</param>
+    /// <param name="sequence">A number for the receiver; 0 for none.</param>
+    public Message Create(MessageBody? body = null, uint sequence = 0) =>
+        Message.Of(body is null ? _empty : new MessageContent(this, body), sequence);
+}
+
+/// <summary>The content of a protocol's own message. It must be immutable: checkpoints and logs share it.</summary>
+public abstract record MessageBody
+{
+    /// <summary>Size of the content, in bytes.</summary>
+    public abstract int Bytes { get; }
+
+    /// <summary>The whole content in one line, in the invariant culture. Trace hashes include it.</summary>
+    public abstract string Text { get; }
+
+    /// <summary>The member that the content is about, so that "Why?" finds the message. Default none.</summary>
+    public virtual NodeId Subject => NodeId.None;
+}
+
+/// <summary>What a protocol's own message holds in place of membership updates.</summary>
+internal sealed record MessageContent(MessageType Type, MessageBody? Body);
