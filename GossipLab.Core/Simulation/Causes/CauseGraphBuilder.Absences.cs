@@ -6,7 +6,7 @@ namespace GossipLab.Core.Simulation.Causes;
 /// <content>Finds messages that should have arrived by a given time but did not, each with the reason.</content>
 internal sealed partial class CauseGraphBuilder
 {
-    private void AddObstacle(CauseNode absence, Obstacle obstacle)
+    internal void AddObstacle(CauseNode absence, Obstacle obstacle)
     {
         absence.Removal = obstacle.Removal;
         if (obstacle.Command is { } command)
@@ -44,6 +44,18 @@ internal sealed partial class CauseGraphBuilder
         }
 
         return Held(flight) ?? Slow(flight, until) ?? Late(way, until);
+    }
+
+    /// <summary>Returns the obstacle with the name of the affected message in front of its text.</summary>
+    internal Obstacle? Named(MessageHistory way, TraceEntry end)
+    {
+        var (flight, message) = (way.Sent.Flight, way.Sent.Message);
+        return FindObstacle(way, end.Stamp.Id, end.Stamp.At) is { } obstacle
+            ? obstacle with
+            {
+                Text = $"{CausePhrases.Message(message)} {flight.From} → {flight.To} was {obstacle.Text}"
+            }
+            : null;
     }
 
     private Obstacle Loss(MessageHistory way, TraceEntry lost)

@@ -5,7 +5,7 @@ namespace GossipLab.Core.Simulation.Causes;
 /// <content>Adds the events that nodes reported, with their causes.</content>
 internal sealed partial class CauseGraphBuilder
 {
-    private CauseNode AddEvent(CauseNode? effect, TraceEntry entry)
+    internal CauseNode AddEvent(CauseNode? effect, TraceEntry entry)
     {
         if (entry.Kind == TraceKind.Command && effect is not null)
         {
@@ -55,16 +55,13 @@ internal sealed partial class CauseGraphBuilder
 
     private void ExplainEvent(CauseNode node, TraceEntry entry)
     {
-        if (entry.Kind == TraceKind.Command)
+        if (entry.Kind == TraceKind.Command || _swim.TryExplain(node, entry))
         {
             return;
         }
 
         switch (entry.What.Rule)
         {
-            case Rule.SuspicionTimeout: ExplainTimeout(node, entry); return;
-            case Rule.ProbeFailed: ExplainFailedProbe(node, entry); return;
-            case Rule.ProbeIndirect: ExplainIndirectProbe(node, entry); return;
             case Rule.MemberReaped: ExplainReaping(node, entry); return;
             case var _ when entry.OwnRule?.Awaits is { } awaited: ExplainMissing(node, entry, awaited); return;
         }

@@ -47,7 +47,7 @@ internal sealed partial class CauseGraphBuilder
                 AddLeaf(node, CauseForm.Start, Origin(way.Sent.Flight.From, about));
             }
 
-            AddMissedUpdates(node, way, about);
+            _swim.AddMissedUpdates(node, way, about);
         }
 
         AddTrigger(node, way);
@@ -106,7 +106,7 @@ internal sealed partial class CauseGraphBuilder
                 && belief.What.State == about.What.State ? belief : null;
         }
 
-        return UpdateIn(way, about.What.Subject) is { } update ? SourceOf(sender, update, sent) : null;
+        return way.FindUpdate(about.What.Subject) is { } update ? SourceOf(sender, update, sent) : null;
     }
 
     private TraceEntry? SourceOf(NodeId sender, MemberUpdate update, long before) =>
@@ -131,19 +131,6 @@ internal sealed partial class CauseGraphBuilder
                 && what.Number == update.Incarnation.Number)
             || (what.Rule == Rule.SelfRefuted && what.Number == update.Incarnation.Number
                 && update.State == MemberState.Alive);
-    }
-
-    private static MemberUpdate? UpdateIn(MessageHistory way, NodeId subject)
-    {
-        foreach (ref readonly var update in way.Sent.Message.Updates.Items)
-        {
-            if (update.Subject == subject)
-            {
-                return update;
-            }
-        }
-
-        return null;
     }
 
     private void AddTrigger(CauseNode node, MessageHistory way)

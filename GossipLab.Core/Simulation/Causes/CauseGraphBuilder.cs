@@ -12,6 +12,7 @@ internal sealed partial class CauseGraphBuilder
     private readonly RunRecord _record;
     private readonly Scenario _scenario;
     private readonly MachineFaultHistory _machines;
+    private readonly SwimExplainer _swim;
     private readonly List<CauseNode> _nodes = [];
     private readonly Dictionary<string, CauseNode> _byKey = [];
     private readonly Queue<(CauseNode Node, Action<CauseNode> Explain)> _open = [];
@@ -21,6 +22,7 @@ internal sealed partial class CauseGraphBuilder
     {
         (_record, _scenario) = (record, scenario);
         _machines = new MachineFaultHistory(record.Commands);
+        _swim = new SwimExplainer(this, record, scenario, _machines);
     }
 
     /// <summary>Machine faults of this run, as set by its commands.</summary>
@@ -42,7 +44,7 @@ internal sealed partial class CauseGraphBuilder
         var root = AddEvent(null, entry);
         if (stillAt is { } at && entry.What.Kind == NodeEventKind.BeliefChanged)
         {
-            _open.Enqueue((root, node => AddMissingReconnect(node, entry, at)));
+            _open.Enqueue((root, node => _swim.AddMissingReconnect(node, entry, at)));
         }
 
         Explain();
@@ -152,7 +154,7 @@ internal sealed partial class CauseGraphBuilder
     }
 
     // New nodes are explained later, nearest first, so that the size limit cuts off the farthest causes.
-    private CauseNode Add(CauseNode? effect, CauseNode cause, Action<CauseNode>? explain)
+    internal CauseNode Add(CauseNode? effect, CauseNode cause, Action<CauseNode>? explain)
     {
         if (_byKey.TryGetValue(cause.Key, out var known))
         {
@@ -178,7 +180,7 @@ internal sealed partial class CauseGraphBuilder
         return cause;
     }
 
-    private CauseNode AddMore(CauseNode? effect)
+    internal CauseNode AddMore(CauseNode? effect)
     {
         _isCut = true;
         if (!_byKey.TryGetValue("more", out var more))
@@ -196,7 +198,7 @@ internal sealed partial class CauseGraphBuilder
         return more;
     }
 
-    private CauseNode AddCommand(CauseNode effect, TraceEntry command) => Add(effect, new CauseNode
+    internal CauseNode AddCommand(CauseNode effect, TraceEntry command) => Add(effect, new CauseNode
     {
         Form = CauseForm.Command,
         Key = $"command:{command.Stamp.At}:{DescribeCommand(command)}",
@@ -211,7 +213,7 @@ internal sealed partial class CauseGraphBuilder
     // The command of a command entry is never null.
     private static string DescribeCommand(TraceEntry command) => CommandText.Of(command.Command!);
 
-    private CauseNode AddLeaf(CauseNode effect, CauseForm form, string text) => Add(effect, new CauseNode
+    internal CauseNode AddLeaf(CauseNode effect, CauseForm form, string text) => Add(effect, new CauseNode
     {
         Form = form, Key = $"{form}:{text}", Text = text, At = effect.At,
     }, null);

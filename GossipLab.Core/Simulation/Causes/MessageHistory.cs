@@ -1,3 +1,5 @@
+using GossipLab.Core.Protocol;
+
 namespace GossipLab.Core.Simulation.Causes;
 
 /// <summary>History of one message: when it was sent, and whether it arrived or was lost.</summary>
@@ -14,4 +16,18 @@ internal sealed class MessageHistory(TraceEntry sent)
 
     /// <summary>The random draw that caused the loss; null if none did.</summary>
     public SimulatedNetwork.LossDraw? Draw { get; set; }
+
+    /// <summary>Returns the update about a member that the message carries, or null.</summary>
+    public MemberUpdate? FindUpdate(NodeId subject)
+    {
+        foreach (ref readonly var update in Sent.Message.Updates.Items)
+        {
+            if (update.Subject == subject)
+            {
+                return update;
+            }
+        }
+
+        return null;
+    }
 }

@@ -7,10 +7,10 @@ namespace GossipLab.Core.Simulation.Causes;
 /// Explains missing information: updates that a sender had not received when it sent older ones, and reconnect attempts
 /// that no node makes.
 /// </content>
-internal sealed partial class CauseGraphBuilder
+internal sealed partial class SwimExplainer
 {
     // A node that reports a member as alive, while others know that it is dead or left, has missed an update.
-    private void AddMissedUpdates(CauseNode telling, MessageHistory way, TraceEntry about)
+    public void AddMissedUpdates(CauseNode telling, MessageHistory way, TraceEntry about)
     {
         var (sender, subject) = (way.Sent.Flight.From, about.What.Subject);
         if (about.What.Kind != NodeEventKind.BeliefChanged || about.What.State != MemberState.Alive
@@ -20,12 +20,12 @@ internal sealed partial class CauseGraphBuilder
         }
 
         var updates = end.What.State == MemberState.Left ? "left" : "was declared dead";
-        var stall = _machines.Find(sender, MachineFaultKind.Paused, end.Stamp.At);
+        var stall = machines.Find(sender, MachineFaultKind.Paused, end.Stamp.At);
         var lost = FirstObstacle(Telling(sender, subject, end, way.Sent), way.Sent);
         var reason = stall is not null
             ? $": {sender} was paused from {CausePhrases.Time(stall.From)}{CausePhrases.Until(stall.Until)}"
             : lost is not null ? $": {lost.Text}" : ": no node told it";
-        Add(telling, new CauseNode
+        graph.Add(telling, new CauseNode
         {
             Form = CauseForm.Absence,
             Key = $"missed:{sender}:{subject}:{end.Stamp.At}",
@@ -38,12 +38,12 @@ internal sealed partial class CauseGraphBuilder
         {
             if (stall is not null)
             {
-                AddCommand(absence, stall.Command);
+                graph.AddCommand(absence, stall.Command);
             }
 
             if (lost is not null)
             {
-                AddObstacle(absence, lost with { Removal = absence.Removal });
+                graph.AddObstacle(absence, lost with { Removal = absence.Removal });
             }
         });
     }
@@ -52,7 +52,7 @@ internal sealed partial class CauseGraphBuilder
     // least as high as in the message.
     private TraceEntry? FirstEnd(NodeId sender, TraceEntry told, TraceEntry before)
     {
-        foreach (var entry in _record.Entries)
+        foreach (var entry in record.Entries)
         {
             if (entry.Stamp.Id >= before.Stamp.Id)
             {
@@ -77,29 +77,29 @@ internal sealed partial class CauseGraphBuilder
     private static Instant Later(Instant one, Instant? other) => other > one ? other.Value : one;
 
     // Adds a member that is running and reachable but was given up by the observer.
-    private void AddMissingReconnect(CauseNode root, TraceEntry belief, Instant at)
+    public void AddMissingReconnect(CauseNode root, TraceEntry belief, Instant at)
     {
         var (observer, subject) = (belief.Stamp.Node, belief.What.Subject);
-        if (_scenario.Node.MembershipKind != Nodes.MembershipKind.Swim || belief.What.State != MemberState.Dead
-            || _record.Cluster is not { } cluster || !IsRunning(cluster.Condition(subject))
+        if (scenario.Node.MembershipKind != Nodes.MembershipKind.Swim || belief.What.State != MemberState.Dead
+            || record.Cluster is not { } cluster || !IsRunning(cluster.Condition(subject))
             || cluster.Network.Obstacle(observer, subject) is not null
             || cluster.Network.Obstacle(subject, observer) is not null)
         {
             return;
         }
 
-        var interval = _scenario.Node.Membership.ReconnectInterval;
-        var opened = _record.Commands
+        var interval = scenario.Node.Membership.ReconnectInterval;
+        var opened = record.Commands
             .LastOrDefault(command => command.Command is RemovePartition or HealNetwork)?.Stamp.At;
-        var since = Later(Later(belief.Stamp.At, opened), _machines.LastEnd(subject, at));
+        var since = Later(Later(belief.Stamp.At, opened), machines.LastEnd(subject, at));
         if (since == belief.Stamp.At && belief.What.Rule != Rule.MemberReaped)
         {
             return; // No change since then would let the member return.
         }
 
-        var isTried = _record.Entries.Any(entry => entry.Kind == TraceKind.Reported && entry.Stamp.At >= since
+        var isTried = record.Entries.Any(entry => entry.Kind == TraceKind.Reported && entry.Stamp.At >= since
             && entry.What.Rule == Rule.ReconnectTried && entry.What.Subject == subject);
-        Add(root, new CauseNode
+        graph.Add(root, new CauseNode
         {
             Form = CauseForm.Absence,
             Key = $"return:{observer}:{subject}",
@@ -110,7 +110,7 @@ internal sealed partial class CauseGraphBuilder
             At = at,
             Node = observer,
             Rule = Rule.ReconnectTried,
-        }, absence => AddLeaf(absence, CauseForm.Setting, interval == TimeSpan.Zero
+        }, absence => graph.AddLeaf(absence, CauseForm.Setting, interval == TimeSpan.Zero
             ? "ReconnectInterval is 0: nodes never try to reconnect to a dead member"
             : $"each node tries to reconnect to one dead member at most every {CommandText.Span(interval)} "
                 + "(ReconnectInterval), chosen at random"));

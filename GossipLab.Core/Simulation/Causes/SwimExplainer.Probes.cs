@@ -4,7 +4,7 @@ using GossipLab.Core.Protocol;
 namespace GossipLab.Core.Simulation.Causes;
 
 /// <content>Explains failed probes: why no answer arrived over any of the possible paths.</content>
-internal sealed partial class CauseGraphBuilder
+internal sealed partial class SwimExplainer
 {
     private void ExplainFailedProbe(CauseNode node, TraceEntry entry)
     {
@@ -12,14 +12,14 @@ internal sealed partial class CauseGraphBuilder
         var began = ProbeBegan(entry, sequence);
         if (began is null)
         {
-            AddMore(node);
+            graph.AddMore(node);
             return;
         }
 
-        foreach (var sent in _record.Between(began.Stamp.Id, entry.Stamp.Id))
+        foreach (var sent in record.Between(began.Stamp.Id, entry.Stamp.Id))
         {
             if (sent.Kind != TraceKind.Sent || sent.Flight.From != prober || sent.Message.Sequence != sequence
-                || !_record.Messages.TryGetValue(sent.Flight.Id, out var way))
+                || !record.Messages.TryGetValue(sent.Flight.Id, out var way))
             {
                 continue;
             }
@@ -39,25 +39,25 @@ internal sealed partial class CauseGraphBuilder
         }
 
         var span = CommandText.Span(entry.Stamp.At - began.Stamp.At);
-        AddLeaf(node, CauseForm.Setting,
+        graph.AddLeaf(node, CauseForm.Setting,
             $"{prober} waited {span} in total, starting at {CausePhrases.Time(began.Stamp.At)}");
     }
 
     private void ExplainIndirectProbe(CauseNode node, TraceEntry entry)
     {
         var (prober, subject) = (entry.Stamp.Node, entry.What.Subject);
-        var began = _record.LastBefore(entry.Stamp.Id, other => other.Kind == TraceKind.Reported
+        var began = record.LastBefore(entry.Stamp.Id, other => other.Kind == TraceKind.Reported
             && other.What.Rule == Rule.ProbeStarted && other.Stamp.Node == prober && other.What.Subject == subject);
-        var ping = began is null ? null : _record.Between(began.Stamp.Id, entry.Stamp.Id).FirstOrDefault(sent =>
+        var ping = began is null ? null : record.Between(began.Stamp.Id, entry.Stamp.Id).FirstOrDefault(sent =>
             sent.Kind == TraceKind.Sent && sent.Flight.From == prober && sent.Message.Kind == MessageKind.Ping
             && sent.Flight.To == subject && sent.Message.Sequence == (uint)began.What.Number);
-        if (ping is not null && _record.Messages.TryGetValue(ping.Flight.Id, out var way))
+        if (ping is not null && record.Messages.TryGetValue(ping.Flight.Id, out var way))
         {
             AddMiss(node, entry, way, $"no answer to the direct ping #{ping.Message.Sequence}");
         }
     }
 
-    private TraceEntry? ProbeBegan(TraceEntry failed, uint sequence) => _record.LastBefore(failed.Stamp.Id, other =>
+    private TraceEntry? ProbeBegan(TraceEntry failed, uint sequence) => record.LastBefore(failed.Stamp.Id, other =>
         other.Kind == TraceKind.Reported && other.What.Rule == Rule.ProbeStarted
         && other.Stamp.Node == failed.Stamp.Node && other.What.Subject == failed.What.Subject
         && (uint)other.What.Number == sequence);
@@ -67,7 +67,7 @@ internal sealed partial class CauseGraphBuilder
     {
         var sent = question.Sent;
         var obstacle = FindMiss(question, end);
-        var miss = Add(probe, new CauseNode
+        var miss = graph.Add(probe, new CauseNode
         {
             Form = CauseForm.Absence,
             Key = FormattableString.Invariant($"miss:{sent.Flight.From}:{sent.Message.Subject}:")
@@ -78,7 +78,7 @@ internal sealed partial class CauseGraphBuilder
             Event = sent.Stamp.Id,
             Rule = sent.Message.Kind == MessageKind.PingRequest ? Rule.ProbeIndirect : Rule.ProbeStarted,
             IsNeeded = obstacle is not null,
-        }, obstacle is null ? null : node => AddObstacle(node, obstacle));
+        }, obstacle is null ? null : node => graph.AddObstacle(node, obstacle));
         miss.Removal ??= obstacle?.Removal;
     }
 
@@ -88,7 +88,7 @@ internal sealed partial class CauseGraphBuilder
     private Obstacle? FindMiss(MessageHistory question, TraceEntry end)
     {
         var message = question.Sent.Message;
-        var first = Named(question, end);
+        var first = graph.Named(question, end);
         if (first is not null || question.Arrived is not { } arrived)
         {
             return first;
@@ -97,7 +97,8 @@ internal sealed partial class CauseGraphBuilder
         if (message.Kind != MessageKind.PingRequest)
         {
             var reply = message.Kind == MessageKind.StreamPing ? MessageKind.StreamAck : MessageKind.Ack;
-            return Answer(arrived, reply, question.Sent.Flight.From) is { } ack ? Named(ack, end) : Silent(arrived);
+            return Answer(arrived, reply, question.Sent.Flight.From) is { } ack
+                ? graph.Named(ack, end) : Silent(arrived);
         }
 
         if (Answer(arrived, MessageKind.Ping, message.Subject) is not { } ping)
@@ -105,9 +106,9 @@ internal sealed partial class CauseGraphBuilder
             return Silent(arrived);
         }
 
-        if (Named(ping, end) is { } onPing || ping.Arrived is not { } pinged)
+        if (graph.Named(ping, end) is { } onPing || ping.Arrived is not { } pinged)
         {
-            return Named(ping, end);
+            return graph.Named(ping, end);
         }
 
         if (Answer(pinged, MessageKind.Ack, ping.Sent.Flight.From) is not { } back)
@@ -115,13 +116,13 @@ internal sealed partial class CauseGraphBuilder
             return Silent(pinged);
         }
 
-        if (Named(back, end) is { } onAck || back.Arrived is not { } acked)
+        if (graph.Named(back, end) is { } onAck || back.Arrived is not { } acked)
         {
-            return Named(back, end);
+            return graph.Named(back, end);
         }
 
         return Answer(acked, MessageKind.Ack, question.Sent.Flight.From) is { } passed
-            ? Named(passed, end) : TimedOut(ping, back);
+            ? graph.Named(passed, end) : TimedOut(ping, back);
     }
 
     // A helper waits for a limited time; later answers are ignored.
@@ -139,25 +140,13 @@ internal sealed partial class CauseGraphBuilder
     private static TimeSpan LatencyOf(MessageHistory way) =>
         (way.Arrived?.Stamp.At ?? way.Sent.Flight.DueAt) - way.Sent.Stamp.At;
 
-    // Returns the obstacle with the name of the affected message in front of its text.
-    private Obstacle? Named(MessageHistory way, TraceEntry end)
-    {
-        var (flight, message) = (way.Sent.Flight, way.Sent.Message);
-        return FindObstacle(way, end.Stamp.Id, end.Stamp.At) is { } obstacle
-            ? obstacle with
-            {
-                Text = $"{CausePhrases.Message(message)} {flight.From} → {flight.To} was {obstacle.Text}"
-            }
-            : null;
-    }
-
     private static Obstacle Silent(TraceEntry arrived) =>
         new($"{arrived.Flight.To} received {CausePhrases.Message(arrived.Message)} and did not answer it",
             CauseForm.ActualState);
 
     private MessageHistory? Answer(TraceEntry arrived, MessageKind kind, NodeId to)
     {
-        foreach (var sent in _record.Between(arrived.Stamp.Id + 1, long.MaxValue))
+        foreach (var sent in record.Between(arrived.Stamp.Id + 1, long.MaxValue))
         {
             if (sent.Stamp.At > arrived.Stamp.At)
             {
@@ -165,7 +154,7 @@ internal sealed partial class CauseGraphBuilder
             }
 
             if (sent.Kind == TraceKind.Sent && sent.Stamp.Cause == arrived.Stamp.Id && sent.Message.Kind == kind
-                && sent.Flight.To == to && _record.Messages.TryGetValue(sent.Flight.Id, out var way))
+                && sent.Flight.To == to && record.Messages.TryGetValue(sent.Flight.Id, out var way))
             {
                 return way;
             }
