@@ -75,7 +75,7 @@ app.MapGet(PageRoutes.Health, () => "ok");
 app.MapSignIn(options.Teacher);
 app.MapHub<StageHub>(StageHub.Route);
 app.MapGet(PageRoutes.SweepFile("{id}", "{ending}"), SweepDownloads.Get);
-app.MapGet(PageRoutes.LessonFile("{slug}"), LessonCatalog.Download);
+app.MapGet(PageRoutes.LessonFile("{slug}"), LessonDownloads.Get);
 app.MapGet(PageRoutes.TuneFile("{id}"), TuneLinks.GetTable);
 app.MapGet(PageRoutes.TuneRun("{id}", "{candidate:int}", "{run:int}"), TuneLinks.Open);
 app.MapRazorComponents<App>()

@@ -54,10 +54,10 @@ public sealed record RunResult
     /// <summary>Time from the first crash until all running nodes believed it; null also without a crash.</summary>
     public TimeSpan? ToAllDetections { get; init; }
 
-    /// <inheritdoc cref="Simulation.BeliefCensus.FalseSuspicions"/>
+    /// <inheritdoc cref="GossipLab.Core.Simulation.BeliefCensus.FalseSuspicions"/>
     public long FalseSuspicions { get; init; }
 
-    /// <inheritdoc cref="Simulation.BeliefCensus.FalseDeaths"/>
+    /// <inheritdoc cref="GossipLab.Core.Simulation.BeliefCensus.FalseDeaths"/>
     public long FalseDeaths { get; init; }
 
     /// <summary>Number of refutations by accused nodes.</summary>

@@ -21,7 +21,7 @@ public sealed record RestartNode(NodeId Node, bool KeepDisk) : ClusterCommand
     /// <summary>
     /// Whether the node keeps its name but gets a new address, as a restarted pod in Kubernetes; default false.
     /// Messages to the old address are lost, and members refuse the new one until the name is free
-    /// (<see cref="Membership.MembershipOptions.DeadNodeReclaimTime"/>).
+    /// (<see cref="Core.Membership.MembershipOptions.DeadNodeReclaimTime"/>).
     /// </summary>
     public bool NewAddress { get; init; }
 }

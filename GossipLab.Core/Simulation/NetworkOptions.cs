@@ -84,4 +84,9 @@ public sealed record NetworkOptions
 
         return zone;
     }
+
+    /// <summary>Returns the name of a zone; zones without a name are numbered from 1.</summary>
+    /// <param name="zone">The index of the zone, from 0.</param>
+    public string ZoneName(int zone) =>
+        zone < ZoneNames.Count ? ZoneNames[zone] : FormattableString.Invariant($"Zone {zone + 1}");
 }

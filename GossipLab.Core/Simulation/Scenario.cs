@@ -86,4 +86,9 @@ public sealed record Scenario
 
         return ids;
     }
+
+    /// <summary>Returns the nodes that a zone has at time zero.</summary>
+    /// <param name="zone">The index of the zone, from 0.</param>
+    public IReadOnlyList<NodeId> NodesOf(int zone) =>
+        [.. FirstNodes().Where(node => Network.ZoneOf(node.Index, Nodes) == zone)];
 }

@@ -85,10 +85,6 @@ public sealed class LessonCatalog
         return errors;
     }
 
-    /// <summary>Returns the unchanged text of a lesson file, for teachers who write their own lessons.</summary>
-    internal static IResult Download(string slug, LessonCatalog catalog) => catalog.Find(slug) is { } lesson
-        ? Results.File(Encoding.UTF8.GetBytes(lesson.File), "application/yaml", $"{slug}.yaml") : Results.NotFound();
-
     // Errors are shown on the lessons page. They do not prevent the use of the other lessons.
     private void AddFolder(List<Lesson> lessons, string folder)
     {

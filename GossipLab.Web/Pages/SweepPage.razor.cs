@@ -73,7 +73,7 @@ public sealed partial class SweepPage(
     {
         var second = plan.Y is { } axis ? $" × {axis.Parameter.LabelWithUnit}" : "";
         return $"{plan.Scenario.Name}: {plan.X.Parameter.LabelWithUnit}{second}, "
-            + UiText.Sweep.MetricName(plan.Metric);
+            + SweepChartText.MetricName(plan.Metric);
     }
 
     private static string NameOf(KeptSweep kept) => string.Create(CultureInfo.InvariantCulture,

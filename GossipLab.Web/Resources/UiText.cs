@@ -43,42 +43,6 @@ internal static class UiText
         public static string Hold(string holders, string value) => $"{holders} hold {value}";
     }
 
-    public static class Jobs
-    {
-        public const string Cancel = "Cancel";
-        public const string KeepsRunning = "Keep running when I leave";
-        public const string OfAnother = "Started by another visitor";
-        public const string Running = "running";
-
-        public static string Waiting(int position) => string.Create(
-            CultureInfo.InvariantCulture, $"waiting, position {position:N0} in the queue");
-
-        public static string Left(TimeSpan? left) => left switch
-        {
-            null => "",
-            { TotalMinutes: < 2 } => string.Create(
-                CultureInfo.InvariantCulture, $", about {Math.Ceiling(left.Value.TotalSeconds):0} s left"),
-            { TotalHours: < 2 } => string.Create(
-                CultureInfo.InvariantCulture, $", about {Math.Ceiling(left.Value.TotalMinutes):0} min left"),
-            _ => string.Create(
-                CultureInfo.InvariantCulture, $", about {Math.Ceiling(left.Value.TotalHours):N0} h left"),
-        };
-
-        public static string CancelOf(string name) => $"Cancel {name}";
-
-        public static string TooManyOfVisitor(int count) => string.Create(CultureInfo.InvariantCulture,
-            $"You have {count:N0} unfinished sweeps and searches. Cancel one, or wait until one has finished.");
-
-        public static string TooManyOfAddress(int count) => string.Create(CultureInfo.InvariantCulture,
-            $"Visitors with your IP address have {count:N0} unfinished sweeps and searches. Try again later.");
-
-        public static string TooManyOfServer(int count) => string.Create(CultureInfo.InvariantCulture,
-            $"This server has {count:N0} unfinished sweeps and searches, its maximum. Try again in a few minutes.");
-
-        public static string TooMuchEffort(long most) => string.Create(CultureInfo.InvariantCulture,
-            $"Effort: this server allows at most {most:N0} runs times nodes. Choose fewer runs.");
-    }
-
     public static class Labels
     {
         public const string Model = "model";
@@ -174,54 +138,6 @@ internal static class UiText
 
         public static string UnknownHost(string host) =>
             $"This server does not know the host name \"{host}\". Start it with --hosts {host} if that is its name.";
-    }
-
-    public static class Sweep
-    {
-        public const string HeatKey = "Cells show the median. Darker cells are higher.";
-        public const string Never = "not reached";
-        public const string Median = "median";
-        public const string BandKey = "p5 to p95";
-        public const string BytesKey = "bytes per second and node, uncompressed (right)";
-
-        public static string TooMuch(int most) => string.Create(CultureInfo.InvariantCulture,
-            $"This server allows at most {most:N0} runs per sweep; the command line has no such limit.");
-
-        public static string TooLarge(int most) => string.Create(CultureInfo.InvariantCulture,
-            $"Sweeps in the browser can have at most {most:N0} nodes; the command line has no such limit.");
-
-        public static string Played(SweepPlan plan, string engine)
-        {
-            var isTurned = plan.X.Parameter == RunSettings.Nodes || plan.Y?.Parameter == RunSettings.Nodes;
-            var nodes = isTurned ? "" : $", {plan.Scenario.Nodes} nodes";
-            return string.Create(CultureInfo.InvariantCulture,
-                $"{plan.Scenario.Name}{nodes}, {plan.Seeds:N0} runs per point, seeds from {plan.Scenario.Seed}; ")
-                + $"GossipLab, engine {engine}";
-        }
-
-        public static string Point(string name, string median, string low, string high, int runs) =>
-            string.Create(CultureInfo.InvariantCulture,
-                $"{name}: median {median}, 90 % between {low} and {high}, {runs} runs; opens the median run");
-
-        public static string MetricName(RunMetric metric) => metric switch
-        {
-            RunMetric.SecondsToHalf => "Seconds until half informed",
-            RunMetric.SecondsToMost => "Seconds until 99 % informed",
-            RunMetric.SecondsToAll => "Seconds until all informed",
-            RunMetric.RoundsToHalf => "Gossip intervals until half informed",
-            RunMetric.RoundsToMost => "Gossip intervals until 99 % informed",
-            RunMetric.RoundsToAll => "Gossip intervals until all informed",
-            RunMetric.Messages => "Messages",
-            RunMetric.BytesPerNodeSecond => "Bytes per second and node, uncompressed",
-            RunMetric.WastedShare => "Share of redundant messages",
-            RunMetric.FalseSuspicionsPerNodeHour => "False suspicions per node-hour",
-            RunMetric.FalseDeathsPerNodeHour => "False deaths per node-hour",
-            RunMetric.SecondsToFirstDetection => "Seconds until first node detects the crash",
-            RunMetric.SecondsToAllDetections => "Seconds until all nodes detect the crash",
-            RunMetric.Refutations => "Refutations",
-            RunMetric.Disagreement => "Disagreement at the end",
-            _ => "Share of nodes never informed",
-        };
     }
 
     public static class Why

@@ -1,4 +1,3 @@
-using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 
 namespace GossipLab.Web.Scheduling;
@@ -71,9 +70,9 @@ public sealed partial class RunScheduler : IDisposable
             }
 
             var near = _sweeps.Jobs.Count(job => owner.SharesAddressWith(job.Owner) && !job.IsStopping);
-            refusal = own.Count >= _limits.MaxJobsPerVisitor ? UiText.Jobs.TooManyOfVisitor(own.Count)
-                : near >= _limits.MaxJobsPerAddress ? UiText.Jobs.TooManyOfAddress(near)
-                : _sweeps.Jobs.Count >= _limits.MaxJobs ? UiText.Jobs.TooManyOfServer(_sweeps.Jobs.Count) : null;
+            refusal = own.Count >= _limits.MaxJobsPerVisitor ? JobText.TooManyOfVisitor(own.Count)
+                : near >= _limits.MaxJobsPerAddress ? JobText.TooManyOfAddress(near)
+                : _sweeps.Jobs.Count >= _limits.MaxJobs ? JobText.TooManyOfServer(_sweeps.Jobs.Count) : null;
             return refusal is null ? Add(owner, source, isAnswer: false) : null;
         }
     }

@@ -1,5 +1,4 @@
 using GossipLab.Core.Experiments;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Sweeps;
 
@@ -31,5 +30,5 @@ internal static class SweepDownloads
 
     private static string Draw(SweepLedger ledger) =>
         new SweepDrawing(SweepPicture.Of(ledger), _ => null, null).Write(
-            UiText.Sweep.MetricName(ledger.Plan.Metric), SweepJson.Write(ledger.Plan));
+            SweepChartText.MetricName(ledger.Plan.Metric), SweepJson.Write(ledger.Plan));
 }

@@ -3,7 +3,6 @@ using System.Net;
 using System.Text;
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Sweeps;
 
@@ -69,7 +68,7 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
     /// <summary>Formats a number with three decimals at most, or as "never" if it is not finite.</summary>
     public static string Format(double figure) => double.IsFinite(figure)
         ? figure.ToString(Math.Abs(figure) >= 1_000 ? "N0" : "0.###", CultureInfo.InvariantCulture)
-        : UiText.Sweep.Never;
+        : SweepChartText.Never;
 
     private void Line()
     {
@@ -165,7 +164,7 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
 
     private void Link(int point, Band band, string mark)
     {
-        var label = UiText.Sweep.Point(
+        var label = SweepChartText.Point(
             _plan.NameOf(point), Format(band.Median), Format(band.Percentile5), Format(band.Percentile95), band.Runs);
         _text.Append(linkOf(_plan.ScenarioOf(point, band.MedianRun)) is { } link
             ? $"<a href=\"{Encode(link)}\" aria-label=\"{Encode(label)}\"><title>{Encode(label)}</title>{mark}</a>"

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using GossipLab.Core.Simulation;
-using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Sweeps;
 
@@ -26,24 +25,24 @@ internal static class SweepFrame
     public static string Write(SweepPicture picture)
     {
         var (text, plan) = (new StringBuilder(), picture.Plan);
-        AppendText(text, (Left, -36), UiText.Sweep.MetricName(plan.Metric), " font-size=\"18\" font-weight=\"600\"");
-        AppendText(text, (Left, -14), UiText.Sweep.Played(plan, Scenario.EngineVersion), " fill=\"#4a5561\"");
+        AppendText(text, (Left, -36), SweepChartText.MetricName(plan.Metric), " font-size=\"18\" font-weight=\"600\"");
+        AppendText(text, (Left, -14), SweepChartText.Played(plan, Scenario.EngineVersion), " fill=\"#4a5561\"");
         if (plan.Y is not null)
         {
-            AppendText(text, (Left, KeyLine), UiText.Sweep.HeatKey);
+            AppendText(text, (Left, KeyLine), SweepChartText.HeatKey);
             return text.ToString();
         }
 
         var x = Left;
-        AppendLegend(text, ref x, "stroke=\"#095dad\" stroke-width=\"3\"", UiText.Sweep.Median);
+        AppendLegend(text, ref x, "stroke=\"#095dad\" stroke-width=\"3\"", SweepChartText.Median);
         AppendLegend(text, ref x, "stroke=\"#095dad\" stroke-opacity=\".25\" stroke-width=\"12\"",
-            UiText.Sweep.BandKey);
+            SweepChartText.BandKey);
         AppendLegend(text, ref x, "stroke=\"#964761\" stroke-width=\"3\" stroke-dasharray=\"5 4\"",
-            UiText.Sweep.BytesKey);
+            SweepChartText.BytesKey);
         if (picture.Model.Any(model => model is not null))
         {
             AppendLegend(text, ref x, "stroke=\"#48535f\" stroke-width=\"3\" stroke-dasharray=\"7 5\"",
-                UiText.Labels.Model);
+                SweepChartText.Model);
         }
 
         return text.ToString();

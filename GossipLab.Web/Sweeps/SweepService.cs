@@ -1,5 +1,4 @@
 using GossipLab.Core.Experiments;
-using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;
 
@@ -107,11 +106,11 @@ public sealed partial class SweepService(
 
         if ((long)plan.Points * plan.Seeds > MaxRuns)
         {
-            return UiText.Sweep.TooMuch(MaxRuns);
+            return SweepChartText.TooMuch(MaxRuns);
         }
 
         var nodes = Enumerable.Range(0, plan.Points).Max(point => plan.ScenarioOf(point, 0).Nodes);
-        return nodes > MaxNodes ? UiText.Sweep.TooLarge(MaxNodes) : null;
+        return nodes > MaxNodes ? SweepChartText.TooLarge(MaxNodes) : null;
     }
 
     private SweepRun Load(SweepPlan plan)

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using GossipLab.Core.Experiments.Configuration;
 using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Membership;
-using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;
 
@@ -37,7 +36,7 @@ public sealed class TuningService(RunScheduler scheduler, TimeProvider time)
     {
         ArgumentNullException.ThrowIfNull(plan);
         refusal = plan.FindError()
-            ?? ((long)plan.Runs * plan.Cluster.Nodes > MaxNodeRuns ? UiText.Jobs.TooMuchEffort(MaxNodeRuns) : null);
+            ?? ((long)plan.Runs * plan.Cluster.Nodes > MaxNodeRuns ? JobText.TooMuchEffort(MaxNodeRuns) : null);
         if (refusal is not null)
         {
             return null;

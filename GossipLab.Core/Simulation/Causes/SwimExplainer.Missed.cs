@@ -1,3 +1,4 @@
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
@@ -80,7 +81,7 @@ internal sealed partial class SwimExplainer
     public void AddMissingReconnect(CauseNode root, TraceEntry belief, Instant at)
     {
         var (observer, subject) = (belief.Stamp.Node, belief.What.Subject);
-        if (scenario.Node.MembershipKind != Nodes.MembershipKind.Swim || belief.What.State != MemberState.Dead
+        if (scenario.Node.MembershipKind != MembershipKind.Swim || belief.What.State != MemberState.Dead
             || record.Cluster is not { } cluster || !IsRunning(cluster.Condition(subject))
             || cluster.Network.Obstacle(observer, subject) is not null
             || cluster.Network.Obstacle(subject, observer) is not null)

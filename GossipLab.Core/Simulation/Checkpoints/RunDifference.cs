@@ -1,4 +1,5 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 
 namespace GossipLab.Core.Simulation.Checkpoints;
 
@@ -132,17 +133,17 @@ public sealed record RunDifference
         {
         }
 
-        public void OnSent(in TraceStamp stamp, in Flight flight, in Protocol.Message message) =>
+        public void OnSent(in TraceStamp stamp, in Flight flight, in Message message) =>
             Add(stamp, TraceKind.Sent, flight, message);
 
-        public void OnArrived(in TraceStamp stamp, in Flight flight, in Protocol.Message message) =>
+        public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message) =>
             Add(stamp, TraceKind.Arrived, flight, message);
 
         public void OnLost(
-            in TraceStamp stamp, in Flight flight, in Protocol.Message message, LossReason reason, Instant lostAt) =>
+            in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt) =>
             Add(stamp, TraceKind.Lost, flight, message, reason);
 
-        public void OnReported(in TraceStamp stamp, in Protocol.NodeEvent what)
+        public void OnReported(in TraceStamp stamp, in NodeEvent what)
         {
             if (_entries.Count < _max)
             {
@@ -151,7 +152,7 @@ public sealed record RunDifference
         }
 
         private void Add(
-            in TraceStamp stamp, TraceKind kind, in Flight flight, in Protocol.Message message,
+            in TraceStamp stamp, TraceKind kind, in Flight flight, in Message message,
             LossReason reason = default)
         {
             if (_entries.Count < _max)

@@ -53,7 +53,7 @@ public sealed class JobStateTests : MudContext
         var state = Render<JobState>(parameters => parameters.Add(state => state.Job, Submit(new VisitorId("Ben"))));
 
         Assert.Empty(state.FindAll("button, input"));
-        Assert.Contains(UiText.Jobs.OfAnother, state.Markup, StringComparison.Ordinal);
+        Assert.Contains(JobText.OfAnother, state.Markup, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -61,7 +61,7 @@ public sealed class JobStateTests : MudContext
     [InlineData(601, ", about 11 min left")]
     [InlineData(34_417, ", about 10 h left")]
     public void The_time_left_has_a_suitable_unit(int seconds, string text) =>
-        Assert.Equal(text, UiText.Jobs.Left(TimeSpan.FromSeconds(seconds)));
+        Assert.Equal(text, JobText.Left(TimeSpan.FromSeconds(seconds)));
 
     // A job whose runs never end on their own. The first one takes all threads.
     private RunJob Submit(VisitorId owner) =>

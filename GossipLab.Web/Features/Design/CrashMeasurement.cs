@@ -53,7 +53,7 @@ internal sealed record CrashMeasurement(NodeId Node, Instant At, IReadOnlyList<Z
         var zones = Enumerable.Range(0, scenario.Network.Zones)
             .Select(zone => Read(run, scenario.NodesOf(zone), node) is { } since
                 ? new ZoneDetection(zone,
-                    TopologyDraft.NameOf(scenario.Network, zone), since == Instant.Max ? null : since - crash.At)
+                    scenario.Network.ZoneName(zone), since == Instant.Max ? null : since - crash.At)
                 : null);
         return new CrashMeasurement(node, crash.At, [.. zones.OfType<ZoneDetection>()]);
     }

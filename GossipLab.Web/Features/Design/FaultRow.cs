@@ -51,7 +51,7 @@ public sealed record FaultRow(Instant At, string Text, IReadOnlyList<TimedComman
         var zones = nodes.Select(node => scenario.Network.ZoneOf(node.Index, scenario.Nodes)).Distinct().ToList();
         var isWhole = scenario.Network.Zones > 1 && zones is [var zone]
             && new TopologyDraft(scenario).Zones[zone].Nodes.Count == nodes.Count;
-        return isWhole ? TopologyDraft.NameOf(scenario.Network, zones[0]) : NodeNames.Write(nodes);
+        return isWhole ? scenario.Network.ZoneName(zones[0]) : NodeNames.Write(nodes);
     }
 
     // Commands that differ only in their nodes become equal.

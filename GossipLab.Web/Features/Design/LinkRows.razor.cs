@@ -37,7 +37,7 @@ public sealed partial class LinkRows : IDisposable
     }
 
     private string NameOf(TopologyItem end) => end.Kind == TopologyItemKind.Zone
-        ? TopologyDraft.NameOf(Editor.Scenario.Network, end.Index) : Editor.Scenario.NameOf(new NodeId(end.Index));
+        ? Editor.Scenario.Network.ZoneName(end.Index) : Editor.Scenario.NameOf(new NodeId(end.Index));
 
     private void Change(TopologyLink link)
     {

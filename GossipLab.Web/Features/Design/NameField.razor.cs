@@ -41,7 +41,7 @@ public sealed partial class NameField
     private int Width => IsZone ? 150 : 104;
 
     private string? Name =>
-        IsZone ? TopologyDraft.NameOf(Scenario.Network, Item.Index) : Scenario.NodeNames.ElementAtOrDefault(Item.Index);
+        IsZone ? Scenario.Network.ZoneName(Item.Index) : Scenario.NodeNames.ElementAtOrDefault(Item.Index);
 
     private DrawnNode Corner => IsZone
         ? OnCanvas(new DrawnNode(Area.X, Area.Y), 0, 0) : OnCanvas(TopologyShapes.PointOf(Area), Width / 2, Height / 2);

@@ -22,7 +22,7 @@ internal sealed class TopologyDraft
         var (hasAreas, hasPoints) = (layout.Zones.Count == network.Zones, layout.Nodes.Count == scenario.Nodes);
         for (var zone = 0; zone < network.Zones; zone++)
         {
-            Zones.Add(new ZoneDraft(zone, NameOf(network, zone)) { Area = hasAreas ? layout.Zones[zone] : default });
+            Zones.Add(new ZoneDraft(zone, network.ZoneName(zone)) { Area = hasAreas ? layout.Zones[zone] : default });
         }
 
         for (var node = 0; node < scenario.Nodes; node++)
@@ -58,16 +58,12 @@ internal sealed class TopologyDraft
     /// <summary>All nodes in the order of their numbers.</summary>
     public IEnumerable<NodeDraft> Nodes => Zones.SelectMany(zone => zone.Nodes);
 
-    /// <summary>Returns the name of a zone; zones without a name are numbered from 1.</summary>
-    public static string NameOf(NetworkOptions network, int zone) =>
-        zone < network.ZoneNames.Count ? network.ZoneNames[zone] : DesignText.ZoneName(zone + 1);
-
     /// <summary>Returns the zone with a name, or null.</summary>
     public static int? FindZone(NetworkOptions network, string name)
     {
         for (var zone = 0; zone < network.Zones; zone++)
         {
-            if (NameOf(network, zone).Equals(name.Trim(), StringComparison.OrdinalIgnoreCase))
+            if (network.ZoneName(zone).Equals(name.Trim(), StringComparison.OrdinalIgnoreCase))
             {
                 return zone;
             }

@@ -16,10 +16,6 @@ internal static class TopologyEdits
     /// <summary>Number of nodes in a zone that the visitor adds.</summary>
     public const int NodesOfNewZone = 4;
 
-    /// <summary>Returns the nodes of a zone.</summary>
-    public static IReadOnlyList<NodeId> NodesOf(this Scenario scenario, int zone) =>
-        [.. scenario.FirstNodes().Where(node => scenario.Network.ZoneOf(node.Index, scenario.Nodes) == zone)];
-
     /// <summary>Adds a zone beside the existing zones and selects it.</summary>
     public static TopologyChange AddZone(this Scenario scenario, int nodes)
     {

@@ -2,6 +2,7 @@ using System.Globalization;
 using GossipLab.Core.Experiments;
 using GossipLab.Core.Simulation;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Sweep;
 
@@ -72,7 +73,7 @@ internal static class SweepText
     public static string Range(string field) => $"{field}: From must not exceed To, and Step must be 1 or more";
 
     public static string Progress(int done, int needed, TimeSpan? left) => string.Create(
-        CultureInfo.InvariantCulture, $"{done:N0} of {needed:N0} runs{UiText.Jobs.Left(left)}");
+        CultureInfo.InvariantCulture, $"{done:N0} of {needed:N0} runs{JobText.Left(left)}");
 
     public static string Finished(int runs) => string.Create(
         CultureInfo.InvariantCulture, $"{runs:N0} runs, all that were needed");

@@ -1,8 +1,9 @@
 using System.Globalization;
 using GossipLab.Core.Experiments.Configuration;
 using GossipLab.Core.Experiments.Tuning;
-using GossipLab.Web.Tuning;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Sweeps;
+using GossipLab.Web.Tuning;
 using static System.FormattableString;
 
 namespace GossipLab.Web.Features.Tune;
@@ -98,13 +99,13 @@ internal static class TuneSentences
         : Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
 
     /// <summary>Formats a number with up to three significant digits, or more from 1,000 on.</summary>
-    public static string Figure(double figure) => !double.IsFinite(figure) ? UiText.Sweep.Never
+    public static string Figure(double figure) => !double.IsFinite(figure) ? SweepChartText.Never
         : figure.ToString(
             Math.Abs(figure) switch { >= 100 => "N0", >= 10 => "0.#", _ => "0.##" }, CultureInfo.InvariantCulture);
 
     /// <summary>Formats a time in seconds; "not reached" if it is infinite.</summary>
     public static string Seconds(double seconds) =>
-        double.IsFinite(seconds) ? $"{Figure(seconds)} s" : UiText.Sweep.Never;
+        double.IsFinite(seconds) ? $"{Figure(seconds)} s" : SweepChartText.Never;
 
     /// <summary>Formats a rate with its bounds; only the upper bound if the event was never observed.</summary>
     public static string Rate(Estimate rate) => rate.Value == 0

@@ -4,6 +4,7 @@ using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Settings;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Tune;
 
@@ -161,7 +162,7 @@ internal static class TuneText
         ? "1 key that is not simulated, with the reason" : $"{count} keys that are not simulated, with reasons";
 
     public static string Progress(int done, int needed, TimeSpan? left) => string.Create(
-        CultureInfo.InvariantCulture, $"{done:N0} of {needed:N0} runs{UiText.Jobs.Left(left)}");
+        CultureInfo.InvariantCulture, $"{done:N0} of {needed:N0} runs{JobText.Left(left)}");
 
     public static string SearchName(GossipProgram program, TuningPlan plan) => string.Create(
         CultureInfo.InvariantCulture, $"{program}, {plan.Cluster.Nodes:N0} nodes, {plan.Runs:N0} runs");

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using GossipLab.Web.Labs;
 using Microsoft.AspNetCore.Components;
 
@@ -16,4 +17,15 @@ public abstract class AnswerField : ComponentBase
 
     /// <summary>The learner's answer; null if there is no valid answer.</summary>
     public abstract LessonAnswer? Answer { get; }
+
+    /// <summary>Returns the component in which learners answer a question.</summary>
+    public static Type TypeFor(LessonQuestion question) => question switch
+    {
+        NumberQuestion => typeof(NumberField),
+        ChoiceQuestion => typeof(ChoiceField),
+        NodeQuestion => typeof(NodeField),
+        OrderQuestion => typeof(OrderField),
+        CurveQuestion => typeof(CurveField),
+        _ => throw new UnreachableException($"{question.GetType().Name} has no field"),
+    };
 }

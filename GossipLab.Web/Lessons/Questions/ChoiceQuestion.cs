@@ -11,9 +11,6 @@ public sealed class ChoiceQuestion : LessonQuestion
     }
 
     /// <inheritdoc/>
-    public override Type FieldType => typeof(ChoiceField);
-
-    /// <inheritdoc/>
     public override bool HasFixedAnswer => true;
 
     /// <inheritdoc/>

@@ -18,9 +18,6 @@ public sealed class CurveQuestion : LessonQuestion
     }
 
     /// <inheritdoc/>
-    public override Type FieldType => typeof(CurveField);
-
-    /// <inheritdoc/>
     public override string MissingAnswerText => LessonText.CurveWanted;
 
     /// <inheritdoc/>

@@ -43,9 +43,6 @@ public abstract class LessonQuestion
     /// <summary>Numbers that result from typical misconceptions, with their explanations.</summary>
     public IReadOnlyList<LessonOption> Misconceptions { get; }
 
-    /// <summary>The component in which learners answer the question; an <see cref="AnswerField"/>.</summary>
-    public abstract Type FieldType { get; }
-
     /// <summary>Whether every seed must lead to the same answer.</summary>
     public virtual bool HasFixedAnswer => false;
 

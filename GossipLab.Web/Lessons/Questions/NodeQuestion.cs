@@ -13,9 +13,6 @@ public sealed class NodeQuestion : LessonQuestion
         _answer = reader.ReadExpression(ask, "answer", ExpressionType.Node)!; // The reader rejects a file without it.
 
     /// <inheritdoc/>
-    public override Type FieldType => typeof(NodeField);
-
-    /// <inheritdoc/>
     public override string Format(LessonAnswer answer, LessonAttempt attempt)
     {
         ArgumentNullException.ThrowIfNull(answer);

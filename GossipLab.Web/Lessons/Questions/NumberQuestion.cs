@@ -15,9 +15,6 @@ public sealed class NumberQuestion : LessonQuestion
         _answer = reader.ReadExpression(ask, "answer", ExpressionType.Number)!; // The reader rejects a file without it.
 
     /// <inheritdoc/>
-    public override Type FieldType => typeof(NumberField);
-
-    /// <inheritdoc/>
     public override bool HasScale => true;
 
     /// <inheritdoc/>

@@ -11,9 +11,6 @@ public sealed class OrderQuestion : LessonQuestion
     }
 
     /// <inheritdoc/>
-    public override Type FieldType => typeof(OrderField);
-
-    /// <inheritdoc/>
     public override bool HasFixedAnswer => true;
 
     /// <inheritdoc/>

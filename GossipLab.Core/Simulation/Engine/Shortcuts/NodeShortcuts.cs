@@ -7,7 +7,7 @@ namespace GossipLab.Core.Simulation.Engine.Shortcuts;
 
 /// <summary>
 /// The points at which loop, router and commands call the shortcuts. A shortcut knows what the rules of
-/// <see cref="Nodes.GossipNode"/> would do and saves their work. None changes a run, so a reader of the engine can take
+/// <see cref="Core.Nodes.GossipNode"/> would do and saves their work. None changes a run, so a reader of the engine can take
 /// every method that begins with Try as false, and all others as empty.
 /// </summary>
 [SkipLocalsInit]
