@@ -1,8 +1,9 @@
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Benchmarks;
 

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using Stopwatch = System.Diagnostics.Stopwatch;
 
 namespace GossipLab.Benchmarks;

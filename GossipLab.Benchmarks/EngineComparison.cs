@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
 
 namespace GossipLab.Benchmarks;
 

@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
 
 namespace GossipLab.Benchmarks;
 

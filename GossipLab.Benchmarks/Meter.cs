@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
 
 namespace GossipLab.Benchmarks;
 

@@ -1,15 +1,16 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Cli;
 using GossipLab.Core.Dissemination;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Experiments.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Labs;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Core.Experiments.Models;
+using GossipLab.Analysis.Models;
 
 namespace GossipLab.Benchmarks;
 

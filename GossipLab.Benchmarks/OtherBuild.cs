@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Runtime.Loader;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
 
 namespace GossipLab.Benchmarks;
 

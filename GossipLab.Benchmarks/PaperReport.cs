@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using GossipLab.Core.Experiments.Papers;
+using GossipLab.Analysis.Papers;
 
 namespace GossipLab.Benchmarks;
 

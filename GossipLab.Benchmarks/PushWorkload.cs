@@ -1,6 +1,9 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Benchmarks;
 

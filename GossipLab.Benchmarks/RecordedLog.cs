@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 
 namespace GossipLab.Benchmarks;
 

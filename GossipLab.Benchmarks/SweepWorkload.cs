@@ -1,5 +1,6 @@
 using System.Diagnostics;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Benchmarks;
 

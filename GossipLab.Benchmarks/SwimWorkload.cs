@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Benchmarks;
 

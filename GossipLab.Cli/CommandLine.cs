@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using Spectre.Console;
 
 namespace GossipLab.Cli;

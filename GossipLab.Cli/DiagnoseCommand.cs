@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.IO.Compression;
 using System.Text.Json;
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Cli;

@@ -1,5 +1,5 @@
 using System.Text;
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 
 namespace GossipLab.Cli;
 

@@ -1,9 +1,10 @@
 using System.Text;
 using System.Text.Json;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Web.Features.Design;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Cli;

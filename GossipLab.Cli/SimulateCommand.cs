@@ -1,8 +1,9 @@
 using System.CommandLine;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Settings;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Cli;
 

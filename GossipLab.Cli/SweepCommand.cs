@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Runtime.ExceptionServices;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Sweeps;
 using GossipLab.Web.Visitors;

@@ -1,4 +1,5 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 
 namespace GossipLab.Workers;
 

@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Sweeps;
 using Microsoft.Extensions.Logging;
 using Orleans.Runtime;
 using Orleans.Runtime.Services;

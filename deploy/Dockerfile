@@ -11,10 +11,12 @@ ENV DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 WORKDIR /source
 # What is restored changes seldom; a change of code alone does not fetch packages again.
 COPY Directory.Build.props Directory.Packages.props global.json ./
-COPY GossipLab.Core/GossipLab.Core.csproj GossipLab.Core/
+COPY GossipLab.Core/GossipLab.Core.csproj GossipLab.Core/Deterministic.props GossipLab.Core/
 COPY GossipLab.Membership/GossipLab.Membership.csproj GossipLab.Membership/
 COPY GossipLab.Node/GossipLab.Node.csproj GossipLab.Node/
 COPY GossipLab.Workers/GossipLab.Workers.csproj GossipLab.Workers/
+COPY GossipLab.Simulation/GossipLab.Simulation.csproj GossipLab.Simulation/
+COPY GossipLab.Analysis/GossipLab.Analysis.csproj GossipLab.Analysis/
 COPY GossipLab.Web/GossipLab.Web.csproj GossipLab.Web/StaticAssets.targets GossipLab.Web/
 RUN dotnet restore GossipLab.Web/GossipLab.Web.csproj
 COPY . .

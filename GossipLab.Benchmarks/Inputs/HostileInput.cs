@@ -1,7 +1,7 @@
-using GossipLab.Core.Diagnosis;
-using GossipLab.Core.Experiments.Configuration;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Membership;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Design;
 using static GossipLab.Benchmarks.Inputs.InputShape;
 

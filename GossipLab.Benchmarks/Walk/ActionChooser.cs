@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Lessons;
 

@@ -1,5 +1,6 @@
 using System.Globalization;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;
 using GossipLab.Workers;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Visitors;
 using GossipLab.Workers;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Sweeps;
 
 namespace GossipLab.Benchmarks.Workers;
 

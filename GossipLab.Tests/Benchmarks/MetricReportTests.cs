@@ -1,5 +1,5 @@
+using GossipLab.Analysis.Runs;
 using GossipLab.Benchmarks;
-using GossipLab.Core.Experiments;
 
 namespace GossipLab.Tests.Benchmarks;
 

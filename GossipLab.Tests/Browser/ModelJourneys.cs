@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments.Models;
+using GossipLab.Analysis.Models;
 using GossipLab.Tests.TestKit;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,9 +1,12 @@
 using System.Text.Json;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Cli;
-using GossipLab.Core.Experiments;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Tests.Core.Experiments;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.Analysis;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Sweeps;

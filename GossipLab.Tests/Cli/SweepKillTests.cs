@@ -1,7 +1,7 @@
-using GossipLab.Tests.TestKit;
 using System.Diagnostics;
-using GossipLab.Core.Experiments;
-using GossipLab.Tests.Core.Experiments;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Tests.Analysis;
+using GossipLab.Tests.TestKit;
 using GossipLab.Web.Sweeps;
 
 namespace GossipLab.Tests.Cli;

@@ -1,9 +1,10 @@
 using System.Diagnostics;
 using System.Threading.Channels;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Cli;
-using GossipLab.Core.Experiments;
-using GossipLab.Tests.Core.Experiments;
+using GossipLab.Tests.Analysis;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.RealClusters.Nodes;
 using GossipLab.Web.Scheduling;

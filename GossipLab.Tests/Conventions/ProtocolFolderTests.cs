@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation.Protocols;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Conventions;

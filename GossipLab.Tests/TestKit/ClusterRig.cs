@@ -2,8 +2,11 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checks;
+using GossipLab.Simulation.Checks;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.TestKit;
 

@@ -2,7 +2,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Tests.TestKit;
 

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
 using GossipLab.Core.Nodes;
-using GossipLab.Core.Simulation.Protocols;
+using GossipLab.Simulation.Protocols;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 

@@ -1,5 +1,5 @@
+using GossipLab.Analysis.Papers;
 using GossipLab.Core.Dissemination;
-using GossipLab.Core.Experiments.Papers;
 using GossipLab.Core.Primitives;
 
 namespace GossipLab.Tests.TestKit;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Protocols;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Tests.TestKit;
 

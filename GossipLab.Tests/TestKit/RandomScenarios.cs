@@ -2,9 +2,10 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Protocols.Heartbeat;
 using GossipLab.Core.Values;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Protocols.Heartbeat;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.TestKit;
 

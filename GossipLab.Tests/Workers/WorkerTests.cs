@@ -1,5 +1,5 @@
 using System.Net;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Workers;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;

@@ -1,6 +1,6 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
 
 namespace GossipLab.Web.Clusters;
 

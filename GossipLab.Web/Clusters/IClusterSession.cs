@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Visitors;
 
 namespace GossipLab.Web.Clusters;

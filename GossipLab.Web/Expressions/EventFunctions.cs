@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Checks;
-using GossipLab.Core.Simulation.Protocols;
+using GossipLab.Simulation.Checks;
+using GossipLab.Simulation.Protocols;
 using static GossipLab.Web.Expressions.FunctionTable;
 
 namespace GossipLab.Web.Expressions;

@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using static GossipLab.Web.Expressions.FunctionTable;
 
 namespace GossipLab.Web.Expressions;

@@ -1,8 +1,9 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Protocols;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
 using static GossipLab.Web.Expressions.FunctionTable;
 
 namespace GossipLab.Web.Expressions;

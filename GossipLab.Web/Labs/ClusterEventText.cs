@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Labs;
 

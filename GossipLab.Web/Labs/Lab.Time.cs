@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Labs;
 

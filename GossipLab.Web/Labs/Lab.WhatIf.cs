@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Causes;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Labs;
 

@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using GossipLab.Core.Nodes;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Labs;
 

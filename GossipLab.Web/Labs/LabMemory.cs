@@ -1,6 +1,6 @@
 using System.Globalization;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Labs;
 

@@ -2,7 +2,7 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
 using GossipLab.Web.Labs.Frames;
 
 namespace GossipLab.Web.Labs;

@@ -1,9 +1,11 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Labs.Frames;

@@ -1,10 +1,11 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
-using GossipLab.Core.Simulation.Protocols;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs.Rules;
 

@@ -1,8 +1,10 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs.Frames;
 

@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Web.Labs;
 

@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Web.Labs;
 

@@ -1,6 +1,6 @@
-using GossipLab.Core.Experiments.Models;
+using GossipLab.Analysis.Models;
 using GossipLab.Core.Nodes;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Labs;
 

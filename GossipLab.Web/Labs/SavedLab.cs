@@ -1,8 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Labs.Rules;
 
 namespace GossipLab.Web.Labs;

@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Lessons.Questions;

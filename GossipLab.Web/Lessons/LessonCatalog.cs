@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Lessons.Questions;
 using GossipLab.Web.Scheduling;
 

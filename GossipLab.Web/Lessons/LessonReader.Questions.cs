@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Lessons.Questions;
 

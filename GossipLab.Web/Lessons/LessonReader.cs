@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checks;
+using GossipLab.Simulation.Checks;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Expressions;
 using GossipLab.Web.Lessons.Questions;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Lessons;
 

@@ -42,8 +42,8 @@ internal static class ScenarioPatch
         using (var json = new Utf8JsonWriter(buffer))
         {
             json.WriteStartObject();
-            json.WriteNumber("gossiplab", Core.Simulation.ScenarioJson.FileVersion);
-            json.WriteString("engine", Core.Simulation.Scenario.EngineVersion);
+            json.WriteNumber("gossiplab", GossipLab.Simulation.Scenarios.ScenarioJson.FileVersion);
+            json.WriteString("engine", GossipLab.Simulation.Scenarios.Scenario.EngineVersion);
             foreach (var (key, value) in scenario.Map ?? [])
             {
                 json.WritePropertyName(key);

@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Matrix;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 using GossipLab.Web.Features.Diagnose;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Tune;

@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Playback;

@@ -1,6 +1,6 @@
 using System.Globalization;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
+using GossipLab.Analysis.Runs;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Rules;
 using GossipLab.Web.Features.Scenarios;

@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Matrix;
 using GossipLab.Web.Features.Scenarios;

@@ -1,12 +1,12 @@
 using System.Globalization;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Sweep;
+using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Sweeps;
 using GossipLab.Web.Visitors;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,12 +1,12 @@
 using System.Globalization;
-using GossipLab.Core.Experiments.Configuration;
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Web.Features.Tune;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Tuning;
 using GossipLab.Web.Visitors;
-using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Tune;

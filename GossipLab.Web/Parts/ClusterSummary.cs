@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Resources;
 

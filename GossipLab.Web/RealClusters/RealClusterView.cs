@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs;
 using GossipLab.Web.RealClusters.SimulatedBaseline;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Observers;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs;
 using GossipLab.Web.RealClusters.SimulatedBaseline;

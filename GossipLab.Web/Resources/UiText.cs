@@ -1,6 +1,4 @@
 using System.Globalization;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
 
 namespace GossipLab.Web.Resources;
 

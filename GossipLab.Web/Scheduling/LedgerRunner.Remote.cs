@@ -1,5 +1,5 @@
 using System.Text.Json;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 
 namespace GossipLab.Web.Scheduling;
 

@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 
 namespace GossipLab.Web.Scheduling;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Sweeps;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Sweeps;
 

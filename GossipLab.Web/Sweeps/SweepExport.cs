@@ -3,8 +3,9 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Sweeps;
 

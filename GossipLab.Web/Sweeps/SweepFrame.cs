@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Sweeps;
 

@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Tuning;
 
 namespace GossipLab.Web.Tuning;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Settings;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Tuning;
 

@@ -1,7 +1,7 @@
 using CsCheck;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Protocols.Heartbeat;
+using GossipLab.Simulation.Protocols.Heartbeat;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Membership;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using static GossipLab.Tests.TestKit.TestUpdates;
 

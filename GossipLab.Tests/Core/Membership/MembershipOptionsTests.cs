@@ -2,7 +2,7 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Protocols.Heartbeat;
+using GossipLab.Simulation.Protocols.Heartbeat;
 
 namespace GossipLab.Tests.Core.Membership;
 

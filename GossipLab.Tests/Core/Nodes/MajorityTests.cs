@@ -1,8 +1,8 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
 using GossipLab.Core.Values;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Nodes;

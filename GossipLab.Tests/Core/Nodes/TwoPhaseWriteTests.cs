@@ -1,7 +1,8 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
 using GossipLab.Core.Values;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Nodes;

@@ -1,5 +1,7 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Core.Wire;

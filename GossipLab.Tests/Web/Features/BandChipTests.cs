@@ -1,7 +1,6 @@
 using System.Globalization;
 using Bunit;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
+using GossipLab.Analysis.Runs;
 using GossipLab.Tests.TestKit;
 using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.Curve;

@@ -1,7 +1,7 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Web.Labs;
 using GossipLab.Tests.Web.Scheduling;
 using GossipLab.Web.Features.Curve;

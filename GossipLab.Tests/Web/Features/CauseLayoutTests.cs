@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Why;
 
 namespace GossipLab.Tests.Web.Features;

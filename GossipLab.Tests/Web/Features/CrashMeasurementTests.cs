@@ -1,6 +1,6 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Design;
 
 namespace GossipLab.Tests.Web.Features;

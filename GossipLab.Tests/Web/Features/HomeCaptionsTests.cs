@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.Home;
 using GossipLab.Web.Labs;

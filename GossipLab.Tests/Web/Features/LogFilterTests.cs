@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using LogFilter = GossipLab.Web.Features.EventLog.LogFilter;
 using LogKind = GossipLab.Web.Features.EventLog.LogKind;
 

@@ -1,9 +1,11 @@
+using GossipLab.Analysis.Models;
 using GossipLab.Core.Dissemination;
-using GossipLab.Core.Experiments.Models;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Web.Features;
 

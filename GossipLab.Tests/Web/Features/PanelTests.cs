@@ -1,6 +1,6 @@
 using Bunit;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.EventLog;

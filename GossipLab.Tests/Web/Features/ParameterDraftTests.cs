@@ -1,6 +1,6 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Parameters;
 using GossipLab.Web.Labs;
 

@@ -1,5 +1,5 @@
 using Bunit;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Scenarios;
 

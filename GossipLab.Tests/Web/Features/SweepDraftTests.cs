@@ -1,7 +1,8 @@
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
-using GossipLab.Tests.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
+using GossipLab.Tests.Analysis;
 using GossipLab.Web.Features.Sweep;
 using GossipLab.Web.Sweeps;
 

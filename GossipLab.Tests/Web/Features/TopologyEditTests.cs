@@ -1,8 +1,8 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 using GossipLab.Web.Features.Design;
 
 namespace GossipLab.Tests.Web.Features;

@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Topology;
 using GossipLab.Web.Features.Design;
 
 namespace GossipLab.Tests.Web.Features;

@@ -1,9 +1,9 @@
 using Bunit;
-using GossipLab.Core.Diagnosis;
-using GossipLab.Core.Experiments.Configuration;
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Diagnosis;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
-using GossipLab.Tests.Core.Experiments.Tuning;
+using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Tune;
 using GossipLab.Web.Tuning;

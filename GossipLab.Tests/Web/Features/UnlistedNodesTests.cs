@@ -1,7 +1,7 @@
 using Bunit;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Nodes;
 using GossipLab.Web.Labs;

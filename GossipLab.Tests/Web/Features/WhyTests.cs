@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Web.Labs;
 using GossipLab.Tests.Web.Scheduling;
 using GossipLab.Web.Features.Why;

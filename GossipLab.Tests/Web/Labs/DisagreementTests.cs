@@ -1,7 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Engine;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Matrix;

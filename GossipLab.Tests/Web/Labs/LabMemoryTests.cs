@@ -1,8 +1,8 @@
-using GossipLab.Benchmarks;
 using System.Globalization;
+using GossipLab.Benchmarks;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Labs;

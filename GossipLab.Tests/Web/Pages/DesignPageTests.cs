@@ -1,6 +1,6 @@
 using AngleSharp.Dom;
 using Bunit;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Labs;

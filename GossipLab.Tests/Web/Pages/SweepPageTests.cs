@@ -1,5 +1,5 @@
 using Bunit;
-using GossipLab.Tests.Core.Experiments;
+using GossipLab.Tests.Analysis;
 using GossipLab.Tests.TestKit;
 using GossipLab.Tests.Web.Scheduling;
 using GossipLab.Web.Pages;

@@ -1,6 +1,6 @@
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs;

@@ -1,7 +1,7 @@
 using System.Threading.Channels;
 using Bunit;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Pages;

@@ -1,7 +1,7 @@
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.RealClusters.Nodes;
 using GossipLab.Web.RealClusters.SimulatedBaseline;

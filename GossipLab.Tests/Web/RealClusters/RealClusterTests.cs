@@ -1,8 +1,8 @@
-using GossipLab.Tests.TestKit;
 using System.Diagnostics;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.TestKit;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs;
 using GossipLab.Web.RealClusters;

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Experiments.Tuning;
-using GossipLab.Tests.Core.Experiments;
-using GossipLab.Tests.Core.Experiments.Tuning;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Analysis.Tuning;
+using GossipLab.Tests.Analysis;
+using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Sweeps;
 using GossipLab.Web.Tuning;

@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Scheduling;
 

@@ -1,4 +1,5 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Web.Features.Sweep;
 
 namespace GossipLab.Tests.Web.Sweeps;

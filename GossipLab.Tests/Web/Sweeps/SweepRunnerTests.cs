@@ -1,5 +1,6 @@
-using GossipLab.Core.Experiments;
-using GossipLab.Tests.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Tests.Analysis;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Sweeps;
 using GossipLab.Web.Visitors;

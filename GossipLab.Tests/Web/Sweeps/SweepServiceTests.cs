@@ -1,5 +1,6 @@
-using GossipLab.Core.Experiments;
-using GossipLab.Tests.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Tests.Analysis;
 using GossipLab.Tests.Web.Scheduling;
 using GossipLab.Web.Features.Sweep;
 using GossipLab.Web.Sweeps;

@@ -1,7 +1,7 @@
 using System.Net;
-using GossipLab.Core.Experiments.Configuration;
-using GossipLab.Core.Experiments.Tuning;
-using GossipLab.Tests.Core.Experiments.Tuning;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Tuning;
+using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Tune;
 using GossipLab.Web.Labs;

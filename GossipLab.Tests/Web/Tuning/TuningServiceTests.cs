@@ -1,7 +1,7 @@
-using GossipLab.Core.Experiments.Configuration;
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
-using GossipLab.Tests.Core.Experiments.Tuning;
+using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Tests.Web.Scheduling;
 using GossipLab.Web.Scheduling;
 using GossipLab.Web.Tuning;

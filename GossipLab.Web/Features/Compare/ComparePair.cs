@@ -1,11 +1,12 @@
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Dissemination;
-using GossipLab.Core.Experiments;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Protocols.Heartbeat;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Protocols.Heartbeat;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Compare;
 

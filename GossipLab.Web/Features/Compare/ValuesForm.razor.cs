@@ -1,6 +1,6 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Settings;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Compare;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;

@@ -1,5 +1,5 @@
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Experiments.Models;
+using GossipLab.Analysis.Models;
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
 using GossipLab.Web.Labs;
 using GossipLab.Web.RealClusters;

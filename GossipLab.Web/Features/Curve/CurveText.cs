@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 
 namespace GossipLab.Web.Features.Curve;
 

@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Protocol;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;

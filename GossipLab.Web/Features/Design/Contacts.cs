@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;
 

@@ -1,5 +1,6 @@
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;

@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Topology;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;

@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Runs;
+
 namespace GossipLab.Web.Features.Design;
 
 /// <summary>When the nodes of a zone know of a crash, in runs with several seeds.</summary>

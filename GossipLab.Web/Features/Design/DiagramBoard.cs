@@ -4,8 +4,8 @@ using Blazor.Diagrams.Core.Behaviors;
 using Blazor.Diagrams.Core.Models.Base;
 using Blazor.Diagrams.Core.PathGenerators;
 using Blazor.Diagrams.Options;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;
 

@@ -1,5 +1,5 @@
 using Blazor.Diagrams.Models;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Topology;
 using DiagramPoint = Blazor.Diagrams.Core.Geometry.Point;
 using DiagramSize = Blazor.Diagrams.Core.Geometry.Size;
 

@@ -1,6 +1,6 @@
 using Blazor.Diagrams.Core.Anchors;
 using Blazor.Diagrams.Core.Models;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Resources;
 

@@ -1,5 +1,5 @@
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;

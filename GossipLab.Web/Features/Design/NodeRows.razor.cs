@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Scenarios;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 using Outlined = MudBlazor.Icons.Material.Outlined;
 
 namespace GossipLab.Web.Features.Design;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;
 

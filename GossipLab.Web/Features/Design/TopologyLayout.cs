@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;
 

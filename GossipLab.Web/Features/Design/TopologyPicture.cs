@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Design;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Net;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Topology;
 using GossipLab.Web.Labs.Frames;
 
 namespace GossipLab.Web.Features.Design;

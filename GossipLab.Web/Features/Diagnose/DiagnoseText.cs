@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Protocol;
 
 namespace GossipLab.Web.Features.Diagnose;

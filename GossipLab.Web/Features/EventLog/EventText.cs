@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.EventLog;

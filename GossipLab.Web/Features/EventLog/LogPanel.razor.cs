@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Observers;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;

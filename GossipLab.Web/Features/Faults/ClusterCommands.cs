@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Parts;
 using MudBlazor;

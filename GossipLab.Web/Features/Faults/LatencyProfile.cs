@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Network;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Faults;

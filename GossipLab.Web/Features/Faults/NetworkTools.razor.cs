@@ -1,6 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using Microsoft.AspNetCore.Components;
 

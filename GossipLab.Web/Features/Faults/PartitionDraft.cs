@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 
 namespace GossipLab.Web.Features.Faults;

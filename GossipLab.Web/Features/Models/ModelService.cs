@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments.Models;
+using GossipLab.Analysis.Models;
 using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Models;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 using GossipLab.Web.Clusters;
 using Microsoft.AspNetCore.Components;
 

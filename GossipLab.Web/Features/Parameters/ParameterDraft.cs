@@ -1,5 +1,5 @@
 using GossipLab.Core.Nodes;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 

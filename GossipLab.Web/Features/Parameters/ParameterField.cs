@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using GossipLab.Core.Settings;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Parameters;

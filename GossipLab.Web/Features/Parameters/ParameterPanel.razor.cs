@@ -1,5 +1,5 @@
 using GossipLab.Core.Settings;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Labs;
 using Microsoft.AspNetCore.Components;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using MudBlazor;

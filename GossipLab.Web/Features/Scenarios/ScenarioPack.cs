@@ -3,7 +3,7 @@ using System.IO.Compression;
 using System.Text;
 using System.Text.Json;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Scenarios;
 

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Web.Features.SpaceTime;
 

@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

@@ -1,4 +1,5 @@
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Labs;
 
 namespace GossipLab.Web.Features.SpaceTime;

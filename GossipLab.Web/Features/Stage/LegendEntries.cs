@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Protocols;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs.Frames;
 using GossipLab.Web.Resources;

@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Sweeps;
 
 namespace GossipLab.Web.Features.Sweep;
 

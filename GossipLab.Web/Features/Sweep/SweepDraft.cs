@@ -1,7 +1,9 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Settings;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Sweep;
 

@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Sweeps;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.AspNetCore.Components.Routing;

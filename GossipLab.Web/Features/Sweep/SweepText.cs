@@ -1,6 +1,6 @@
 using System.Globalization;
-using GossipLab.Core.Experiments;
-using GossipLab.Core.Simulation;
+using GossipLab.Analysis.Sweeps;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Scheduling;
 

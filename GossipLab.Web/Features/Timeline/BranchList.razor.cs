@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Observers;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Scheduling;

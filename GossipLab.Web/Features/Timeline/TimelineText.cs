@@ -1,5 +1,6 @@
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Web.Tuning;
 
 namespace GossipLab.Web.Features.Tune;

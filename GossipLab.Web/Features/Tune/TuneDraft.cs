@@ -1,10 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using GossipLab.Core.Experiments.Configuration;
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Network;
 using GossipLab.Web.Tuning;
 
 namespace GossipLab.Web.Features.Tune;

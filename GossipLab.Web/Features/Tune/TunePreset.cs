@@ -1,4 +1,4 @@
-using GossipLab.Core.Experiments.Configuration;
+using GossipLab.Analysis.Configuration;
 
 namespace GossipLab.Web.Features.Tune;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using GossipLab.Core.Experiments.Configuration;
-using GossipLab.Core.Experiments.Tuning;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Sweeps;
 using GossipLab.Web.Tuning;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.RealClusters;
 
 namespace GossipLab.Web.Features.Watch;

@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 
 namespace GossipLab.Web.Features.Why;
 

@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 
 namespace GossipLab.Web.Features.Why;
 

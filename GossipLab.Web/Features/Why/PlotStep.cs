@@ -1,6 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 
 namespace GossipLab.Web.Features.Why;
 

@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Scheduling;

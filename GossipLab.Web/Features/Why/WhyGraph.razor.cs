@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Why;

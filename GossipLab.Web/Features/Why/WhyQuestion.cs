@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.Labs;
 

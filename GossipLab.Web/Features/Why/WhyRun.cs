@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Causes;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Why;

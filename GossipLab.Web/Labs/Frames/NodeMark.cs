@@ -1,6 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
 using GossipLab.Web.Clusters;
 
 namespace GossipLab.Web.Labs.Frames;

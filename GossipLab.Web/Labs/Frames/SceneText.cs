@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Network;
 
 namespace GossipLab.Web.Labs.Frames;
 

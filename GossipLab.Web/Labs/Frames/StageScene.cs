@@ -1,9 +1,9 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Protocols;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Topology;
 using GossipLab.Web.Clusters;
 
 namespace GossipLab.Web.Labs.Frames;

@@ -1,4 +1,4 @@
-using GossipLab.Core.Simulation.Checkpoints;
+using GossipLab.Simulation.Checkpoints;
 
 namespace GossipLab.Web.Labs.Rules;
 

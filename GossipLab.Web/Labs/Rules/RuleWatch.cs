@@ -1,8 +1,10 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
-using GossipLab.Core.Simulation.Checks;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Checks;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Expressions;
 
 namespace GossipLab.Web.Labs.Rules;

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using System.Threading.Channels;
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Protocol;
 using GossipLab.Membership;
 using GossipLab.Node.Running;

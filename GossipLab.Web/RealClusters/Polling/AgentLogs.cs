@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Threading.Channels;
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Node.Settings;

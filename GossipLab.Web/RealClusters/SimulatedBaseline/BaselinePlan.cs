@@ -1,8 +1,9 @@
-using GossipLab.Core.Experiments;
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Clusters;
 using GossipLab.Web.RealClusters.Watching;
 using GossipLab.Web.Scheduling;

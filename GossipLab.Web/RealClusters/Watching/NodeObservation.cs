@@ -1,4 +1,4 @@
-using GossipLab.Core.Diagnosis;
+using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 

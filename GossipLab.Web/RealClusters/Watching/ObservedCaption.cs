@@ -45,7 +45,7 @@ public sealed class ObservedCaption
         var (watch, census) = (cluster.LatestEvents, cluster.Census);
         if (watch.Command is { } command)
         {
-            return (ClusterEventText.Of(command), Core.Simulation.CommandValidator.NodeOf(command));
+            return (ClusterEventText.Of(command), GossipLab.Simulation.Scenarios.CommandValidator.NodeOf(command));
         }
 
         if (census.IsConverged && _convergedGeneration != census.Newest

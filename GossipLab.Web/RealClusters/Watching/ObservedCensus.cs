@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Observers;
 using GossipLab.Web.Clusters;
 
 namespace GossipLab.Web.RealClusters.Watching;

@@ -1,11 +1,12 @@
-using GossipLab.Tests.TestKit;
 using System.Buffers.Binary;
 using System.Text;
 using System.Text.Json;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Topology;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
+using GossipLab.Tests.TestKit;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Frames;
 

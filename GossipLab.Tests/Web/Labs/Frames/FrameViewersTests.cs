@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Simulation;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Frames;
 

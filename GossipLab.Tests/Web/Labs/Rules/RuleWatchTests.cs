@@ -1,8 +1,8 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Simulation;
-using GossipLab.Core.Simulation.Checkpoints;
 using GossipLab.Core.Values;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Labs;
 using GossipLab.Web.Labs.Rules;

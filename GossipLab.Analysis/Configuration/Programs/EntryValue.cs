@@ -1,0 +1,72 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Programs;
+
+/// <summary>
+/// Parses the value of an entry. A duration is a Go duration text or, where Go decodes numbers, a number of
+/// nanoseconds. A count is a whole number; Consul also accepts a fraction, and drops it.
+/// </summary>
+internal static class EntryValue
+{
+    private const long MinNanoseconds = 1_000_000;
+
+    public static bool TryReadDuration(
+        ConfigurationEntry entry, ConfigurationSyntax syntax, bool allowsNumbers, out TimeSpan span,
+        [NotNullWhen(false)] out string? why)
+    {
+        why = null;
+        var isText = entry.Kind == ConfigurationKind.Text
+            || (syntax is ConfigurationSyntax.Yaml or ConfigurationSyntax.Flags
+                && entry.Kind is ConfigurationKind.Bare or ConfigurationKind.Number);
+        if (isText && GoDuration.TryParse(entry.Value, out span))
+        {
+            return true;
+        }
+
+        span = default;
+        if (!allowsNumbers || entry.Kind != ConfigurationKind.Number
+            || !long.TryParse(entry.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var nanoseconds))
+        {
+            why = "must be " + (syntax is ConfigurationSyntax.Yaml or ConfigurationSyntax.Flags
+                ? "a duration, for example 500ms or 1m30s"
+                : allowsNumbers ? "a number of nanoseconds or a duration in quotes, for example \"500ms\""
+                : "a duration in quotes, for example \"500ms\" or \"1m30s\"");
+        }
+        else if (nanoseconds is > 0 and < MinNanoseconds)
+        {
+            why = $"{entry.Value} nanoseconds is less than 1 ms; Go counts in nanoseconds, so 1 s is 1000000000";
+        }
+        else
+        {
+            span = TimeSpan.FromTicks(nanoseconds / 100);
+        }
+
+        return why is null;
+    }
+
+    public static bool TryReadCount(
+        ConfigurationEntry entry, ConfigurationSyntax syntax, GossipProgram program, out int count,
+        [NotNullWhen(false)] out string? why)
+    {
+        count = 0;
+        var isNumber = entry.Kind == ConfigurationKind.Number || syntax == ConfigurationSyntax.Flags;
+        if (isNumber && int.TryParse(entry.Value, CultureInfo.InvariantCulture, out count))
+        {
+            why = null;
+        }
+        else if (isNumber && program == GossipProgram.Consul
+            && double.TryParse(entry.Value, CultureInfo.InvariantCulture, out var number))
+        {
+            count = (int)Math.Clamp(number, int.MinValue, int.MaxValue);
+            why = null;
+        }
+        else
+        {
+            why = "must be a whole number without quotes";
+        }
+
+        return why is null;
+    }
+}

@@ -1,0 +1,63 @@
+namespace GossipLab.Analysis.Configuration.Syntax;
+
+/// <summary>
+/// Hides the comments of a text whose language is not known: <c>#</c> and <c>//</c> at the start of a word and outside
+/// of quotes, <c>;</c> at the start of a line, and <c>/* … */</c>.
+/// </summary>
+internal static class CommentMask
+{
+    /// <summary>Returns a text of the same length in which comments are blank.</summary>
+    public static string Apply(string text)
+    {
+        var masked = text.ToCharArray();
+        var lastClosing = text.LastIndexOf("*/", StringComparison.Ordinal);
+        var (quote, isLineStart) = ('\0', true);
+        for (var at = 0; at < text.Length; at++)
+        {
+            var letter = text[at];
+            var isWordStart = at == 0 || char.IsWhiteSpace(text[at - 1]);
+            if (quote == '\0' && isWordStart && LengthOfComment(text, at, isLineStart, lastClosing) is > 0 and var size)
+            {
+                Blank(masked.AsSpan(at, size));
+                at += size - 1;
+            }
+            else if (letter == '\\' && quote != '\'' && at + 1 < text.Length && text[at + 1] != '\n')
+            {
+                at++;
+            }
+            else if (letter == '\n' || letter == quote)
+            {
+                quote = '\0'; // A quote that is still open must not hide the comments of later lines.
+            }
+            else if (quote == '\0' && (letter == '"' || (letter == '\'' && !IsApostrophe(text, at))))
+            {
+                quote = letter;
+            }
+
+            isLineStart = letter == '\n' || (isLineStart && char.IsWhiteSpace(letter));
+        }
+
+        return new string(masked);
+    }
+
+    private static bool IsApostrophe(string text, int at) => at > 0 && char.IsLetter(text[at - 1]);
+
+    private static int LengthOfComment(string text, int at, bool isLineStart, int lastClosing)
+    {
+        var rest = text.AsSpan(at);
+        if (rest is ['#', ..] or ['/', '/', ..] || (isLineStart && rest[0] == ';'))
+        {
+            return rest.IndexOf('\n') is >= 0 and var end ? end : rest.Length;
+        }
+
+        return rest is ['/', '*', ..] && lastClosing >= at + 2 ? rest[2..].IndexOf("*/") + 4 : 0;
+    }
+
+    private static void Blank(Span<char> comment)
+    {
+        foreach (ref var letter in comment)
+        {
+            letter = letter is '\n' or '\r' ? letter : ' ';
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Wrappers;
+
+/// <summary>Recognizes programs by their command line.</summary>
+internal static partial class AgentCommandLine
+{
+    /// <summary>Returns the flags of a program with gossip; null if the text has no such command line.</summary>
+    /// <param name="text">The text with the command line.</param>
+    /// <param name="masked">The same text without the expressions of a template.</param>
+    public static FoundConfiguration? Find(EmbeddedText text, string masked)
+    {
+        masked = CommentMask.Apply(masked);
+        var flags = FlagReader.Read(masked);
+        var program = flags.Entries.Any(flag => flag.Key.StartsWith("cluster.", StringComparison.Ordinal))
+            ? GossipProgram.Alertmanager
+            : flags.Entries.Any(flag => flag.Key.StartsWith("memberlist.", StringComparison.Ordinal))
+                ? GossipProgram.Loki
+            : Agent().Match(masked).Groups["program"].Value switch
+            {
+                "serf" => GossipProgram.Serf,
+                "consul" => GossipProgram.Consul,
+                _ => GossipProgram.Unknown,
+            };
+        return program == GossipProgram.Unknown ? null
+            : new FoundConfiguration(text, ConfigurationSyntax.Flags, flags, program);
+    }
+
+    /// <summary>Returns whether a text starts a Consul agent in development mode, which has other defaults.</summary>
+    public static bool IsDevelopment(string text) => Development().IsMatch(CommentMask.Apply(text));
+
+    /// <summary>Returns the position after the name and the command of an agent; 0 if there is none.</summary>
+    /// <param name="text">A text without comments.</param>
+    public static int EndOfAgent(string text) => Agent().Match(text) is { Success: true } found
+        ? found.Index + found.Length : 0;
+
+    [GeneratedRegex("""\b(?<program>serf|consul)["',\s]+agent\b""", RegexOptions.NonBacktracking)]
+    private static partial Regex Agent();
+
+    [GeneratedRegex("""\bconsul["',\s]+agent\b[^\n]*?[\s"']-dev\b""", RegexOptions.NonBacktracking)]
+    private static partial Regex Development();
+}

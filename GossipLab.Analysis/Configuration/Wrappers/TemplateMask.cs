@@ -1,0 +1,47 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
+
+namespace GossipLab.Analysis.Configuration.Wrappers;
+
+/// <summary>
+/// Hides the directives of Helm, Jinja (Ansible) and Terraform templates, so that the text around them can be parsed.
+/// </summary>
+internal static partial class TemplateMask
+{
+    /// <summary>Returns a text of the same length in which directives are blank and expressions are unknown.</summary>
+    public static string Apply(string text) => text.Contains("{{", StringComparison.Ordinal)
+        || text.Contains("{%", StringComparison.Ordinal) || text.Contains("${", StringComparison.Ordinal)
+        || text.Contains("%{", StringComparison.Ordinal)
+            ? Expression().Replace(Directive().Replace(text, found => Fill(found.Value, ' ')),
+                found => Fill(found.Value, ConfigurationScanner.Unknown))
+            : text;
+
+    /// <summary>Returns how to render a text with directives; null if the text has none.</summary>
+    /// <param name="text">The text that the mask was applied to.</param>
+    public static string? FindRendering(string text) => !Directive().IsMatch(text) && !Expression().IsMatch(text) ? null
+        : text.Contains(".Values", StringComparison.Ordinal) || text.Contains("{{-", StringComparison.Ordinal)
+            ? "\"helm template\""
+        : text.Contains("{%", StringComparison.Ordinal) || text.Contains("{{", StringComparison.Ordinal)
+            ? "Ansible's module template"
+        : "\"terraform console\" and templatefile()";
+
+    /// <summary>Returns whether a template chooses between the lines of a text.</summary>
+    public static bool HasDirectives(string text) => Directive().IsMatch(text);
+
+    private static string Fill(string found, char letter) =>
+        string.Create(found.Length, (found, letter), static (span, source) =>
+        {
+            for (var at = 0; at < span.Length; at++)
+            {
+                span[at] = source.found[at] == '\n' ? '\n' : source.letter;
+            }
+        });
+
+    [GeneratedRegex(@"\{%[^%]*%\}|\{#[^#]*#\}|%\{[^}]*\}"
+        + @"|\{\{-?\s*(?:/\*|if\b|else\b|end\b|range\b|with\b|define\b|template\b|include\b|toYaml\b)[^}]*\}\}",
+        RegexOptions.NonBacktracking)]
+    private static partial Regex Directive();
+
+    [GeneratedRegex(@"\{\{[^}]*\}\}|\$\{[^}\n]*\}", RegexOptions.NonBacktracking)]
+    private static partial Regex Expression();
+}

@@ -1,0 +1,98 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds processes that stood still and then continued without a restart.</summary>
+internal static class FrozenProcesses
+{
+    private const int MaxFreezes = 20;
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1); // Many logs have only whole seconds.
+    private static readonly TimeSpan MinDistance = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MinFreeze = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns the member that was frozen for the longest time, with all its freezes.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var minAccusers = facts.Log.Members.Count(member => member.HasLog) > 2 ? 2 : 1; // One could be wrong.
+        var left = facts.Problems.Select(found => found.Subject).ToHashSet();
+        var freezes = facts.Outages
+            .Where(outage => outage.Accusers.Count >= minAccusers && left.Contains(outage.Member))
+            .GroupBy(outage => outage.Member).Where(outages => IsRare([.. outages]))
+            .Select(outages => (Count: outages.Count(), Frozen: outages.Where(one => IsFrozen(facts, one)).ToList()))
+            .Where(one => 2 * one.Frozen.Count > one.Count).Select(one => one.Frozen)
+            .Where(frozen => frozen.Count == 1 || facts.Log.Members[frozen[0].Member].HasLog)
+            .MaxBy(frozen => frozen.Max(outage => outage.End - outage.From));
+        if (freezes is null)
+        {
+            return null;
+        }
+
+        LogOutage[] longest = [.. freezes.OrderByDescending(outage => outage.End - outage.From).Take(MaxFreezes)];
+        return new Explanation(Describe(facts, longest), found => Array.Exists(longest, one => IsOf(found, one)));
+    }
+
+    // A member that fails again and again within minutes is slow, and silent by chance.
+    private static bool IsRare(LogOutage[] outages) => outages.Length <= 2
+        || (outages[^1].From - outages[0].From) / (outages.Length - 1) > MinDistance;
+
+    private static bool IsOf(LogEvent found, LogOutage outage) => found.At >= outage.From - Settling
+        && found.At <= outage.End + Settling && (found.Subject == outage.Member || found.Author == outage.Member);
+
+    // The member wrote nothing until it was back; one that is only slow writes on. Without its log, an accepted
+    // connection without an answer shows that the machine runs and the process does not.
+    private static bool IsFrozen(LogFacts facts, LogOutage outage) => facts.Log.Members[outage.Member] is var member
+        && (member.HasLog ? SilenceAround(member, outage) is not null
+            : outage is { IsFailed: true, IsListening: true });
+
+    private static LogSilence? SilenceAround(LogMember member, LogOutage outage)
+    {
+        // The silences are in the order of time: this is the last one that begins before the outage.
+        var (low, high) = (0, member.Silences.Count);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = member.Silences[middle].From <= outage.From ? (middle + 1, high) : (low, middle);
+        }
+
+        return low > 0 && member.Silences[low - 1] is var silence && silence.To >= outage.End - Moment
+            && silence.Duration >= MinFreeze ? silence : null;
+    }
+
+    private static LikelyCause Describe(LogFacts facts, LogOutage[] freezes)
+    {
+        var outage = freezes[0];
+        var (member, name) = (outage.Member, facts.NameOf(outage.Member));
+        var duration = LogFacts.Count(Math.Max(1, (int)(outage.End - outage.From).TotalSeconds), "second");
+        var evidence = new List<LogEvidence>
+        {
+            facts.Cite($"{LogFacts.Count(outage.Accusers.Count, "member")} got no answer from {name} between "
+                + $"{LogTime.Write(outage.From)} and {LogTime.Write(outage.End)}.",
+                found => found.Subject == member && outage.Contains(found.At) && found.Kind == LogEventKind.Suspicion),
+        };
+        if (SilenceAround(facts.Log.Members[member], outage) is { } silence)
+        {
+            evidence.Insert(0, facts.Cite($"{name} wrote nothing to its log until {LogTime.Write(silence.To)}, and "
+                + "then continued without a restart.", found => found.Author == member && found.At >= silence.To));
+        }
+
+        if (outage.IsListening)
+        {
+            evidence.Add(facts.Cite("Its machine accepted connections, but the process did not answer.",
+                found => found.Subject == member && found.Kind == LogEventKind.ConnectionSilent));
+        }
+
+        return new LikelyCause(FaultKind.FrozenProcess, [member])
+        {
+            Title = freezes.Length == 1 ? $"The process of {name} was frozen for about {duration}."
+                : $"The process of {name} was frozen {freezes.Length} times, for up to {duration}.",
+            Advice = "Look at this time for a pause of the virtual machine (snapshot, live migration), for swapping, "
+                + "for a full disk, or for a debugger or a signal that stopped the process.",
+            For = evidence,
+            Against = facts.Log.Members[member].HasLog ? [] :
+            [
+                new LogEvidence($"The log of {name} is missing. If it has lines from this time, {name} was slow, not "
+                    + "frozen.",
+                    []),
+            ],
+        };
+    }
+}

@@ -1,0 +1,70 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What can make members believe that healthy members failed, or make members fail.</summary>
+public enum FaultKind
+{
+    /// <summary>A process was stopped for a while and then continued.</summary>
+    FrozenProcess,
+
+    /// <summary>A process ended, so the others were right.</summary>
+    StoppedProcess,
+
+    /// <summary>Several processes ended or restarted at about the same time.</summary>
+    MassRestart,
+
+    /// <summary>A member has too little CPU time, so it answers late and accuses others.</summary>
+    OverloadedMember,
+
+    /// <summary>The network was divided into two sides.</summary>
+    Partition,
+
+    /// <summary>A firewall lets TCP through, but not UDP.</summary>
+    BlockedUdp,
+
+    /// <summary>Two members cannot reach each other, but the others can reach both.</summary>
+    FaultyLink,
+
+    /// <summary>The whole network loses packets.</summary>
+    PacketLoss,
+
+    /// <summary>A member returned at a new address under its old name.</summary>
+    NameConflict,
+
+    /// <summary>Members have different encryption keys or labels.</summary>
+    KeyMismatch,
+}
+
+/// <summary>A cause that explains what the logs report.</summary>
+/// <param name="Kind">The kind of the cause.</param>
+/// <param name="Members">The members concerned, by index; for a partition its smaller side; empty for all.</param>
+public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
+{
+    /// <summary>The cause as a sentence, with the names of the members.</summary>
+    public required string Title { get; init; }
+
+    /// <summary>What to check or change next.</summary>
+    public required string Advice { get; init; }
+
+    /// <summary>Time of the first event that the cause explains.</summary>
+    public TimeSpan From { get; init; }
+
+    /// <summary>Time of the last event that the cause explains.</summary>
+    public TimeSpan To { get; init; }
+
+    /// <summary>Share of the reported problems that the cause explains; 0 to 1.</summary>
+    public double Share { get; init; }
+
+    /// <summary>Estimated share of lost packets; 0 if the cause is not packet loss.</summary>
+    public double Loss { get; init; }
+
+    /// <summary>Observations that speak for the cause.</summary>
+    public IReadOnlyList<LogEvidence> For { get; init; } = [];
+
+    /// <summary>Observations that speak against the cause, or that are missing.</summary>
+    public IReadOnlyList<LogEvidence> Against { get; init; } = [];
+}
+
+/// <summary>An observation in the logs.</summary>
+/// <param name="Text">The observation as a sentence.</param>
+/// <param name="Lines">Examples of lines that show it; may be empty.</param>
+public sealed record LogEvidence(string Text, IReadOnlyList<string> Lines);

@@ -1,0 +1,80 @@
+using System.Buffers;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Configuration.Programs;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Core.Membership;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>A program that can be recognized by its log.</summary>
+/// <param name="Name">Name of the program, with its pool or profile.</param>
+/// <param name="Options">Its default settings. Logs do not tell whether a configuration changes them.</param>
+/// <param name="Marks">Texts by which its lines are recognized.</param>
+public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnlyList<string> Marks)
+{
+    /// <summary>The program that is assumed if no other is recognized.</summary>
+    public static LogProgram Memberlist { get; } = new("memberlist, LAN", MembershipOptions.Lan, []);
+
+    internal static LogProgram Tempo { get; } =
+        new("Tempo", DefaultsOf(GossipProgram.Tempo), ["Starting Tempo", "[pod/tempo-"]);
+
+    internal static LogProgram Loki { get; } = new(
+        "Loki, Mimir or Cortex", DefaultsOf(GossipProgram.Loki),
+        ["memberlist_logger.go", "memberlist_client.go", "tcp_transport.go", "[pod/loki-", "[pod/mimir-"]);
+
+    /// <summary>The programs with marks. Of two that fit equally well, the first is chosen.</summary>
+    public static IReadOnlyList<LogProgram> All { get; } =
+    [
+        new("Consul, LAN", DefaultsOf(GossipProgram.Consul), ["memberlist.lan", "serf.lan", "Consul agent running"]),
+        new("Consul, WAN", DefaultsOf(GossipProgram.Consul, GossipPool.Wan), ["memberlist.wan", "serf.wan"]),
+        new("Nomad", DefaultsOf(GossipProgram.Nomad), ["nomad: memberlist", "nomad: serf", "\"@module\":\"nomad"]),
+        new("Serf agent, WAN", MembershipOptions.Wan, ["Profile: wan"]),
+        new("Serf agent, local", MembershipOptions.Local, ["Profile: local"]),
+        new("Serf agent", MembershipOptions.Lan, ["Serf agent starting"]),
+        Tempo,
+        Loki,
+        new("Alertmanager", DefaultsOf(GossipProgram.Alertmanager), ["Starting Alertmanager", "component=cluster"]),
+    ];
+
+    private static MembershipOptions DefaultsOf(GossipProgram program, GossipPool pool = GossipPool.Lan) =>
+        ProgramFormat.Of(program, ConfigurationSyntax.Flags, pool).Defaults;
+}
+
+/// <summary>Recognizes the program of a log. Of several programs or pools, it chooses the one with problems.</summary>
+internal sealed class ProgramMarks
+{
+    private static readonly (string Text, string Program)[] Marks =
+        [.. LogProgram.All.SelectMany(program => program.Marks.Select(mark => (mark, program.Name)))];
+
+    private static readonly SearchValues<string> Texts =
+        SearchValues.Create([.. Marks.Select(mark => mark.Text)], StringComparison.Ordinal);
+
+    private readonly Dictionary<string, long> _problems = []; // By the names of the programs that were seen.
+
+    /// <summary>Looks for a mark in a line.</summary>
+    public void Add(ReadOnlySpan<char> line, bool isProblem)
+    {
+        if (line.IndexOfAny(Texts) is not (>= 0 and var start))
+        {
+            return;
+        }
+
+        foreach (var (text, program) in Marks)
+        {
+            if (line[start..].StartsWith(text))
+            {
+                _problems[program] = _problems.GetValueOrDefault(program) + (isProblem ? 1 : 0);
+            }
+        }
+    }
+
+    /// <summary>Returns the program that fits the lines best.</summary>
+    public LogProgram Choose()
+    {
+        var best = LogProgram.All.Where(one => _problems.ContainsKey(one.Name)).MaxBy(one => _problems[one.Name]);
+
+        // After its start, Tempo writes the same lines as Loki.
+        return best == LogProgram.Loki && _problems.ContainsKey(LogProgram.Tempo.Name)
+            ? LogProgram.Tempo : best ?? LogProgram.Memberlist;
+    }
+}

@@ -1,0 +1,88 @@
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>The likely cause as a simulated run, with the same number of members and the same program.</summary>
+/// <param name="Scenario">The run: the fault starts after 10 s.</param>
+/// <param name="Nodes">The node that stands for each member, by index of the member; null if it was left out.</param>
+public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
+{
+    /// <summary>Maximum number of nodes. Members that the cause does not concern are left out first.</summary>
+    public const int MaxNodes = 200;
+
+    /// <summary>Time of the fault.</summary>
+    public static readonly Instant FaultAt = Instant.FromMilliseconds(10_000);
+
+    private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(10);
+
+    /// <summary>Builds the run for a cause.</summary>
+    /// <param name="diagnosis">The diagnosis.</param>
+    /// <param name="cause">One of its causes.</param>
+    /// <param name="delay">Time that an overloaded member needs for a message.</param>
+    /// <returns>The run; null if the simulator does not know this fault.</returns>
+    public static LogReplay? Build(ClusterDiagnosis diagnosis, LikelyCause cause, TimeSpan delay)
+    {
+        ArgumentNullException.ThrowIfNull(diagnosis);
+        ArgumentNullException.ThrowIfNull(cause);
+        var count = diagnosis.Log.Members.Count;
+        int[] members = [.. cause.Members.Concat(Enumerable.Range(0, count)).Distinct().Take(MaxNodes).Order()];
+        var nodes = new NodeId?[count];
+        foreach (var (node, member) in members.Index())
+        {
+            nodes[member] = new NodeId(node);
+        }
+
+        NodeId[] concerned = [.. cause.Members.Select(member => nodes[member]).OfType<NodeId>()];
+        var commands = Commands(cause, concerned, delay, diagnosis.Restarts.Count > 0).ToList();
+        var scenario = new Scenario
+        {
+            Name = "logs",
+            Nodes = members.Length,
+            Node = GossipNodeOptions.Swim with { Membership = diagnosis.Log.Program.Options },
+            Commands = commands,
+        };
+        return commands.Count > 0 && ScenarioValidator.Validate(scenario).Count == 0
+            ? new LogReplay(scenario, nodes) : null;
+    }
+
+    private static IEnumerable<TimedCommand> Commands(
+        LikelyCause cause, NodeId[] nodes, TimeSpan delay, bool isRestarted)
+    {
+        var duration = cause.To - cause.From;
+        duration = duration < MinDuration ? MinDuration : duration > MaxDuration ? MaxDuration : duration;
+        var end = FaultAt + duration;
+        return cause.Kind switch
+        {
+            FaultKind.FrozenProcess => [At(FaultAt, new PauseNode(nodes[0], duration))],
+            FaultKind.StoppedProcess or FaultKind.MassRestart =>
+            [
+                .. nodes.Select(node => At(FaultAt, new KillNode(node))),
+                .. isRestarted ? nodes.Select(node => At(end, new RestartNode(node, KeepDisk: true))) : [],
+            ],
+            FaultKind.NameConflict =>
+            [
+                At(FaultAt, new KillNode(nodes[0])),
+                At(FaultAt, new RestartNode(nodes[0], KeepDisk: false) { NewAddress = true }),
+            ],
+            FaultKind.Partition =>
+            [
+                At(FaultAt, new CreatePartition("logs", nodes)), At(end, new RemovePartition("logs")),
+            ],
+            FaultKind.FaultyLink => [At(FaultAt, new CutLink(nodes[0], nodes[1], BothWays: true))],
+            FaultKind.OverloadedMember => nodes.Select(node => At(FaultAt, new SlowNode(node, delay))),
+            FaultKind.BlockedUdp when nodes.Length > 0 => [At(FaultAt, new SetNodeLoss(nodes[0], Ratio.One))],
+            FaultKind.BlockedUdp => [At(FaultAt, new SetNetwork(Ratio.One, null))],
+            FaultKind.PacketLoss when nodes.Length > 0 =>
+                [At(FaultAt, new SetNodeLoss(nodes[0], Ratio.FromDecimal(Math.Round((decimal)cause.Loss, 2))))],
+            FaultKind.PacketLoss =>
+                [At(FaultAt, new SetNetwork(Ratio.FromDecimal(Math.Round((decimal)cause.Loss, 2)), null))],
+            _ => [],
+        };
+    }
+
+    private static TimedCommand At(Instant time, ClusterCommand command) => new(time, command);
+}

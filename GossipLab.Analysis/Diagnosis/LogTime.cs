@@ -1,0 +1,124 @@
+using System.Globalization;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds the time of a log line. Supports the formats of Go's log package, ISO 8601 and syslog, at any place of the
+/// line. Times are durations since the start of year 1, in UTC if the line has an offset.
+/// </summary>
+internal static class LogTime
+{
+    private const string Months = "JanFebMarAprMayJunJulAugSepOctNovDec";
+    private const int YearOfSyslog = 2000; // Syslog has no year. This one has a February 29.
+
+    /// <summary>Finds the first time with a full date; otherwise the first time without year or date.</summary>
+    public static bool TryFind(ReadOnlySpan<char> line, out TimeSpan time)
+    {
+        TimeSpan? partial = null;
+        for (var from = 0; ; from++)
+        {
+            var colon = line[from..].IndexOf(':');
+            if (colon < 0)
+            {
+                time = partial ?? TimeSpan.Zero;
+                return partial is not null;
+            }
+
+            from += colon;
+            if (TimeOfDay(line, from) is not { } ofDay)
+            {
+                continue;
+            }
+
+            if (FullDate(line, from - 13) is { } day)
+            {
+                time = TimeSpan.FromDays(day) + ofDay - Offset(line, from + 6);
+                return true;
+            }
+
+            partial ??= TimeSpan.FromDays(SyslogDate(line, from - 9) ?? 0) + ofDay;
+        }
+    }
+
+    /// <summary>Formats the time of day, as in the logs.</summary>
+    public static string Write(TimeSpan time) => time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
+
+    // The colon after the hours of hh:mm:ss.fff.
+    private static TimeSpan? TimeOfDay(ReadOnlySpan<char> line, int colon)
+    {
+        if (colon < 2 || line.Length < colon + 6 || line[colon + 3] != ':'
+            || Number(line, colon - 2, 2) is not (>= 0 and < 24 and var hours)
+            || Number(line, colon + 1, 2) is not (>= 0 and < 60 and var minutes)
+            || Number(line, colon + 4, 2) is not (>= 0 and < 61 and var seconds))
+        {
+            return null;
+        }
+
+        var milliseconds = line.Length > colon + 9 && line[colon + 6] is '.' or ','
+            ? Math.Max(0, Number(line, colon + 7, 3)) : 0;
+        return new TimeSpan(0, hours, minutes, seconds, milliseconds);
+    }
+
+    // yyyy-mm-dd or yyyy/mm/dd, followed by one character.
+    private static int? FullDate(ReadOnlySpan<char> line, int start) =>
+        start >= 0 && line[start + 4] is '-' or '/' && line[start + 7] == line[start + 4]
+            ? Day(Number(line, start, 4), Number(line, start + 5, 2), Number(line, start + 8, 2)) : null;
+
+    // "Jan  2 ", followed by the time.
+    private static int? SyslogDate(ReadOnlySpan<char> line, int start)
+    {
+        if (start < 0)
+        {
+            return null;
+        }
+
+        var month = Months.AsSpan().IndexOf(line.Slice(start, 3));
+        var day = line[start + 4] == ' ' ? Number(line, start + 5, 1) : Number(line, start + 4, 2);
+        return month >= 0 && month % 3 == 0 ? Day(YearOfSyslog, month / 3 + 1, day) : null;
+    }
+
+    private static int? Day(int year, int month, int day) =>
+        year is > 1900 and < 9999 && month is >= 1 and <= 12 && day >= 1 && day <= DateOnlyDays(year, month)
+            ? new DateOnly(year, month, day).DayNumber : null;
+
+    private static int DateOnlyDays(int year, int month) =>
+        new DateOnly(year, month, 1).AddMonths(1).DayNumber - new DateOnly(year, month, 1).DayNumber;
+
+    // Z, +hh:mm or +hhmm after the optional fraction of a second.
+    private static TimeSpan Offset(ReadOnlySpan<char> line, int start)
+    {
+        if (start < line.Length && line[start] is '.' or ',')
+        {
+            do
+            {
+                start++;
+            }
+            while (start < line.Length && char.IsAsciiDigit(line[start]));
+        }
+
+        if (start + 5 > line.Length || line[start] is not ('+' or '-'))
+        {
+            return TimeSpan.Zero;
+        }
+
+        var minutes = start + 6 <= line.Length && line[start + 3] == ':' ? start + 4 : start + 3;
+        var offset = new TimeSpan(Math.Max(0, Number(line, start + 1, 2)), Math.Max(0, Number(line, minutes, 2)), 0);
+        return line[start] == '-' ? -offset : offset;
+    }
+
+    private static int Number(ReadOnlySpan<char> line, int start, int digits)
+    {
+        var number = 0;
+        for (var index = start; index < start + digits; index++)
+        {
+            if (index >= line.Length || !char.IsAsciiDigit(line[index]))
+            {
+                return -1;
+            }
+
+            number = number * 10 + line[index] - '0';
+        }
+
+        return number;
+    }
+}

@@ -1,0 +1,139 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds members that answer late again and again, and that accuse healthy members.</summary>
+internal static class OverloadedMembers
+{
+    private const int MinSuspicions = 3;
+    private const int MinSilent = 2;
+    private const double Most = 0.6;
+
+    /// <summary>Returns the fewest members that explain most of the problems; at most a quarter of all.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var (made, received, silent) = Count(facts);
+
+        // The machine accepts a connection, but the process does not answer. If packets were lost, connections would
+        // fail, too.
+        int[] slow =
+        [
+            .. Enumerable.Range(0, facts.MemberCount).Where(member => member != facts.OnlyAuthor
+                    && silent[member] >= MinSilent && silent[member] >= Most * received[member])
+                .OrderByDescending(member => made[member] + received[member]).Take(Math.Max(1, facts.MemberCount / 4)),
+        ];
+        var added = CountAddedProblems(facts, slow);
+        var (suspicions, problems) = (0, 0);
+        foreach (var (rank, member) in slow.Index())
+        {
+            (suspicions, problems) = (suspicions + made[member] + received[member], problems + added[rank]);
+            if (suspicions >= MinSuspicions && IsMost(facts, rank + 1, problems))
+            {
+                return Describe(facts, [.. slow.Take(rank + 1).Order()]);
+            }
+        }
+
+        return IsOnlyAuthorLate(facts) ? Describe(facts, [facts.OnlyAuthor]) : null;
+    }
+
+    // In a single log, accusations in both directions could also come from a bad connection. A late write cannot.
+    private static bool IsOnlyAuthorLate(LogFacts facts) => facts.OnlyAuthor >= 0
+        && facts.Log.Events.Any(found => found.Kind == LogEventKind.LateWrite)
+        && facts.Log.Events.Count(found => found.Kind == LogEventKind.Refutation) >= MinSuspicions
+        && facts.Problems.Where(found => found.Kind == LogEventKind.Suspicion)
+            .DistinctBy(found => found.Subject).Count() >= MinSuspicions;
+
+    private static (int[] Made, int[] Received, int[] Silent) Count(LogFacts facts)
+    {
+        var (made, received, silent) =
+            (new int[facts.MemberCount], new int[facts.MemberCount], new int[facts.MemberCount]);
+        foreach (var found in facts.Problems.Where(found => found.Kind == LogEventKind.Suspicion))
+        {
+            made[found.Author]++;
+            received[found.Subject]++;
+        }
+
+        foreach (var found in facts.Log.Events.Where(found => found.Kind == LogEventKind.ConnectionSilent))
+        {
+            silent[found.Subject]++;
+        }
+
+        return (made, received, silent);
+    }
+
+    // Returns for each member the number of problems that concern it, but none of the members before it.
+    private static int[] CountAddedProblems(LogFacts facts, int[] members)
+    {
+        var ranks = members.Index().ToDictionary(member => member.Item, member => member.Index);
+        var added = new int[members.Length + 1];
+        foreach (var found in facts.Problems)
+        {
+            added[Math.Min(ranks.GetValueOrDefault(found.Author, members.Length),
+                ranks.GetValueOrDefault(found.Subject, members.Length))]++;
+        }
+
+        return added;
+    }
+
+    // Clearly more problems concern the members than if these were spread evenly over all pairs.
+    private static bool IsMost(LogFacts facts, int memberCount, int problemCount)
+    {
+        var share = (double)problemCount / facts.Problems.Count;
+        var others = (double)(facts.MemberCount - memberCount) / facts.MemberCount;
+        var byChance = 1 - others * others;
+        return share >= byChance + Most * (1 - byChance);
+    }
+
+    private static bool Concerns(LogEvent found, int[] members) =>
+        members.Contains(found.Subject) || members.Contains(found.Author);
+
+    private static Explanation Describe(LogFacts facts, int[] members)
+    {
+        var (names, isOne) = (facts.NamesOf(members), members.Length == 1);
+        var was = isOne ? "was" : "were";
+        var asAccuser = Observe(facts, times => $"As accuser: {names} suspected others {times}.",
+            found => FindAccusation(facts, found) is var (by, of) && members.Contains(by) && !members.Contains(of));
+        var asAccused = Observe(facts, times => $"As accused: {names} {was} suspected {times}.",
+            found => FindAccusation(facts, found) is var (by, of) && members.Contains(of) && by != of);
+        var (subject, s) = isOne ? ($"{names} is overloaded: it", "s") : ($"{names} are overloaded: they", "");
+        int[] missing = [.. members.Where(member => !facts.Log.Members[member].HasLog)];
+        var cause = new LikelyCause(FaultKind.OverloadedMember, members)
+        {
+            Title = (asAccuser, asAccused) switch
+            {
+                ([], _) => $"{subject} answer{s} too late and {(isOne ? "is" : "are")} accused by healthy members.",
+                (_, []) => $"{subject} read{s} answers too late and accuse{s} healthy members.",
+                _ => $"{subject} answer{s} too late, and also accuse{s} healthy members.",
+            },
+            Advice = $"Look at the CPU of {names} and at its limits (cgroup quota, throttled time, steal time of the "
+                + "virtual machine). Give it more CPU or less work; longer timeouts only hide it.",
+            For = [.. asAccused, .. asAccuser, .. SignsOfDelay(facts, members)],
+            Against = members.Contains(facts.OnlyAuthor)
+                ? [new LogEvidence($"Only the log of {names} was read. Other members may have problems, too.", [])]
+                : missing.Length == 0 ? []
+                : [new LogEvidence($"The log of {facts.NamesOf(missing)} is missing: it may have accusations.", [])],
+        };
+        return new Explanation(cause, found => Concerns(found, members));
+    }
+
+    // If the log of the accuser is missing, the refutation of the accused one tells.
+    private static (int Accuser, int Accused)? FindAccusation(LogFacts facts, LogEvent found) => found.Kind switch
+    {
+        LogEventKind.Suspicion => (found.Author, found.Subject),
+        LogEventKind.Refutation when !facts.Log.Members[found.Subject].HasLog => (found.Subject, found.Author),
+        _ => null,
+    };
+
+    private static LogEvidence[] SignsOfDelay(LogFacts facts, int[] members) =>
+    [
+        .. Observe(facts, times => $"{times} the machine accepted a connection, but the process did not answer in "
+                + "time: the network works.",
+            found => found.Kind == LogEventKind.ConnectionSilent && members.Contains(found.Subject)),
+        .. Observe(facts, times => $"{times} the process had a connection, but was too late to write its ping.",
+            found => found.Kind == LogEventKind.LateWrite && members.Contains(found.Author)),
+        .. Observe(facts, times => $"{times} the process refuted a suspicion: it was running.",
+            found => found.Kind == LogEventKind.Refutation && members.Contains(found.Author)),
+    ];
+
+    private static LogEvidence[] Observe(LogFacts facts, Func<string, string> text, Func<LogEvent, bool> which) =>
+        facts.Log.Events.Count(which) is > 0 and var count
+            ? [facts.Cite(text(LogFacts.Count(count, "time")), which)] : [];
+}

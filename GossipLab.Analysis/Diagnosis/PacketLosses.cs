@@ -1,0 +1,81 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds packets that are lost at random, by one member or by the whole network.</summary>
+internal static class PacketLosses
+{
+    private const int MinSample = 20;
+    private const double Most = 0.8;
+
+    /// <summary>Returns the loss of one member's connection, or of the whole network.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var pings = facts.Problems.Count(found => found.Kind == LogEventKind.FailedPing);
+        var unanswered = facts.Problems.Count(found =>
+            found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.Suspicion);
+
+        // If an indirect ping is answered, it was chance. A fault that lasts leaves nearly all without an answer.
+        var helpers = Math.Clamp(facts.MemberCount - 2, 1, 3);
+        if (pings < MinSample || unanswered > (1 - (1 - Most) * helpers / 3) * pings)
+        {
+            return null;
+        }
+
+        var (member, share) = facts.MostInvolved();
+        var rate = Math.Pow((double)unanswered / pings, 1.0 / helpers);
+        var rescued = new LogEvidence(
+            $"In {Math.Max(0, pings - unanswered)} of these cases an indirect ping was answered.", []);
+        return share > Most && facts.MemberCount > 3
+            ? OfMember(facts, member, LossFrom(rate, 2), rescued) : Everywhere(facts, LossFrom(rate, 4), rescued);
+    }
+
+    private static Explanation? Everywhere(LogFacts facts, double loss, LogEvidence rescued)
+    {
+        var pings = facts.Problems.Count(found => found.Kind == LogEventKind.FailedPing);
+        var subjects = facts.Problems.Select(found => found.Subject).Distinct().Count();
+        return 2 * subjects < facts.MemberCount ? null : new Explanation(new LikelyCause(FaultKind.PacketLoss, [])
+        {
+            Loss = loss,
+            Title = $"The network loses packets between all members, about {100 * loss:0} % of them.",
+            Advice = Advice("between two machines"),
+            For =
+            [
+                facts.Cite($"{LogFacts.Count(pings, "ping")} to {subjects} members had no answer in time; no member "
+                    + "stands out.", found => found.Kind == LogEventKind.FailedPing),
+                rescued,
+            ],
+            Against = facts.OnlyAuthor < 0 ? [] :
+            [
+                new LogEvidence($"Only the log of {facts.NameOf(facts.OnlyAuthor)} was read. If this member is "
+                    + "overloaded, its log looks the same. The log of another member tells.", []),
+            ],
+        }, _ => true);
+    }
+
+    private static Explanation OfMember(LogFacts facts, int member, double loss, LogEvidence rescued)
+    {
+        var name = facts.NameOf(member);
+        var pings = facts.Problems.Count(IsFailedPing);
+        return new Explanation(new LikelyCause(FaultKind.PacketLoss, [member])
+        {
+            Loss = loss,
+            Title = $"The network connection of {name} loses packets, about {100 * loss:0} % of them.",
+            Advice = Advice($"between {name} and another machine"),
+            For =
+            [
+                facts.Cite($"{LogFacts.Count(pings, "ping")} from or to {name} had no answer in time. The others reach "
+                    + "each other.", IsFailedPing),
+                rescued,
+            ],
+        }, found => found.Subject == member || found.Author == member);
+
+        bool IsFailedPing(LogEvent found) =>
+            found.Kind == LogEventKind.FailedPing && (found.Subject == member || found.Author == member);
+    }
+
+    private static string Advice(string where) => $"Measure the loss {where}, for example with ping -f or iperf3 -u. "
+        + "Look for full links, rate limits, and dropped packets of the network interfaces.";
+
+    // A helper's ping and its answer cross the faulty connection a number of times, and each time must succeed.
+    private static double LossFrom(double shareOfFailedWays, int crossings) =>
+        1 - Math.Pow(1 - shareOfFailedWays, 1.0 / crossings);
+}

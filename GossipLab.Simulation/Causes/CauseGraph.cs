@@ -1,0 +1,73 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+
+namespace GossipLab.Simulation.Causes;
+
+/// <summary>
+/// The causes of an event, a belief, a value or a message, followed back to the commands, settings and random draws
+/// that led to it. The graph is acyclic, because causes precede effects. Every cause of a node was necessary for it.
+/// </summary>
+public sealed record CauseGraph
+{
+    /// <summary>
+    /// Maximum number of nodes in a graph. Causes farther back are left out, and <see cref="IsTruncated"/> is set.
+    /// </summary>
+    public const int MaxNodes = 160;
+
+    /// <summary>Maximum number of steps from the root to a cause.</summary>
+    public const int MaxDepth = 48;
+
+    /// <summary>All nodes. The first is the effect in question; causes follow later in the list.</summary>
+    public required IReadOnlyList<CauseNode> Nodes { get; init; }
+
+    /// <summary>The effect in question.</summary>
+    public CauseNode Root => Nodes[0];
+
+    /// <summary>Whether causes were left out because the graph reached its maximum size.</summary>
+    public bool IsTruncated { get; init; }
+
+    /// <summary>
+    /// Nodes along which the information traveled, from its source to the node in question; empty if no message carried
+    /// it.
+    /// </summary>
+    public IReadOnlyList<NodeId> Path { get; init; } = [];
+
+    /// <summary>
+    /// Actual state of the member at the time of the effect; empty if the question is not about a member.
+    /// </summary>
+    public string ActualState { get; init; } = "";
+
+    /// <summary>Whether the belief was wrong when it was formed; null if the effect is not a belief.</summary>
+    public bool? IsFalse { get; init; }
+
+    /// <summary>Later events that contradict the belief, one sentence each.</summary>
+    public IReadOnlyList<string> LaterRefutations { get; init; } = [];
+
+    /// <summary>
+    /// Returns the graph as an indented list: the root, then each cause followed by its own causes. A node that is
+    /// already in the list is repeated without its causes.
+    /// </summary>
+    public IReadOnlyList<CauseLine> Lines()
+    {
+        var lines = new List<CauseLine>();
+        var told = new HashSet<int>();
+        AddLines(Root, 0, lines, told);
+        return lines;
+    }
+
+    private void AddLines(CauseNode node, int depth, List<CauseLine> lines, HashSet<int> told)
+    {
+        var isNew = told.Add(node.Id);
+        lines.Add(new CauseLine(depth, node, isNew));
+        foreach (var cause in isNew ? node.Causes : [])
+        {
+            AddLines(Nodes[cause], depth + 1, lines, told);
+        }
+    }
+}
+
+/// <summary>A line of the indented list of causes.</summary>
+/// <param name="Depth">Indentation level; 0 for the root.</param>
+/// <param name="Node">The node that the line shows.</param>
+/// <param name="IsNew">Whether the node appears in the list for the first time.</param>
+public sealed record CauseLine(int Depth, CauseNode Node, bool IsNew);

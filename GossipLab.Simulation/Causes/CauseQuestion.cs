@@ -1,0 +1,136 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Observers;
+
+namespace GossipLab.Simulation.Causes;
+
+/// <summary>Kind of a question about a run.</summary>
+public enum CauseQuestionKind : byte
+{
+    /// <summary>Why a node believes another member to be in its current state.</summary>
+    Belief,
+
+    /// <summary>Why a node holds its value.</summary>
+    Value,
+
+    /// <summary>Why an event happened.</summary>
+    Event,
+
+    /// <summary>Why a message was sent, and whether it arrived.</summary>
+    Message,
+
+    /// <summary>Why a node does not know the newest value yet.</summary>
+    NotInformed,
+
+    /// <summary>Why a node does not consider another member dead yet.</summary>
+    NotDead,
+
+    /// <summary>Why a node does not accept another member's refutation.</summary>
+    NotCleared,
+}
+
+/// <summary>A question about a run at its current time.</summary>
+/// <param name="Kind">Kind of the question.</param>
+/// <param name="Node">
+/// Node whose belief or value is in question; <see cref="NodeId.None"/> for events and messages.
+/// </param>
+/// <param name="Subject">
+/// Member that the question is about; <see cref="NodeId.None"/> if it is not about a member.
+/// </param>
+/// <param name="Number">Number of the event or message; 0 for other kinds.</param>
+public sealed record CauseQuestion(CauseQuestionKind Kind, NodeId Node, NodeId Subject, long Number)
+{
+    /// <summary>Whether the question is about the last change of a belief or a value up to the event.</summary>
+    public bool IsAboutChange { get; init; }
+
+    /// <summary>Whether the event or message is known to concern the replicated value.</summary>
+    public bool IsAboutValue { get; init; }
+
+    /// <summary>Further members that the question is about: those that the message carries updates about.</summary>
+    public IReadOnlyList<NodeId> OtherSubjects { get; init; } = [];
+
+    /// <summary>Returns the question why a node believes another member to be in its current state.</summary>
+    public static CauseQuestion OfBelief(NodeId observer, NodeId subject) =>
+        new(CauseQuestionKind.Belief, observer, subject, 0);
+
+    /// <summary>Returns the question why a node holds its value.</summary>
+    public static CauseQuestion OfValue(NodeId node) => new(CauseQuestionKind.Value, node, NodeId.None, 0);
+
+    /// <summary>Returns the question why an event happened, by the number of the event.</summary>
+    public static CauseQuestion OfEvent(long number) => new(CauseQuestionKind.Event, NodeId.None, NodeId.None, number);
+
+    /// <summary>Returns the question why the last change of a belief or a value up to an event happened.</summary>
+    public static CauseQuestion OfChange(long number) => OfEvent(number) with { IsAboutChange = true };
+
+    /// <summary>
+    /// Returns the question why a known event happened. Fewer events need to be recorded than for a bare number.
+    /// </summary>
+    public static CauseQuestion OfEvent(TraceEntry entry)
+    {
+        ArgumentNullException.ThrowIfNull(entry);
+        var question = OfEvent(entry.Stamp.Id);
+        return entry.Kind switch
+        {
+            TraceKind.Command => question,
+            TraceKind.Reported when IsAboutValueKind(entry.What.Kind) => question with { IsAboutValue = true },
+            TraceKind.Reported => question with { Subject = entry.What.Subject },
+            _ => question with
+            {
+                IsAboutValue = entry.Message.IsAboutValue,
+                Subject = SubjectOf(entry),
+                OtherSubjects = UpdatedMembers(entry.Message),
+            },
+        };
+    }
+
+    /// <summary>
+    /// Returns the question why a message was sent and whether it arrived, by the number of the message.
+    /// </summary>
+    public static CauseQuestion OfMessage(long flight) =>
+        new(CauseQuestionKind.Message, NodeId.None, NodeId.None, flight);
+
+    /// <summary>
+    /// Returns the question why a known message was sent. Fewer events need to be recorded than for a bare number.
+    /// </summary>
+    public static CauseQuestion OfMessage(in Flight flight, in Message message)
+    {
+        var entry = new TraceEntry { Stamp = default, Kind = TraceKind.Sent, Flight = flight, Message = message };
+        return OfMessage(flight.Id) with
+        {
+            IsAboutValue = message.IsAboutValue,
+            Subject = SubjectOf(entry),
+            OtherSubjects = UpdatedMembers(message),
+        };
+    }
+
+    /// <summary>Returns the question why a node does not know the newest value yet.</summary>
+    public static CauseQuestion OfNotInformed(NodeId node) => new(CauseQuestionKind.NotInformed, node, NodeId.None, 0);
+
+    /// <summary>Returns the question why a node does not consider another member dead yet.</summary>
+    public static CauseQuestion OfNotDead(NodeId observer, NodeId subject) =>
+        new(CauseQuestionKind.NotDead, observer, subject, 0);
+
+    /// <summary>Returns the question why a node does not accept another member's refutation.</summary>
+    public static CauseQuestion OfNotCleared(NodeId observer, NodeId subject) =>
+        new(CauseQuestionKind.NotCleared, observer, subject, 0);
+
+    private static NodeId[] UpdatedMembers(in Message message)
+    {
+        var updates = message.Updates.Items[..Math.Min(message.Updates.Count, CauseGraphBuilder.MaxExplainedUpdates)];
+        var members = new NodeId[updates.Length];
+        for (var place = 0; place < updates.Length; place++)
+        {
+            members[place] = updates[place].Subject;
+        }
+
+        return members;
+    }
+
+    private static bool IsAboutValueKind(NodeEventKind kind) =>
+        kind is NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored;
+
+    // The member that a probe message names, otherwise the sender: the record of a member contains all messages that it
+    // sent.
+    private static NodeId SubjectOf(TraceEntry entry) => entry.Message.IsAboutValue ? NodeId.None
+        : entry.Message.Kind is MessageKind.Ping or MessageKind.PingRequest or MessageKind.StreamPing
+            && entry.Message.Subject.IsValid ? entry.Message.Subject : entry.Flight.From;
+}

@@ -1,0 +1,159 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Simulation.Causes;
+
+/// <summary>
+/// Repeats a run up to the time of a question, records the events that matter for it, and answers it. The original run
+/// is not touched: a run is determined by its scenario, so the repetition is identical. Not thread-safe.
+/// </summary>
+public sealed class Inquiry
+{
+    private readonly Scenario _scenario;
+    private readonly RunRecord _record;
+    private readonly SimulatedCluster _cluster;
+    private readonly Instant _at;
+    private readonly long _event;
+    private readonly List<(Instant At, ClusterState State)> _checkpoints = [];
+    private Instant _nextCheckpoint = Instant.Zero;
+
+    /// <summary>Maximum number of cluster checkpoints that are kept as starting points for changed runs.</summary>
+    public const int MaxCheckpoints = 8;
+
+    /// <summary>Creates an inquiry at simulated time zero.</summary>
+    /// <param name="scenario">Scenario of the run.</param>
+    /// <param name="question">The question to answer.</param>
+    /// <param name="at">Time of the question.</param>
+    /// <param name="event">Number of events up to the time of the question; later events are not recorded.</param>
+    /// <exception cref="ArgumentException">The scenario is invalid.</exception>
+    public Inquiry(Scenario scenario, CauseQuestion question, Instant at, long @event = long.MaxValue)
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        ArgumentNullException.ThrowIfNull(question);
+        (_scenario, Question, _at, _event) = (scenario, question, at, @event);
+        _record = new RunRecord(Topic.Of(question));
+        _cluster = new SimulatedCluster(scenario, _record);
+        _record.Cluster = _cluster;
+    }
+
+    /// <summary>Scenario of the run in question.</summary>
+    public Scenario Scenario => _scenario;
+
+    /// <summary>Simulated time of the question.</summary>
+    public Instant At => _at;
+
+    /// <summary>The question to answer.</summary>
+    public CauseQuestion Question { get; }
+
+    /// <summary>Events recorded so far.</summary>
+    public RunRecord Record => _record;
+
+    /// <summary>The cluster; after the run has been repeated, in its state at the time of the question.</summary>
+    public SimulatedCluster Cluster => _cluster;
+
+    /// <summary>Progress of the repeated run, 0 to 1.</summary>
+    public double Progress => _at <= Instant.Zero ? 1
+        : Math.Clamp((double)_cluster.Now.Microseconds / _at.Microseconds, 0, 1);
+
+    /// <summary>Continues the repeated run until the time of the question or until it is interrupted.</summary>
+    /// <param name="shouldContinue">Called regularly; the run pauses when it returns false.</param>
+    /// <returns>Whether the time of the question has been reached.</returns>
+    public bool Play(Func<bool> shouldContinue)
+    {
+        ArgumentNullException.ThrowIfNull(shouldContinue);
+        for (var steps = 1; _cluster.EventCount < _event && _cluster.NextDue <= _at; steps++)
+        {
+            if (steps % 256 == 0 && !shouldContinue())
+            {
+                return false;
+            }
+
+            SaveCheckpoint();
+            _cluster.Step();
+        }
+
+        return true;
+    }
+
+    /// <summary>
+    /// Returns a cluster for a changed run, restored from the latest checkpoint before the first difference.
+    /// </summary>
+    /// <param name="change">The difference from the original run.</param>
+    /// <param name="returns">Observer of the changed run; null for none.</param>
+    internal SimulatedCluster Begin(RunChange change, RepeatedBeliefs? returns = null)
+    {
+        var changed = change.ApplyTo(_scenario);
+        var cluster = returns is null ? new SimulatedCluster(changed) : new SimulatedCluster(changed, returns);
+        if (change.Node is null && _checkpoints.FindLast(kept => kept.At < change.From) is { State: { } state })
+        {
+            cluster.Restore(state);
+            cluster.Commands.Replace(changed.Commands);
+        }
+
+        returns?.Begin(cluster);
+        return cluster;
+    }
+
+    private void SaveCheckpoint()
+    {
+        if (_cluster.NextDue >= _nextCheckpoint && _checkpoints.Count < MaxCheckpoints
+            && _scenario.Protocol is not { CanCopyNodes: false })
+        {
+            _checkpoints.Add((_cluster.Now, _cluster.Save()));
+            _nextCheckpoint += new TimeSpan((_at - Instant.Zero).Ticks / MaxCheckpoints);
+        }
+    }
+
+    /// <summary>Returns the causes of what the question is about; null if nothing about it is recorded.</summary>
+    public CauseGraph? Explain()
+    {
+        var builder = new CauseGraphBuilder(_record, _scenario);
+        if (Question.Kind == CauseQuestionKind.Message)
+        {
+            return _record.Messages.TryGetValue(Question.Number, out var way) ? builder.OfMessage(way) : null;
+        }
+
+        return FindEffect() is { } effect
+            ? builder.OfEvent(effect, Question.Kind == CauseQuestionKind.Event ? null : _at)
+            : Question.Kind == CauseQuestionKind.Event ? null
+            : builder.OfInitialState(Question, DescribeInitialState(), _at);
+    }
+
+    private string DescribeInitialState() => Question.Subject.IsValid
+        ? $"{QuestionSubject.Of(Question, _cluster)} since the start of the run, without a change"
+        : _record.DroppedCount > 0 ? $"{Question.Node} held it before the recorded part of the run"
+        : $"{Question.Node} has held it since the start of the run";
+
+    /// <summary>
+    /// Returns why something has not happened yet; null for questions about something that has happened.
+    /// </summary>
+    public WhyNotAnswer? ExplainNot()
+    {
+        var answer = new WhyNot(this, new CauseGraphBuilder(_record, _scenario));
+        return Question.Kind switch
+        {
+            CauseQuestionKind.NotInformed => answer.OfNotInformed(),
+            CauseQuestionKind.NotDead => answer.OfNotDead(),
+            CauseQuestionKind.NotCleared => answer.OfNotCleared(),
+            _ => null,
+        };
+    }
+
+    /// <summary>Returns the event that caused the state in question; null if there was none.</summary>
+    public TraceEntry? FindEffect() => Question.Kind switch
+    {
+        CauseQuestionKind.Event when Question.IsAboutChange => _record.LastBefore(Question.Number + 1, entry =>
+            entry.Kind == TraceKind.Reported
+            && entry.What.Kind is NodeEventKind.BeliefChanged or NodeEventKind.ValueChanged),
+        CauseQuestionKind.Event => _record.Find(Question.Number),
+        CauseQuestionKind.Value or CauseQuestionKind.NotInformed => _record.LastBefore(long.MaxValue, entry =>
+            entry.Kind == TraceKind.Reported && entry.Stamp.Node == Question.Node
+            && entry.What.Kind == NodeEventKind.ValueChanged),
+        CauseQuestionKind.Message => null,
+        _ => _record.LastBefore(long.MaxValue, entry =>
+            CauseGraphBuilder.IsBelief(entry, Question.Node, Question.Subject)),
+    };
+}

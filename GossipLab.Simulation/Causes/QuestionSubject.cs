@@ -1,0 +1,49 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Engine;
+
+namespace GossipLab.Simulation.Causes;
+
+/// <summary>Describes the state that a question is about.</summary>
+internal static class QuestionSubject
+{
+    /// <summary>
+    /// Returns the state at the current time of the cluster as text. Equal states give equal texts, so two runs can be
+    /// compared.
+    /// </summary>
+    public static string Of(CauseQuestion question, SimulatedCluster cluster)
+    {
+        if (!question.Node.IsValid)
+        {
+            return ""; // Events and messages have no state at the time of the question.
+        }
+
+        if (question.Node.Index >= cluster.NodeCount)
+        {
+            return $"{question.Node} does not exist";
+        }
+
+        return question.Kind is CauseQuestionKind.Value or CauseQuestionKind.NotInformed
+            ? OfValue(question.Node, cluster) : OfBelief(question, cluster);
+    }
+
+    private static string OfBelief(CauseQuestion question, SimulatedCluster cluster)
+    {
+        var node = cluster.Node(question.Node);
+        if (!cluster.Condition(question.Node).IsUp)
+        {
+            return $"{question.Node} is not running";
+        }
+
+        return node.Detector?.StateOf(question.Subject) is { } state
+            ? $"{question.Node} lists {question.Subject} as {CausePhrases.State(state)}"
+            : $"{question.Node} does not know {question.Subject}";
+    }
+
+    private static string OfValue(NodeId node, SimulatedCluster cluster)
+    {
+        var value = cluster.Node(node).Store.Current;
+        return cluster.Condition(node).IsUp
+            ? FormattableString.Invariant($"{node} holds {value.Value}, generation {value.Generation}")
+            : $"{node} is not running";
+    }
+}

@@ -1,0 +1,233 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Simulation.Causes;
+
+/// <summary>
+/// Recorded events of a run, for explanations: the events of one topic, all commands, and the random draws that caused
+/// message losses. When the record is full, the oldest events are dropped.
+/// </summary>
+public sealed class RunRecord : IMessageObserver
+{
+    /// <summary>Default number of events that a record keeps: 400,000.</summary>
+    public const int DefaultCapacity = 400_000;
+
+    private readonly List<TraceEntry> _entries = [];
+    private readonly List<TraceEntry> _commands = [];
+    private readonly Dictionary<long, MessageHistory> _messages = [];
+    private readonly Dictionary<long, TraceEntry> _wholeStates = [];
+    private readonly Topic _topic;
+    private readonly int _capacity;
+    private TraceStamp _turn;
+    private int _placeInTurn;
+    private (TraceEntry Sent, TraceEntry Arrived)? _merging;
+
+    /// <summary>Creates an empty record.</summary>
+    /// <param name="topic">Events to record.</param>
+    /// <param name="capacity">Maximum number of events; at least 8.</param>
+    public RunRecord(Topic topic, int capacity = DefaultCapacity)
+    {
+        ArgumentNullException.ThrowIfNull(topic);
+        ArgumentOutOfRangeException.ThrowIfLessThan(capacity, 8);
+        (_topic, _capacity) = (topic, capacity);
+    }
+
+    /// <summary>Recorded events, oldest first.</summary>
+    public IReadOnlyList<TraceEntry> Entries => _entries;
+
+    /// <summary>All commands that were applied, in order.</summary>
+    public IReadOnlyList<TraceEntry> Commands => _commands;
+
+    /// <summary>Number of events that were dropped because the record was full.</summary>
+    public long DroppedCount { get; private set; }
+
+    /// <summary>The observed cluster; needed to look up the random draws of message losses.</summary>
+    internal SimulatedCluster? Cluster { get; set; }
+
+    internal IReadOnlyDictionary<long, MessageHistory> Messages => _messages;
+
+    /// <inheritdoc/>
+    public void OnCommand(in TraceStamp stamp, ClusterCommand command)
+    {
+        var entry = new TraceEntry { Stamp = stamp, Kind = TraceKind.Command, Command = command };
+        _commands.Add(entry);
+        Keep(entry);
+    }
+
+    /// <inheritdoc/>
+    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
+    {
+        var isSameTurn = stamp with { Id = _turn.Id } == _turn && _turn.Id > 0;
+        _placeInTurn = isSameTurn ? _placeInTurn + 1 : 0;
+        _turn = stamp;
+        if (_topic.Holds(flight, message))
+        {
+            var entry = new TraceEntry { Stamp = stamp, Kind = TraceKind.Sent, Flight = flight, Message = message };
+            _messages[flight.Id] = new MessageHistory(entry);
+            Keep(entry);
+        }
+        else if (message.Updates.Records is { IsFullState: true })
+        {
+            // A full state list mentions almost every member, so it is recorded only if it changes a belief.
+            _wholeStates[flight.Id] =
+                new TraceEntry { Stamp = stamp, Kind = TraceKind.Sent, Flight = flight, Message = message };
+        }
+    }
+
+    /// <inheritdoc/>
+    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message)
+    {
+        if (_messages.TryGetValue(flight.Id, out var way))
+        {
+            way.Arrived = new TraceEntry
+            {
+                Stamp = stamp, Kind = TraceKind.Arrived, Flight = flight, Message = message,
+            };
+            Keep(way.Arrived);
+        }
+        else if (_wholeStates.Remove(flight.Id, out var sent))
+        {
+            _merging = (sent, new TraceEntry
+            {
+                Stamp = stamp, Kind = TraceKind.Arrived, Flight = flight, Message = message,
+            });
+        }
+    }
+
+    /// <inheritdoc/>
+    public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
+    {
+        if (_messages.TryGetValue(flight.Id, out var way))
+        {
+            way.Lost = new TraceEntry
+            {
+                Stamp = stamp, Kind = TraceKind.Lost, Flight = flight, Message = message, Reason = reason,
+            };
+            way.Draw = reason == LossReason.Network ? DrawOf(flight) : null;
+            Keep(way.Lost);
+        }
+
+        _wholeStates.Remove(flight.Id);
+    }
+
+    /// <inheritdoc/>
+    public void OnReported(in TraceStamp stamp, in NodeEvent what)
+    {
+        if (_topic.Holds(what, stamp.Node))
+        {
+            KeepSource(stamp, what);
+            Keep(new TraceEntry { Stamp = stamp, Kind = TraceKind.Reported, What = what });
+        }
+    }
+
+    /// <summary>Returns the event with a number, or null if it is not recorded.</summary>
+    /// <param name="number">Number of the event.</param>
+    public TraceEntry? Find(long number)
+    {
+        var place = PlaceOf(number);
+        return place < _entries.Count && _entries[place].Stamp.Id == number ? _entries[place] : null;
+    }
+
+    /// <summary>Returns the last matching event before the event with a number, or null.</summary>
+    internal TraceEntry? LastBefore(long number, Predicate<TraceEntry> match)
+    {
+        for (var place = PlaceOf(number) - 1; place >= 0; place--)
+        {
+            if (match(_entries[place]))
+            {
+                return _entries[place];
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the events from one number up to, but not including, another.</summary>
+    internal IEnumerable<TraceEntry> Between(long from, long before)
+    {
+        for (var place = PlaceOf(from); place < _entries.Count && _entries[place].Stamp.Id < before; place++)
+        {
+            yield return _entries[place];
+        }
+    }
+
+    private void KeepSource(in TraceStamp stamp, in NodeEvent what)
+    {
+        if (what.Kind == NodeEventKind.BeliefChanged && _merging is var (sent, arrived)
+            && stamp.Cause == arrived.Stamp.Id)
+        {
+            _merging = null;
+            _messages[sent.Flight.Id] = new MessageHistory(sent) { Arrived = arrived };
+            Insert(sent);
+            Insert(arrived);
+        }
+    }
+
+    // Inserts an event that turned out to matter only after later events had been recorded.
+    private void Insert(TraceEntry entry)
+    {
+        if (_entries.Count == _capacity)
+        {
+            Drop(_capacity / 4);
+        }
+
+        if (PlaceOf(entry.Stamp.Id) is var place && (place > 0 || DroppedCount == 0))
+        {
+            _entries.Insert(place, entry);
+        }
+    }
+
+    private int PlaceOf(long number)
+    {
+        var (low, high) = (0, _entries.Count);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = _entries[middle].Stamp.Id < number ? (middle + 1, high) : (low, middle);
+        }
+
+        return low;
+    }
+
+    // A duplicate message has the index of its original, so smaller indexes are possible too.
+    private SimulatedNetwork.LossDraw? DrawOf(in Flight flight)
+    {
+        for (var place = _placeInTurn; place >= 0; place--)
+        {
+            if (Cluster?.Network.DrawOf(flight.From, flight.To, flight.SentAt, place) is { } draw)
+            {
+                return draw;
+            }
+        }
+
+        return null;
+    }
+
+    private void Keep(TraceEntry entry)
+    {
+        if (_entries.Count == _capacity)
+        {
+            Drop(_capacity / 4);
+        }
+
+        _entries.Add(entry);
+    }
+
+    private void Drop(int count)
+    {
+        foreach (var entry in _entries.Take(count))
+        {
+            if (entry.Kind is TraceKind.Arrived or TraceKind.Lost)
+            {
+                _messages.Remove(entry.Flight.Id);
+            }
+        }
+
+        _entries.RemoveRange(0, count);
+        DroppedCount += count;
+    }
+}

@@ -1,0 +1,164 @@
+using GossipLab.Core.Dissemination;
+using GossipLab.Core.Membership;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Engine.Shortcuts;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.Topology;
+
+namespace GossipLab.Simulation.Engine;
+
+/// <summary>
+/// Runs real nodes in virtual time over a simulated network. The scenario determines the run: equal scenarios give
+/// equal events. Not thread-safe: one owner calls it.
+/// </summary>
+public sealed partial class SimulatedCluster
+{
+    /// <summary>Starts the nodes of a scenario at time zero.</summary>
+    /// <param name="scenario">The scenario to run; <see cref="ScenarioValidator"/> finds its errors.</param>
+    /// <param name="observers">The observers, which are called from the first event on.</param>
+    /// <exception cref="ArgumentException">The scenario is invalid.</exception>
+    public SimulatedCluster(Scenario scenario, params IClusterObserver[] observers)
+        : this(scenario, EngineOptimizations.All, observers)
+    {
+    }
+
+    internal SimulatedCluster(Scenario scenario, EngineOptimizations switches, params IClusterObserver[] observers)
+        : this(scenario, switches, observers, finished: null)
+    {
+    }
+
+    // Takes over the memory of a finished cluster, if there is one.
+    internal SimulatedCluster(
+        Scenario scenario, EngineOptimizations switches, IClusterObserver[] observers, SimulatedCluster? finished)
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        if (ScenarioValidator.Validate(scenario) is [var error, ..])
+        {
+            throw new ArgumentException(error.ToString(), nameof(scenario));
+        }
+
+        finished?.Shortcuts.Settle(finished.Now);
+        finished?.Router.RecycleAll();
+        Options = scenario;
+        Queue = finished?.Queue ?? new(slotBits: 0);
+        Nodes = finished?.Nodes ?? new();
+        Network = new SimulatedNetwork(scenario.Seed, scenario.Nodes, scenario.Network);
+        Roster = new StaticRoster(scenario.Nodes, OverlayGraph.Create(scenario.Overlay, scenario.Nodes, scenario.Seed));
+        Recorder = new EventRecorder(observers, scenario.Protocol);
+        Router = new MessageRouter(this, finished?.Router.Messages ?? new(), switches.OverTheWire);
+        Commands = new CommandRunner(this);
+        Shortcuts = new NodeShortcuts(this, switches, finished?.Shortcuts);
+        _randomKey = KeyedRandom.KeyOf(scenario.Seed);
+        ResetEngine();
+
+        // A single run does not keep the memory for sorting a timer of each node.
+        StartFirstNodes(finished is null ? new EventSorter() : Queue.Wheel.Open.Sorter);
+    }
+
+    /// <summary>The current virtual time of the run.</summary>
+    public Instant Now { get; internal set; }
+
+    /// <summary>Number of events so far, including commands.</summary>
+    public long EventCount
+    {
+        get
+        {
+            Shortcuts.Settle(Now);
+            return Recorder.EventCount;
+        }
+    }
+
+    /// <summary>Number of nodes, running or not.</summary>
+    public int NodeCount => Nodes.Count;
+
+    /// <inheritdoc cref="Scenario.Protocol"/>
+    public Protocols.ProtocolDefinition? Protocol => Options.Protocol;
+
+    /// <summary>The simulated network between the nodes.</summary>
+    public SimulatedNetwork Network { get; private set; }
+
+    /// <summary>The neighbors of each node; null if every node may contact every other.</summary>
+    public Overlay? Overlay => Roster.Overlay;
+
+    /// <summary>Counts which nodes hold the newest value.</summary>
+    public ValueCensus Census { get; private set; } = new();
+
+    /// <summary>Counters of messages sent, delivered and lost.</summary>
+    public ClusterCounters Counters
+    {
+        get
+        {
+            Shortcuts.Settle(Now);
+            return Recorder.Counters;
+        }
+    }
+
+    /// <summary>The scenario with all commands that were posted. Running it again gives the same events.</summary>
+    public Scenario Scenario => Options with { Commands = [.. Commands.All] };
+
+    /// <summary>The scenario as the run was started.</summary>
+    internal Scenario Options { get; }
+
+    internal EventQueue Queue { get; }
+
+    internal NodeArray Nodes { get; }
+
+    internal StaticRoster Roster { get; private set; }
+
+    internal EventRecorder Recorder { get; }
+
+    internal MessageRouter Router { get; }
+
+    internal CommandRunner Commands { get; }
+
+    internal NodeShortcuts Shortcuts { get; }
+
+    /// <summary>Returns the state of a node for an inspector.</summary>
+    /// <param name="id">The node's identifier.</param>
+    public NodeView View(NodeId id) => Node(id).View();
+
+    /// <summary>Returns the node itself, for reading at frame rate. Only the cluster may give it input.</summary>
+    /// <param name="id">The node's identifier.</param>
+    public GossipNode Node(NodeId id)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)id.Index, (uint)NodeCount, nameof(id));
+        Shortcuts.SettleNode(id.Index, Now);
+        return Nodes.ProcessOf(id.Index);
+    }
+
+    /// <summary>Returns the actual condition of a node's machine, which no node can see.</summary>
+    /// <param name="id">The node's identifier.</param>
+    public NodeCondition Condition(NodeId id)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)id.Index, (uint)NodeCount, nameof(id));
+        return Nodes.FindMachine(id.Index) is { } node
+            ? new NodeCondition(node.IsUp, node.HasLeft, node.IsPaused, node.ProcessingDelay, node.Life)
+            : new NodeCondition { IsUp = true };
+    }
+
+    /// <summary>Returns whether a command holds a message.</summary>
+    /// <param name="flight">The number of the message.</param>
+    public bool IsHeld(long flight) => Router.IsHeld(flight);
+
+    /// <summary>Returns the messages on their way, in no particular order.</summary>
+    public IEnumerable<(Flight Flight, Message Message)> InFlight() => Router.InFlight();
+
+    /// <summary>Returns why a command cannot be carried out now, as a message for the user; null if it can.</summary>
+    /// <param name="command">The command to check.</param>
+    public string? ErrorOf(ClusterCommand command) => Commands.ErrorOf(command);
+
+    /// <summary>
+    /// Posts a command. It is carried out one microsecond from now, before all other events of that time.
+    /// </summary>
+    /// <param name="command">The command; <see cref="ErrorOf"/> tells whether it can be carried out now.</param>
+    /// <returns>The command with its time, as added to <see cref="Scenario"/>.</returns>
+    public TimedCommand Post(ClusterCommand command)
+    {
+        ArgumentNullException.ThrowIfNull(command);
+        return Commands.Post(command);
+    }
+}

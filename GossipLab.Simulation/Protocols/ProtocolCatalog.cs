@@ -1,0 +1,19 @@
+using GossipLab.Core.Nodes;
+
+namespace GossipLab.Simulation.Protocols;
+
+/// <summary>
+/// The protocols that the simulator runs besides the fixed list and SWIM. Scenario files, links, panels, sweeps and the
+/// contract tests read this list. docs/guide/WRITE-A-PROTOCOL.md shows how to add one.
+/// </summary>
+public static class ProtocolCatalog
+{
+    /// <summary>The protocols, one per line. Add new ones at the end: links to sweeps count the choices.</summary>
+    public static IReadOnlyList<ProtocolDefinition> All { get; } =
+    [
+        Heartbeat.HeartbeatProtocol.Definition,
+    ];
+
+    /// <summary>Everything that a scenario can name as its membership.</summary>
+    public static IReadOnlyList<MembershipKind> Kinds { get; } = [MembershipKind.Static, MembershipKind.Swim, .. All];
+}

@@ -1,0 +1,79 @@
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Settings;
+using GossipLab.Simulation.Checks;
+
+namespace GossipLab.Simulation.Protocols;
+
+/// <summary>
+/// All that the simulator and the screens know about a protocol. Its nodes may also use the named messages, timers and
+/// rules, such as <see cref="MessageKind.SyncRequest"/>; these need no entry.
+/// </summary>
+/// <param name="name">The name in files and links: lowercase words with dashes.</param>
+/// <param name="label">The name in forms.</param>
+/// <param name="create">Creates a node that has not started.</param>
+public sealed class ProtocolDefinition(string name, string label, Func<NodeContext, INode> create)
+    : MembershipKind(name, label)
+{
+    /// <summary>Maximum number of nodes of a run. Default 1,000.</summary>
+    public int MaxNodes { get; init; } = 1_000;
+
+    /// <summary>
+    /// Whether <see cref="INode.SyncState"/> copies a node. Default true. If false, runs have no checkpoints: going
+    /// back in time repeats the run from its start, and there is no forecast.
+    /// </summary>
+    public bool CanCopyNodes { get; init; } = true;
+
+    /// <summary>
+    /// Whether each node sends one <see cref="MessageKind.SyncRequest"/> per sync interval. Figures of bandwidth then
+    /// include their average cost. Default false.
+    /// </summary>
+    public bool ExchangesMemberLists { get; init; }
+
+    /// <summary>The protocol's own settings; see <see cref="ProtocolSetting"/>. Default none.</summary>
+    public IReadOnlyList<RunSetting<GossipNodeOptions>> Settings { get; init; } = [];
+
+    /// <summary>Names of the settings of SWIM that forms show for this protocol too. Default none.</summary>
+    public IReadOnlyList<string> SharedSettings { get; init; } = [];
+
+    /// <summary>The protocol's own messages. Default none.</summary>
+    public IReadOnlyList<MessageType> Messages { get; init; } = [];
+
+    /// <summary>The protocol's own timers. Default none.</summary>
+    public IReadOnlyList<TimerType> Timers { get; init; } = [];
+
+    /// <summary>The protocol's own rules. Default none.</summary>
+    public IReadOnlyList<ProtocolRule> Rules { get; init; } = [];
+
+    /// <summary>
+    /// What must hold in every run, whatever its faults. Each run checks copies; see <see cref="EventInvariant"/>.
+    /// Default none.
+    /// </summary>
+    public IReadOnlyList<ICheck> Invariants { get; init; } = [];
+
+    /// <summary>Returns the protocol's own rule with a number; null for a named rule.</summary>
+    /// <param name="rule">The number in an event.</param>
+    public ProtocolRule? FindRule(Rule rule)
+    {
+        // Called for every event that the lab records.
+        for (var index = 0; index < Rules.Count; index++)
+        {
+            if (Rules[index].Id == rule)
+            {
+                return Rules[index];
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the protocol's own timer with a number; null for a named timer.</summary>
+    /// <param name="kind">The number in a timer.</param>
+    public TimerType? FindTimer(TimerKind kind) => Timers.FirstOrDefault(timer => timer.Kind == kind);
+
+    /// <inheritdoc/>
+    public override bool Uses(RunSetting setting) => SharedSettings.Contains(setting.Name);
+
+    /// <inheritdoc/>
+    public override INode CreateNode(NodeContext context) => create(context);
+}

@@ -1,0 +1,82 @@
+using System.Globalization;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Observers;
+
+namespace GossipLab.Simulation.Protocols;
+
+/// <summary>
+/// A rule that a protocol defines for itself. A node reports each use; the log, captions, expressions and "Why?" show
+/// it. Sentences have no period and may contain <c>{node}</c>, <c>{subject}</c>, <c>{from}</c>, <c>{number}</c>,
+/// <c>{value}</c> and <c>{time}</c>, which stand for the parts of the event.
+/// </summary>
+public sealed class ProtocolRule
+{
+    /// <summary>Maximum number of rules of one protocol.</summary>
+    public const int MaxCount = 128;
+
+    /// <summary>Creates a rule of a protocol.</summary>
+    /// <param name="number">Distinguishes the rules of one protocol; 0 to 127. It is part of trace hashes.</param>
+    /// <param name="name">The dotted name, for example <c>Raft.Vote.Granted</c>.</param>
+    /// <param name="sentence">The event in the present tense, for example <c>{node} votes for {subject}</c>.</param>
+    /// <exception cref="ArgumentException">The number is out of range, or a text is empty.</exception>
+    public ProtocolRule(int number, string name, string sentence)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(number);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(number, MaxCount);
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        ArgumentException.ThrowIfNullOrWhiteSpace(sentence);
+        (Id, Name, Sentence, PastSentence) = ((Rule)(MaxCount + number), name, sentence, "at {time} " + sentence);
+    }
+
+    /// <summary>The number in events. Default 128 plus its number; set it only to keep older trace hashes.</summary>
+    public Rule Id { get; init; }
+
+    /// <summary>The dotted name in the log and in expressions.</summary>
+    public string Name { get; }
+
+    /// <summary>The sentence in the log and in captions.</summary>
+    public string Sentence { get; }
+
+    /// <summary>The sentence in "Why?". Default: the time and <see cref="Sentence"/>.</summary>
+    public string PastSentence { get; init; }
+
+    /// <summary>The paper or the program that the rule comes from. Default empty.</summary>
+    public string Source { get; init; } = "";
+
+    /// <summary>
+    /// Rank of the event for the caption of the stage, 0 to 9. SWIM has 3 for a missing answer, 6 for a suspicion and 9
+    /// for a death. Default 0: no caption.
+    /// </summary>
+    public int Importance { get; init; }
+
+    /// <summary>
+    /// The message that should have come from the subject, if the rule is a timeout. "Why?" then tells what happened to
+    /// these messages. Default null: it follows the message, timer or command that caused the event.
+    /// </summary>
+    public MessageType? Awaits { get; init; }
+
+    /// <summary>Creates the event of a use that changes no belief about a member.</summary>
+    /// <param name="subject">The member that the event is about, or the node itself.</param>
+    /// <param name="number">The number that the sentence shows.</param>
+    /// <param name="from">The node that caused the event; null for none.</param>
+    public NodeEvent Create(NodeId subject, long number = 0, NodeId? from = null) =>
+        NodeEvent.Of(NodeEventKind.Self, Id, subject, number, from);
+
+    /// <summary>Returns <see cref="Sentence"/> for an event.</summary>
+    /// <param name="stamp">The node and the time of the event.</param>
+    /// <param name="what">The event.</param>
+    public string Describe(in TraceStamp stamp, in NodeEvent what) => Fill(Sentence, stamp, what);
+
+    /// <summary>Returns <see cref="PastSentence"/> for an event.</summary>
+    /// <param name="stamp">The node and the time of the event.</param>
+    /// <param name="what">The event.</param>
+    public string DescribePast(in TraceStamp stamp, in NodeEvent what) => Fill(PastSentence, stamp, what);
+
+    private static string Fill(string sentence, in TraceStamp stamp, in NodeEvent what) => sentence
+        .Replace("{node}", stamp.Node.ToString(), StringComparison.Ordinal)
+        .Replace("{subject}", what.Subject.ToString(), StringComparison.Ordinal)
+        .Replace("{from}", what.From.ToString(), StringComparison.Ordinal)
+        .Replace("{number}", what.Number.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
+        .Replace("{value}", what.Value.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
+        .Replace("{time}", Causes.CausePhrases.Time(stamp.At), StringComparison.Ordinal);
+}

@@ -1,0 +1,51 @@
+using GossipLab.Analysis.Runs;
+using GossipLab.Analysis.Tuning;
+using GossipLab.Core.Membership;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.TestKit;
+
+namespace GossipLab.Tests.Analysis;
+
+/// <summary>
+/// Measures the bytes per second of runs that are shorter than the time between two push/pull exchanges.
+/// </summary>
+public sealed class SteadyTrafficTests
+{
+    // Push/pull exchanges are 60 s apart.
+    private static readonly Scenario Calm = ClusterRig.Swim(64);
+
+    [Theory]
+    [InlineData(20)]
+    [InlineData(100)]
+    public void A_short_run_measures_what_the_cluster_settles_at(int seconds)
+    {
+        var cluster = new SimulatedCluster(Calm);
+        cluster.RunUntil(Instant.FromMilliseconds(120_000));
+        var before = cluster.Counters.Bytes;
+        cluster.RunUntil(Instant.FromMilliseconds(240_000));
+        var settled = (cluster.Counters.Bytes - before) / 120.0 / Calm.Nodes;
+
+        var limit = TimeSpan.FromSeconds(seconds);
+        var measured = MeasuredRun.Measure(Calm, limit, static () => false, atLeast: limit)!
+            .Read(RunMetric.BytesPerNodeSecond);
+
+        Assert.InRange(measured, 0.97 * settled, 1.03 * settled);
+    }
+
+    [Fact]
+    public void A_search_for_settings_measures_the_same()
+    {
+        var plan = new TuningPlan { Cluster = new TuningCluster { Nodes = 64 }, Limits = new TuningLimits() };
+        var run = plan.Measure(MembershipOptions.Lan, 0, static () => false)!;
+
+        // This run also sends updates about a crash.
+        Assert.InRange(run.BytesPerNodeSecond, 220, 300);
+    }
+
+    [Fact]
+    public void Most_of_what_2000_nodes_send_are_full_exchanges() =>
+        Assert.InRange(SteadyTraffic.ExchangedPerSecond(GossipNodeOptions.Swim, 2_000), 1_260, 1_270);
+}
