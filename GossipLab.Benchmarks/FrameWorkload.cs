@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Labs.Frames;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Frames;
 
 namespace GossipLab.Benchmarks;
 

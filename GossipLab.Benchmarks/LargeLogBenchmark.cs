@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using GossipLab.Analysis.Diagnosis;
-using GossipLab.Web.Parts;
+using GossipLab.Services.Files;
 
 namespace GossipLab.Benchmarks;
 

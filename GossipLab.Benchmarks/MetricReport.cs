@@ -10,9 +10,9 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Expressions;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Expressions;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Benchmarks;
 

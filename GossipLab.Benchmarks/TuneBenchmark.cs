@@ -1,8 +1,8 @@
 using System.Diagnostics;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Tuning;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Tune;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Tuning;
-using GossipLab.Web.Visitors;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GossipLab.Benchmarks;

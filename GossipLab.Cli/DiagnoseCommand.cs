@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.IO.Compression;
 using System.Text.Json;
 using GossipLab.Analysis.Diagnosis;
-using GossipLab.Web.Parts;
+using GossipLab.Services.Files;
 
 namespace GossipLab.Cli;
 

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using GossipLab.Web.Server;
+using GossipLab.Services.Files;
 using GossipLab.Workers;
 
 namespace GossipLab.Cli;

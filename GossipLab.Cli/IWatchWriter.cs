@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Web.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Polling;
 
 namespace GossipLab.Cli;
 

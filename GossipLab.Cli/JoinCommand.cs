@@ -1,7 +1,7 @@
 using System.CommandLine;
 using GossipLab.Membership;
 using GossipLab.Node.Settings;
-using GossipLab.Web.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Polling;
 using Microsoft.Extensions.Options;
 
 namespace GossipLab.Cli;

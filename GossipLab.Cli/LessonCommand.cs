@@ -1,5 +1,5 @@
 using System.CommandLine;
-using GossipLab.Web.Lessons;
+using GossipLab.Services.Lessons;
 
 namespace GossipLab.Cli;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Web.Scheduling;
+using GossipLab.Services.Scheduling;
 using GossipLab.Workers;
 
 namespace GossipLab.Cli;

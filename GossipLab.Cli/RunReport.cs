@@ -3,9 +3,9 @@ using System.Text.Json;
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
 
 namespace GossipLab.Cli;
 

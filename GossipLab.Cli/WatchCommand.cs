@@ -3,8 +3,8 @@ using System.Net;
 using System.Net.Sockets;
 using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Node.Settings;
-using GossipLab.Web.RealClusters.Nodes;
-using GossipLab.Web.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Services.RealClusters.Polling;
 
 namespace GossipLab.Cli;
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Clusters;
-using GossipLab.Web.RealClusters.Polling;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters.Polling;
 
 namespace GossipLab.Cli;
 

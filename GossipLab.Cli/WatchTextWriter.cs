@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Clusters;
-using GossipLab.Web.RealClusters.Polling;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters.Polling;
 
 namespace GossipLab.Cli;
 

@@ -4,9 +4,9 @@ using System.Net;
 using System.Net.Http.Json;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
-using GossipLab.Node.Settings;
 using GossipLab.Node.Json;
-using GossipLab.Web.RealClusters.Nodes;
+using GossipLab.Node.Settings;
+using GossipLab.Services.RealClusters.Nodes;
 
 namespace GossipLab.Benchmarks.RealNodes;
 

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 
 namespace GossipLab.Benchmarks.Trust;
 

@@ -1,6 +1,6 @@
+using GossipLab.Services.Lessons;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Keyboard;
-using GossipLab.Web.Lessons;
 
 namespace GossipLab.Benchmarks.Walk;
 

@@ -3,9 +3,9 @@ using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Services.Sweeps;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.RealClusters.Nodes;
-using GossipLab.Web.Sweeps;
 
 namespace GossipLab.Benchmarks.Workers;
 

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using GossipLab.Cli;
-using GossipLab.Web.RealClusters.Nodes;
+using GossipLab.Services.RealClusters.Nodes;
 
 namespace GossipLab.Benchmarks.Workers;
 

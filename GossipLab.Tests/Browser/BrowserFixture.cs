@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
+using GossipLab.Services.RealClusters;
 using GossipLab.Tests.Browser;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.RealClusters;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 

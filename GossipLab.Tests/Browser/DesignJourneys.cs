@@ -1,9 +1,9 @@
 using System.Text.Json;
 using GossipLab.Cli;
+using GossipLab.Services.Labs;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;

@@ -1,6 +1,6 @@
 using System.Text;
+using GossipLab.Services.Lessons;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Lessons;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,8 +1,8 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Labs;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GossipLab.Tests.Browser;

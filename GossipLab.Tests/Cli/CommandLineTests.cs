@@ -3,13 +3,13 @@ using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Cli;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Sweeps;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Analysis;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Design;
-using GossipLab.Web.Sweeps;
 
 namespace GossipLab.Tests.Cli;
 

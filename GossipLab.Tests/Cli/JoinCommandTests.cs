@@ -2,9 +2,9 @@ using System.Text.Json.Nodes;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Cli;
 using GossipLab.Node.Settings;
+using GossipLab.Services.RealClusters;
+using GossipLab.Tests.Services.RealClusters;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.RealClusters;
-using GossipLab.Web.RealClusters;
 
 namespace GossipLab.Tests.Cli;
 

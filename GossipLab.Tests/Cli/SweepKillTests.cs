@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Services.Sweeps;
 using GossipLab.Tests.Analysis;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Sweeps;
 
 namespace GossipLab.Tests.Cli;
 

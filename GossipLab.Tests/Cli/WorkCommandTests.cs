@@ -4,12 +4,12 @@ using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Cli;
+using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Sweeps;
+using GossipLab.Services.Visitors;
 using GossipLab.Tests.Analysis;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.RealClusters.Nodes;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Sweeps;
-using GossipLab.Web.Visitors;
 using GossipLab.Workers;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using GossipLab.Services.RealClusters;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.RealClusters;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace GossipLab.Tests.Conventions;

@@ -1,5 +1,5 @@
+using GossipLab.Services.Lessons;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Lessons;
 
 namespace GossipLab.Tests.Conventions;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.RealClusters.Nodes;
 
 namespace GossipLab.Tests.Membership;
 

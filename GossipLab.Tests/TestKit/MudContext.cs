@@ -1,6 +1,6 @@
 using Bunit;
-using GossipLab.Tests.Web.Scheduling;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
+using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,8 +1,8 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Expressions;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Expressions;
 
 namespace GossipLab.Tests.TestKit;
 

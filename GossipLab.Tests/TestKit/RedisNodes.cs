@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using GossipLab.Benchmarks.RealNodes;
-using GossipLab.Web.RealClusters.Nodes;
+using GossipLab.Services.RealClusters.Nodes;
 
 namespace GossipLab.Tests.TestKit;
 

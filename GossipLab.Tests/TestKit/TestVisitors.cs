@@ -1,6 +1,6 @@
 using System.Net;
 using System.Security.Claims;
-using GossipLab.Web.Visitors;
+using GossipLab.Services.Visitors;
 
 namespace GossipLab.Tests.TestKit;
 

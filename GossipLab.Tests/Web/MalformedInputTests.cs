@@ -9,15 +9,15 @@ using GossipLab.Core.Wire;
 using GossipLab.Node.Api;
 using GossipLab.Node.Security;
 using GossipLab.Node.Settings;
+using GossipLab.Services.Expressions;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Benchmarks;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Expressions;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Sweep;
-using GossipLab.Web.Lessons;
-using GossipLab.Web.RealClusters.Nodes;
 using Microsoft.CodeAnalysis.CSharp;
 
 namespace GossipLab.Tests.Web;

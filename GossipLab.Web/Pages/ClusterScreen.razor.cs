@@ -1,5 +1,5 @@
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Causes;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Matrix;
 using GossipLab.Web.Features.Nodes;

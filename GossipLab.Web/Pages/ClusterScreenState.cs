@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Stage;

@@ -1,7 +1,7 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Compare;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Visitors;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 

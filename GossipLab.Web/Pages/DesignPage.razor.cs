@@ -1,8 +1,8 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

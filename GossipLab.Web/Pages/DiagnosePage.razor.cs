@@ -1,5 +1,5 @@
+using GossipLab.Services.Scheduling;
 using GossipLab.Web.Features.Diagnose;
-using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,7 +1,7 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Lessons;
-using GossipLab.Web.Visitors;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;

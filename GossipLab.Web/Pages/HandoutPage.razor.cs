@@ -1,6 +1,6 @@
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Scheduling;
 using GossipLab.Web.Features.Lessons;
-using GossipLab.Web.Lessons;
-using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages;

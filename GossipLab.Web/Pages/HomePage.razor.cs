@@ -1,9 +1,9 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Home;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,8 +1,8 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Home;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 

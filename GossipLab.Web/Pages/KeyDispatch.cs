@@ -1,11 +1,11 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Playback;
 using GossipLab.Web.Features.Why;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Web.Pages;
 

@@ -1,13 +1,13 @@
 using System.Globalization;
 using GossipLab.Analysis.Runs;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Rules;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 

@@ -1,12 +1,12 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Rules;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Matrix;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Why;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Labs.Rules;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

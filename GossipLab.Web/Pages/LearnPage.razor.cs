@@ -1,5 +1,5 @@
+using GossipLab.Services.Lessons;
 using GossipLab.Web.Features.Lessons;
-using GossipLab.Web.Lessons;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages;

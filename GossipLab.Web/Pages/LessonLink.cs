@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Lessons;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Lessons;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace GossipLab.Web.Pages;

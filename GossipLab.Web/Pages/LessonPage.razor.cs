@@ -1,9 +1,9 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Lessons;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages;

@@ -1,7 +1,7 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Presenter;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages;

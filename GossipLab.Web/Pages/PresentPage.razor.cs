@@ -1,11 +1,11 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Presenter;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Lessons;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.JSInterop;

@@ -1,10 +1,10 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.RealClusters;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Launch;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.RealClusters;
-using GossipLab.Web.Server;
-using GossipLab.Web.Visitors;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 

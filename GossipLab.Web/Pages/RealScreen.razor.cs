@@ -1,4 +1,4 @@
-using GossipLab.Web.RealClusters;
+using GossipLab.Services.RealClusters;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 

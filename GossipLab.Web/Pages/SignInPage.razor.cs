@@ -1,6 +1,6 @@
-using GossipLab.Web.Server;
-using GossipLab.Web.Visitors;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages;

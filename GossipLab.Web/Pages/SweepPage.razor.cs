@@ -1,12 +1,12 @@
 using System.Globalization;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Sweeps;
+using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Sweep;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Sweeps;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Tuning;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Tuning;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Visitors;
 
 namespace GossipLab.Web.Pages;
 

@@ -1,12 +1,12 @@
 using System.Globalization;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Tuning;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Tune;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Tuning;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,12 +1,12 @@
 using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters;
+using GossipLab.Services.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Tune;
-using GossipLab.Web.RealClusters;
-using GossipLab.Web.RealClusters.Watching;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.WebUtilities;
 

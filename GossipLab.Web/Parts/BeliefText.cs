@@ -1,4 +1,4 @@
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Parts;

@@ -1,5 +1,5 @@
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Observers;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Parts;

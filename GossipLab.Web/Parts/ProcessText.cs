@@ -1,5 +1,5 @@
-using GossipLab.Web.Clusters;
-using GossipLab.Web.RealClusters;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Parts;

@@ -1,7 +1,8 @@
 using System.ComponentModel.DataAnnotations;
-using GossipLab.Web.Labs;
-using GossipLab.Web.RealClusters;
-using GossipLab.Web.Scheduling;
+using GossipLab.Services.Files;
+using GossipLab.Services.Labs;
+using GossipLab.Services.RealClusters;
+using GossipLab.Services.Scheduling;
 using GossipLab.Workers;
 
 namespace GossipLab.Web.Server;

@@ -1,5 +1,5 @@
 using System.Net;
-using GossipLab.Web.RealClusters.Joining;
+using GossipLab.Services.RealClusters.Joining;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.Repositories;

@@ -1,6 +1,8 @@
 using System.Security.Claims;
-using GossipLab.Web.Visitors;
+using GossipLab.Services.Files;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;

@@ -1,4 +1,5 @@
-using GossipLab.Web.Scheduling;
+using GossipLab.Services.Files;
+using GossipLab.Services.Scheduling;
 using GossipLab.Workers;
 
 namespace GossipLab.Web.Server;

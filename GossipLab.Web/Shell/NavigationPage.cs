@@ -1,7 +1,7 @@
-using GossipLab.Web.Lessons;
-using GossipLab.Web.Server;
-using GossipLab.Web.Visitors;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Server;
 
 namespace GossipLab.Web.Shell;
 

@@ -1,5 +1,5 @@
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

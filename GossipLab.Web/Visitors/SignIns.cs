@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using GossipLab.Services.Visitors;
 
 namespace GossipLab.Web.Visitors;
 

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using GossipLab.Services.Visitors;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.DataProtection;

@@ -2,6 +2,8 @@ using GossipLab.Analysis.Runs;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Frames;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Network;
@@ -11,8 +13,6 @@ using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.EventLog;
 using GossipLab.Web.Features.Nodes;
 using GossipLab.Web.Features.Stage;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Labs.Frames;
 
 namespace GossipLab.Tests.Simulation.Protocols;
 

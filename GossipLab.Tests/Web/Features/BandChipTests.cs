@@ -1,10 +1,10 @@
 using System.Globalization;
 using Bunit;
 using GossipLab.Analysis.Runs;
+using GossipLab.Services.Labs;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.Curve;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

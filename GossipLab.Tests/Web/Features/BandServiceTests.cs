@@ -1,11 +1,11 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Tests.Web.Labs;
-using GossipLab.Tests.Web.Scheduling;
+using GossipLab.Tests.Services.Labs;
+using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Web.Features.Curve;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -1,9 +1,9 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Matrix;
 
 namespace GossipLab.Tests.Web.Features;

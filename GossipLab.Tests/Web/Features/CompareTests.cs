@@ -2,11 +2,11 @@ using Bunit;
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.Compare;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -1,8 +1,8 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Curve;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

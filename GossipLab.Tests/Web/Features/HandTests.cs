@@ -1,13 +1,13 @@
 using Bunit;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Labs;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Features.Faults;
-using GossipLab.Web.Labs;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;
 

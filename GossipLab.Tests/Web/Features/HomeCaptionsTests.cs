@@ -1,7 +1,7 @@
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Tests.Web.Labs;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Web.Features.Home;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

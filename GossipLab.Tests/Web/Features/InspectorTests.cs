@@ -2,12 +2,12 @@ using Bunit;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.Topology;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.Nodes;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

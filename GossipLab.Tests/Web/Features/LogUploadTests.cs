@@ -1,5 +1,5 @@
 using System.Text;
-using GossipLab.Tests.Web.Scheduling;
+using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Web.Features.Diagnose;
 
 namespace GossipLab.Tests.Web.Features;

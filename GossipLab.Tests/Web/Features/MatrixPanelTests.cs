@@ -1,11 +1,11 @@
 using Bunit;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.Matrix;
-using GossipLab.Web.Labs;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GossipLab.Tests.Web.Features;

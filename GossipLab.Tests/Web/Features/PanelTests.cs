@@ -1,12 +1,12 @@
 using Bunit;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.EventLog;
 using GossipLab.Web.Features.Playback;
 using GossipLab.Web.Features.Stage;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -1,8 +1,8 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Parameters;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -1,8 +1,8 @@
 using Bunit;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Parameters;
-using GossipLab.Web.Labs;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GossipLab.Tests.Web.Features;

@@ -1,7 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
 using GossipLab.Web.Features.Faults;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -4,14 +4,14 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Labs;
 using GossipLab.Web.Features.SpaceTime;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

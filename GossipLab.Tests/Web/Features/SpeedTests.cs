@@ -1,5 +1,5 @@
+using GossipLab.Services.Labs;
 using GossipLab.Web.Features.Playback;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -2,10 +2,10 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Tests.Web.Labs;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Web.Features.Caption;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -1,10 +1,10 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Services.Sweeps;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.Topology;
 using GossipLab.Tests.Analysis;
 using GossipLab.Web.Features.Sweep;
-using GossipLab.Web.Sweeps;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -3,10 +3,10 @@ using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
+using GossipLab.Services.Tuning;
 using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Tune;
-using GossipLab.Web.Tuning;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 

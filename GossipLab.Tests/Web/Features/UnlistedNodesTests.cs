@@ -1,10 +1,10 @@
 using Bunit;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Causes;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Nodes;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -1,11 +1,11 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Tests.Web.Labs;
-using GossipLab.Tests.Web.Scheduling;
+using GossipLab.Tests.Services.Labs;
+using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Web.Features.Why;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -1,9 +1,9 @@
 using Bunit;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Visitors;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Pages;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,7 @@
 using Bunit;
 using GossipLab.Tests.Analysis;
+using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Scheduling;
 using GossipLab.Web.Pages;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

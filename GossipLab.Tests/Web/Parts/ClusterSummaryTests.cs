@@ -2,12 +2,12 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Tests.Web.Labs;
-using GossipLab.Web.Clusters;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Tests.Web.Parts;

@@ -1,9 +1,9 @@
 using Bunit;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Visitors;
+using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Scheduling;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Visitors;
 using GossipLab.Web.Resources;
 using Microsoft.Extensions.DependencyInjection;
 

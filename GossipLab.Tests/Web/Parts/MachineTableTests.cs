@@ -1,8 +1,8 @@
 using Bunit;
+using GossipLab.Services.Scheduling;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Scheduling;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
 

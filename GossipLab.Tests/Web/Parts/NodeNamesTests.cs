@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Parts;
+using GossipLab.Services.Clusters;
 
 namespace GossipLab.Tests.Web.Parts;
 

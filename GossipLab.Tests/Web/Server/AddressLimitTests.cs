@@ -1,10 +1,11 @@
 using System.Net;
 using System.Security.Claims;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Visitors;
+using GossipLab.Tests.Services.Labs;
+using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;
-using GossipLab.Tests.Web.Labs;
-using GossipLab.Tests.Web.Scheduling;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Scheduling;
 using GossipLab.Web.Server;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.DataProtection;

@@ -4,10 +4,10 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Values;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Clusters;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Caption;

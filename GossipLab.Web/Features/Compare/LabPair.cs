@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Visitors;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Visitors;
 
 namespace GossipLab.Web.Features.Compare;
 

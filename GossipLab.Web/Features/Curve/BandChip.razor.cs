@@ -1,6 +1,6 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

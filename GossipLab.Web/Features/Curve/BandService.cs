@@ -1,8 +1,8 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Curve;
 

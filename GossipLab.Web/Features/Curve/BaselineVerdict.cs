@@ -1,6 +1,6 @@
+using GossipLab.Services.RealClusters;
+using GossipLab.Services.RealClusters.SimulatedBaseline;
 using GossipLab.Web.Parts;
-using GossipLab.Web.RealClusters;
-using GossipLab.Web.RealClusters.SimulatedBaseline;
 
 namespace GossipLab.Web.Features.Curve;
 

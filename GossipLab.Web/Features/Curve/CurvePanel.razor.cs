@@ -1,6 +1,6 @@
 using System.Globalization;
 using GossipLab.Analysis.Runs;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

@@ -1,8 +1,8 @@
 using GossipLab.Analysis.Models;
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Labs;
-using GossipLab.Web.RealClusters;
+using GossipLab.Services.Labs;
+using GossipLab.Services.RealClusters;
 
 namespace GossipLab.Web.Features.Curve;
 

@@ -1,8 +1,8 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Curve;

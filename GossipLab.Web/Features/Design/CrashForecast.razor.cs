@@ -1,8 +1,8 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Design;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
+using GossipLab.Services.Labs.Frames;
 using GossipLab.Simulation.Topology;
-using GossipLab.Web.Labs.Frames;
 
 namespace GossipLab.Web.Features.Design;
 

@@ -1,6 +1,6 @@
 using GossipLab.Analysis.Diagnosis;
-using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
+using GossipLab.Services.Files;
+using GossipLab.Services.Scheduling;
 
 namespace GossipLab.Web.Features.Diagnose;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Observers;
-using GossipLab.Web.Clusters;
 
 namespace GossipLab.Web.Features.EventLog;
 

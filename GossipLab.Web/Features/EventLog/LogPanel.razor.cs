@@ -1,8 +1,7 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
-using GossipLab.Web.Clusters;
-using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.EventLog;

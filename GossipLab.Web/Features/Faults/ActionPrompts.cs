@@ -1,8 +1,8 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Faults;

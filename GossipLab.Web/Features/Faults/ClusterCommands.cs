@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Clusters;
 using GossipLab.Web.Parts;
 using MudBlazor;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Clusters;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Faults;

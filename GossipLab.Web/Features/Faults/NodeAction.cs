@@ -1,4 +1,4 @@
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
 using MudBlazor;
 
 namespace GossipLab.Web.Features.Faults;

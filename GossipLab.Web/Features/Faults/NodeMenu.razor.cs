@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using MudBlazor;

@@ -1,5 +1,4 @@
-using GossipLab.Web.Clusters;
-using GossipLab.Web.Parts;
+using GossipLab.Services.Clusters;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Faults;

@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Clusters;
 
 namespace GossipLab.Web.Features.Faults;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Observers;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Faults;

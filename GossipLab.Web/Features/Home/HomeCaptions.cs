@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Home;

@@ -1,6 +1,6 @@
 using GossipLab.Node.Settings;
+using GossipLab.Services.RealClusters;
 using GossipLab.Web.Parts;
-using GossipLab.Web.RealClusters;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Launch;

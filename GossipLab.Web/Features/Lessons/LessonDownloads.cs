@@ -1,5 +1,5 @@
 using System.Text;
-using GossipLab.Web.Lessons;
+using GossipLab.Services.Lessons;
 
 namespace GossipLab.Web.Features.Lessons;
 

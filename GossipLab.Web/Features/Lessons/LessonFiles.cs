@@ -1,6 +1,6 @@
 using System.Text.Json;
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Lessons;
+using GossipLab.Services.Lessons;
 using GossipLab.Web.Resources;
 using Microsoft.JSInterop;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
-using GossipLab.Web.Lessons;
-using GossipLab.Web.Lessons.Questions;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Lessons.Questions;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

@@ -1,9 +1,9 @@
-using GossipLab.Web.Labs;
-using GossipLab.Web.Lessons;
-using GossipLab.Web.Lessons.Questions;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Lessons.Questions;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

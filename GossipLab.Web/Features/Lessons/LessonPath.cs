@@ -1,4 +1,4 @@
-using GossipLab.Web.Lessons;
+using GossipLab.Services.Lessons;
 
 namespace GossipLab.Web.Features.Lessons;
 

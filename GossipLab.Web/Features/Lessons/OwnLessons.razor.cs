@@ -1,6 +1,6 @@
 using System.Text;
-using GossipLab.Web.Lessons;
-using GossipLab.Web.Scheduling;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Scheduling;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.JSInterop;

@@ -1,8 +1,8 @@
-using GossipLab.Web.Labs;
-using GossipLab.Web.Lessons;
-using GossipLab.Web.Lessons.Questions;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Lessons.Questions;
+using GossipLab.Services.Scheduling;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Lessons;
 

@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
 
 namespace GossipLab.Web.Features.Matrix;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Clusters;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

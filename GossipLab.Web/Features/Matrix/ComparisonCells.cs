@@ -1,4 +1,4 @@
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
 
 namespace GossipLab.Web.Features.Matrix;
 

@@ -1,5 +1,5 @@
 using GossipLab.Analysis.Models;
-using GossipLab.Web.Scheduling;
+using GossipLab.Services.Scheduling;
 
 namespace GossipLab.Web.Features.Models;
 

@@ -1,8 +1,8 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Causes;
-using GossipLab.Web.Clusters;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Nodes;

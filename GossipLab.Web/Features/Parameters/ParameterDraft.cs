@@ -1,6 +1,6 @@
 using GossipLab.Core.Nodes;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Parameters;

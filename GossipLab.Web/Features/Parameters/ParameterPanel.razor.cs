@@ -1,6 +1,6 @@
 using GossipLab.Core.Settings;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Parameters;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 
 namespace GossipLab.Web.Features.Playback;
 

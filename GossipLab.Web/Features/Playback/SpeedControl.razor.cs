@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Playback;

@@ -1,4 +1,4 @@
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 
 namespace GossipLab.Web.Features.Playback;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 

@@ -1,6 +1,6 @@
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Visitors;
 
 namespace GossipLab.Web.Features.Presenter;
 

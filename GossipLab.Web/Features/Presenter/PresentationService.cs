@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Presenter;

@@ -1,5 +1,5 @@
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 

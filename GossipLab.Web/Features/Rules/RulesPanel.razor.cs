@@ -1,6 +1,6 @@
-using GossipLab.Web.Expressions;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Labs.Rules;
+using GossipLab.Services.Expressions;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Rules;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Rules;

@@ -1,6 +1,6 @@
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Visitors;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 

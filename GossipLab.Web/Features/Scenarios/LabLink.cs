@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Web.Features.Scenarios;
 

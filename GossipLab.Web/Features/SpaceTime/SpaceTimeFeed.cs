@@ -1,4 +1,4 @@
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

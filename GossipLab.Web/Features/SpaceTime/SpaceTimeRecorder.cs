@@ -1,9 +1,8 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs.Frames;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
-using GossipLab.Web.Labs.Frames;
 
 namespace GossipLab.Web.Features.SpaceTime;
 

@@ -1,6 +1,6 @@
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Web.Features.SpaceTime;
 

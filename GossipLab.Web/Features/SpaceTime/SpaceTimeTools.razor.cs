@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs.Frames;
 using GossipLab.Simulation.Protocols;
-using GossipLab.Web.Clusters;
-using GossipLab.Web.Labs.Frames;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Stage;

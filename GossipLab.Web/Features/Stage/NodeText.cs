@@ -1,4 +1,4 @@
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Stage;

@@ -1,6 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Web.Clusters;
-using GossipLab.Web.RealClusters;
+using GossipLab.Services.Clusters;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

@@ -1,4 +1,4 @@
-using GossipLab.Web.Sweeps;
+using GossipLab.Services.Sweeps;
 
 namespace GossipLab.Web.Features.Sweep;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Sweep;
 

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using System.Globalization;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Observers;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 
 namespace GossipLab.Web.Features.Timeline;
 

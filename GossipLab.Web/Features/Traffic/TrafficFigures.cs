@@ -1,4 +1,4 @@
-using GossipLab.Web.Labs;
+using GossipLab.Services.Labs;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Traffic;

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using GossipLab.Analysis.Tuning;
-using GossipLab.Web.Tuning;
+using GossipLab.Services.Tuning;
 
 namespace GossipLab.Web.Features.Tune;
 

@@ -4,8 +4,8 @@ using System.Text.Json.Serialization;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Tuning;
 using GossipLab.Simulation.Network;
-using GossipLab.Web.Tuning;
 
 namespace GossipLab.Web.Features.Tune;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
+using GossipLab.Services.Tuning;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Tuning;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.JSInterop;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
+using GossipLab.Services.Sweeps;
+using GossipLab.Services.Tuning;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Sweeps;
-using GossipLab.Web.Tuning;
 using static System.FormattableString;
 
 namespace GossipLab.Web.Features.Tune;

@@ -3,8 +3,8 @@ using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Settings;
+using GossipLab.Services.Scheduling;
 using GossipLab.Web.Resources;
-using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Tune;
 

@@ -1,4 +1,4 @@
-using GossipLab.Web.RealClusters.Joining;
+using GossipLab.Services.RealClusters.Joining;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Watch;

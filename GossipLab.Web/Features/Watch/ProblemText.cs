@@ -1,8 +1,8 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Web.Clusters;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters;
+using GossipLab.Services.RealClusters.Watching;
 using GossipLab.Web.Parts;
-using GossipLab.Web.RealClusters;
-using GossipLab.Web.RealClusters.Watching;
 
 namespace GossipLab.Web.Features.Watch;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
+using GossipLab.Services.RealClusters;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.RealClusters;
 
 namespace GossipLab.Web.Features.Watch;
 

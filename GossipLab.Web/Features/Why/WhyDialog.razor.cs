@@ -1,9 +1,9 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Labs;
 using GossipLab.Web.Parts;
-using GossipLab.Web.Scheduling;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 

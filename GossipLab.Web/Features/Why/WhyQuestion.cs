@@ -1,7 +1,7 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Causes;
-using GossipLab.Web.Clusters;
-using GossipLab.Web.Labs;
 
 namespace GossipLab.Web.Features.Why;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Scheduling;
 
 namespace GossipLab.Web.Features.Why;
 

@@ -1,0 +1,54 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+
+namespace GossipLab.Services.Labs.Frames;
+
+/// <summary>
+/// The data that the stage draws: a simulated run with its complete state, or a real cluster as far as it was observed.
+/// </summary>
+public interface IStageSource
+{
+    /// <summary>Number of nodes.</summary>
+    int NodeCount { get; }
+
+    /// <summary>Number of running nodes that are known to hold a newest value; 0 until a value is set.</summary>
+    int InformedShown { get; }
+
+    /// <summary>The node whose view is shown; null for the actual state.</summary>
+    NodeId? Lens { get; }
+
+    /// <summary>The messages sent since the last frame.</summary>
+    IReadOnlyList<FlightMark> SentMessages { get; }
+
+    /// <summary>Number of messages sent since the last frame, collected or not.</summary>
+    int SentMessageCount { get; }
+
+    /// <summary>Returns a node as the stage draws it.</summary>
+    NodeMark MarkOf(NodeId id);
+
+    /// <summary>Returns the messages that are in flight now.</summary>
+    IReadOnlyList<FlightMark> MessagesInFlight();
+
+    /// <summary>Returns the running suspicions: the suspected node, the start and the deadline.</summary>
+    IEnumerable<(NodeId Subject, Instant Start, Instant End)> SuspicionArcs();
+}
+
+/// <summary>A span of virtual time and how it is played.</summary>
+/// <param name="From">The start of the span.</param>
+/// <param name="To">The end of the span.</param>
+/// <param name="Rate">Virtual time per unit of wall-clock time.</param>
+/// <param name="IsPlaying">Whether time continues after the span.</param>
+/// <param name="IsJump">Whether the stage jumps to the end of the span instead of animating it.</param>
+public readonly record struct FrameSpan(Instant From, Instant To, double Rate, bool IsPlaying, bool IsJump)
+{
+    private double WallTicks => Rate > 0 ? (To - From).Ticks / Rate : 0;
+
+    /// <summary>Returns this span and the next one as a single span.</summary>
+    /// <param name="next">The span that starts where this one ends.</param>
+    public FrameSpan MergeWith(in FrameSpan next)
+    {
+        var wall = WallTicks + next.WallTicks;
+        var rate = wall > 0 ? (next.To - From).Ticks / wall : 0;
+        return new FrameSpan(From, next.To, rate, next.IsPlaying, IsJump || next.IsJump);
+    }
+}

@@ -1,0 +1,80 @@
+using GossipLab.Core.Primitives;
+
+namespace GossipLab.Services.RealClusters.Polling;
+
+/// <summary>
+/// Decides which member to ask next: at most one question at a time per member, and a limited number per second for all
+/// of them together. Members that do not answer are asked less often. Has no clock of its own.
+/// </summary>
+internal sealed class PollSchedule
+{
+    /// <summary>Time between two questions to one member, if the total rate allows it.</summary>
+    public static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>
+    /// Time between two questions to any members. An answer costs an agent about 1 ms of processor time, so this is the
+    /// lowest rate at which the answers of 50 members stay younger than 3 s.
+    /// </summary>
+    public static readonly TimeSpan Spacing = TimeSpan.FromMilliseconds(54);
+
+    /// <summary>Longest pause after failures.</summary>
+    public static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(15);
+
+    private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
+
+    private readonly List<Slot> _members = [];
+    private Instant _nextFree;
+
+    /// <summary>The time of the next question; <see cref="Instant.Max"/> while all members are being asked.</summary>
+    public Instant NextAt
+    {
+        get
+        {
+            var first = _members.Count == 0 ? Instant.Max : _members.Min(member => member.DueAt);
+            return first > _nextFree ? first : _nextFree;
+        }
+    }
+
+    /// <summary>Adds a member, which is asked as soon as possible.</summary>
+    public void Add(Instant now) => _members.Add(new Slot(now, 0));
+
+    /// <summary>Returns the member to ask now.</summary>
+    /// <param name="now">The present time.</param>
+    /// <param name="member">The index of the member in the order in which members were added.</param>
+    public bool TryTake(Instant now, out int member)
+    {
+        member = -1;
+        if (now < NextAt)
+        {
+            return false;
+        }
+
+        var due = _members.MinBy(slot => slot.DueAt);
+        member = _members.IndexOf(due);
+        _members[member] = due with { DueAt = Instant.Max };
+        _nextFree = now + Spacing;
+        return true;
+    }
+
+    /// <summary>Records that a question was answered.</summary>
+    public void OnAnswered(int member, Instant now) => _members[member] = new Slot(now + Interval, 0);
+
+    /// <summary>Records that a question failed. The pause doubles with each failure.</summary>
+    public void OnFailed(int member, Instant now)
+    {
+        var failures = _members[member].Failures;
+        var pause = FirstPause * (1 << Math.Min(failures, 10));
+        _members[member] = new Slot(now + (pause < MaxPause ? pause : MaxPause), failures + 1);
+    }
+
+    /// <summary>Asks a member soon, because another one reported that it is alive again or has moved.</summary>
+    public void AskSoon(int member, Instant now)
+    {
+        if (_members[member].DueAt != Instant.Max)
+        {
+            _members[member] = new Slot(now, 0);
+        }
+    }
+
+    private readonly record struct Slot(Instant DueAt, int Failures);
+}

@@ -1,0 +1,152 @@
+using GossipLab.Services.Visitors;
+
+namespace GossipLab.Services.Scheduling;
+
+/// <summary>
+/// A visitor's request to measure a set of runs. It ends when its source is complete, when it is canceled, or <see
+/// cref="RunLimits.StopAfter"/> after its last page was closed.
+/// </summary>
+#pragma warning disable CA1001 // A token source without a timer or a wait handle needs no disposal.
+public sealed class RunJob
+#pragma warning restore CA1001
+{
+    private readonly RunScheduler _scheduler;
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ITimer _stopTimer;
+    private readonly TimeSpan _stopAfter;
+    private readonly CancellationTokenSource _stopping = new();
+
+    // Pages are opened and closed on different threads.
+    private readonly Lock _turn = new();
+    private volatile int _pages;
+    private bool _keepsRunning;
+
+    internal RunJob(
+        RunScheduler scheduler, VisitorId owner, IRunSource source, TimeProvider time, TimeSpan stopAfter)
+    {
+        (_scheduler, Owner, Source, _stopAfter) = (scheduler, owner, source, stopAfter);
+        _stopTimer = time.CreateTimer(_ => StopWithoutPage(), null, stopAfter, Timeout.InfiniteTimeSpan);
+    }
+
+    /// <summary>The visitor who submitted the job; only this visitor may cancel it.</summary>
+    public VisitorId Owner { get; }
+
+    /// <summary>Whether the visitor waits for the result. Such jobs have priority over sweeps and searches.</summary>
+    public bool IsAnswer { get; internal init; }
+
+    /// <summary>The source of the runs.</summary>
+    public IRunSource Source { get; }
+
+    /// <summary>Completes when the job has ended. It never fails.</summary>
+    public Task Ended => _ended.Task;
+
+    /// <summary>Whether the job has not ended yet.</summary>
+    public bool IsRunning => !_ended.Task.IsCompleted;
+
+    /// <summary>The exception of the run that ended the job; null if no run failed.</summary>
+    public Exception? Failure { get; private set; }
+
+    /// <summary>The position of the job in the queue; 0 while its runs are being measured.</summary>
+    public int Position => _scheduler.PositionOf(this);
+
+    /// <summary>Whether the job continues without an open page. Default false.</summary>
+    public bool KeepsRunning
+    {
+        get => _keepsRunning;
+        set
+        {
+            lock (_turn)
+            {
+                _keepsRunning = value;
+                UpdateStopTimer();
+            }
+        }
+    }
+
+    /// <summary>Whether a page that shows the results is open. True for answers.</summary>
+    internal bool HasPage => IsAnswer || _pages > 0;
+
+    /// <summary>Whether the runs of the job should stop. The job ends after its last run has stopped.</summary>
+    internal bool IsStopping => _stopping.IsCancellationRequested;
+
+    /// <summary>Canceled when the runs of the job should stop.</summary>
+    internal CancellationToken Stopping => _stopping.Token;
+
+    /// <summary>Number of runs of the job that are being measured; updated by the queue.</summary>
+    internal int Measuring { get; set; }
+
+    /// <summary>Total time that threads worked on the job; updated by the queue.</summary>
+    internal TimeSpan UsedTime { get; set; }
+
+    /// <summary>
+    /// The number of completed runs on the server when the source had no open run. The scheduler queries the source
+    /// again after another run was completed.
+    /// </summary>
+    internal long EmptySince { get; set; } = RunScheduler.Never;
+
+    /// <summary>
+    /// Registers a page that shows the results. Jobs with an open page have priority over jobs without one.
+    /// </summary>
+    /// <returns>An object to dispose when the page is closed.</returns>
+    public IDisposable RegisterPage()
+    {
+        lock (_turn)
+        {
+            _pages++;
+            UpdateStopTimer();
+        }
+
+        return new Attendance(this);
+    }
+
+    /// <summary>Cancels the job. Its source keeps the results so far.</summary>
+    public void Cancel()
+    {
+        Stop();
+        _scheduler.EndStoppedJobs();
+    }
+
+    internal void Stop(Exception? failure = null)
+    {
+        Failure ??= failure;
+        _ = _stopping.CancelAsync(); // The scheduler may hold its lock.
+    }
+
+    internal void End()
+    {
+        _stopTimer.Dispose();
+        _ended.TrySetResult();
+    }
+
+    private void Leave()
+    {
+        lock (_turn)
+        {
+            _pages--;
+            UpdateStopTimer();
+        }
+    }
+
+    private void UpdateStopTimer() => _stopTimer.Change(
+        _pages > 0 || _keepsRunning ? Timeout.InfiniteTimeSpan : _stopAfter, Timeout.InfiniteTimeSpan);
+
+    private void StopWithoutPage()
+    {
+        lock (_turn)
+        {
+            if (_pages > 0 || _keepsRunning)
+            {
+                return; // A page was opened while the timer fired.
+            }
+        }
+
+        Cancel();
+    }
+
+    private sealed class Attendance(RunJob job) : IDisposable
+    {
+        private RunJob? _job = job;
+
+        public void Dispose() => Interlocked.Exchange(ref _job, null)?.Leave();
+    }
+}

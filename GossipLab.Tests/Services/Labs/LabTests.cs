@@ -1,0 +1,197 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Tests.Services.Labs;
+
+/// <summary>A lab is a scenario and a position in time.</summary>
+public sealed class LabTests
+{
+    [Fact]
+    public async Task Two_labs_with_the_same_seed_have_equal_hashes_after_each_round()
+    {
+        await using var first = LabRig.Open();
+        await using var second = LabRig.Open();
+        await using var other = LabRig.Open(LabRig.Rumour(seed: 8));
+
+        for (var round = 0; round < 6; round++)
+        {
+            await first.StepAsync(StepKind.Round);
+            await second.StepAsync(StepKind.Round);
+            await other.StepAsync(StepKind.Round);
+            Assert.Equal(first.View.TraceHash, second.View.TraceHash);
+            Assert.NotEqual(first.View.TraceHash, other.View.TraceHash);
+        }
+    }
+
+    [Fact]
+    public async Task A_round_informs_three_nodes_at_fan_out_two()
+    {
+        await using var lab = LabRig.Open();
+
+        await lab.StepAsync(StepKind.Round);
+
+        Assert.Equal(3, lab.View.Informed);
+    }
+
+    [Fact]
+    public async Task An_event_step_handles_one_input_and_its_immediate_effects()
+    {
+        await using var lab = LabRig.Open();
+
+        await lab.StepAsync(StepKind.Event);
+        Assert.Equal(2, lab.View.Event); // the command and the changed value
+
+        await lab.StepAsync(StepKind.Event);
+        Assert.Equal(4, lab.View.Event); // n0's tick sends two messages
+    }
+
+    [Fact]
+    public async Task A_belief_step_stops_when_the_next_node_learns_the_value()
+    {
+        await using var lab = LabRig.Open();
+        await lab.StepAsync(StepKind.Belief);
+        Assert.Equal(1, lab.View.Informed);
+
+        await lab.StepAsync(StepKind.Belief);
+
+        Assert.Equal(2, lab.View.Informed);
+    }
+
+    [Fact]
+    public async Task A_command_is_applied_immediately_and_added_to_the_scenario()
+    {
+        await using var lab = LabRig.Open();
+
+        var error = await lab.PostAsync(new KillNode(new NodeId(5)));
+
+        Assert.Null(error);
+        Assert.Equal(15, lab.View.Running);
+        Assert.Contains(lab.CurrentScenario.Commands, timed => timed.Command == new KillNode(new NodeId(5)));
+    }
+
+    [Fact]
+    public async Task An_impossible_command_has_a_clear_message_and_no_effect()
+    {
+        await using var lab = LabRig.Open();
+        await lab.PostAsync(new KillNode(new NodeId(5)));
+        var before = lab.View;
+
+        var error = await lab.PostAsync(new KillNode(new NodeId(5)));
+
+        Assert.Equal("n5 is not running", error);
+        Assert.Equal(before.Event, lab.View.Event);
+        Assert.Equal(before.Scenario.Commands.Count, lab.View.Scenario.Commands.Count);
+    }
+
+    [Fact]
+    public async Task A_saved_run_played_again_gives_the_same_hash()
+    {
+        await using var lab = LabRig.Open();
+        await lab.StepAsync(StepKind.Round);
+        await lab.PostAsync(new KillNode(new NodeId(5)));
+        await lab.PostAsync(new SetValue(new NodeId(3), 9));
+        await lab.StepAsync(StepKind.Round);
+
+        await using var again = await LabRig.OpenAtAsync(lab.CurrentScenario, lab.View.Now);
+
+        Assert.Equal(lab.View.TraceHash, again.View.TraceHash);
+        Assert.Equal(lab.View.Event, again.View.Event);
+    }
+
+    [Fact]
+    public async Task A_run_can_open_at_any_event_within_a_microsecond()
+    {
+        await using var lab = LabRig.Open(start: LabRig.Manual with { PauseAt = new Instant(3_999_999) });
+        await lab.StepAsync(StepKind.Event);
+        await lab.StepAsync(StepKind.Event);
+        var start = LabRig.Manual with { PauseAt = lab.View.Now };
+
+        await using var exact = LabRig.Open(start: start with { PauseAtEvent = lab.View.Event });
+        await using var last = LabRig.Open(start: start);
+
+        Assert.Equal(lab.View.TraceHash, exact.View.TraceHash);
+        Assert.True(last.View.Event > exact.View.Event, "Other nodes act in the same microsecond.");
+        Assert.Equal(last.View.Now, exact.View.Now);
+    }
+
+    [Fact(Timeout = 30_000)]
+    public async Task Running_until_all_know_stops_when_they_do()
+    {
+        await using var lab = LabRig.Open();
+        var done = new TaskCompletionSource();
+        using var subscription = lab.Subscribe(() =>
+        {
+            if (lab.View is { IsConverged: true, Status: LabStatus.Paused })
+            {
+                done.TrySetResult();
+            }
+
+            return Task.CompletedTask;
+        });
+
+        await lab.RunUntilInformedAsync();
+        await done.Task.WaitAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(16, lab.View.Informed);
+        Assert.NotNull(lab.View.RoundsToInformed);
+        Assert.Equal(lab.View.Now, lab.View.InformedAt);
+    }
+
+    [Fact]
+    public async Task A_new_run_in_a_lab_begins_at_zero_with_the_next_epoch()
+    {
+        await using var lab = LabRig.Open();
+        await lab.StepAsync(StepKind.Round);
+
+        await lab.RestartAsync(LabRig.Rumour(nodes: 8), LabRig.Manual);
+
+        Assert.Equal((2, 8, 0.0), (lab.View.Epoch, lab.View.Nodes, lab.View.Now.Seconds));
+    }
+
+    [Fact]
+    public async Task A_new_run_does_not_keep_the_caption_of_the_old_one()
+    {
+        await using var lab = LabRig.Open();
+        await lab.StepAsync(StepKind.Round);
+        Assert.NotEqual("", lab.View.Caption);
+
+        await lab.RestartAsync(LabRig.Rumour(), LabRig.Manual);
+
+        Assert.Equal(("", null), (lab.View.Caption, lab.View.CaptionNode));
+    }
+
+    [Fact]
+    public async Task An_invalid_run_is_rejected_and_the_present_one_continues()
+    {
+        await using var lab = LabRig.Open();
+
+        await Assert.ThrowsAsync<ArgumentException>(() =>
+            lab.RestartAsync(LabRig.Rumour(nodes: 0), LabRig.Manual).AsTask());
+
+        Assert.Equal((1, 16), (lab.View.Epoch, lab.View.Nodes));
+    }
+
+    [Fact]
+    public async Task A_closed_lab_reports_that_it_is_closed()
+    {
+        var lab = LabRig.Open();
+        await lab.DisposeAsync();
+
+        var refused = await Assert.ThrowsAsync<LabLimitException>(() => lab.StepAsync(StepKind.Round).AsTask());
+
+        Assert.StartsWith("This lab is closed", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task After_a_jump_the_caption_shows_the_latest_event_and_not_an_old_command()
+    {
+        await using var lab = LabRig.Open();
+
+        await lab.StepAsync(StepKind.Round);
+
+        Assert.Equal("2 nodes learn 7.", lab.View.Caption);
+    }
+}

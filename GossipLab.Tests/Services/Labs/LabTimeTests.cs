@@ -1,0 +1,156 @@
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Tests.Services.Labs;
+
+/// <summary>Travel in time: a lab shows exactly the same at a moment as it did before.</summary>
+public sealed class LabTimeTests
+{
+    private static readonly Instant Late = Instant.FromMilliseconds(12_000);
+    private static readonly Instant Early = Instant.FromMilliseconds(5_000);
+
+    [Theory]
+    [InlineData(StepKind.Event)]
+    [InlineData(StepKind.Round)]
+    [InlineData(StepKind.Period)]
+    [InlineData(StepKind.Belief)]
+    public async Task Each_step_back_restores_the_view_before_the_step_forward(StepKind kind)
+    {
+        await using var lab = LabRig.Open(Swim());
+        var shown = new List<string> { Portrait(lab.View) };
+        for (var step = 0; step < 8; step++)
+        {
+            await lab.StepAsync(kind);
+            shown.Add(Portrait(lab.View));
+        }
+
+        for (var step = 7; step >= 0; step--)
+        {
+            await lab.StepBackAsync(kind);
+            Assert.Equal(shown[step], Portrait(lab.View));
+        }
+    }
+
+    [Fact]
+    public async Task Returning_to_the_end_restores_the_curve_log_counters_and_hash()
+    {
+        await using var lab = await LabRig.OpenAtAsync(Swim(), Late);
+        var edge = Portrait(lab.View);
+
+        await lab.ScrubAsync(Early);
+        Assert.False(lab.View.Timeline.IsAtEdge);
+        await lab.GoLiveAsync();
+
+        Assert.True(lab.View.Timeline.IsAtEdge);
+        Assert.Equal(edge, Portrait(lab.View));
+    }
+
+    [Fact]
+    public async Task A_run_goes_on_in_a_branch_with_changes_and_other_plans()
+    {
+        await using var lab = await LabRig.OpenAtAsync(Swim(), Early);
+        var planned = new TimedCommand(Late, new KillNode(new NodeId(2)));
+
+        var error = await lab.ContinueAsync("changed", [new AddNode(new NodeId(0))], [planned]);
+        await lab.StepAsync(StepKind.Period);
+
+        Assert.Null(error);
+        Assert.Equal(Swim().Nodes + 1, lab.View.Nodes);
+        Assert.Equal(planned, lab.View.Scenario.Commands[^1]);
+        Assert.Equal("changed", lab.View.Timeline.Branches[^1].Name);
+    }
+
+    [Fact]
+    public async Task A_jump_gives_the_same_state_as_running_to_that_moment()
+    {
+        await using var fresh = await LabRig.OpenAtAsync(Swim(), Early);
+        await using var lab = await LabRig.OpenAtAsync(Swim(), Late);
+
+        await lab.ScrubAsync(Early);
+
+        Assert.Equal(Portrait(fresh.View), Portrait(lab.View));
+    }
+
+    [Fact]
+    public async Task A_command_in_the_past_creates_a_branch_named_after_it()
+    {
+        await using var lab = await LabRig.OpenAtAsync(Swim(), Late);
+        var edge = Portrait(lab.View);
+        await lab.ScrubAsync(Early);
+
+        Assert.Null(await lab.PostAsync(new KillNode(new NodeId(3))));
+
+        Assert.Equal("kill n3 at 5 s", lab.View.Timeline.Branch.Name);
+        Assert.Equal(2, lab.View.Timeline.Branches.Count);
+        Assert.Equal(10, lab.View.Running);
+        await lab.GoToBranchAsync(0);
+        await lab.GoLiveAsync();
+        await LabRig.StandsAtAsync(lab, Late);
+        Assert.Equal(edge, Portrait(lab.View));
+    }
+
+    [Fact]
+    public async Task The_current_branch_can_be_renamed_and_deleted()
+    {
+        await using var lab = await LabRig.OpenAtAsync(Swim(), Early);
+        Assert.Null(await lab.ForkAsync());
+        var id = lab.View.Timeline.Branch.Id;
+
+        Assert.NotNull(await lab.RenameBranchAsync(id, " "));
+        Assert.Null(await lab.RenameBranchAsync(id, "what if"));
+        Assert.Equal("what if", lab.View.Timeline.Branch.Name);
+        await lab.DeleteBranchAsync(id);
+
+        Assert.Equal("main", Assert.Single(lab.View.Timeline.Branches).Name);
+    }
+
+    [Fact]
+    public async Task A_new_jump_replaces_one_in_progress()
+    {
+        await using var lab = await LabRig.OpenAtAsync(Swim(), Late);
+
+        var first = lab.ScrubAsync(Early).AsTask();
+        var second = lab.ScrubAsync(Instant.FromMilliseconds(2_000)).AsTask();
+        await Task.WhenAll(first, second);
+
+        await LabRig.StandsAtAsync(lab, Instant.FromMilliseconds(2_000));
+    }
+
+    [Fact]
+    public async Task The_number_of_branches_is_limited()
+    {
+        await using var lab = await LabRig.OpenAtAsync(Swim(), Early);
+        while (await lab.ForkAsync() is null)
+        {
+        }
+
+        Assert.False(lab.View.Timeline.CanFork);
+        Assert.Contains("at most 32 branches", await lab.ForkAsync(), StringComparison.Ordinal);
+    }
+
+    private static Scenario Swim() => new()
+    {
+        Name = "swim",
+        Nodes = 12,
+        Seed = 5,
+        Node = GossipNodeOptions.Swim,
+        Commands =
+        [
+            new TimedCommand(Instant.FromMilliseconds(400), new SetValue(new NodeId(0), 7)),
+            new TimedCommand(Instant.FromMilliseconds(3_000), new KillNode(new NodeId(8))),
+        ],
+    };
+
+    // A long jump is done in parts; the view shows when it is complete.
+    private static string Portrait(LabView view) => string.Join('\n',
+    [
+        $"{view.Now} {view.Event} {view.TraceHash} {view.Informed} {view.Running} {view.Beliefs}",
+        $"{view.FalseSuspicions} {view.FalseDeaths} {view.Refutations} {view.InformedAt} {view.MessagesToInformed}",
+        $"{view.Counters.Sent} {view.Counters.Delivered} {view.Counters.Lost} {view.Counters.Bytes}",
+        string.Join(' ', view.Curve), string.Join(' ', view.InFlight), string.Join(' ', view.NodeRows),
+    ]);
+}

@@ -1,0 +1,101 @@
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Lessons.Questions;
+
+namespace GossipLab.Tests.Services.Lessons;
+
+/// <summary>Every kind of question assesses predictions and shows answers in words.</summary>
+public sealed class LessonQuestionTests
+{
+    private static readonly LessonCatalog Catalog = new();
+
+    [Theory]
+    [InlineData(69, "right")]
+    [InlineData(45, "right")]
+    [InlineData(90, "close")]
+    [InlineData(30, "close")]
+    [InlineData(8, "surprised")]
+    [InlineData(100, "close")]
+    [InlineData(200, "surprised")]
+    public void A_number_is_compared_with_the_run_and_with_other_seeds(double prediction, string mark)
+    {
+        var attempt = Answered("rumour", 4, new LessonAnswer(prediction));
+        attempt.Band = new LessonBand([.. Enumerable.Range(42, 40).Select(other => new LessonAnswer(other))], 40);
+
+        Assert.Equal(mark, attempt.Verdict.Mark);
+        Assert.Equal("69 of 100", attempt.AnswerText);
+        Assert.Equal("43 to 79 in at least 90 % of runs", attempt.BandText);
+    }
+
+    [Theory]
+    [InlineData("rumour", 3, new[] { 3.0 }, "right", "n3")]
+    [InlineData("rumour", 3, new[] { 4.0 }, "open", "n4")]
+    [InlineData("two-crowns", 1, new[] { 0.0 }, "right", "the one at n2")]
+    [InlineData("two-crowns", 1, new[] { 2.0 }, "surprised", "both")]
+    [InlineData("rumour", 5, new[] { 3.0, 9, 25, 58, 98, 121, 128, 128 }, "right",
+        "3 · 9 · 25 · 58 · 98 · 121 · 128 · 128")]
+    public void Nodes_choices_and_curves_are_assessed_and_shown(
+        string slug, int step, double[] prediction, string mark, string text)
+    {
+        var attempt = Answered(slug, step, new LessonAnswer(prediction));
+
+        Assert.Equal((mark, text), (attempt.Verdict.Mark, attempt.PredictionText));
+    }
+
+    [Theory]
+    [InlineData(1, 9, "right", "Good estimate: this run differed, but 5 of 40 other runs gave 8 to 10.")]
+    [InlineData(1, 11, "close", "Close: 0 of 40 other runs gave 10 to 12.")]
+    [InlineData(3, 9, "close", "It was another node in this run; 5 of 40 other runs gave n9.")]
+    [InlineData(3, 0, "surprised", "It was another node in this run; 0 of 40 other runs gave n0.")]
+    public void A_verdict_counts_the_runs_that_agree(int step, double prediction, string mark, string text)
+    {
+        var attempt = Answered("rumour", step, new LessonAnswer(prediction));
+
+        attempt.Band = new([.. Enumerable.Range(0, 40).Select(run => new LessonAnswer(run < 5 ? 9 : 6))], 40);
+
+        Assert.Equal(new LessonVerdict(mark, text), attempt.Verdict);
+    }
+
+    [Fact]
+    public void A_variation_shows_no_sentence_that_was_checked_only_for_another_run()
+    {
+        var step = Catalog.Find("rumour")!.Steps[2];
+        var attempt = new LessonAttempt(step, step.Variations[0].Scenario);
+
+        attempt.Play(new LessonAnswer(4));
+
+        Assert.Equal($"In the original run: {Answered("rumour", 2, null).Explanation}", attempt.Explanation);
+        Assert.Null(attempt.Misconception);
+    }
+
+    [Fact]
+    public void A_range_that_contains_all_runs_says_so()
+    {
+        var attempt = Answered("rumour", 2, null);
+
+        attempt.Band = new LessonBand([.. Enumerable.Range(0, 40).Select(run => new LessonAnswer(4 + run % 2))], 40);
+
+        Assert.Equal("4 to 5 in all 40 runs", attempt.BandText);
+    }
+
+    [Fact]
+    public void An_order_is_right_only_as_a_whole()
+    {
+        var (slug, index) = (from lesson in Catalog.All
+                             from step in lesson.Steps.Index()
+                             where step.Item.Question is OrderQuestion
+                             select (lesson.Slug, step.Index)).First();
+        var answer = Answered(slug, index, null).Answer!;
+
+        Assert.Equal("right", Answered(slug, index, new LessonAnswer([.. answer.Values])).Verdict.Mark);
+        Assert.Equal("surprised", Answered(slug, index, new LessonAnswer([.. answer.Values.Reverse()])).Verdict.Mark);
+        Assert.Equal("open", Answered(slug, index, null).Verdict.Mark);
+    }
+
+    private static LessonAttempt Answered(string slug, int index, LessonAnswer? prediction)
+    {
+        var step = Catalog.Find(slug)!.Steps[index];
+        var attempt = new LessonAttempt(step, step.Scenario);
+        attempt.Play(prediction);
+        return attempt;
+    }
+}

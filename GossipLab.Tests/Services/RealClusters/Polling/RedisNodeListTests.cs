@@ -1,0 +1,78 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Services.RealClusters.Polling;
+
+namespace GossipLab.Tests.Services.RealClusters.Polling;
+
+/// <summary>The reply to CLUSTER NODES, described at https://redis.io/docs/latest/commands/cluster-nodes/.</summary>
+public sealed class RedisNodeListTests
+{
+    private const string Reply = """
+        1111111111111111111111111111111111111111 10.0.0.1:6379@16379,one.example myself,master - 0 0 7 connected 0-99
+        2222222222222222222222222222222222222222 10.0.0.2:6379@16379 master,fail? - 1700000000000 0 3 disconnected
+        3333333333333333333333333333333333333333 10.0.0.3:6379@16379 slave,fail 111 0 0 2 disconnected
+        4444444444444444444444444444444444444444 2001:db8::4:6379@16379 master - 0 0 4 connected 100-200
+        5555555555555555555555555555555555555555 10.0.0.5:6379@16379 handshake - 0 0 0 connected
+        6666666666666666666666666666666666666666 :0@0 master,noaddr,fail - 0 0 1 disconnected
+        no node
+        """;
+
+    [Fact]
+    public void Flags_become_beliefs_and_the_epoch_becomes_the_incarnation()
+    {
+        var answer = new RedisNodeList("localhost:6379").Read(Reply);
+
+        Assert.Equal("11111111", answer.Self);
+        Assert.Equal(
+        [
+            ("11111111", MemberState.Alive, 7), ("22222222", MemberState.Suspect, 3), ("33333333", MemberState.Dead, 2),
+            ("44444444", MemberState.Alive, 4), ("66666666", MemberState.Dead, 1),
+        ],
+            answer.Members.OrderBy(member => member.Name).Select(
+                member => (member.Name, member.State, (int)member.Incarnation)));
+    }
+
+    [Fact]
+    public void A_node_is_asked_at_the_address_that_was_entered_and_the_others_where_they_announce()
+    {
+        var members = new RedisNodeList("localhost:6379").Read(Reply).Members;
+
+        Assert.Contains(members, member => member.Address == "localhost:6379");
+        Assert.Contains(members, member => member.Address == "[2001:db8::4]:6379");
+    }
+
+    [Fact]
+    public void A_suspicion_is_explained_by_the_link_the_last_pong_and_the_votes()
+    {
+        var list = new RedisNodeList("localhost:6379")
+        {
+            Now = RedisNodeList.TimeOf("1700000006\n123456"),
+            Votes = new Dictionary<string, string> { [new string('3', 40)] = "2" },
+        };
+
+        var notes = list.Read(
+            Reply.Replace("fail 111 0 0 2", "fail 111 0 1700000000000 2", StringComparison.Ordinal)).Members;
+
+        Assert.Equal("fail, link disconnected, last pong 6.1 s ago, failure reports: 2",
+            notes.Single(member => member.Name == "33333333").Note);
+        Assert.Null(notes.Single(member => member.Name == "44444444").Note);
+    }
+
+    [Fact]
+    public void An_incomplete_reply_ends_the_list()
+    {
+        string[] replies = ["+OK", "$5\r\na\r\nbc", "*2\r\n$1\r\n7\r\n:8", "-ERR no", "$99\r\nshort"];
+
+        Assert.Equal([("OK", false), ("a\r\nbc", false), ("7\n8", false), ("ERR no", true)],
+            RedisReply.ReadAll(string.Join("\r\n", replies)).Select(reply => (reply.Text, reply.IsError)));
+    }
+
+    [Theory]
+    [InlineData("-NOAUTH Authentication required.\r\n+OK\r\n", "the node needs a password")]
+    [InlineData("-ERR This instance has cluster support disabled\r\n+OK\r\n", "not part of a cluster")]
+    [InlineData("-NOPERM this user has no permissions to run the 'cluster|nodes' command\r\n", "+cluster|nodes")]
+    [InlineData("HTTP/1.1 400 Bad Request\r\n", "is not Redis")]
+    [InlineData("", "is not Redis")]
+    public void An_error_says_what_to_do(string reply, string text) =>
+        Assert.Contains(
+            text, RedisQuery.Read(RedisReply.ReadAll(reply), "127.0.0.1:6379", [], new RedisAccess()).Problem);
+}

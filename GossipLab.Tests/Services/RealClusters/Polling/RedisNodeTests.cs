@@ -1,0 +1,78 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Tests.TestKit;
+
+namespace GossipLab.Tests.Services.RealClusters.Polling;
+
+/// <summary>Real nodes of a Redis Cluster are watched.</summary>
+[RealTime]
+public sealed class RedisNodeTests
+{
+    [Fact]
+    public async Task A_crash_is_a_suspicion_until_a_majority_agrees()
+    {
+        using var nodes = await RedisNodes.StartAsync(5);
+        await using var watch = new PollRig(Query());
+        await watch.FindAsync(nodes.AddressOf(0));
+        await watch.UntilAsync(() => PollAgreement.Of(watch.Cluster).IsUnanimous);
+        var names = Enumerable.Range(0, 5).Select(nodes.AddressOf)
+            .Select(address => Enumerable.Range(0, 5).Select(watch.Cluster.Member)
+                .Single(member => member.Address == address).Name).ToList();
+
+        nodes.Kill(4);
+        await watch.UntilAsync(() => watch.Believe(ObservedBelief.Dead, names[4], names[..4]));
+
+        // Two of five are no majority. Both stop before one of them could suspect the other: a vote counts for twice
+        // the timeout, also when its node is silent by then.
+        nodes.Pause(2);
+        nodes.Pause(3);
+        await watch.UntilAsync(() => names[2..4].All(dead => watch.Believe(ObservedBelief.Suspect, dead, names[..2])));
+
+        nodes.Resume(2);
+        await watch.UntilAsync(() => watch.Believe(ObservedBelief.Dead, names[3], names[..3]));
+        nodes.Resume(3);
+        await watch.UntilAsync(() => watch.Believe(ObservedBelief.Alive, names[3], names[..4]));
+        await watch.UntilAsync(() => PollAgreement.Of(watch.Cluster).Disputed.Count == 0);
+    }
+
+    [Fact]
+    public async Task A_node_that_wants_TLS_says_what_is_missing()
+    {
+        var (authority, client) = CreateCertificate();
+        using var nodes = await RedisNodes.StartSecureAsync(authority + client);
+
+        Assert.Contains("it accepts only TLS", await AskAsync(nodes, new RedisAccess()));
+        Assert.Contains("is not trusted", await AskAsync(nodes, new RedisAccess().OverTls("")));
+        Assert.Contains("wants a client certificate", await AskAsync(nodes, new RedisAccess().OverTls(authority)));
+        Assert.Null(await AskAsync(nodes, new RedisAccess().OverTls(authority + authority + client)));
+        Assert.Throws<FormatException>(() => new RedisAccess().OverTls("my certificate"));
+    }
+
+    [Fact]
+    public async Task A_password_is_needed_and_is_not_part_of_the_error()
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        await nodes.RunAsync(0, "CONFIG", "SET", "requirepass", "right");
+
+        Assert.Equal("the node needs a password", await AskAsync(nodes, new RedisAccess()));
+        Assert.Equal("the user or the password is wrong", await AskAsync(nodes, new RedisAccess("", "wrong")));
+        Assert.Null(await AskAsync(nodes, new RedisAccess("", "right")));
+    }
+
+    private static RedisQuery Query(RedisAccess? access = null) =>
+        new(new GuardedConnections(new AllowedNetworks("")), access ?? new RedisAccess());
+
+    private static async Task<string?> AskAsync(RedisNodes nodes, RedisAccess access) =>
+        (await Query(access).AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken)).Problem;
+
+    private static (string Certificate, string Key) CreateCertificate()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=node", key, HashAlgorithmName.SHA256);
+        using var certificate = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.MaxValue);
+        return (certificate.ExportCertificatePem() + "\n", key.ExportPkcs8PrivateKeyPem() + "\n");
+    }
+}

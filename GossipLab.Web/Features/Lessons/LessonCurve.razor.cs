@@ -1,0 +1,31 @@
+using System.Globalization;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Lessons.Questions;
+using Microsoft.AspNetCore.Components;
+
+namespace GossipLab.Web.Features.Lessons;
+
+/// <summary>Draws several curves over the same points, with the learner's curve on top.</summary>
+public sealed partial class LessonCurve
+{
+    private static readonly IReadOnlyList<string> Grid = ["0", "25", "50", "75", "100"];
+
+    [Parameter, EditorRequired]
+    public LessonCurvePlot Plot { get; set; } = null!; // Required parameter.
+
+    /// <summary>Content placed over the plot, in the same size.</summary>
+    [Parameter]
+    public RenderFragment? ChildContent { get; set; }
+
+    private string BandPoints => string.Join(' ', Plot.Band.Select((band, point) => Place(point, band.High)).Concat(
+        Plot.Band.Select((band, point) => Place(point, band.Low)).Reverse()));
+
+    private string Description => Plot.Run.Count == 0 ? LessonText.EmptyCurve
+        : LessonText.CurveDescription(string.Join(", ", Plot.Run.Select(Phrase.FormatNumber)));
+
+    private string Points(IReadOnlyList<double> heights) =>
+        string.Join(' ', heights.Select((height, point) => Place(point, height)));
+
+    private string Place(int point, double height) => string.Create(CultureInfo.InvariantCulture,
+        $"{(point + 0.5) / Plot.Names.Count * 100:0.##},{100 - Math.Clamp(height / Plot.Max, 0, 1) * 100:0.##}");
+}
