@@ -82,14 +82,14 @@ internal static class BenchmarkCommands
         var option = new Option<string?>("--against")
         {
             Description = "Compares the speed with another build instead: runs the same workloads with both in turns. "
-                + $"The folder must contain its {OtherBuild.CoreFile}",
+                + $"The folder must contain its {OtherBuild.SimulatorFile}",
             HelpName = "DIR",
         };
         option.Validators.Add(given =>
         {
-            if (given.Tokens is [var folder] && !File.Exists(Path.Combine(folder.Value, OtherBuild.CoreFile)))
+            if (given.Tokens is [var folder] && !File.Exists(Path.Combine(folder.Value, OtherBuild.SimulatorFile)))
             {
-                given.AddError($"--against: \"{folder.Value}\" contains no {OtherBuild.CoreFile}");
+                given.AddError($"--against: \"{folder.Value}\" contains no {OtherBuild.SimulatorFile}");
             }
         });
         return option;

@@ -37,7 +37,7 @@ internal static class EngineComparison
     public static void Run(string folder, string? only, int rounds)
     {
         var other = OtherBuild.Measure(folder);
-        var (before, now) = (VersionOf(Path.Combine(folder, OtherBuild.CoreFile)),
+        var (before, now) = (VersionOf(Path.Combine(folder, OtherBuild.SimulatorFile)),
             VersionOf(typeof(SimulatedCluster).Assembly.Location));
         var text = new StringBuilder(Document);
         Add($"\nThe other build is {before}, this build is {now}.\n");

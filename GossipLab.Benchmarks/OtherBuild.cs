@@ -5,7 +5,7 @@ using GossipLab.Simulation.Engine;
 namespace GossipLab.Benchmarks;
 
 /// <summary>
-/// Loads another build of GossipLab.Core beside the current one, and a second copy of the benchmarks that uses it.
+/// Loads another build of the simulator beside the current one, and a second copy of the benchmarks that uses it.
 /// </summary>
 internal sealed class OtherBuild : AssemblyLoadContext
 {
@@ -15,10 +15,10 @@ internal sealed class OtherBuild : AssemblyLoadContext
         : base("other build") => _folder = Path.GetFullPath(folder);
 
     /// <summary>The file that the folder of a build must contain.</summary>
-    public static string CoreFile { get; } = typeof(SimulatedCluster).Assembly.GetName().Name + ".dll";
+    public static string SimulatorFile { get; } = typeof(SimulatedCluster).Assembly.GetName().Name + ".dll";
 
     /// <summary>Returns <see cref="ComparedWorkloads.Measure"/> for another build.</summary>
-    /// <param name="folder">The folder with the other build's <see cref="CoreFile"/>.</param>
+    /// <param name="folder">The folder with the other build's <see cref="SimulatorFile"/>.</param>
     public static Func<string, int, (TimeSpan Cpu, long Bytes, long Delivered)> Measure(string folder)
     {
         var benchmarks = new OtherBuild(folder).LoadFromAssemblyPath(typeof(ComparedWorkloads).Assembly.Location);
@@ -28,6 +28,7 @@ internal sealed class OtherBuild : AssemblyLoadContext
     }
 
     /// <inheritdoc/>
-    protected override Assembly? Load(AssemblyName assemblyName) => assemblyName.Name + ".dll" == CoreFile
-        ? LoadFromAssemblyPath(Path.Combine(_folder, CoreFile)) : null;
+    protected override Assembly? Load(AssemblyName assemblyName) =>
+        assemblyName.Name is "GossipLab.Core" or "GossipLab.Simulation" or "GossipLab.Analysis"
+            ? LoadFromAssemblyPath(Path.Combine(_folder, assemblyName.Name + ".dll")) : null;
 }

@@ -27,7 +27,7 @@ internal interface IWorkerService : IGrainService
 /// <summary>Describes a process of the cluster.</summary>
 /// <param name="Machine">Name of the machine.</param>
 /// <param name="Cores">Number of runs that it measures at the same time; 0 if it only distributes runs.</param>
-/// <param name="Version">The version of its runs, see <see cref="GossipLab.Analysis.Sweeps.RunDefinition.Version"/>.</param>
+/// <param name="Version">The version of its runs, see <see cref="Analysis.Sweeps.RunDefinition.Version"/>.</param>
 [GenerateSerializer]
 [Immutable]
 [Alias("gossiplab.description")]

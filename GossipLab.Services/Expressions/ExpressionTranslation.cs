@@ -246,7 +246,7 @@ internal sealed class ExpressionTranslation(string text)
     }
 
     /// <summary>Carries an error out of the recursive translation. It is always caught inside this namespace.</summary>
-    internal sealed class ExpressionErrorException(ExpressionError error) : Exception(error.Reason)
+    internal sealed class ExpressionErrorException(ExpressionError error) : FormatException(error.Reason)
     {
         public ExpressionError Error { get; } = error;
     }

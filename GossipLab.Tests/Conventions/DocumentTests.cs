@@ -5,11 +5,7 @@ namespace GossipLab.Tests.Conventions;
 /// <summary>The documents match the repository.</summary>
 public sealed class DocumentTests
 {
-    private static readonly string[] Roots =
-        [
-        "GossipLab.Core", "GossipLab.Membership", "GossipLab.Node", "GossipLab.Workers", "GossipLab.Web",
-        "GossipLab.Cli", "GossipLab.Tests", "GossipLab.Benchmarks", "wwwroot-assets", "docs", "deploy", "findings",
-    ];
+    private static readonly string[] Roots = [.. Repository.Projects, "wwwroot-assets", "docs", "deploy", "findings"];
 
     [Fact]
     public void FOLDERS_lists_every_folder_and_no_other()

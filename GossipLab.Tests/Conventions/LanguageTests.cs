@@ -27,7 +27,7 @@ public sealed partial class LanguageTests
     [Fact]
     public void Texts_on_screen_use_standard_terms()
     {
-        var texts = from file in SourceFile.Of("GossipLab.Web")
+        var texts = from file in SourceFile.Of("GossipLab.Web", "GossipLab.Services")
                     from type in file.Types
                     where NameOf(type).EndsWith("Text")
                     from token in type.DescendantTokens()
@@ -67,7 +67,7 @@ public sealed partial class LanguageTests
     [Fact]
     public void Summaries_of_the_core_have_four_words_or_more()
     {
-        var brief = from file in SourceFile.Of("GossipLab.Core")
+        var brief = from file in SourceFile.Of("GossipLab.Core", "GossipLab.Simulation", "GossipLab.Analysis")
                     from node in file.Syntax.DescendantNodes().OfType<MemberDeclarationSyntax>()
                     where node.Modifiers.Any(SyntaxKind.PublicKeyword) || node is EnumMemberDeclarationSyntax
                     let summary = Summary().Match(node.GetLeadingTrivia().ToFullString())

@@ -21,6 +21,26 @@ public sealed partial class LayerTests
     public void Node_uses_no_higher_layer() => Faults.AssertNone(ErrorsIn(Node, Layers.OfNode));
 
     [Fact]
+    public void Services_use_no_higher_layer() => Faults.AssertNone(ErrorsIn("GossipLab.Services", Layers.OfServices));
+
+    [Theory]
+    [InlineData("GossipLab.Core", "")]
+    [InlineData("GossipLab.Simulation", "GossipLab.Core")]
+    [InlineData("GossipLab.Analysis", "GossipLab.Core GossipLab.Simulation")]
+    public void The_deterministic_projects_use_no_packages(string project, string expected)
+    {
+        var used = NamesUsedBy(project).Where(name => !name.StartsWith("System.", StringComparison.Ordinal));
+
+        Assert.Equal(expected, string.Join(' ', used.Order()));
+    }
+
+    [Theory]
+    [InlineData("GossipLab.Services")]
+    [InlineData("gossiplab")]
+    public void Services_and_the_command_line_use_no_screens(string project) => Assert.DoesNotContain(
+        NamesUsedBy(project), name => name is Web || name.Contains("Blazor") || name.Contains(".Components"));
+
+    [Fact]
     public void Web_uses_no_higher_layer_and_features_are_independent() =>
         Faults.AssertNone(ErrorsIn(Web, Layers.OfWeb));
 
@@ -68,7 +88,8 @@ public sealed partial class LayerTests
     [Fact]
     public void Every_file_belongs_to_a_layer()
     {
-        var outside = from file in SourceFile.Of(Core).Concat(SourceFile.Of(Node)).Concat(SourceFile.Of(Web))
+        var outside = from file in SourceFile.Of(
+                          Core, "GossipLab.Simulation", "GossipLab.Analysis", "GossipLab.Services", Node, Web)
                       where file.Path.Split('/').Length == 2 && !CompositionRoots.Contains(file.Path)
                       select file.Path;
 
@@ -78,20 +99,23 @@ public sealed partial class LayerTests
     [Theory]
     [InlineData("GossipLab.Core.Values", "GossipLab.Core.Dissemination")]
     [InlineData("GossipLab.Core.Protocol", "GossipLab.Core.Nodes")]
-    [InlineData("GossipLab.Core.Simulation.Checks", "GossipLab.Core.Hosting")]
+    [InlineData("GossipLab.Core.Wire.Memberlist", "GossipLab.Core.Hosting")]
     [InlineData("GossipLab.Core.Unheard", "GossipLab.Core.Primitives")]
     public void Violations_in_Core_are_found(string from, string to) =>
         Assert.NotNull(Layers.OfCore.FindError(from, to));
 
     [Theory]
     [InlineData("GossipLab.Core.Membership", "GossipLab.Core.Dissemination")]
-    [InlineData("GossipLab.Core.Simulation.Checks", "GossipLab.Core.Simulation")]
+    [InlineData("GossipLab.Core.Wire.Memberlist", "GossipLab.Core.Wire")]
     [InlineData("GossipLab.Core.Values", "System.Text")]
     public void Lower_layers_may_be_used(string from, string to) => Assert.Null(Layers.OfCore.FindError(from, to));
 
     [Fact]
     public void Two_features_are_independent() =>
         Assert.NotNull(Layers.OfWeb.FindError("GossipLab.Web.Features.Stage", "GossipLab.Web.Features.Curve"));
+
+    private static IEnumerable<string> NamesUsedBy(string assembly) =>
+        System.Reflection.Assembly.Load(assembly).GetReferencedAssemblies().Select(used => used.Name ?? "");
 
     private static IEnumerable<string> ErrorsIn(string project, Layers layers) =>
         from file in SourceFile.Of(project)

@@ -9,10 +9,10 @@ internal sealed class Layers
     private readonly string _root;
     private readonly string[][] _layers;
 
-    private Layers(string root, params string[][] floors)
+    private Layers(string root, params string[][] layers)
     {
         _root = root;
-        _layers = floors;
+        _layers = layers;
     }
 
     public static Layers OfCore { get; } = new("GossipLab.Core",
@@ -22,9 +22,7 @@ internal sealed class Layers
         ["Values", "Dissemination", "Wire"],
         ["Membership"],
         ["Nodes"],
-        ["Simulation", "Hosting"],
-        ["Experiments"],
-        ["Diagnosis"]);
+        ["Hosting"]);
 
     public static Layers OfNode { get; } = new("GossipLab.Node",
         ["Json"],
@@ -34,12 +32,15 @@ internal sealed class Layers
         ["Api"],
         ["Running"]);
 
-    public static Layers OfWeb { get; } = new("GossipLab.Web",
-        ["Resources"],
-        ["Expressions", "Visitors"],
+    public static Layers OfServices { get; } = new("GossipLab.Services",
+        ["Expressions", "Visitors", "Files"],
         ["Scheduling", "Clusters"],
         ["Labs"],
-        ["RealClusters", "Lessons", "Sweeps", "Tuning"],
+        ["RealClusters", "Lessons", "Sweeps", "Tuning"]);
+
+    public static Layers OfWeb { get; } = new("GossipLab.Web",
+        ["Resources"],
+        ["Visitors"],
         ["Parts", "Server"],
         ["Features", "Shell"],
         ["Pages"]);
@@ -72,7 +73,7 @@ internal sealed class Layers
     private int? LayerOf(string name)
     {
         var folder = PartOf(name).Split('.')[0];
-        var floor = Array.FindIndex(_layers, names => names.Contains(folder));
-        return floor < 0 ? null : floor;
+        var layer = Array.FindIndex(_layers, names => names.Contains(folder));
+        return layer < 0 ? null : layer;
     }
 }

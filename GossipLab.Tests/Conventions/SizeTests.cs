@@ -13,11 +13,7 @@ public sealed class SizeTests
     private const int MaxMethod = 60;
     private const int MaxParameters = 5;
 
-    private static readonly string[] Folders =
-        [
-        "GossipLab.Core", "GossipLab.Membership", "GossipLab.Web", "GossipLab.Cli",
-        "GossipLab.Benchmarks", "GossipLab.Tests", "wwwroot-assets",
-        ];
+    private static readonly string[] Folders = [.. Repository.Projects, "wwwroot-assets"];
 
     private static readonly string[] Endings = [".razor", ".cs", ".mjs", ".css"];
 

@@ -7,12 +7,6 @@ namespace GossipLab.Tests.Conventions;
 /// <summary>One C# file of the repository, as text and as a syntax tree.</summary>
 internal sealed class SourceFile
 {
-    private static readonly string[] Projects =
-        [
-        "GossipLab.Core", "GossipLab.Membership", "GossipLab.Node", "GossipLab.Workers", "GossipLab.Web",
-        "GossipLab.Cli", "GossipLab.Benchmarks", "GossipLab.Tests",
-        ];
-
     private SourceFile(string path)
     {
         Path = path;
@@ -23,7 +17,7 @@ internal sealed class SourceFile
     /// <summary>All C# files, parsed once for all tests.</summary>
     public static IReadOnlyList<SourceFile> All { get; } =
     [
-        .. Projects.SelectMany(Repository.FilesBelow)
+        .. Repository.Projects.SelectMany(Repository.FilesBelow)
             .Where(path => path.EndsWith(".cs"))
             .Select(path => new SourceFile(path)),
     ];
@@ -42,8 +36,9 @@ internal sealed class SourceFile
         .Where(member => member is BaseTypeDeclarationSyntax or DelegateDeclarationSyntax)
         .Where(member => member.Parent is BaseNamespaceDeclarationSyntax or CompilationUnitSyntax);
 
-    /// <summary>Returns the files of one project.</summary>
-    public static IEnumerable<SourceFile> Of(string project) => All.Where(file => file.Path.StartsWith(project + "/"));
+    /// <summary>Returns the files below some folders.</summary>
+    public static IEnumerable<SourceFile> Of(params string[] folders) =>
+        All.Where(file => folders.Any(folder => file.Path.StartsWith(folder + "/")));
 
     /// <summary>Returns the position of a node in the format of compiler messages.</summary>
     public string At(Microsoft.CodeAnalysis.SyntaxNode node) =>

@@ -38,7 +38,7 @@ public sealed partial class SourceTextTests
     [Fact]
     public void The_dashboard_reads_no_number_with_a_style_that_skips_commas()
     {
-        Faults.AssertNone(Texts.Where(path => path.StartsWith("GossipLab.Web/", StringComparison.Ordinal)
+        Faults.AssertNone(Texts.Where(path => path.Split('/')[0] is "GossipLab.Web" or "GossipLab.Services"
             && SkipsCommas().IsMatch(Repository.Read(path))));
     }
 

@@ -12,6 +12,10 @@ internal static class Repository
     /// <summary>The folder that contains the solution.</summary>
     public static string Root { get; } = FindRoot();
 
+    /// <summary>The folders of all projects.</summary>
+    public static IReadOnlyList<string> Projects { get; } =
+        [.. Directory.GetDirectories(Root, "GossipLab.*").Select(RelativeToRoot).Order(StringComparer.Ordinal)];
+
     /// <summary>Returns the path of a file or folder.</summary>
     public static string PathOf(params string[] parts) => Path.Combine([Root, .. parts]);
 

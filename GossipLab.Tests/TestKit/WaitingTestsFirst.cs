@@ -20,7 +20,7 @@ public sealed class WaitingTestsFirst : ITestCollectionOrderer
     private static readonly string[] Waiting =
     [
         "GossipLab.Tests.Deploy.", "GossipLab.Tests.Membership.", "GossipLab.Tests.Node.",
-        "GossipLab.Tests.Web.RealClusters.", "GossipLab.Tests.Core.Hosting.", "GossipLab.Tests.Benchmarks.",
+        "GossipLab.Tests.Services.RealClusters.", "GossipLab.Tests.Core.Hosting.", "GossipLab.Tests.Benchmarks.",
         "GossipLab.Tests.Cli.",
     ];
 

@@ -7,8 +7,8 @@ namespace GossipLab.Simulation.Engine.Shortcuts;
 
 /// <summary>
 /// The points at which loop, router and commands call the shortcuts. A shortcut knows what the rules of
-/// <see cref="Core.Nodes.GossipNode"/> would do and saves their work. None changes a run, so a reader of the engine can take
-/// every method that begins with Try as false, and all others as empty.
+/// <see cref="Core.Nodes.GossipNode"/> would do and saves their work. None changes a run, so a reader of the engine
+/// can take every method that begins with Try as false, and all others as empty.
 /// </summary>
 [SkipLocalsInit]
 internal sealed class NodeShortcuts

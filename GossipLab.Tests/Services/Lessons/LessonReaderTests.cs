@@ -232,7 +232,8 @@ public sealed class LessonReaderTests
     }
 
     private static double? AnswerOf(Lesson lesson) => lesson.Steps[0].Question.FindAnswer(
-        LessonRun.Play(lesson.Steps[0], lesson.Steps[0].Scenario, new GossipLab.Services.Expressions.Evaluator()))?.Value;
+        LessonRun.Play(lesson.Steps[0], lesson.Steps[0].Scenario,
+            new GossipLab.Services.Expressions.Evaluator()))?.Value;
 
     [Fact]
     public void Any_exception_of_the_parser_is_an_error_at_the_present_line()
