@@ -75,9 +75,6 @@ public sealed partial class NodeHost
         }
     }
 
-    private bool TryTakeInput([System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out Action? input) =>
-        (CanDecideSets && _waitingSets.TryDequeue(out input)) || _inputs.Reader.TryRead(out input);
-
     private void WhenCaughtUp(Action set, CancellationToken cancel)
     {
         if (CanDecideSets || _waitingSets.Count == MaxWaiting)

@@ -1,5 +1,4 @@
 using System.Threading;
-using System.Threading.Tasks;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire;
@@ -11,10 +10,6 @@ namespace GossipLab.Core.Hosting;
 /// </content>
 public sealed partial class NodeHost
 {
-    // Limits the time that timers and answers wait.
-    private const int MaxPerBatch = 256;
-
-    private readonly TimerQueue _timers;
     private readonly List<(NodeId To, Message Message)> _outbox = [];
     private readonly List<NodeEvent> _events = [];
     private readonly List<Action> _answers = [];
@@ -23,40 +18,7 @@ public sealed partial class NodeHost
 
     private delegate void TurnAct(in Turn<Effects> turn);
 
-    private Instant Now => _timers.Now;
-
-    private async Task RunAsync()
-    {
-        try
-        {
-            // The node must start before it handles queued inputs.
-            Begin();
-            Commit();
-            _timers.SetAlarm();
-            while (await _inputs.Reader.WaitToReadAsync(_stop.Token).ConfigureAwait(false))
-            {
-                FireDue();
-                for (var count = 0; count < MaxPerBatch && TryTakeInput(out var input); count++)
-                {
-                    input();
-                }
-
-                FireDue();
-                BeginQueuedSet();
-                Commit();
-                _timers.SetAlarm();
-            }
-        }
-        catch (OperationCanceledException) when (_stop.IsCancellationRequested)
-        {
-            // Expected at disposal.
-        }
-        finally
-        {
-            // Cancels all callers that still wait for an answer.
-            await _stop.CancelAsync().ConfigureAwait(false);
-        }
-    }
+    private Instant Now => _loop.Timers.Now;
 
     private void RunTurn(TurnAct act)
     {
@@ -64,16 +26,9 @@ public sealed partial class NodeHost
         act(new Turn<Effects>(AddressBook.Self, Now, _random, ref effects));
     }
 
-    private void FireDue()
-    {
-        while (_timers.TryTakeDue(out var timer))
-        {
-            RunTurn((in turn) => _node.Fire(turn, timer));
-        }
-    }
-
     private void Commit()
     {
+        BeginQueuedSet();
         var wasLost = _status == OwnValueStatus.Lost;
         SaveAndPublish();
         CheckRunningSet();
@@ -162,7 +117,7 @@ public sealed partial class NodeHost
     {
         public void Send(NodeId to, in Message message) => host._outbox.Add((to, message));
 
-        public void After(TimeSpan delay, in Protocol.Timer timer) => host._timers.Add(delay, timer);
+        public void After(TimeSpan delay, in Protocol.Timer timer) => host._loop.Timers.Add(delay, timer);
 
         public void Report(in NodeEvent what)
         {

@@ -53,7 +53,7 @@ public sealed partial class NodeHost
 
             return static () => true;
         }, cancel, waits: true).ConfigureAwait(false);
-        return await AnswerOf(answer, cancel).ConfigureAwait(false);
+        return await _loop.WaitAsync(answer, cancel).ConfigureAwait(false);
     }
 
     private void BeginQueuedSet()
@@ -107,7 +107,7 @@ public sealed partial class NodeHost
         _runningSet = null;
         if (_queuedSets.Count > 0)
         {
-            _inputs.Writer.TryWrite(static () => { }); // Runs the loop once more.
+            _loop.Wake();
         }
     }
 

@@ -102,7 +102,7 @@ public sealed partial class NodeHost
         AskMembers();
         if (_waitingSets.Count > 0 && CanDecideSets)
         {
-            _inputs.Writer.TryWrite(static () => { }); // Runs the loop once more.
+            _loop.Wake();
         }
     }
 
@@ -110,7 +110,7 @@ public sealed partial class NodeHost
     private void EndLoss()
     {
         var value = _node.Store.Current;
-        var lostSets = Math.Min((long)_found.LostStates * MaxPerBatch, _options.Node.Value.MaxGenerationJump / 2);
+        var lostSets = Math.Min((long)_found.LostStates * HostLoop.MaxPerBatch, _options.Node.Value.MaxGenerationJump / 2);
         _usedGeneration = Math.Max(_usedGeneration, value.Generation.Number + lostSets);
         if (value == _keptValue)
         {

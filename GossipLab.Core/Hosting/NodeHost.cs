@@ -1,5 +1,4 @@
 using System.Threading;
-using System.Threading.Channels;
 using System.Threading.Tasks;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
@@ -21,19 +20,15 @@ public sealed partial class NodeHost : IAsyncDisposable
     /// <summary>Maximum size of all queued messages, in bytes.</summary>
     public const long MaxWaitingBytes = 64 << 20;
 
-    private readonly Channel<Action> _inputs = Channel.CreateBounded<Action>(
-        new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
-
+    private readonly HostLoop _loop;
     private readonly NodeHostOptions _options;
     private readonly TimeProvider _time;
     private readonly AddressBook _book;
     private readonly GossipNode _node;
     private readonly ITransport _transport;
     private readonly INodeStore? _store;
-    private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _waitingBytes;
-    private Task _loop = Task.CompletedTask;
 
     /// <summary>Creates the node; <see cref="Start"/> starts it.</summary>
     /// <param name="options">The settings of the node.</param>
@@ -54,7 +49,12 @@ public sealed partial class NodeHost : IAsyncDisposable
         }
 
         (_options, _transport, _store, _time) = (options, transport, store, time ?? TimeProvider.System);
-        _timers = new TimerQueue(_time, () => _inputs.Writer.TryWrite(static () => { }));
+        _loop = new HostLoop(MaxWaiting, _time)
+        {
+            Fire = timer => RunTurn((in turn) => _node!.Fire(turn, timer)), // It is created before the loop starts.
+            EndBatch = Commit,
+            TakeDeferred = () => CanDecideSets && _waitingSets.TryDequeue(out var set) ? set : null,
+        };
         _book = new AddressBook(options.Name, options.Address, options.MaxMembers);
         AddVoters(options);
         AddFounders(options);
@@ -97,13 +97,13 @@ public sealed partial class NodeHost : IAsyncDisposable
     public Action<string?>? StoreChanged { get; set; }
 
     /// <summary>Completes when the loop ends: after disposal, or with an exception that indicates a bug.</summary>
-    public Task Completion => _loop;
+    public Task Completion => _loop.Completion;
 
     /// <summary>Number of queued inputs.</summary>
-    public int Waiting => _inputs.Reader.Count;
+    public int Waiting => _loop.Waiting;
 
     /// <summary>Starts the node. May be called once.</summary>
-    public void Start() => _loop = Task.Run(RunAsync);
+    public void Start() => _loop.Start(Begin);
 
     /// <summary>Handles a received message.</summary>
     /// <param name="bytes">The encoded message; it must not change any more.</param>
@@ -116,14 +116,14 @@ public sealed partial class NodeHost : IAsyncDisposable
     {
         var answer = new TaskCompletionSource<WireError>(TaskCreationOptions.RunContinuationsAsynchronously);
         if (Interlocked.Add(ref _waitingBytes, bytes.Length) > MaxWaitingBytes
-            || !_inputs.Writer.TryWrite(() => answer.TrySetResult(Take(bytes))))
+            || !_loop.TryPost(() => answer.TrySetResult(Take(bytes))))
         {
             Interlocked.Add(ref _waitingBytes, -bytes.Length);
             Counters.CountOverflow();
             return null;
         }
 
-        return await AnswerOf(answer, cancel).ConfigureAwait(false);
+        return await _loop.WaitAsync(answer, cancel).ConfigureAwait(false);
     }
 
     /// <summary>Sets the value for a client.</summary>
@@ -198,10 +198,8 @@ public sealed partial class NodeHost : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await _stop.CancelAsync().ConfigureAwait(false);
-        await _timers.DisposeAsync().ConfigureAwait(false);
-        await _loop.ConfigureAwait(false);
-        _stop.Dispose();
+        await _loop.DisposeAsync().ConfigureAwait(false);
+        await Completion.ConfigureAwait(false);
     }
 
     // The action runs in the loop. The answer is created after the changes were saved and reflects the state at that
@@ -215,16 +213,8 @@ public sealed partial class NodeHost : IAsyncDisposable
             _answers.Add(() => answer.TrySetResult(found()));
         }
 
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, _stop.Token);
-        await _inputs.Writer.WriteAsync(waits ? () => WhenCaughtUp(Input, cancel) : Input, either.Token)
-            .ConfigureAwait(false);
-        return await AnswerOf(answer, cancel).ConfigureAwait(false);
-    }
-
-    private async Task<T> AnswerOf<T>(TaskCompletionSource<T> answer, CancellationToken cancel)
-    {
-        using var stopped = _stop.Token.Register(() => answer.TrySetCanceled(_stop.Token));
-        return await answer.Task.WaitAsync(cancel).ConfigureAwait(false);
+        await _loop.PostAsync(waits ? () => WhenCaughtUp(Input, cancel) : Input, cancel).ConfigureAwait(false);
+        return await _loop.WaitAsync(answer, cancel).ConfigureAwait(false);
     }
 }
 

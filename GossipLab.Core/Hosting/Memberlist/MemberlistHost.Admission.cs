@@ -18,10 +18,11 @@ public sealed partial class MemberlistHost
     {
         foreach (var pause in PausesBeforeRequestsMs)
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(pause), _time, _stop.Token).ConfigureAwait(false);
-            var request = await AskAsync(() => CreateJoinRequest(contact, list), _stop.Token).ConfigureAwait(false);
+            await Task.Delay(TimeSpan.FromMilliseconds(pause), _time, _loop.Stopping).ConfigureAwait(false);
+            var request = await _loop.AskAsync(() => CreateJoinRequest(contact, list), _loop.Stopping)
+                .ConfigureAwait(false);
             if (request is null
-                || await _transport.AskAsync(address, request, _stop.Token).ConfigureAwait(false) is not { } answer
+                || await _transport.AskAsync(address, request, _loop.Stopping).ConfigureAwait(false) is not { } answer
                 || await ReadListAsync(address).ConfigureAwait(false) is not { } later)
             {
                 return;
@@ -36,7 +37,7 @@ public sealed partial class MemberlistHost
 
             if (own is { State: MemberState.Alive })
             {
-                _inputs.Writer.TryWrite(() =>
+                _loop.TryPost(() =>
                 {
                     AdoptSettings(list);
                     TakeAnswer(contact, request, answer);

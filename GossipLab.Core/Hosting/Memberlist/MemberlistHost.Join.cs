@@ -88,7 +88,8 @@ public sealed partial class MemberlistHost
 
     private async Task<PushPullMessage?> ReadListAsync(string address)
     {
-        if (await _transport.AskAsync(address, Question, _stop.Token).ConfigureAwait(false) is not PushPullMessage list)
+        if (await _transport.AskAsync(address, Question, _loop.Stopping)
+            .ConfigureAwait(false) is not PushPullMessage list)
         {
             Refuse($"{address} does not answer, has another key or label, or is this member itself.");
             return null;
@@ -103,7 +104,7 @@ public sealed partial class MemberlistHost
         return list;
     }
 
-    private void Refuse(string problem, JoinFailure failure = JoinFailure.Temporary) => _inputs.Writer.TryWrite(() =>
+    private void Refuse(string problem, JoinFailure failure = JoinFailure.Temporary) => _loop.TryPost(() =>
     {
         if (!_swim.IsJoining)
         {
@@ -148,7 +149,7 @@ public sealed partial class MemberlistHost
             return true;
         }
 
-        if (await _transport.AskAsync(old, new PingMessage(Name, 1, Source: null), _stop.Token).ConfigureAwait(false)
+        if (await _transport.AskAsync(old, new PingMessage(Name, 1, Source: null), _loop.Stopping).ConfigureAwait(false)
             is AckMessage)
         {
             Refuse($"The name \"{Name}\" is in use by the member at {old}.", JoinFailure.NameInUse);
@@ -166,7 +167,7 @@ public sealed partial class MemberlistHost
         var returned = own with { State = MemberState.Alive, Incarnation = own.Incarnation + 1 };
         foreach (var step in (ListedMember[])[returned, returned with { State = MemberState.Left }])
         {
-            await _transport.AskAsync(contact, new PushPullMessage(IsJoin: false, [step], default), _stop.Token)
+            await _transport.AskAsync(contact, new PushPullMessage(IsJoin: false, [step], default), _loop.Stopping)
                 .ConfigureAwait(false);
         }
 

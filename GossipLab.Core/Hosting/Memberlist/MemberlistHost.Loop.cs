@@ -1,5 +1,4 @@
 using System.Text;
-using System.Threading.Tasks;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -10,8 +9,6 @@ namespace GossipLab.Core.Hosting.Memberlist;
 /// <content>The loop: handles inputs and timers, and reports events.</content>
 public sealed partial class MemberlistHost
 {
-    private const int MaxPerBatch = 256;
-
     private readonly List<NodeEvent> _events = [];
 
     // The answer to the stream that is being handled.
@@ -28,58 +25,19 @@ public sealed partial class MemberlistHost
         NackAtShareOfTimeout = Ratio.Percent(80),
     };
 
-    private async Task RunAsync()
-    {
-        try
-        {
-            Begin();
-            Publish();
-            _timers.SetAlarm();
-            while (await _inputs.Reader.WaitToReadAsync(_stop.Token).ConfigureAwait(false))
-            {
-                FireDue();
-                for (var count = 0; count < MaxPerBatch && _inputs.Reader.TryRead(out var input); count++)
-                {
-                    input();
-                }
-
-                FireDue();
-                Publish();
-                _timers.SetAlarm();
-            }
-        }
-        catch (OperationCanceledException) when (_stop.IsCancellationRequested)
-        {
-            // Expected at disposal.
-        }
-        finally
-        {
-            // Ends all callers that still wait.
-            await _stop.CancelAsync().ConfigureAwait(false);
-            _joined.TrySetCanceled();
-            _left.TrySetCanceled();
-        }
-    }
-
     private void RunTurn(TurnAct act)
     {
         var effects = new Effects(this);
-        act(new Turn<Effects>(AddressBook.Self, _timers.Now, _random, ref effects));
+        act(new Turn<Effects>(AddressBook.Self, _loop.Timers.Now, _random, ref effects));
     }
 
-    private void FireDue()
+    private void Fire(Timer timer) =>
+        RunTurn(timer.Kind == TimerKind.ValueTick ? SpreadSerf : (in turn) => _swim.Fire(turn, timer));
+
+    private void CancelWaiting()
     {
-        while (_timers.TryTakeDue(out var timer))
-        {
-            if (timer.Kind == TimerKind.ValueTick)
-            {
-                RunTurn(SpreadSerf);
-            }
-            else
-            {
-                RunTurn((in turn) => _swim.Fire(turn, timer));
-            }
-        }
+        _joined.TrySetCanceled();
+        _left.TrySetCanceled();
     }
 
     private static MemberMeta ToMeta(ReadOnlyMemory<byte> meta) =>
@@ -173,7 +131,7 @@ public sealed partial class MemberlistHost
     {
         public void Send(NodeId to, in Message message) => host.Dispatch(to, message);
 
-        public void After(TimeSpan delay, in Timer timer) => host._timers.Add(delay, timer);
+        public void After(TimeSpan delay, in Timer timer) => host._loop.Timers.Add(delay, timer);
 
         public void Report(in NodeEvent what) => host.Report(what);
     }

@@ -39,9 +39,9 @@ public sealed partial class MemberlistHost
 
     private async Task ExchangeAsync(NodeId to, string address, MemberlistMessage request)
     {
-        if (await _transport.AskAsync(address, request, _stop.Token).ConfigureAwait(false) is { } answer)
+        if (await _transport.AskAsync(address, request, _loop.Stopping).ConfigureAwait(false) is { } answer)
         {
-            _inputs.Writer.TryWrite(() => TakeAnswer(to, request, answer));
+            _loop.TryPost(() => TakeAnswer(to, request, answer));
         }
     }
 
@@ -51,7 +51,7 @@ public sealed partial class MemberlistHost
         await exchange.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (exchange.Exception is { InnerException: { } error })
         {
-            _inputs.Writer.TryWrite(() => ExceptionDispatchInfo.Throw(error));
+            _loop.TryPost(() => ExceptionDispatchInfo.Throw(error));
         }
     }
 

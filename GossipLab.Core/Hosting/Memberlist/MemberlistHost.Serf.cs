@@ -82,7 +82,7 @@ public sealed partial class MemberlistHost
         if (!_hasSerfTick && _serf.Queue.Count > 0)
         {
             _hasSerfTick = true;
-            _timers.Add(_swim.Options.GossipInterval, Timer.Of(TimerKind.ValueTick));
+            _loop.Timers.Add(_swim.Options.GossipInterval, Timer.Of(TimerKind.ValueTick));
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Threading;
-using System.Threading.Channels;
 using System.Threading.Tasks;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
@@ -18,22 +17,17 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     /// <summary>Maximum number of queued inputs; further packets are dropped.</summary>
     public const int MaxWaiting = 4096;
 
-    private readonly Channel<Action> _inputs = Channel.CreateBounded<Action>(
-        new BoundedChannelOptions(MaxWaiting) { SingleReader = true });
-
+    private readonly HostLoop _loop;
     private readonly MemberlistHostOptions _options;
     private readonly IMemberlistTransport _transport;
     private readonly TimeProvider _time;
-    private readonly TimerQueue _timers;
     private readonly KeyedRandom _random;
     private readonly AddressBook _book;
     private readonly MemberlistTranslator _translator;
     private readonly SwimMembership _swim;
     private readonly SerfMember _serf;
-    private readonly CancellationTokenSource _stop = new();
     private volatile TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private Task _loop = Task.CompletedTask;
 
     /// <summary>Creates the member; <see cref="Start"/> starts it.</summary>
     /// <param name="options">The settings.</param>
@@ -46,7 +40,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Contacts.Count, NodeHostOptions.MaxContacts);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Meta.Length, MemberMeta.MaxBytes);
         (_options, _transport, _time) = (options, transport, time ?? TimeProvider.System);
-        _timers = new TimerQueue(_time, () => _inputs.Writer.TryWrite(static () => { }));
+        _loop = new HostLoop(MaxWaiting, _time) { Fire = Fire, EndBatch = Publish, Ended = CancelWaiting };
         _random = NodeHost.RandomFor(options.Name, options.Seed);
         _book = new AddressBook(options.Name, options.Address, MemberlistCodec.MaxMembers, allowsAnyName: true);
         _nonMember = _book.AddContact("0.0.0.0:1"); // Replaced with each use.
@@ -77,7 +71,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     /// <summary>
     /// Completes when the loop ends: after disposal, or with an exception that indicates a bug, perhaps in a handler.
     /// </summary>
-    public Task Completion => _loop;
+    public Task Completion => _loop.Completion;
 
     /// <summary>Called in the loop for every event of the protocol. The handler must be fast.</summary>
     public Action<HostEvent>? EventReported { get; set; }
@@ -99,21 +93,21 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     public ListedMember? Find(string name) => Find(_book.Find(name));
 
     /// <summary>Starts the member. May be called once.</summary>
-    public void Start() => _loop = Task.Run(RunAsync);
+    public void Start() => _loop.Start(Begin);
 
     /// <summary>Handles the messages of a received packet.</summary>
     /// <param name="from">The IP address and port of the sender.</param>
     /// <param name="messages">The messages.</param>
     /// <returns>False if the queue is full and the packet is dropped.</returns>
     public bool Receive(string from, IReadOnlyList<MemberlistMessage> messages) =>
-        _inputs.Writer.TryWrite(() => Take(from, messages));
+        _loop.TryPost(() => Take(from, messages));
 
     /// <summary>Handles a message of a connection.</summary>
     /// <param name="message">The message.</param>
     /// <param name="cancel">Cancels the waiting.</param>
     /// <returns>The answer; null if the connection is closed without one.</returns>
     public Task<MemberlistMessage?> AnswerAsync(MemberlistMessage message, CancellationToken cancel = default) =>
-        AskAsync(() => Answer(message), cancel);
+        _loop.AskAsync(() => Answer(message), cancel);
 
     /// <summary>Waits until another member lists the node as alive.</summary>
     /// <param name="cancel">Cancels the waiting.</param>
@@ -162,11 +156,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
                     + $"not {answer.Length}.", nameof(answer));
         }
 
-        return AskAsync(() =>
-        {
-            SendSerf(query.Source, response);
-            return true;
-        }, cancel);
+        return _loop.DoAsync(() => SendSerf(query.Source, response), cancel);
     }
 
     /// <summary>Changes the data that the member announces about itself.</summary>
@@ -175,11 +165,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     public Task AnnounceAsync(ReadOnlyMemory<byte> meta, CancellationToken cancel = default)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(meta.Length, MemberMeta.MaxBytes);
-        return AskAsync(() =>
-        {
-            RunTurn((in turn) => _swim.Announce(turn, ToMeta(meta)));
-            return true;
-        }, cancel);
+        return _loop.DoAsync(() => RunTurn((in turn) => _swim.Announce(turn, ToMeta(meta))), cancel);
     }
 
     /// <summary>
@@ -189,22 +175,12 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     /// <param name="cancel">Cancels the waiting.</param>
     public async Task LeaveAsync(CancellationToken cancel = default)
     {
-        await AskAsync(() =>
-        {
-            BeginLeave();
-            return true;
-        }, cancel).ConfigureAwait(false);
+        await _loop.DoAsync(BeginLeave, cancel).ConfigureAwait(false);
         await _left.Task.WaitAsync(cancel).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
-    public async ValueTask DisposeAsync()
-    {
-        await _stop.CancelAsync().ConfigureAwait(false);
-        await _timers.DisposeAsync().ConfigureAwait(false);
-        await _loop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // Completion has the error.
-        _stop.Dispose();
-    }
+    public ValueTask DisposeAsync() => _loop.DisposeAsync();
 
     private async Task SendAsync(SerfUserEvent sent, CancellationToken cancel)
     {
@@ -214,20 +190,11 @@ public sealed partial class MemberlistHost : IAsyncDisposable
             throw new InvalidOperationException("This cluster has no events: its programs do not use Serf.");
         }
 
-        await AskAsync(() =>
+        await _loop.DoAsync(() =>
         {
             _serf.Send(sent.Name, sent.Payload, sent.IsCoalesced);
             ScheduleSerfTick();
-            return true;
         }, cancel).ConfigureAwait(false);
-    }
-
-    private async Task<T> AskAsync<T>(Func<T> act, CancellationToken cancel)
-    {
-        var answer = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, _stop.Token);
-        await _inputs.Writer.WriteAsync(() => answer.TrySetResult(act()), either.Token).ConfigureAwait(false);
-        return await answer.Task.WaitAsync(either.Token).ConfigureAwait(false);
     }
 }
 
