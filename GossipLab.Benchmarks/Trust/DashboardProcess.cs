@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
-using GossipLab.Services.Labs;
+using GossipLab.Web.Shell;
 
 namespace GossipLab.Benchmarks.Trust;
 
@@ -56,7 +56,7 @@ public sealed class DashboardProcess : IDisposable
     /// </exception>
     public static async Task<DashboardProcess> StartAsync(params string[] settings)
     {
-        var program = typeof(LabDirectory).Assembly.Location;
+        var program = typeof(App).Assembly.Location;
         var start = new ProcessStartInfo(
             "dotnet", [program, "--urls=http://127.0.0.1:0", "--sweeps=memory", .. settings])
         {

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using GossipLab.Services.RealClusters;
 using GossipLab.Tests.TestKit;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -47,9 +46,9 @@ public sealed partial class LayerTests
     [Fact]
     public void Only_the_project_for_workers_loads_Orleans()
     {
-        var used = typeof(RealCluster).Assembly.GetReferencedAssemblies();
+        var used = NamesUsedBy("GossipLab.Services").Concat(NamesUsedBy(Web));
 
-        Assert.DoesNotContain(used, assembly => assembly.FullName.StartsWith("Orleans", StringComparison.Ordinal));
+        Assert.DoesNotContain(used, name => name.StartsWith("Orleans", StringComparison.Ordinal));
     }
 
     [Fact]
