@@ -29,6 +29,6 @@ public sealed class GoldenHashTests
             text.Append($"{entry.Name} {seconds} {cluster.EventCount} {hash}\n");
         }
 
-        Rewriting.ShouldEqualFile(text.ToString(), "GossipLab.Tests", "Core", "Simulation", "golden-hashes.txt");
+        Rewriting.ShouldEqualFile(text.ToString(), "GossipLab.Tests", "Simulation", "golden-hashes.txt");
     }
 }
