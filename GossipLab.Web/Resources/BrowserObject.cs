@@ -60,6 +60,10 @@ internal sealed class BrowserObject(string module) : IAsyncDisposable
         {
             return false;
         }
+        catch (JSException) when (endCount != _endCount)
+        {
+            // The browser had already removed its elements.
+        }
 
         if (_isGone)
         {

@@ -37,6 +37,20 @@ public sealed class BrowserObjectTests
     }
 
     [Fact]
+    public async Task An_object_whose_elements_were_removed_before_its_creation_is_no_error()
+    {
+        var browser = new SlowBrowser();
+        var item = new BrowserObject("./module.mjs");
+
+        var creation = item.CreateAsync(browser, "create");
+        await item.EndAsync();
+        browser.Fail();
+        await creation;
+
+        Assert.False(item.IsOpen);
+    }
+
+    [Fact]
     public async Task A_call_to_a_closed_page_is_ignored()
     {
         var browser = new SlowBrowser();
@@ -65,6 +79,8 @@ public sealed class BrowserObjectTests
         public bool IsClosed { get; set; }
 
         public void Answer() => _answered.SetResult();
+
+        public void Fail() => _answered.SetException(new JSException("Cannot read properties of null"));
 
         public ValueTask<T> InvokeAsync<T>(string identifier, object?[]? args) =>
             InvokeAsync<T>(identifier, default, args);

@@ -20,6 +20,7 @@ export function valueAt(path, x) {
 
 /** Follows the pointer over a drawing and shows the value in an element. */
 export function create(drawing, readout) {
+  if (!drawing) return { dispose() {} }; // The table has replaced the drawing in the meantime.
   const cursor = drawing.querySelector(".cursor");
 
   function follow(event) {
