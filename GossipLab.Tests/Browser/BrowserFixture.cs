@@ -25,7 +25,8 @@ public sealed class BrowserFixture : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        if (_browser.IsValueCreated)
+        // If the browser did not start, the tests that needed it have said why.
+        if (_browser is { IsValueCreated: true, Value.IsFaulted: false })
         {
             var (playwright, browser) = await _browser.Value;
             await browser.DisposeAsync();

@@ -3,17 +3,16 @@ using Microsoft.Playwright;
 
 namespace GossipLab.Tests.Browser;
 
-/// <summary>Starts the installed browser, and installs one if there is none.</summary>
+/// <summary>Starts the installed browser, and fetches one if there is none.</summary>
 internal static class Chromium
 {
     private const string PathVariable = "CHROMIUM_PATH";
-    private const string Shell = "chromium-headless-shell"; // Also the name of the Debian package.
 
     // The headless shell is a browser without windows. A new profile takes a sixth of the processor time there.
+    private static readonly RequiredProgram Shell = RequiredProgram.HeadlessShell;
+
     private static readonly string[] Names =
-    [
-        Shell, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "microsoft-edge", "msedge.exe",
-    ];
+        ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "microsoft-edge", "msedge"];
 
     private static readonly string[] FixedPlaces =
     [
@@ -31,46 +30,60 @@ internal static class Chromium
 
     public static async Task<IBrowser> LaunchAsync(IPlaywright playwright, params string[] moreFlags) =>
         await playwright.Chromium.LaunchAsync(
-            new() { ExecutablePath = await FindOrInstallAsync(playwright), Args = [.. Flags, .. moreFlags] });
+            new() { ExecutablePath = await FindOrFetchAsync(playwright), Args = [.. Flags, .. moreFlags] });
 
-    private static async Task<string> FindOrInstallAsync(IPlaywright playwright)
+    private static async Task<string> FindOrFetchAsync(IPlaywright playwright)
     {
         if (Find(playwright) is { } present)
         {
             return present;
         }
 
-        // Only Debian offers the shell as a package.
-        var problem = await DownloadAsync() || await DebianPackage.InstallAsync(Shell) is null
-            ? null : await DebianPackage.InstallAsync("chromium");
-        return Find(playwright) ?? throw new InvalidOperationException(HowToInstall(problem));
+        if (!Shell.Cache.CanFetch)
+        {
+            Assert.SkipUnless(Shell.IsMandatory, HowToInstall(ProgramCache.FetchingIsOff));
+            throw new InvalidOperationException(HowToInstall(ProgramCache.FetchingIsOff));
+        }
+
+        var problem = Environment.IsPrivilegedProcess && OperatingSystem.IsLinux()
+            ? await InstallAsRootAsync() : await UnpackAsync();
+        return Find(playwright)
+            ?? throw new InvalidOperationException(HowToInstall($"Playwright could not download one, and {problem}"));
     }
 
     private static string? Find(IPlaywright playwright) =>
         Environment.GetEnvironmentVariable(PathVariable) is { Length: > 0 } told
             ? told
-            : RequiredProgram.Find(Names)
+            : Shell.Find() ?? RequiredProgram.FindInPath(Names)
                 ?? FixedPlaces.Append(playwright.Chromium.ExecutablePath).FirstOrDefault(File.Exists);
 
-    // The libraries that the browser needs are system packages. Playwright would ask for a password to install them.
-    private static async Task<bool> DownloadAsync()
+    // Debian's package comes first, because it brings the libraries that this system lacks.
+    private static async Task<string?> UnpackAsync() =>
+        await Shell.Cache.FetchAsync(Shell.Package) is { } problem && !await DownloadAsync() ? problem : null;
+
+    private static async Task<string?> InstallAsRootAsync()
     {
-        var isDownloaded = await PlaywrightAsync("install", "--no-shell", "chromium");
-        if (isDownloaded && OperatingSystem.IsLinux() && await DebianPackage.IsAllowedAsync())
+        if (await DownloadAsync())
         {
-            await PlaywrightAsync("install-deps", "chromium");
+            // For other users, Playwright would ask for a password.
+            await DebianPackage.RunExclusiveAsync(() => PlaywrightAsync("install-deps", "chromium"));
+            return null;
         }
 
-        return isDownloaded;
+        return await DebianPackage.InstallAsync(Shell.Name) is null
+            ? null : await DebianPackage.InstallAsync("chromium");
     }
+
+    // Playwright unpacks it into its own folder in the user's cache.
+    private static Task<bool> DownloadAsync() => PlaywrightAsync("install", "--no-shell", "chromium");
 
     private static Task<bool> PlaywrightAsync(params string[] arguments) =>
         Task.Run(() => Microsoft.Playwright.Program.Main(arguments) == 0);
 
-    private static string HowToInstall(string? problem) => $"""
-        The browser tests found no Chromium, Chrome or Edge. Playwright could not download one, and {problem}.
+    private static string HowToInstall(string problem) => $"""
+        The browser tests found no Chromium, Chrome or Edge. {problem}.
         Install one:
-          sudo apt-get update && sudo apt-get install -y chromium     (Debian, Ubuntu)
+          apt-get install chromium     (Debian, as root)
           pwsh {Path.Combine(AppContext.BaseDirectory, "playwright.ps1")} install --with-deps chromium     (anywhere)
         or set {PathVariable} to the executable of one you have.
         """;

@@ -12,8 +12,6 @@ namespace GossipLab.Tests.Cli;
 [RealTime]
 public sealed class JoinCommandTests : IDisposable
 {
-    private static readonly RequiredProgram Nomad = RequiredProgram.OfConda("nomad", "nomad=1.11.3");
-
     private readonly string _folder = Directory.CreateTempSubdirectory("gossiplab-nomad").FullName;
     private readonly CancellationToken _cancel = TestContext.Current.CancellationToken;
 
@@ -28,7 +26,7 @@ public sealed class JoinCommandTests : IDisposable
             advertise { http = "127.0.0.1", rpc = "127.0.0.1", serf = "127.0.0.1" }
             disable_update_check = true
             """, _cancel);
-        using var server = await LoggedProcess.StartAsync(await Nomad.FindOrSkipAsync(),
+        using var server = await LoggedProcess.StartAsync(await RequiredProgram.Nomad.FindOrSkipAsync(),
             ["agent", "-server", "-bootstrap-expect=1", "-bind=127.0.0.1", $"-data-dir={_folder}", $"-config={file}"],
             ready: "cluster leadership acquired");
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }, disposeHandler: true);

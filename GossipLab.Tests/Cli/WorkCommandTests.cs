@@ -21,7 +21,6 @@ public sealed class WorkCommandTests : IDisposable
 {
     private const string Secret = "a secret of 32 or more characters";
 
-    private static readonly RequiredProgram Redis = new("redis-server", "redis-server");
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly string _folder = Directory.CreateTempSubdirectory("gossiplab-").FullName;
@@ -37,7 +36,7 @@ public sealed class WorkCommandTests : IDisposable
     {
         var (port, secretFile) = (ChildNode.FreePort(), Path.Combine(_folder, "secret"));
         await File.WriteAllTextAsync(secretFile, Secret, TestContext.Current.CancellationToken);
-        using var redis = await LoggedProcess.StartAsync(await Redis.FindOrSkipAsync(),
+        using var redis = await LoggedProcess.StartAsync(await RequiredProgram.RedisServer.FindOrSkipAsync(),
             ["--port", $"{port}", "--bind", "127.0.0.1", "--dir", _folder, "--requirepass", Secret],
             ready: "Ready to accept connections");
 
@@ -48,13 +47,13 @@ public sealed class WorkCommandTests : IDisposable
     public async Task A_worker_reports_that_Redis_came_back_empty()
     {
         var port = $"{ChildNode.FreePort()}";
-        using var redis = await LoggedProcess.StartAsync(await Redis.FindOrSkipAsync(),
+        using var redis = await LoggedProcess.StartAsync(await RequiredProgram.RedisServer.FindOrSkipAsync(),
             ["--port", port, "--bind", "127.0.0.1", "--dir", _folder], ready: "Ready to accept connections");
         using var worker = await LoggedProcess.StartCommandAsync(
             ["work", "--farm", $"redis:127.0.0.1:{port}"], ready: "Joined the cluster");
 
-        await ExternalProcess.RunAsync(
-            new("redis-cli", ["-p", port, "FLUSHALL"]), Patience, TestContext.Current.CancellationToken);
+        await ExternalProcess.RunAsync(new(await RequiredProgram.RedisCli.FindOrSkipAsync(), ["-p", port, "FLUSHALL"]),
+            Patience, TestContext.Current.CancellationToken);
 
         await worker.UntilAsync("has lost the list of machines; joining again. Start Redis with --appendonly yes");
     }

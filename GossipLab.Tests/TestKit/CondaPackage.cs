@@ -1,42 +1,41 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 
 namespace GossipLab.Tests.TestKit;
 
 /// <summary>
-/// Installs packages of conda-forge into the folder of the tests, with the package tool that is in PATH. For programs
-/// that Debian does not have.
+/// A package of conda-forge, for a program that Debian does not have. The package manager in PATH fetches it, with the
+/// mirrors that the user has configured.
 /// </summary>
-internal static class CondaPackage
+/// <param name="name">Name of the package.</param>
+/// <param name="version">Its exact version.</param>
+internal sealed class CondaPackage(string name, string version) : IProgramPackage
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
-    private static readonly string Environments = Path.Combine(AppContext.BaseDirectory, ".conda");
-    private static readonly ConcurrentDictionary<string, Lazy<Task<string?>>> Attempts = new();
+    private static readonly SemaphoreSlim Downloads = new(1); // All packages share one folder for downloads.
 
-    /// <summary>The folders with the programs of the packages that are installed.</summary>
-    public static IEnumerable<string> Folders => Directory.Exists(Environments)
-        ? Directory.GetDirectories(Environments).Select(environment => Path.Combine(environment, "bin")) : [];
+    public string Id => $"{name}-{version}";
 
-    /// <summary>Installs a package, at most once per test run.</summary>
-    /// <param name="package">Name and version of the package, for example "consul=1.7.3".</param>
-    /// <returns>Null, or the reason why it could not be installed.</returns>
-    public static Task<string?> InstallAsync(string package) =>
-        Attempts.GetOrAdd(package, _ => new(() => TryInstallAsync(package))).Value;
+    public string InstallCommand => $"micromamba install -c conda-forge {name}={version}";
 
-    private static async Task<string?> TryInstallAsync(string package)
+    public async Task UnpackAsync(string folder)
     {
-        if (RequiredProgram.Find("micromamba", "mamba", "conda") is not { } tool)
-        {
-            return "this system has neither micromamba nor conda";
-        }
+        var tool = RequiredProgram.FindInPath("micromamba", "mamba", "conda")
+            ?? throw new IOException("this system has neither micromamba nor conda");
+        var start = new ProcessStartInfo(tool,
+        [
+            "create", "--yes", "--prefix", folder, "--override-channels", "--channel", "conda-forge",
+            $"{name}={version}",
+        ]);
 
-        var (code, output) = await ExternalProcess.RunAsync(
-            new ProcessStartInfo(tool,
-            [
-                "create", "--yes", "--prefix", Path.Combine(Environments, package.Split('=')[0]),
-                "--override-channels", "--channel", "conda-forge", package,
-            ]),
-            Limit, CancellationToken.None);
-        return code == 0 ? null : $"{Path.GetFileName(tool)} failed: {output.TrimEnd().Split('\n')[^1]}";
+        // The downloads stay in the cache too, so deleting it frees all space.
+        start.Environment["CONDA_PKGS_DIRS"] = Path.GetFullPath(Path.Combine(folder, "..", "conda-downloads"));
+        await Downloads.WaitAsync();
+        try
+        {
+            await PackageTool.RunAsync(start);
+        }
+        finally
+        {
+            Downloads.Release();
+        }
     }
 }

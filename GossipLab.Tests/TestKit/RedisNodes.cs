@@ -9,8 +9,6 @@ internal sealed class RedisNodes : IDisposable
 {
     private const string NodeTimeoutMs = "1000";
 
-    private static readonly RequiredProgram Redis = new("redis-server", "redis-server");
-
     private readonly string _folder = Directory.CreateTempSubdirectory("gossiplab-redis").FullName;
     private readonly List<(LoggedProcess Process, string Address)> _nodes = [];
 
@@ -23,7 +21,7 @@ internal sealed class RedisNodes : IDisposable
     /// <param name="options">More options of redis-server.</param>
     public static async Task<RedisNodes> StartAsync(int count, params string[] options)
     {
-        var program = await Redis.FindOrSkipAsync();
+        var program = await RequiredProgram.RedisServer.FindOrSkipAsync();
         var nodes = new RedisNodes();
         try
         {
@@ -46,7 +44,7 @@ internal sealed class RedisNodes : IDisposable
     /// <param name="pem">A certificate with its key, which is its own authority and also that of the clients.</param>
     public static async Task<RedisNodes> StartSecureAsync(string pem)
     {
-        var program = await Redis.FindOrSkipAsync();
+        var program = await RequiredProgram.RedisServer.FindOrSkipAsync();
         var nodes = new RedisNodes();
         var file = Path.Combine(nodes._folder, "node.pem");
         await File.WriteAllTextAsync(file, pem, TestContext.Current.CancellationToken);
@@ -68,7 +66,7 @@ internal sealed class RedisNodes : IDisposable
     /// <param name="password">The password.</param>
     public static async Task<RedisNodes> StartListingAsync(string listed, string password)
     {
-        var program = await Redis.FindOrSkipAsync();
+        var program = await RequiredProgram.RedisServer.FindOrSkipAsync();
         var nodes = new RedisNodes();
         var folder = Directory.CreateDirectory(Path.Combine(nodes._folder, "0")).FullName;
         await File.WriteAllLinesAsync(Path.Combine(folder, "nodes.conf"),
@@ -99,7 +97,7 @@ internal sealed class RedisNodes : IDisposable
     {
         var old = _nodes[node].Process;
         old.Kill();
-        _nodes[node] = await LaunchAsync(await Redis.FindOrSkipAsync(), node, []);
+        _nodes[node] = await LaunchAsync(await RequiredProgram.RedisServer.FindOrSkipAsync(), node, []);
         old.Dispose();
     }
 
@@ -139,7 +137,8 @@ internal sealed class RedisNodes : IDisposable
 
     private static async Task RunAsync(string[] arguments)
     {
-        var (code, output) = await ExternalProcess.RunAsync(new ProcessStartInfo("redis-cli", arguments),
+        var client = await RequiredProgram.RedisCli.FindOrSkipAsync();
+        var (code, output) = await ExternalProcess.RunAsync(new ProcessStartInfo(client, arguments),
             Patience.Max, TestContext.Current.CancellationToken);
         Assert.True(code == 0, output);
     }

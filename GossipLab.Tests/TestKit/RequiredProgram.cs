@@ -1,61 +1,67 @@
 namespace GossipLab.Tests.TestKit;
 
-/// <summary>A program that tests need and that a new machine may not have, such as serf or redis-server.</summary>
+/// <summary>A program that tests need and that a new machine may not have. CONTRIBUTING.md lists them.</summary>
 /// <param name="Name">The file name to look for in the folders of PATH.</param>
-/// <param name="Package">The package that contains the program, by default of Debian and Ubuntu.</param>
-internal sealed record RequiredProgram(string Name, string Package)
+/// <param name="Package">The package that contains the program.</param>
+internal sealed record RequiredProgram(string Name, IProgramPackage Package)
 {
-    /// <summary>Installs the package. Returns null, or the reason why that was not possible.</summary>
-    public Func<string, Task<string?>> Install { get; init; } = DebianPackage.InstallAsync;
+    private static readonly DebianPackage RedisPackage =
+        new("redis-server", "usr/bin/redis-server", "usr/bin/redis-cli") { Parts = ["redis-tools"] };
 
-    /// <summary>The command with which a person installs the package.</summary>
-    public string Command { get; init; } = $"sudo apt-get update && sudo apt-get install -y {Package}";
+    public static RequiredProgram Serf { get; } = new("serf", new DebianPackage("serf", "usr/bin/serf"));
+
+    public static RequiredProgram RedisServer { get; } = new("redis-server", RedisPackage);
+
+    public static RequiredProgram RedisCli { get; } = new("redis-cli", RedisPackage);
+
+    public static RequiredProgram Consul { get; } = new("consul", new CondaPackage("consul", "1.7.3"));
+
+    public static RequiredProgram Nomad { get; } = new("nomad", new CondaPackage("nomad", "1.11.3"));
+
+    /// <summary>Chromium without windows. Debian has this package, Ubuntu has not.</summary>
+    public static RequiredProgram HeadlessShell { get; } = new("chromium-headless-shell",
+        new DebianPackage("chromium-headless-shell", "usr/lib/chromium/chromium-headless-shell"));
+
+    /// <summary>Where the package is unpacked. Default: the user's cache folder.</summary>
+    public ProgramCache Cache { get; init; } = ProgramCache.OfUser;
 
     /// <summary>Whether a missing program fails the test instead of skipping it. Default: CI=true.</summary>
     public bool IsMandatory { get; init; } = Environment.GetEnvironmentVariable("CI") == "true";
 
-    /// <summary>Describes a program that conda-forge has, but Debian has not.</summary>
-    /// <param name="name">The file name of the program.</param>
-    /// <param name="package">Name and version of the package.</param>
-    public static RequiredProgram OfConda(string name, string package) => new(name, package)
-    {
-        Install = CondaPackage.InstallAsync,
-        Command = $"micromamba install -c conda-forge {package}",
-    };
+    private static string[] PathFolders => (Environment.GetEnvironmentVariable("PATH") ?? "")
+        .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Returns the path of the first of these programs that is in PATH, or null.</summary>
+    public static string? FindInPath(params string[] names) =>
+        names.Select(name => FindIn(PathFolders, name)).FirstOrDefault(path => path is not null);
+
+    /// <summary>Returns the path of the program in PATH or in the cache, or null.</summary>
+    public string? Find() => FindInPath(Name) ?? FindIn(Cache.FoldersOf(Package), Name);
 
     /// <summary>
-    /// Returns the path of the first of these programs in PATH or in a package that the tests installed, or null.
-    /// </summary>
-    public static string? Find(params string[] names)
-    {
-        string[] folders =
-        [
-            .. (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator), .. CondaPackage.Folders,
-        ];
-        return names.SelectMany(name => folders.Select(folder => Path.Combine(folder, name)))
-            .FirstOrDefault(File.Exists);
-    }
-
-    /// <summary>
-    /// Returns the path of the program, and installs it if it is missing. If that is not possible, the calling test is
+    /// Returns the path of the program, and fetches it if it is missing. If that is not possible, the calling test is
     /// skipped with the reason, or fails if the program is mandatory.
     /// </summary>
     public async Task<string> FindOrSkipAsync()
     {
-        if (Find(Name) is { } present)
+        if (Find() is { } present)
         {
             return present;
         }
 
-        var problem = await Install(Package);
-        if (Find(Name) is { } installed)
+        var problem = await Cache.FetchAsync(Package);
+        if (Find() is { } fetched)
         {
-            return installed;
+            return fetched;
         }
 
-        var reason = $"This test needs {Name}: {problem ?? $"the package {Package} does not hold it"}. "
-            + $"Install it with: {Command}";
+        var reason = $"This test needs {Name}: {problem ?? $"the package {Package.Id} does not contain it"}. "
+            + $"Install it with: {Package.InstallCommand}";
         Assert.SkipUnless(IsMandatory, reason);
         throw new InvalidOperationException(reason);
     }
+
+    private static string? FindIn(IEnumerable<string> folders, string name) => folders
+        .Select(folder => Path.Combine(folder, OperatingSystem.IsWindows() ? $"{name}.exe" : name))
+        .FirstOrDefault(File.Exists);
 }

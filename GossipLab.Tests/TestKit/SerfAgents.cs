@@ -7,9 +7,6 @@ namespace GossipLab.Tests.TestKit;
 /// <summary>Real agents of Serf or Consul on the loopback interface, named n0, n1 and so on.</summary>
 internal sealed class SerfAgents : IDisposable
 {
-    private static readonly RequiredProgram Serf = new("serf", "serf");
-    private static readonly RequiredProgram Consul = RequiredProgram.OfConda("consul", "consul=1.7.3");
-
     private readonly string _program;
     private readonly string? _data; // Consul needs a folder.
     private readonly List<(LoggedProcess Process, string Gossip, string Api)> _agents = [];
@@ -20,13 +17,14 @@ internal sealed class SerfAgents : IDisposable
     /// <param name="count">The number of agents.</param>
     /// <param name="options">More options of "serf agent".</param>
     public static async Task<SerfAgents> StartAsync(int count, params string[] options) =>
-        await StartAsync(new SerfAgents(await Serf.FindOrSkipAsync(), null), count, options);
+        await StartAsync(new SerfAgents(await RequiredProgram.Serf.FindOrSkipAsync(), null), count, options);
 
     /// <summary>Starts agents of Consul that form a cluster. By default, none of them is a server.</summary>
     /// <param name="count">The number of agents.</param>
     /// <param name="options">More options of "consul agent".</param>
     public static async Task<SerfAgents> StartConsulAsync(int count, params string[] options) => await StartAsync(
-        new SerfAgents(await Consul.FindOrSkipAsync(), Directory.CreateTempSubdirectory("gossiplab-consul").FullName),
+        new SerfAgents(await RequiredProgram.Consul.FindOrSkipAsync(),
+            Directory.CreateTempSubdirectory("gossiplab-consul").FullName),
         count, options);
 
     /// <summary>Starts one more agent and waits until all agents know each other.</summary>

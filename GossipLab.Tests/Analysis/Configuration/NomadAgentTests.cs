@@ -8,8 +8,6 @@ namespace GossipLab.Tests.Analysis.Configuration;
 [RealTime]
 public sealed class NomadAgentTests
 {
-    private static readonly RequiredProgram Nomad = RequiredProgram.OfConda("nomad", "nomad=1.11.3");
-
     private static readonly string[] Configurations =
     [
         "server {\n  enabled = true\n}\nclient {\n  enabled = true\n}",
@@ -31,7 +29,7 @@ public sealed class NomadAgentTests
     public async Task A_real_agent_accepts_the_same_configurations()
     {
         var cancel = TestContext.Current.CancellationToken;
-        var nomad = await Nomad.FindOrSkipAsync();
+        var nomad = await RequiredProgram.Nomad.FindOrSkipAsync();
         var folder = Directory.CreateTempSubdirectory("gossiplab-nomad").FullName;
 
         var differences = new List<string>();

@@ -9,8 +9,6 @@ namespace GossipLab.Tests.Analysis.Configuration;
 [RealTime]
 public sealed class SerfAgentTests
 {
-    private static readonly RequiredProgram Serf = new("serf", "serf");
-
     private static readonly string[] Configurations =
     [
         """{}""",
@@ -62,7 +60,7 @@ public sealed class SerfAgentTests
     [Fact]
     public async Task A_real_agent_accepts_the_same_configurations()
     {
-        var serf = await Serf.FindOrSkipAsync();
+        var serf = await RequiredProgram.Serf.FindOrSkipAsync();
 
         var differences = new List<string>();
         foreach (var text in Configurations)

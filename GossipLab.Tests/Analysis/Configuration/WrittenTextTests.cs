@@ -233,9 +233,9 @@ public sealed class WrittenTextTests
     private static async Task<string> RunAsync(string script)
     {
         const string Programs = "am() { printf '%s|' \"$@\"; }; consul() { am \"$@\"; }\n";
-        var shell = await new RequiredProgram("sh", "dash").FindOrSkipAsync();
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "the script needs sh");
         var (_, output) = await ExternalProcess.RunAsync(
-            new ProcessStartInfo(shell, ["-c", Programs + script]), Patience.Max,
+            new ProcessStartInfo("sh", ["-c", Programs + script]), Patience.Max,
             TestContext.Current.CancellationToken);
         return output.TrimEnd('|');
     }
