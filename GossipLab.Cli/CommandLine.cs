@@ -56,8 +56,10 @@ public static class CommandLine
 
     private static RootCommand Root(Terminal terminal)
     {
-        var version = new Command("version", "Prints the engine version. Equal versions give equal trace hashes.");
-        version.SetAction(_ => terminal.Out.WriteLine($"GossipLab engine {Scenario.EngineVersion}"));
+        var version = new Command(
+            "version", "Prints the versions of program and engine. Equal engine versions give equal trace hashes.");
+        version.SetAction(_ =>
+            terminal.Out.WriteLine($"GossipLab {Node.Api.StatusApi.Version}, engine {Scenario.EngineVersion}"));
         version.Aliases.Add("--version");
         var root = new RootCommand(Description)
         {

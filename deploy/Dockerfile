@@ -21,6 +21,8 @@ COPY GossipLab.Services/GossipLab.Services.csproj GossipLab.Services/
 COPY GossipLab.Web/GossipLab.Web.csproj GossipLab.Web/StaticAssets.targets GossipLab.Web/
 RUN dotnet restore GossipLab.Web/GossipLab.Web.csproj
 COPY . .
+# The build context has no Git tags. For a release, add --build-arg MinVerVersionOverride=2.1.0.
+ARG MinVerVersionOverride
 RUN dotnet publish GossipLab.Node/GossipLab.Node.csproj -c Release --no-restore -p:UseAppHost=false -o /app/node
 RUN dotnet publish GossipLab.Web/GossipLab.Web.csproj -c Release --no-restore -p:UseAppHost=false -o /app/dashboard
 

@@ -40,6 +40,15 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
+    public async Task The_version_command_prints_the_versions_of_program_and_engine()
+    {
+        var code = await RunAsync("--version");
+
+        Assert.Equal(ExitCode.Done, code);
+        Assert.Matches(@"^GossipLab \d+\.\d+\.\d+\S*, engine \d+\s*$", $"{_out}");
+    }
+
+    [Fact]
     public async Task A_file_of_another_engine_version_runs_with_a_warning()
     {
         var old = ScenarioLibrary.All[0].Scenario with { Engine = "1.0" };
