@@ -4,7 +4,7 @@ namespace GossipLab.Tests.TestKit;
 internal static class Repository
 {
     private static readonly string[] MadeByTools =
-        ["bin", "obj", ".git", ".vs", ".idea", "node_modules", "TestResults"];
+        ["bin", "obj", ".git", ".vs", ".idea", "node_modules", "TestResults", "artifacts"];
 
     // A bundle with few long lines; its README describes how it is built.
     private static readonly string[] MadeByOthers = ["signalr.mjs"];
