@@ -21,7 +21,10 @@ using MudBlazor.Services;
 
 const int MaxMessageBytes = 256 * 1024; // For a text field with 65,536 characters.
 
-var builder = WebApplication.CreateBuilder(args);
+// A published dashboard has its files beside the program, also if it is started in another folder.
+var published = Path.Combine(AppContext.BaseDirectory, "wwwroot");
+var builder = WebApplication.CreateBuilder(
+    new WebApplicationOptions { Args = args, WebRootPath = Directory.Exists(published) ? published : null });
 builder.Configuration.AddServerSettings(args);
 if (ServerConfiguration.TryRead(builder.Configuration, args, out var options) is { } wrongSetting)
 {

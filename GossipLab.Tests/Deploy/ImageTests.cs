@@ -30,7 +30,7 @@ public sealed class ImageTests(PublishedImages images) : IClassFixture<Published
     public async Task The_node_of_the_image_answers_and_its_health_check_tells()
     {
         var port = $"{ChildNode.FreePort()}";
-        var node = Start("node", "node", ("GOSSIPLAB_PORT", port));
+        var node = Start("node", "app/node", ("GOSSIPLAB_PORT", port));
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
 
         await ListensAsync(node);
@@ -43,11 +43,13 @@ public sealed class ImageTests(PublishedImages images) : IClassFixture<Published
         Assert.NotEqual(0, await HealthAsync(port));
     }
 
-    [Fact]
-    public async Task The_dashboard_of_the_image_shows_its_page_and_finds_its_files()
+    [Theory]
+    [InlineData("app/dashboard")]
+    [InlineData("app")]
+    public async Task The_dashboard_of_the_image_finds_its_files_from_any_working_directory(string directory)
     {
         var port = $"{ChildNode.FreePort()}";
-        var dashboard = Start("dashboard", "dashboard", ("ASPNETCORE_URLS", $"http://127.0.0.1:{port}"));
+        var dashboard = Start("dashboard", directory, ("ASPNETCORE_URLS", $"http://127.0.0.1:{port}"));
         using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}") };
 
         await ListensAsync(dashboard);
@@ -69,12 +71,13 @@ public sealed class ImageTests(PublishedImages images) : IClassFixture<Published
     [Fact]
     public void No_image_runs_as_root() => Assert.Equal("10001", images.Recipe.User(images.Recipe.From("node")));
 
-    private Process Start(string stage, string folder, params (string Name, string Value)[] variables)
+    private Process Start(string stage, string directory, params (string Name, string Value)[] variables)
     {
         var entry = images.Recipe.EntryPoint(stage);
-        var start = ExternalProcess.WithoutTestVariables(new ProcessStartInfo(entry[0], entry[1..])
+        var program = images.PathOf($"app/{stage}/{entry[1]}");
+        var start = ExternalProcess.WithoutTestVariables(new ProcessStartInfo(entry[0], [program, .. entry[2..]])
         {
-            WorkingDirectory = images.PathOf($"app/{folder}"),
+            WorkingDirectory = images.PathOf(directory),
             RedirectStandardOutput = true,
         });
         foreach (var (name, value) in images.Recipe.Variables(stage))
