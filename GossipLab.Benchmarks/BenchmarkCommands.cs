@@ -60,7 +60,7 @@ internal static class BenchmarkCommands
         var json = CommandOptions.OutputFile("--json", "Also writes the results to a file");
         var against = OtherBuildFolder();
         var command = new Command(
-            "engine", "Measures the speed of the simulator. A full run also writes docs/BENCHMARKS.md.")
+            "engine", "Measures the speed of the simulator. A full run also writes docs/reference/BENCHMARKS.md.")
         {
             Quick, only, json, against,
         };
@@ -149,7 +149,7 @@ internal static class BenchmarkCommands
     private static Command Papers()
     {
         var command = new Command(
-            "papers", "Reproduces published tables. Also writes docs/PAPERS.md, except with --quick.") { Quick };
+            "papers", "Reproduces published tables. Writes docs/reference/PAPERS.md, except with --quick.") { Quick };
         command.SetAction(given => PaperReport.Run(isReduced: given.GetValue(Quick)));
         return command;
     }
@@ -186,7 +186,7 @@ internal static class BenchmarkCommands
             ("history", "Checks what clients of five nodes see during faults. Exits with code 1 at a contradiction."),
             ("flood", "Sends random requests to a node."),
             ("footprint", "Measures memory, processor time at rest and start time in a cluster of 10."),
-            ("throughput", "Measures requests per second. Also writes docs/BENCHMARKS.md."),
+            ("throughput", "Measures requests per second. Also writes docs/reference/BENCHMARKS.md."),
         })
         {
             var command = new Command(name, description) { count, seed };

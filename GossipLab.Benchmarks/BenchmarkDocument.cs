@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace GossipLab.Benchmarks;
 
 /// <summary>
-/// Reads and writes docs/BENCHMARKS.md. Each of its parts is written by its own command.
+/// Reads and writes docs/reference/BENCHMARKS.md. Each of its parts is written by its own command.
 /// </summary>
 internal static partial class BenchmarkDocument
 {
@@ -22,7 +22,7 @@ internal static partial class BenchmarkDocument
     /// <summary>Path of the docs folder.</summary>
     public static string Docs => Path.Combine(FindRoot(), "docs");
 
-    private static string File => Path.Combine(Docs, "BENCHMARKS.md");
+    private static string File => Path.Combine(Docs, "reference", "BENCHMARKS.md");
 
     /// <summary>Replaces the part about the simulator.</summary>
     public static void WriteEngine(string text) => Replace(text);

@@ -30,7 +30,9 @@ internal static class EngineComparison
     // Long workloads get fewer rounds.
     private static readonly TimeSpan MaxPerWorkload = TimeSpan.FromSeconds(20);
 
-    /// <summary>Prints one line for each workload. A run of all workloads also writes docs/BENCHMARKS.md.</summary>
+    /// <summary>
+    /// Prints one line for each workload. A run of all workloads also writes docs/reference/BENCHMARKS.md.
+    /// </summary>
     /// <param name="folder">The folder of the other build.</param>
     /// <param name="only">Text that the workload names must contain; null for all workloads.</param>
     /// <param name="rounds">Maximum number of runs of each workload with each build; at least 3.</param>

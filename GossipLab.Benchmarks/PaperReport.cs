@@ -4,7 +4,7 @@ using GossipLab.Analysis.Papers;
 
 namespace GossipLab.Benchmarks;
 
-/// <summary>Reproduces the published tables and writes docs/PAPERS.md.</summary>
+/// <summary>Reproduces the published tables and writes docs/reference/PAPERS.md.</summary>
 internal static class PaperReport
 {
     private const string Lead = """
@@ -36,7 +36,8 @@ internal static class PaperReport
         if (!isReduced)
         {
             File.WriteAllText(
-                Path.Combine(BenchmarkDocument.Docs, "PAPERS.md"), text.ToString().ReplaceLineEndings("\n"));
+                Path.Combine(BenchmarkDocument.Docs, "reference", "PAPERS.md"),
+                text.ToString().ReplaceLineEndings("\n"));
         }
     }
 

@@ -28,7 +28,7 @@ internal static class SimulateCommand
         var settings = new Option<string[]>("--set")
         {
             Description = "Changes a setting of the scenario, for example membership.probeTimeoutMs=200. Can be "
-                + "repeated. docs/SCENARIOS.md lists all settings",
+                + "repeated. docs/reference/SCENARIOS.md lists all settings",
             HelpName = "SETTING=VALUE",
         };
         var command = new Command("simulate", "Simulates one run and prints its results and trace hash.")
@@ -51,7 +51,7 @@ internal static class SimulateCommand
         {
             var (path, value) = change.Split('=', 2) is [var left, var right] ? (left, right) : (change, "");
             var setting = RunSettings.All.FirstOrDefault(setting => setting.Path == path)
-                ?? throw new FormatException($"--set: {path}: unknown setting; docs/SCENARIOS.md lists all");
+                ?? throw new FormatException($"--set: {path}: unknown setting; docs/reference/SCENARIOS.md lists all");
             scenario = SettingText.Read(setting, scenario, value)
                 ?? throw new FormatException($"--set: {path}: must be {SettingText.Allowed(setting)}");
         }

@@ -2,7 +2,7 @@
 #   openssl rand -hex 32 > deploy/farm.secret
 #   docker compose -f deploy/compose.yaml -f deploy/compose.workers.yaml up --build --scale worker=2
 # Open http://localhost:5080/sweep. Redis is only in the network of these containers, and needs no password there.
-# docs/WORKERS.md explains the settings, and how to use more machines.
+# docs/guide/WORKERS.md explains the settings, and how to use more machines.
 
 services:
   redis:

@@ -6,7 +6,9 @@ namespace GossipLab.Analysis.Papers;
 /// </summary>
 public static class PaperTables
 {
-    /// <summary>Returns the tables in the order of <c>docs/PAPERS.md</c>, each as a function that runs it.</summary>
+    /// <summary>
+    /// Returns the tables in the order of <c>docs/reference/PAPERS.md</c>, each as a function that runs it.
+    /// </summary>
     /// <param name="isReduced">
     /// Whether to use few runs, which takes seconds in total and gives wide bands. The full size takes several minutes.
     /// </param>

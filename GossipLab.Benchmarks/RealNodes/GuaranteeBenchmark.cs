@@ -1,6 +1,8 @@
 namespace GossipLab.Benchmarks.RealNodes;
 
-/// <summary>Checks the section "Guarantees" of docs/NODE.md at full size, with the default settings.</summary>
+/// <summary>
+/// Checks the section "Guarantees" of docs/reference/NODE.md at full size, with the default settings.
+/// </summary>
 internal static class GuaranteeBenchmark
 {
     private const int MaxShown = 5;

@@ -3,13 +3,13 @@ using GossipLab.Core.Hosting;
 namespace GossipLab.Benchmarks.RealNodes;
 
 /// <summary>Something in a history that contradicts a guarantee.</summary>
-/// <param name="Guarantee">The number of the guarantee in docs/NODE.md.</param>
+/// <param name="Guarantee">The number of the guarantee in docs/reference/NODE.md.</param>
 /// <param name="Evidence">The operations that show it.</param>
 public sealed record Contradiction(int Guarantee, string Evidence);
 
 /// <summary>
-/// Compares a history with the section "Guarantees" of docs/NODE.md. It uses only what clients saw, and no code of the
-/// node.
+/// Compares a history with the section "Guarantees" of docs/reference/NODE.md. It uses only what clients saw, and no
+/// code of the node.
 /// </summary>
 public static class HistoryChecker
 {

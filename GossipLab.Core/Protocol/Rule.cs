@@ -4,8 +4,8 @@ namespace GossipLab.Core.Protocol;
 
 /// <summary>
 /// The protocol rule that allowed an event. The dotted name of the rule (<see cref="RuleNames"/>) is shown to users and
-/// explained in docs/PROTOCOL.md. The numbers are part of trace hashes and never change. Numbers without a name belong
-/// to the protocol of the run.
+/// explained in docs/reference/PROTOCOL.md. The numbers are part of trace hashes and never change. Numbers without a
+/// name belong to the protocol of the run.
 /// </summary>
 [SuppressMessage("Design", "CA1027", Justification = "The numbers have a gap, but they are no flags.")]
 public enum Rule : byte

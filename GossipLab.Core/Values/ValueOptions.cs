@@ -37,8 +37,8 @@ public sealed record ValueOptions
     /// <summary>
     /// Whether generations are limited: none below 0, none above 2^62, and none that is far ahead
     /// (<see cref="MaxGenerationJump"/>) without confirmation by other members. Default true. If false, one message
-    /// with a generation of 2^63-1 wins forever and the next write overflows, as in the article (docs/PROTOCOL.md,
-    /// "Generations far ahead").
+    /// with a generation of 2^63-1 wins forever and the next write overflows, as in the article
+    /// (docs/reference/PROTOCOL.md, "Generations far ahead").
     /// </summary>
     public bool BoundGenerations { get; init; } = true;
 

@@ -182,7 +182,7 @@ public sealed record NodeSettings
                 Dissemination = pace with { FanOut = FanOut ?? pace.FanOut, Interval = Interval ?? pace.Interval },
                 Membership = OptionsOf(Membership) with
                 {
-                    // Deviations from memberlist where its behavior is known to be worse; see docs/PROTOCOL.md.
+                    // Deviations where memberlist is known to behave worse; see docs/reference/PROTOCOL.md.
                     KeepIncarnation = true,
                     Rejoin = true,
                     NackAtShareOfTimeout = Ratio.Percent(80),

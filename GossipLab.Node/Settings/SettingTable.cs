@@ -74,7 +74,7 @@ public static class SettingTable
                 ? to with { TieBreak = tie } : null),
         new("membership", "lan, wan or local", "preset of memberlist for the failure detector (lan)",
             static (to, text) => Word<MembershipPreset>(text) is { } preset ? to with { Membership = preset } : null),
-        new("set", "setting=value, separated by commas, with names and values of docs/SCENARIOS.md",
+        new("set", "setting=value, separated by commas, with names and values of docs/reference/SCENARIOS.md",
             "other protocol settings, for example membership.probeTimeoutMs=200 (none)", Change)
         {
             Clear = static to => to with { Changes = [] },

@@ -20,7 +20,7 @@ internal static class EventFunctions
 
     public static IReadOnlyList<ExpressionFunction> All { get; } =
     [
-        new("count", [OneRule], ExpressionType.Number, "Number of uses of a rule of docs/PROTOCOL.md.",
+        new("count", [OneRule], ExpressionType.Number, "Number of uses of a rule of docs/reference/PROTOCOL.md.",
             (run, given) => new ExpressionValue(run.Statistics.Of(RuleOf(run, given[0])).Count)),
         new("count_at", [OneRule, OneNode], ExpressionType.Number, "Number of times that a node used a rule.",
             (run, given) =>

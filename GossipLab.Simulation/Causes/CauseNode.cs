@@ -61,7 +61,7 @@ public sealed record CauseNode
     /// <summary>Node where it happened; <see cref="NodeId.None"/> for the network and for settings.</summary>
     public NodeId Node { get; init; } = NodeId.None;
 
-    /// <summary>The protocol rule that was applied (see docs/PROTOCOL.md); null if none was.</summary>
+    /// <summary>The protocol rule that was applied (see docs/reference/PROTOCOL.md); null if none was.</summary>
     public Rule? Rule { get; init; }
 
     /// <summary>The description of <see cref="Rule"/>, if it is a protocol's own; otherwise null.</summary>

@@ -10,7 +10,7 @@ namespace GossipLab.Tests.Browser;
 [RealTime]
 public sealed class OwnLessonJourneys(BrowserFixture browser)
 {
-    private static readonly string Example = Repository.Read("docs", "LESSONS.md").ReplaceLineEndings("\n")
+    private static readonly string Example = Repository.Read("docs/guide/LESSONS.md").ReplaceLineEndings("\n")
         .Split("```yaml\n")[1].Split("```")[0];
 
     [Fact]

@@ -10,7 +10,7 @@ public sealed class DocumentTests
     [Fact]
     public void FOLDERS_lists_every_folder_and_no_other()
     {
-        var drawn = FoldersOnMap(Repository.Read("docs", "FOLDERS.md"));
+        var drawn = FoldersOnMap(Repository.Read("docs/design/FOLDERS.md"));
         var there = Roots.SelectMany(Repository.FoldersBelow).ToList();
 
         Faults.AssertNone(there.Except(drawn).Select(folder => $"not in FOLDERS.md: {folder}/"));

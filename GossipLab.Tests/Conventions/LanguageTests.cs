@@ -6,7 +6,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace GossipLab.Tests.Conventions;
 
-/// <summary>Names and texts use the standard terms of docs/STYLE.md.</summary>
+/// <summary>Names and texts use the standard terms of docs/design/STYLE.md.</summary>
 public sealed partial class LanguageTests
 {
     private static readonly string[] TextEndings = [".cs", ".razor", ".css", ".mjs", ".md", ".yaml"];

@@ -1,8 +1,8 @@
 namespace GossipLab.Tests.Conventions;
 
 /// <summary>
-/// The layers of docs/ARCHITECTURE.md. A namespace may use those on lower layers and itself; namespaces on the same
-/// layer are independent.
+/// The layers of docs/design/ARCHITECTURE.md. A namespace may use those on lower layers and itself; namespaces on the
+/// same layer are independent.
 /// </summary>
 internal sealed class Layers
 {
@@ -56,8 +56,8 @@ internal sealed class Layers
         var (mine, other) = (LayerOf(from), LayerOf(to));
         return (mine, other) switch
         {
-            (null, _) => $"{from} has no layer: add it in {nameof(Layers)} and in docs/ARCHITECTURE.md",
-            (_, null) => $"{to} has no layer: add it in {nameof(Layers)} and in docs/ARCHITECTURE.md",
+            (null, _) => $"{from} has no layer: add it in {nameof(Layers)} and in docs/design/ARCHITECTURE.md",
+            (_, null) => $"{to} has no layer: add it in {nameof(Layers)} and in docs/design/ARCHITECTURE.md",
             _ when other < mine => null,
             _ => $"{from} (layer {mine}) uses {to} (layer {other})",
         };

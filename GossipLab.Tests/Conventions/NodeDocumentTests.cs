@@ -3,10 +3,10 @@ using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Conventions;
 
-/// <summary>docs/NODE.md is complete.</summary>
+/// <summary>docs/reference/NODE.md is complete.</summary>
 public sealed class NodeDocumentTests
 {
-    private static readonly string Document = Repository.Read("docs", "NODE.md");
+    private static readonly string Document = Repository.Read("docs/reference/NODE.md");
 
     [Fact]
     public void Every_setting_is_explained_with_its_variables() => Faults.AssertNone(

@@ -3,10 +3,10 @@ using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Conventions;
 
-/// <summary>docs/PROTOCOL.md is complete.</summary>
+/// <summary>docs/reference/PROTOCOL.md is complete.</summary>
 public sealed class ProtocolDocumentTests
 {
-    private static readonly string Document = Repository.Read("docs", "PROTOCOL.md");
+    private static readonly string Document = Repository.Read("docs/reference/PROTOCOL.md");
 
     [Fact]
     public void Every_rule_is_explained() => AssertNamed(Enum.GetValues<Rule>().Select(RuleNames.Of));

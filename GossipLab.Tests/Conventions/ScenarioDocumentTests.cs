@@ -3,10 +3,12 @@ using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Conventions;
 
-/// <summary>The example in docs/SCENARIOS.md is valid, and the document lists every setting and command.</summary>
+/// <summary>
+/// The example in docs/reference/SCENARIOS.md is valid, and the document lists every setting and command.
+/// </summary>
 public sealed class ScenarioDocumentTests
 {
-    private static readonly string Document = Repository.Read("docs", "SCENARIOS.md").ReplaceLineEndings("\n");
+    private static readonly string Document = Repository.Read("docs/reference/SCENARIOS.md").ReplaceLineEndings("\n");
 
     private static readonly string[] Sections =
         ["", "value", "dissemination", "network", "latency", "overlay", "layout"];

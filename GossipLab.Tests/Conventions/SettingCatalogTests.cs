@@ -104,7 +104,7 @@ public sealed class SettingCatalogTests
     [Fact]
     public void Every_setting_is_documented()
     {
-        var document = Repository.Read("docs", "SCENARIOS.md");
+        var document = Repository.Read("docs/reference/SCENARIOS.md");
 
         Faults.AssertNone(RunSettings.All.Select(Row).Where(row => !document.Contains(row)));
     }

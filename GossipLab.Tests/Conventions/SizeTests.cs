@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace GossipLab.Tests.Conventions;
 
-/// <summary>The size limits of docs/STYLE.md for files, lines and methods.</summary>
+/// <summary>The size limits of docs/design/STYLE.md for files, lines and methods.</summary>
 public sealed class SizeTests
 {
     private const int MaxFile = 400;

@@ -5,10 +5,10 @@ using GossipLab.Web.Features.Sweep;
 
 namespace GossipLab.Tests.Conventions;
 
-/// <summary>The example in docs/SWEEPS.md is valid, and the document lists every field.</summary>
+/// <summary>The example in docs/reference/SWEEPS.md is valid, and the document lists every field.</summary>
 public sealed class SweepDocumentTests
 {
-    private static readonly string Document = Repository.Read("docs", "SWEEPS.md").ReplaceLineEndings("\n");
+    private static readonly string Document = Repository.Read("docs/reference/SWEEPS.md").ReplaceLineEndings("\n");
 
     private static readonly string Example = Document.Split("```json\n")[1].Split("```")[0];
 

@@ -5,7 +5,7 @@ using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Membership;
 
-/// <summary>The example in README.md and docs/LIBRARY.md, with the packages that it packs.</summary>
+/// <summary>The example in README.md and docs/guide/LIBRARY.md, with the packages that it packs.</summary>
 [RealTime]
 public sealed partial class LibrarySampleTests
 {
@@ -49,7 +49,7 @@ public sealed partial class LibrarySampleTests
 
     private static string WriteSample(string folder)
     {
-        var document = Repository.Read("docs", "LIBRARY.md");
+        var document = Repository.Read("docs/guide/LIBRARY.md");
         var project = Directory.CreateDirectory(Path.Combine(folder, "sample")).FullName;
         File.WriteAllText(Path.Combine(project, "sample.csproj"), CodeIn(document, "xml"));
         File.WriteAllText(Path.Combine(project, "Program.cs"), CodeIn(document, "csharp"));

@@ -7,7 +7,9 @@ using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Node;
 
-/// <summary>The routes of the article with byte-for-byte identical responses (see docs/PROTOCOL.md).</summary>
+/// <summary>
+/// The routes of the article with byte-for-byte identical responses (see docs/reference/PROTOCOL.md).
+/// </summary>
 [RealTime]
 public sealed class ArticleApiTests : IAsyncDisposable
 {

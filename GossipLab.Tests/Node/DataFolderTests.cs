@@ -10,7 +10,9 @@ using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Node;
 
-/// <summary>Checks the statements of docs/NODE.md about the data folder: full disks, damage and backups.</summary>
+/// <summary>
+/// Checks the statements of docs/reference/NODE.md about the data folder: full disks, damage and backups.
+/// </summary>
 [RealTime]
 public sealed class DataFolderTests : IAsyncDisposable
 {

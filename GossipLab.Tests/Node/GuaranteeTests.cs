@@ -5,7 +5,7 @@ using GossipLab.Tests.TestKit;
 namespace GossipLab.Tests.Node;
 
 /// <summary>
-/// Checks the section "Guarantees" of docs/NODE.md. The long version is <c>nodes history</c> of
+/// Checks the section "Guarantees" of docs/reference/NODE.md. The long version is <c>nodes history</c> of
 /// GossipLab.Benchmarks.
 /// </summary>
 [RealTime]

@@ -64,7 +64,7 @@ public sealed class ProtocolSettingTests : IDisposable
 
             Assert.StartsWith($"--set: {setting.Path} is only for simulations: ",
                 SettingsReader.Read(["--set", change], _ => null, null).Error);
-            Assert.Contains($"`{setting.Path}`", Repository.Read("docs", "NODE.md"));
+            Assert.Contains($"`{setting.Path}`", Repository.Read("docs/reference/NODE.md"));
         });
 
     [Fact]

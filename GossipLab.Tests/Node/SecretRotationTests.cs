@@ -6,7 +6,7 @@ using GossipLab.Tests.TestKit;
 namespace GossipLab.Tests.Node;
 
 /// <summary>
-/// A secret is replaced while the cluster is running, as described in docs/NODE.md, "Replace a secret".
+/// A secret is replaced while the cluster is running, as described in docs/reference/NODE.md, "Replace a secret".
 /// </summary>
 [RealTime]
 public sealed class SecretRotationTests : IAsyncDisposable

@@ -86,7 +86,7 @@ public sealed class SettingsTests
     [InlineData("--voters a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p", "--voters: \"a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p\" is "
         + "invalid; must be up to 15 different names of nodes, separated by commas")]
     [InlineData("--set membership.size=3", "--set: \"membership.size=3\" is invalid; must be "
-        + "setting=value, separated by commas, with names and values of docs/SCENARIOS.md")]
+        + "setting=value, separated by commas, with names and values of docs/reference/SCENARIOS.md")]
     [InlineData("--set membership.probeTimeoutMs=2000", "--set: ProbeTimeout: 2000 ms is not in 1 ms to 1000 ms")]
     [InlineData("--faults", "--faults: \"on\" requires a secret (--secret-file)")]
     [InlineData("--serf 127.0.0.1,10.0.0.7",

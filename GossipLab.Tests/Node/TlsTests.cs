@@ -14,8 +14,8 @@ using GossipLab.Tests.TestKit;
 namespace GossipLab.Tests.Node;
 
 /// <summary>
-/// Two node processes with a certificate, started as described in docs/NODE.md, use TLS with each other and with
-/// clients.
+/// Two node processes with a certificate, started as described in docs/reference/NODE.md, use TLS with each other and
+/// with clients.
 /// </summary>
 [RealTime]
 public sealed class TlsTests : IDisposable

@@ -1,8 +1,8 @@
 namespace GossipLab.Web.Parts;
 
 /// <summary>
-/// The glossary, with one entry per term. Terms that docs/PROTOCOL.md also explains have the same definition there,
-/// word for word; a test compares them.
+/// The glossary, with one entry per term. Terms that docs/reference/PROTOCOL.md also explains have the same definition
+/// there, word for word; a test compares them.
 /// </summary>
 public static class Glossary
 {

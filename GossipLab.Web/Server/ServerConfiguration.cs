@@ -81,7 +81,7 @@ internal static class ServerConfiguration
         return !flag.StartsWith("--", StringComparison.Ordinal) || flag.Contains(':', StringComparison.Ordinal)
             || ServerSetting.All.Any(setting => setting.Flag.Equals(flag, StringComparison.OrdinalIgnoreCase))
             || OtherFlags.Contains(flag[2..], StringComparer.OrdinalIgnoreCase) || IsOfHost(flag[2..])
-            ? null : $"Unknown setting {flag}. See docs/SERVER.md for all settings.";
+            ? null : $"Unknown setting {flag}. See docs/guide/SERVER.md for all settings.";
     }
 
     // Test hosts pass the environment variables of ASP.NET Core as flags.
@@ -91,5 +91,5 @@ internal static class ServerConfiguration
 
     private static string? FindUnknownKey(KeyValuePair<string, string?> entry) => entry.Value is null
         || ServerSetting.All.Any(setting => setting.Key.Equals(entry.Key, StringComparison.OrdinalIgnoreCase))
-        ? null : $"Unknown setting {entry.Key}. See docs/SERVER.md for all settings.";
+        ? null : $"Unknown setting {entry.Key}. See docs/guide/SERVER.md for all settings.";
 }

@@ -8,10 +8,10 @@ using GossipLab.Workers;
 namespace GossipLab.Web.Server;
 
 /// <summary>
-/// The settings of the dashboard. The defaults are for one person on their own machine; docs/SERVER.md explains the
-/// rest. Each property is available as a command-line flag, an environment variable and a key of appsettings.json (<see
-/// cref="ServerSetting"/>). A new limit therefore needs only a property with its range, here or in the record of its
-/// feature.
+/// The settings of the dashboard. The defaults are for one person on their own machine; docs/guide/SERVER.md explains
+/// the rest. Each property is available as a command-line flag, an environment variable and a key of appsettings.json
+/// (<see cref="ServerSetting"/>). A new limit therefore needs only a property with its range, here or in the record of
+/// its feature.
 /// </summary>
 public sealed record ServerOptions
 {

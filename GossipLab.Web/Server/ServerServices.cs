@@ -64,6 +64,6 @@ internal static partial class ServerServices
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "All visitors of this server can start nodes on this machine. "
-        + "Set --public true or --teacher-password-file, see docs/SERVER.md")]
+        + "Set --public true or --teacher-password-file, see docs/guide/SERVER.md")]
     private static partial void LogOpen(ILogger logger);
 }

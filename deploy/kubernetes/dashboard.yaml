@@ -1,6 +1,6 @@
 # kubectl -n gossiplab port-forward service/gossiplab-dashboard 5080:80
 # Then open http://localhost:5080/real and watch gossiplab-0.gossiplab:8080 with the cluster's secret. Before you publish the
-# dashboard set GOSSIPLAB_HOSTS, and GOSSIPLAB_PUBLIC or GOSSIPLAB_TEACHER_PASSWORD_FILE: docs/SERVER.md.
+# dashboard set GOSSIPLAB_HOSTS, and GOSSIPLAB_PUBLIC or GOSSIPLAB_TEACHER_PASSWORD_FILE: docs/guide/SERVER.md.
 apiVersion: v1
 kind: Service
 metadata:

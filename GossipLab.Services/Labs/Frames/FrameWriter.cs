@@ -3,7 +3,7 @@ using System.Text;
 
 namespace GossipLab.Services.Labs.Frames;
 
-/// <summary>Writes the bytes of a frame, little-endian. docs/PROTOCOL.md describes the format.</summary>
+/// <summary>Writes the bytes of a frame, little-endian. docs/reference/PROTOCOL.md describes the format.</summary>
 public sealed class FrameWriter
 {
     private byte[] _bytes = new byte[1024];

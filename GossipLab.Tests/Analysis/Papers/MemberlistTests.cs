@@ -10,7 +10,7 @@ namespace GossipLab.Tests.Analysis.Papers;
 
 /// <summary>
 /// Compares the simulation with measurements of memberlist and Serf with their LAN settings. The measurements are in
-/// docs/PROTOCOL.md, "Measured against memberlist".
+/// docs/reference/PROTOCOL.md, "Measured against memberlist".
 /// </summary>
 public sealed class MemberlistTests
 {

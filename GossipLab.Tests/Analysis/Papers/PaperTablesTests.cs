@@ -3,7 +3,7 @@ using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Analysis.Papers;
 
-/// <summary>Checks the main results of docs/PAPERS.md at reduced size.</summary>
+/// <summary>Checks the main results of docs/reference/PAPERS.md at reduced size.</summary>
 public sealed class PaperTablesTests
 {
     private static readonly Lazy<PaperTable>[] Tables =
@@ -61,7 +61,7 @@ public sealed class PaperTablesTests
     [Fact]
     public void The_document_has_every_table_and_line()
     {
-        var document = Repository.Read("docs", "PAPERS.md").ReplaceLineEndings("\n");
+        var document = Repository.Read("docs/reference/PAPERS.md").ReplaceLineEndings("\n");
 
         Assert.All(Tables, table => Assert.Contains($"## {table.Value.Title}\n", document, StringComparison.Ordinal));
     }

@@ -9,7 +9,7 @@ namespace GossipLab.Tests.Core.Membership;
 
 /// <summary>
 /// A faulty member cannot exclude others: its claims about incarnations and new members need confirmation
-/// (docs/PROTOCOL.md, "Faulty members").
+/// (docs/reference/PROTOCOL.md, "Faulty members").
 /// </summary>
 public sealed class ConfirmingTests
 {

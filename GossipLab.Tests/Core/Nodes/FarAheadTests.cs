@@ -10,7 +10,7 @@ namespace GossipLab.Tests.Core.Nodes;
 
 /// <summary>
 /// Generations far ahead: a node that was down accepts the value that members hold, and a single wrong message changes
-/// nothing (docs/PROTOCOL.md, "Generations far ahead").
+/// nothing (docs/reference/PROTOCOL.md, "Generations far ahead").
 /// </summary>
 public sealed class FarAheadTests
 {

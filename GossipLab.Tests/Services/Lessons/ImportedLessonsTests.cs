@@ -7,7 +7,7 @@ namespace GossipLab.Tests.Services.Lessons;
 /// <summary>Lessons that visitors import.</summary>
 public sealed class ImportedLessonsTests
 {
-    private static readonly string Example = Repository.Read("docs", "LESSONS.md").ReplaceLineEndings("\n")
+    private static readonly string Example = Repository.Read("docs/guide/LESSONS.md").ReplaceLineEndings("\n")
         .Split("```yaml\n")[1].Split("```")[0];
 
     [Fact]

@@ -6,7 +6,7 @@ namespace GossipLab.Tests.Services.Lessons;
 /// <summary>The lessons of a server: the built-in ones, and those from a folder that was given at start.</summary>
 public sealed class LessonCatalogTests : IDisposable
 {
-    private static readonly string Example = Repository.Read("docs", "LESSONS.md").ReplaceLineEndings("\n")
+    private static readonly string Example = Repository.Read("docs/guide/LESSONS.md").ReplaceLineEndings("\n")
         .Split("```yaml\n")[1].Split("```")[0];
 
     private readonly string _folder = Directory.CreateTempSubdirectory("gossiplab-lessons-").FullName;

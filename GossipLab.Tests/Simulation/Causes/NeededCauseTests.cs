@@ -49,7 +49,7 @@ public sealed class NeededCauseTests(ITestOutputHelper output)
     [Fact]
     public void The_rules_that_answers_name_stand_in_the_protocol()
     {
-        var document = Repository.Read("docs", "PROTOCOL.md");
+        var document = Repository.Read("docs/reference/PROTOCOL.md");
         var named = new HashSet<string>();
         for (var number = 1UL; number <= 60; number++)
         {

@@ -29,7 +29,7 @@ public sealed class GlossaryTests
     [Fact]
     public void The_protocol_document_has_the_same_definitions()
     {
-        var rows = Repository.Read("docs", "PROTOCOL.md").ReplaceLineEndings("\n").Split("## Glossary")[1]
+        var rows = Repository.Read("docs/reference/PROTOCOL.md").ReplaceLineEndings("\n").Split("## Glossary")[1]
             .Split("\n## ")[0].Split('\n').Where(line => line.StartsWith("| ", StringComparison.Ordinal)).Skip(1)
             .Select(line => line.Split('|')).Select(cells => (Word: cells[1].Trim(), Meaning: cells[2].Trim()))
             .ToList();
