@@ -25,10 +25,10 @@ public sealed partial class ClusterScreen
     private NodeMenu? _menu;
 
     [Parameter, EditorRequired]
-    public ClusterScreenState State { get; set; } = null!; // Required parameter.
+    public ClusterScreenState State { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public ClusterView View { get; set; } = null!; // Required parameter.
+    public ClusterView View { get; set; } = null!;
 
     /// <summary>The heading of the left panel.</summary>
     [Parameter, EditorRequired]

@@ -20,7 +20,7 @@ public sealed partial class HomeRun(Visitor visitor, IDialogService dialogs, ISn
     private bool _isTouched;
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     /// <summary>Address of the lab screen with the same run.</summary>
     [Parameter, EditorRequired]

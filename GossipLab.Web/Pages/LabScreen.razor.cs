@@ -24,11 +24,11 @@ public sealed partial class LabScreen(
     private IDisposable? _subscription;
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     /// <summary>The link by which the lab was opened.</summary>
     [Parameter, EditorRequired]
-    public LabLink Link { get; set; } = null!; // Required parameter.
+    public LabLink Link { get; set; } = null!;
 
     /// <summary>Returns a text that replaces the run's caption, or null.</summary>
     [Parameter]

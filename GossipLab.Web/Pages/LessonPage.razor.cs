@@ -27,22 +27,22 @@ public sealed partial class LessonPage
     public int? Step { get; set; }
 
     [Inject]
-    private LessonCatalog Catalog { get; set; } = null!; // Set by dependency injection.
+    private LessonCatalog Catalog { get; set; } = null!;
 
     [Inject]
-    private LessonProgress Progress { get; set; } = null!; // Set by dependency injection.
+    private LessonProgress Progress { get; set; } = null!;
 
     [Inject]
-    private LessonFiles Files { get; set; } = null!; // Set by dependency injection.
+    private LessonFiles Files { get; set; } = null!;
 
     [Inject]
-    private VisitorRuns Runs { get; set; } = null!; // Set by dependency injection.
+    private VisitorRuns Runs { get; set; } = null!;
 
     [Inject]
-    private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
+    private LabDirectory Labs { get; set; } = null!;
 
     [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
+    private Visitor Visitor { get; set; } = null!;
 
     private bool IsOwn => Slug.StartsWith(ImportedLessons.Prefix, StringComparison.Ordinal);
 

@@ -23,25 +23,25 @@ public sealed partial class PresentPage : IDisposable
     private string? _address;
 
     [Inject]
-    private LabDirectory Labs { get; set; } = null!; // Set by dependency injection.
+    private LabDirectory Labs { get; set; } = null!;
 
     [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
+    private Visitor Visitor { get; set; } = null!;
 
     [Inject]
-    private LessonCatalog Catalog { get; set; } = null!; // Set by dependency injection.
+    private LessonCatalog Catalog { get; set; } = null!;
 
     [Inject]
-    private JobWatch Watch { get; set; } = null!; // Set by dependency injection.
+    private JobWatch Watch { get; set; } = null!;
 
     [Inject]
-    private PresentationService Presentations { get; set; } = null!; // Set by dependency injection.
+    private PresentationService Presentations { get; set; } = null!;
 
     [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
+    private NavigationManager Navigation { get; set; } = null!;
 
     [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
+    private IJSRuntime Js { get; set; } = null!;
 
     private string NotesAddress => QueryHelpers.AddQueryString(
         PageRoutes.Notes, LinkKeys.Lab, _presentation?.Lab.Id ?? "");

@@ -13,7 +13,7 @@ public sealed partial class RealScreen(IDialogService dialogs, ISnackbar snackba
     private string? _replay;
 
     [Parameter, EditorRequired]
-    public RealCluster Cluster { get; set; } = null!; // Required parameter.
+    public RealCluster Cluster { get; set; } = null!;
 
     /// <summary>Raised when the visitor wants to stop the cluster.</summary>
     [Parameter]

@@ -19,19 +19,19 @@ public sealed partial class SignInPage
     public bool IsRefused { get; set; }
 
     [CascadingParameter]
-    private HttpContext Http { get; set; } = null!; // Set during static rendering.
+    private HttpContext Http { get; set; } = null!;
 
     [Inject]
-    private ServerOptions Options { get; set; } = null!; // Set by dependency injection.
+    private ServerOptions Options { get; set; } = null!;
 
     [Inject]
-    private TeacherPassword Teacher { get; set; } = null!; // Set by dependency injection.
+    private TeacherPassword Teacher { get; set; } = null!;
 
     [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
+    private Visitor Visitor { get; set; } = null!;
 
     [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
+    private NavigationManager Navigation { get; set; } = null!;
 
     private string? Problem => _answer switch
     {

@@ -30,22 +30,22 @@ public sealed partial class TunePage : IDisposable
     public string? Id { get; set; }
 
     [Inject]
-    private TuningService Service { get; set; } = null!; // Set by dependency injection.
+    private TuningService Service { get; set; } = null!;
 
     [Inject]
-    private RunScheduler Scheduler { get; set; } = null!; // Set by dependency injection.
+    private RunScheduler Scheduler { get; set; } = null!;
 
     [Inject]
-    private Visitor Visitor { get; set; } = null!; // Set by dependency injection.
+    private Visitor Visitor { get; set; } = null!;
 
     [Inject]
-    private NavigationManager Navigation { get; set; } = null!; // Set by dependency injection.
+    private NavigationManager Navigation { get; set; } = null!;
 
     [Inject]
-    private IJSRuntime Js { get; set; } = null!; // Set by dependency injection.
+    private IJSRuntime Js { get; set; } = null!;
 
     [Inject]
-    private TimeProvider Time { get; set; } = null!; // Set by dependency injection.
+    private TimeProvider Time { get; set; } = null!;
 
     private RunProgress Progress => _search!.Runner.Progress; // Used only while there is a search.
 

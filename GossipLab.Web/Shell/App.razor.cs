@@ -11,10 +11,10 @@ public sealed partial class App
     private Dictionary<string, object> _importMapAttributes = [];
 
     [CascadingParameter]
-    private HttpContext Http { get; set; } = null!; // Set during static rendering.
+    private HttpContext Http { get; set; } = null!;
 
     [Inject]
-    private ContentSecurity Security { get; set; } = null!; // Set by dependency injection.
+    private ContentSecurity Security { get; set; } = null!;
 
     /// <summary>Interactive for all pages except the error page, which must work without a connection.</summary>
     private IComponentRenderMode? PageRenderMode =>

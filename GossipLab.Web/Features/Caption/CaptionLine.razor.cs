@@ -20,7 +20,7 @@ public sealed partial class CaptionLine(TimeProvider time)
     private string? _note;
 
     [Parameter, EditorRequired]
-    public ClusterView View { get; set; } = null!; // Required parameter.
+    public ClusterView View { get; set; } = null!;
 
     /// <summary>Text shown instead of the caption of the cluster, for example in a tour.</summary>
     [Parameter]

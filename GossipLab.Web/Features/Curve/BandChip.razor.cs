@@ -18,10 +18,10 @@ public sealed partial class BandChip(IJSRuntime js) : IAsyncDisposable
     private int? _percentile;
 
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required parameter.
+    public LabView View { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public BandService Service { get; set; } = null!; // Required parameter.
+    public BandService Service { get; set; } = null!;
 
     private string Runs => Numbers.Of(Service.Band?.Runs ?? 0);
 

@@ -15,7 +15,7 @@ public sealed partial class BandPanel
     private bool _isDeath;
 
     [Parameter, EditorRequired]
-    public RealClusterView View { get; set; } = null!; // Required parameter.
+    public RealClusterView View { get; set; } = null!;
 
     private CurveWithBaseline Shown => _isDeath && View.Death is { } death ? death : View.Spread;
 

@@ -14,7 +14,7 @@ public sealed partial class CurveChart(IJSRuntime js) : IAsyncDisposable
     private ElementReference _readout;
 
     [Parameter, EditorRequired]
-    public CurvePlot Plot { get; set; } = null!; // Required parameter.
+    public CurvePlot Plot { get; set; } = null!;
 
     /// <summary>The description of the drawing for screen readers.</summary>
     [Parameter, EditorRequired]

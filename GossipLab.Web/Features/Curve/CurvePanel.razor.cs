@@ -15,7 +15,7 @@ public sealed partial class CurvePanel : IDisposable
     private LabView? _drawn;
 
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required parameter.
+    public LabView View { get; set; } = null!;
 
     /// <summary>Plays the run with other seeds; null if no band is shown.</summary>
     [Parameter]

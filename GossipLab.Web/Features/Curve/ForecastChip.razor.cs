@@ -19,7 +19,7 @@ public sealed partial class ForecastChip(VisitorRuns runs) : IDisposable
     private bool _isBusy;
 
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required parameter.
+    public LabView View { get; set; } = null!;
 
     public void Dispose()
     {

@@ -22,7 +22,7 @@ public sealed partial class CrashForecast(VisitorRuns runs) : IDisposable
 
     /// <summary>The drawn cluster.</summary>
     [Parameter, EditorRequired]
-    public TopologyEditor Editor { get; set; } = null!; // Required parameter.
+    public TopologyEditor Editor { get; set; } = null!;
 
     /// <inheritdoc/>
     public void Dispose()

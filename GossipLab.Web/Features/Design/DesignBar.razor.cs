@@ -13,7 +13,7 @@ public sealed partial class DesignBar(IJSRuntime js, IDialogService dialogs)
 
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
-    public TopologyEditor Editor { get; set; } = null!; // Required parameter.
+    public TopologyEditor Editor { get; set; } = null!;
 
     /// <summary>Raised when the visitor wants to run the cluster.</summary>
     [Parameter]

@@ -21,7 +21,7 @@ public sealed partial class DesignCanvas(IJSRuntime js, ISnackbar snackbar) : IA
 
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
-    public TopologyEditor Editor { get; set; } = null!; // Required parameter.
+    public TopologyEditor Editor { get; set; } = null!;
 
     /// <summary>Handles a keyboard shortcut.</summary>
     [JSInvokable]

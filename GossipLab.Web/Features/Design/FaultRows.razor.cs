@@ -22,7 +22,7 @@ public sealed partial class FaultRows
 
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
-    public TopologyEditor Editor { get; set; } = null!; // Required parameter.
+    public TopologyEditor Editor { get; set; } = null!;
 
     // Without other input, a fault affects what is selected.
     private string Suggested => Editor.SelectedNodes is { Count: > 0 } nodes

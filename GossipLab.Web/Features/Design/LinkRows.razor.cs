@@ -18,7 +18,7 @@ public sealed partial class LinkRows : IDisposable
 
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
-    public TopologyEditor Editor { get; set; } = null!; // Required parameter.
+    public TopologyEditor Editor { get; set; } = null!;
 
     private IReadOnlyList<OverlayEdge> Edges => Editor.Scenario.Overlay.Edges;
 

@@ -14,11 +14,11 @@ public sealed partial class NameField
 
     /// <summary>The diagram below the field.</summary>
     [Parameter, EditorRequired]
-    public BlazorDiagram Diagram { get; set; } = null!; // Required parameter.
+    public BlazorDiagram Diagram { get; set; } = null!;
 
     /// <summary>The drawn cluster.</summary>
     [Parameter, EditorRequired]
-    public Scenario Scenario { get; set; } = null!; // Required parameter.
+    public Scenario Scenario { get; set; } = null!;
 
     /// <summary>The zone or node.</summary>
     [Parameter, EditorRequired]

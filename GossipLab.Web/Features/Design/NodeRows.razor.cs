@@ -16,7 +16,7 @@ public sealed partial class NodeRows
 
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
-    public TopologyEditor Editor { get; set; } = null!; // Required parameter.
+    public TopologyEditor Editor { get; set; } = null!;
 
     private NetworkOptions Network => Editor.Scenario.Network;
 

@@ -17,11 +17,11 @@ public sealed partial class AccusationMatrix
 
     /// <summary>The log with the names of the members.</summary>
     [Parameter, EditorRequired]
-    public ClusterLog Log { get; set; } = null!; // Required of every user.
+    public ClusterLog Log { get; set; } = null!;
 
     /// <summary>The counts.</summary>
     [Parameter, EditorRequired]
-    public AccusationTable Table { get; set; } = null!; // Required of every user.
+    public AccusationTable Table { get; set; } = null!;
 
     protected override void OnParametersSet()
     {

@@ -17,7 +17,7 @@ public sealed partial class OutageTimeline
 
     /// <summary>The diagnosis with its outages.</summary>
     [Parameter, EditorRequired]
-    public ClusterDiagnosis Diagnosis { get; set; } = null!; // Required of every user.
+    public ClusterDiagnosis Diagnosis { get; set; } = null!;
 
     protected override void OnParametersSet()
     {

@@ -20,7 +20,7 @@ public sealed partial class LogPanel
     private ICollection<TraceEntry> _rows = [];
 
     [Parameter, EditorRequired]
-    public IClusterSession Source { get; set; } = null!; // Required parameter.
+    public IClusterSession Source { get; set; } = null!;
 
     /// <summary>Raised when the visitor selects the node of an event.</summary>
     [Parameter]

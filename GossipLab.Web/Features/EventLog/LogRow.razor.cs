@@ -12,7 +12,7 @@ public sealed partial class LogRow
     private TraceEntry? _shown;
 
     [Parameter, EditorRequired]
-    public TraceEntry Entry { get; set; } = null!; // Required parameter.
+    public TraceEntry Entry { get; set; } = null!;
 
     /// <summary>The names of the nodes.</summary>
     [Parameter]

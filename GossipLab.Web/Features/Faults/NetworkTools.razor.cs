@@ -10,10 +10,10 @@ namespace GossipLab.Web.Features.Faults;
 public sealed partial class NetworkTools
 {
     [Parameter, EditorRequired]
-    public ClusterCommands Commands { get; set; } = null!; // Required of every user.
+    public ClusterCommands Commands { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public ClusterView View { get; set; } = null!; // Required of every user.
+    public ClusterView View { get; set; } = null!;
 
     [Parameter]
     public EventCallback PartitionWanted { get; set; }

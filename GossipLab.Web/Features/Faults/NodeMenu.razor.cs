@@ -16,10 +16,10 @@ public sealed partial class NodeMenu
     private long? _flight;
 
     [Parameter, EditorRequired]
-    public ClusterCommands Commands { get; set; } = null!; // Required of every user.
+    public ClusterCommands Commands { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public ClusterView View { get; set; } = null!; // Required of every user.
+    public ClusterView View { get; set; } = null!;
 
     [Parameter]
     public EventCallback PartitionWanted { get; set; }

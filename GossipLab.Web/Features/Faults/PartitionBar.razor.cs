@@ -10,13 +10,13 @@ public sealed partial class PartitionBar
     private string? _error;
 
     [Parameter, EditorRequired]
-    public ClusterCommands Commands { get; set; } = null!; // Required of every user.
+    public ClusterCommands Commands { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public ClusterView View { get; set; } = null!; // Required of every user.
+    public ClusterView View { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public PartitionDraft Draft { get; set; } = null!; // Required of every user.
+    public PartitionDraft Draft { get; set; } = null!;
 
     [Parameter]
     public EventCallback<PartitionDraft> DraftChanged { get; set; }

@@ -10,10 +10,10 @@ public sealed partial class PromptDialog
     private string? _error;
 
     [Parameter, EditorRequired]
-    public ActionPrompt ActionPrompt { get; set; } = null!; // Required of every user.
+    public ActionPrompt ActionPrompt { get; set; } = null!;
 
     [CascadingParameter]
-    private IMudDialogInstance Dialog { get; set; } = null!; // A dialog is always shown by its provider.
+    private IMudDialogInstance Dialog { get; set; } = null!;
 
     protected override void OnInitialized() => _text = ActionPrompt.Initial;
 

@@ -11,11 +11,11 @@ public abstract class AnswerField : ComponentBase
 {
     /// <summary>The learner's work on the step.</summary>
     [Parameter, EditorRequired]
-    public LessonAttempt Attempt { get; set; } = null!; // Required parameter.
+    public LessonAttempt Attempt { get; set; } = null!;
 
     /// <summary>The lab beside the question, in which a node can be selected.</summary>
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     /// <summary>The learner's answer; null if there is no valid answer.</summary>
     public abstract LessonAnswer? Answer { get; }

@@ -11,7 +11,7 @@ public sealed partial class LessonCurve
     private static readonly IReadOnlyList<string> Grid = ["0", "25", "50", "75", "100"];
 
     [Parameter, EditorRequired]
-    public LessonCurvePlot Plot { get; set; } = null!; // Required parameter.
+    public LessonCurvePlot Plot { get; set; } = null!;
 
     /// <summary>Content placed over the plot, in the same size.</summary>
     [Parameter]

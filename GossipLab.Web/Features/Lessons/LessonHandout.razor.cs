@@ -12,7 +12,7 @@ public sealed partial class LessonHandout(IJSRuntime js)
     private IReadOnlyList<HandoutStep> _steps = [];
 
     [Parameter, EditorRequired]
-    public Lesson Lesson { get; set; } = null!; // Required parameter.
+    public Lesson Lesson { get; set; } = null!;
 
     /// <summary>The answer of each step; null while the runs are played.</summary>
     [Parameter]

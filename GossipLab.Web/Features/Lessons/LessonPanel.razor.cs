@@ -27,14 +27,14 @@ public sealed partial class LessonPanel(
     private string? _focusTarget;
 
     [Parameter, EditorRequired]
-    public Lesson Lesson { get; set; } = null!; // Required parameter.
+    public Lesson Lesson { get; set; } = null!;
 
     /// <summary>Index of the step, from 0.</summary>
     [Parameter, EditorRequired]
     public int Index { get; set; }
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     /// <summary>Indexes of the steps that the learner has answered, from 0.</summary>
     [Parameter]

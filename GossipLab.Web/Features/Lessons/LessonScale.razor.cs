@@ -14,7 +14,7 @@ public sealed partial class LessonScale
     private const double MinBandWidth = 18;
 
     [Parameter, EditorRequired]
-    public LessonAttempt Attempt { get; set; } = null!; // Required parameter.
+    public LessonAttempt Attempt { get; set; } = null!;
 
     private AnswerRange Band => Attempt.Band.Range;
 

@@ -34,10 +34,10 @@ public sealed partial class ClusterMatrix(TimeProvider time)
     private MatrixOrder _order;
 
     [Parameter, EditorRequired]
-    public IClusterSession Session { get; set; } = null!; // Required parameter.
+    public IClusterSession Session { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public ClusterView View { get; set; } = null!; // Required parameter.
+    public ClusterView View { get; set; } = null!;
 
     /// <summary>Raised when a cell was selected.</summary>
     [Parameter]

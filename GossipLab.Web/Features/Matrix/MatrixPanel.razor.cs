@@ -23,7 +23,7 @@ public sealed partial class MatrixPanel(IJSRuntime js) : IAsyncDisposable
     private ElementReference _table;
 
     [Parameter, EditorRequired]
-    public BeliefGrid Grid { get; set; } = null!; // Required parameter.
+    public BeliefGrid Grid { get; set; } = null!;
 
     /// <summary>The observer whose view the stage shows, or null.</summary>
     [Parameter]

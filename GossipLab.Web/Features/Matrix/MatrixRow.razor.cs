@@ -12,7 +12,7 @@ public sealed partial class MatrixRow
     private bool _shownLens;
 
     [Parameter, EditorRequired]
-    public BeliefGrid Grid { get; set; } = null!; // Required parameter.
+    public BeliefGrid Grid { get; set; } = null!;
 
     [Parameter, EditorRequired]
     public int Index { get; set; }

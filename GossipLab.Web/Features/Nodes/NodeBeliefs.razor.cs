@@ -19,7 +19,7 @@ public sealed partial class NodeBeliefs
     private bool _onlyTroubles;
 
     [Parameter, EditorRequired]
-    public ClusterView View { get; set; } = null!; // Required parameter.
+    public ClusterView View { get; set; } = null!;
 
     [Parameter]
     public EventCallback<NodeId> NodeChosen { get; set; }

@@ -16,7 +16,7 @@ public sealed partial class ParameterPanel(LabLimits limits)
 
     /// <summary>The scenario of the current run.</summary>
     [Parameter, EditorRequired]
-    public Scenario Scenario { get; set; } = null!; // Required of every user.
+    public Scenario Scenario { get; set; } = null!;
 
     /// <summary>The number of the run in the lab. A new number resets the panel.</summary>
     [Parameter, EditorRequired]

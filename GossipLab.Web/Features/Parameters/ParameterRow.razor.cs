@@ -6,10 +6,10 @@ namespace GossipLab.Web.Features.Parameters;
 public sealed partial class ParameterRow
 {
     [Parameter, EditorRequired]
-    public ParameterField Field { get; set; } = null!; // Required of every user.
+    public ParameterField Field { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public ParameterDraft Draft { get; set; } = null!; // Required of every user.
+    public ParameterDraft Draft { get; set; } = null!;
 
     [Parameter]
     public EventCallback<string> Typed { get; set; }

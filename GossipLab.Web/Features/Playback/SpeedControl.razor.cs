@@ -8,10 +8,10 @@ namespace GossipLab.Web.Features.Playback;
 public sealed partial class SpeedControl
 {
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required parameter.
+    public LabView View { get; set; } = null!;
 
     private double Speed => View.Pace.Speed;
 

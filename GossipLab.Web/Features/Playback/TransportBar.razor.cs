@@ -18,10 +18,10 @@ public sealed partial class TransportBar
     ];
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required parameter.
+    public LabView View { get; set; } = null!;
 
     private bool IsLive => View.Status is LabStatus.Live or LabStatus.Parked;
 

@@ -12,7 +12,7 @@ public sealed partial class PresentationTimer(IJSRuntime js) : IAsyncDisposable
     private long? _counted;
 
     [Parameter, EditorRequired]
-    public Presentation Presentation { get; set; } = null!; // Required parameter.
+    public Presentation Presentation { get; set; } = null!;
 
     public async ValueTask DisposeAsync()
     {

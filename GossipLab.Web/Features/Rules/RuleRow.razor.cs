@@ -9,7 +9,7 @@ namespace GossipLab.Web.Features.Rules;
 public sealed partial class RuleRow
 {
     [Parameter, EditorRequired]
-    public RuleView Rule { get; set; } = null!; // Required parameter.
+    public RuleView Rule { get; set; } = null!;
 
     [Parameter, EditorRequired]
     public Instant Now { get; set; }

@@ -18,10 +18,10 @@ public sealed partial class RulesPanel
     private ExpressionError? _ruleError;
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required parameter.
+    public LabView View { get; set; } = null!;
 
     /// <summary>Raised when the visitor asks why a rule was violated.</summary>
     [Parameter]

@@ -26,11 +26,11 @@ public sealed partial class LabBackup(IJSRuntime js) : IAsyncDisposable
 
     /// <summary>The lab. It must not change.</summary>
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     /// <summary>The lab's latest view.</summary>
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required parameter.
+    public LabView View { get; set; } = null!;
 
     /// <summary>
     /// Returns the lab that a link names: from the server, or else from this browser's copy. Null if neither has it.

@@ -20,7 +20,7 @@ public sealed partial class OpenFileDialog
     public bool IsDrawing { get; set; }
 
     [CascadingParameter]
-    private IMudDialogInstance Dialog { get; set; } = null!; // A dialog is always shown by its provider.
+    private IMudDialogInstance Dialog { get; set; } = null!;
 
     /// <summary>Shows the dialog and returns the scenario of the file; null if the visitor canceled.</summary>
     /// <param name="dialogs">The service that shows dialogs.</param>

@@ -12,11 +12,11 @@ public sealed partial class ScenarioBar
 
     /// <summary>The scenario of the current run.</summary>
     [Parameter, EditorRequired]
-    public Scenario Scenario { get; set; } = null!; // Required of every user.
+    public Scenario Scenario { get; set; } = null!;
 
     /// <summary>Returns the scenario with the commands of all branches, to be saved.</summary>
     [Parameter, EditorRequired]
-    public Func<ValueTask<Scenario>> Current { get; set; } = null!; // Required of every user.
+    public Func<ValueTask<Scenario>> Current { get; set; } = null!;
 
     [Parameter]
     public EventCallback<LibraryScenario> ScenarioChosen { get; set; }

@@ -19,7 +19,7 @@ public sealed partial class ShareDialog(IJSRuntime js)
     public string? WatchLink { get; set; }
 
     [CascadingParameter]
-    private IMudDialogInstance Dialog { get; set; } = null!; // A dialog is always shown by its provider.
+    private IMudDialogInstance Dialog { get; set; } = null!;
 
     private async Task CopyAsync(string link) =>
         _status = await js.CopyAsync(link) ? ScenarioText.Copied : ScenarioText.NotCopied;

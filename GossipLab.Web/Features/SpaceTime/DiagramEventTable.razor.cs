@@ -14,14 +14,14 @@ public sealed partial class DiagramEventTable
     private Dictionary<long, DiagramEvent> _byId = [];
 
     [Parameter, EditorRequired]
-    public SpaceTimeRun Run { get; set; } = null!; // Required parameter.
+    public SpaceTimeRun Run { get; set; } = null!;
 
     /// <summary>A number that changes whenever the events change.</summary>
     [Parameter]
     public int Version { get; set; }
 
     [Parameter, EditorRequired]
-    public Func<TraceEntry, string> Describe { get; set; } = null!; // Required parameter.
+    public Func<TraceEntry, string> Describe { get; set; } = null!;
 
     /// <summary>The identifier of the selected event.</summary>
     [Parameter]

@@ -26,11 +26,11 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
     private bool _isPlaying;
 
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required parameter.
+    public LabView View { get; set; } = null!;
 
     /// <summary>Returns the description of an event.</summary>
     [Parameter, EditorRequired]
-    public Func<TraceEntry, string> Describe { get; set; } = null!; // Required parameter.
+    public Func<TraceEntry, string> Describe { get; set; } = null!;
 
     /// <summary>Raised when the visitor asks why an event happened.</summary>
     [Parameter]

@@ -23,10 +23,10 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
     private bool _isUnavailable;
 
     [Parameter, EditorRequired]
-    public IClusterSession Session { get; set; } = null!; // Required parameter.
+    public IClusterSession Session { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public ClusterView View { get; set; } = null!; // Required parameter.
+    public ClusterView View { get; set; } = null!;
 
     /// <summary>Whether the visitor asked for reduced motion, regardless of the system setting.</summary>
     [Parameter]

@@ -25,10 +25,10 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
     private int _comparisons;
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required of every user.
+    public Lab Lab { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public TimelineView Timeline { get; set; } = null!; // Required of every user.
+    public TimelineView Timeline { get; set; } = null!;
 
     /// <summary>The end of the drawn time range.</summary>
     [Parameter, EditorRequired]
@@ -40,7 +40,7 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 
     /// <summary>Returns the description of an event.</summary>
     [Parameter, EditorRequired]
-    public Func<TraceEntry, string> Describe { get; set; } = null!; // Required of every user.
+    public Func<TraceEntry, string> Describe { get; set; } = null!;
 
     // The displayed branch is always included.
     private List<BranchView> Drawn =>

@@ -20,10 +20,10 @@ public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
     private ElementReference _track;
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required of every user.
+    public Lab Lab { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public LabView View { get; set; } = null!; // Required of every user.
+    public LabView View { get; set; } = null!;
 
     /// <summary>Raised when the visitor creates a branch at the displayed moment.</summary>
     [Parameter]
@@ -35,7 +35,7 @@ public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
 
     /// <summary>Returns the description of an event.</summary>
     [Parameter, EditorRequired]
-    public Func<TraceEntry, string> Describe { get; set; } = null!; // Required of every user.
+    public Func<TraceEntry, string> Describe { get; set; } = null!;
 
     private string Position => TimelineText.At(TimeText.Of(View.Now), TimeText.Of(View.Timeline.Branch.Edge));
 

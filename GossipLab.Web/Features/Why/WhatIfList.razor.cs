@@ -10,10 +10,10 @@ namespace GossipLab.Web.Features.Why;
 public sealed partial class WhatIfList
 {
     [Parameter, EditorRequired]
-    public WhyRun Run { get; set; } = null!; // Required parameter.
+    public WhyRun Run { get; set; } = null!;
 
     [Parameter, EditorRequired]
-    public Func<RunChange, string?> LinkTo { get; set; } = null!; // Required parameter.
+    public Func<RunChange, string?> LinkTo { get; set; } = null!;
 
     [Parameter]
     public EventCallback<RunChange> BranchWanted { get; set; }

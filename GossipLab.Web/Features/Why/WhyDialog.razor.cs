@@ -18,18 +18,18 @@ public sealed partial class WhyDialog(VisitorRuns runs) : IDisposable
     private string? _error;
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!; // Required parameter.
+    public Lab Lab { get; set; } = null!;
 
     /// <summary>The question. It refers to the simulated time that the lab shows when the dialog opens.</summary>
     [Parameter, EditorRequired]
-    public CauseQuestion Question { get; set; } = null!; // Required parameter.
+    public CauseQuestion Question { get; set; } = null!;
 
     /// <summary>Returns the address of a run, or null if the scenario is too long for an address.</summary>
     [Parameter, EditorRequired]
-    public Func<Scenario, Instant, string?> LinkTo { get; set; } = null!; // Required parameter.
+    public Func<Scenario, Instant, string?> LinkTo { get; set; } = null!;
 
     [CascadingParameter]
-    private IMudDialogInstance Dialog { get; set; } = null!; // Set by the dialog provider.
+    private IMudDialogInstance Dialog { get; set; } = null!;
 
     public void Dispose() => _run.Dispose();
 

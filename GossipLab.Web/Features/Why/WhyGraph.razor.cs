@@ -17,7 +17,7 @@ public sealed partial class WhyGraph
 
     /// <summary>The explanation.</summary>
     [Parameter, EditorRequired]
-    public CauseGraph Graph { get; set; } = null!; // Required parameter.
+    public CauseGraph Graph { get; set; } = null!;
 
     protected override void OnParametersSet() => Lay(_isWhole);
 
