@@ -172,8 +172,8 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
             : $"<g role=\"img\" aria-label=\"{Encode(label)}\"><title>{Encode(label)}</title>{mark}</g>");
     }
 
-    private void AppendPath(string name, string steps, string colour, string dashes = "none") => _text.Append(
-        $"<path class=\"{name}\" fill=\"none\" stroke=\"{colour}\" stroke-width=\"{(name == "grid" ? 1 : 2)}\"")
+    private void AppendPath(string name, string steps, string color, string dashes = "none") => _text.Append(
+        $"<path class=\"{name}\" fill=\"none\" stroke=\"{color}\" stroke-width=\"{(name == "grid" ? 1 : 2)}\"")
         .Append($" stroke-dasharray=\"{dashes}\" d=\"{steps}\"/>");
 
     private void AppendText(double x, double y, string anchor, string word) => _text.Append(

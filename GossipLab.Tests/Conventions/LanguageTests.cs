@@ -24,6 +24,20 @@ public sealed partial class LanguageTests
         Faults.AssertNone(names.Distinct());
     }
 
+    /// <summary>Reads file names, code and comments. The names of data attributes stay as they are.</summary>
+    [Fact]
+    public void JavaScript_uses_standard_terms()
+    {
+        var words = from path in Repository.FilesBelow(".")
+                    where path.EndsWith(".mjs") && !path.Contains("vendor")
+                    let text = AllowedInScripts().Replace(Repository.Read(path), "")
+                    from word in Words().Matches($"{Path.GetFileName(path)} {text}")
+                    where RetiredInScripts().IsMatch(word.Value)
+                    select $"{path}: {word.Value}";
+
+        Faults.AssertNone(words.Distinct());
+    }
+
     [Fact]
     public void Texts_on_screen_use_standard_terms()
     {
@@ -105,9 +119,18 @@ public sealed partial class LanguageTests
     [GeneratedRegex("[A-Z]?[a-z0-9]+|[A-Z]+(?![a-z])")]
     private static partial Regex Words();
 
-    [GeneratedRegex("^(Desk|Dice|Tape|Heeds?|Withhold|Withheld|Seldom|Shadow|Stranger|Hearsay|Lane|News|Floor)s?$",
-        RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(Desk|Dice|Tape|Heeds?|Withhold|Withheld|Seldom|Shadow|Stranger|Hearsay|Lane|News|Floor"
+        + "|Colour|Neighbour)s?$", RegexOptions.IgnoreCase)]
     private static partial Regex RetiredNames();
+
+    // Without "floor" and "shadow", which are names in Math and in the canvas API.
+    [GeneratedRegex("^((re)?colour(ed)?|neighbour|centre|rumour|grey|lane|hand|pen|cargo|wish|seldom|desk|dice|tape"
+        + "|stranger|hearsay|news)s?$", RegexOptions.IgnoreCase)]
+    private static partial Regex RetiredInScripts();
+
+    // Data attributes, and the two places where "hand" and "pen" have their usual meaning.
+    [GeneratedRegex(@"\bdataset\.\w+|\bdata-[\w-]+|open hand|mouse, pen")]
+    private static partial Regex AllowedInScripts();
 
     [GeneratedRegex(@"\b(dice|tape|lane|shadow|stranger|news|rumour|neighbour|colour|wall)s?\b",
         RegexOptions.IgnoreCase)]

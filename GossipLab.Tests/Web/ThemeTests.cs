@@ -16,7 +16,7 @@ public sealed partial class ThemeTests : MudContext
 
     [Fact]
     public void The_dark_theme_defines_every_color_of_the_light_theme() =>
-        Assert.Equal(Tokens.Light.ColourNames.Order(), Tokens.Dark.ColourNames.Order());
+        Assert.Equal(Tokens.Light.ColorNames.Order(), Tokens.Dark.ColorNames.Order());
 
     [Fact]
     public void Every_color_of_MudBlazor_is_replaced()
@@ -36,7 +36,7 @@ public sealed partial class ThemeTests : MudContext
     public void Channel_values_match_their_color()
     {
         var wrong = from theme in Themes
-                    from name in theme.ColourNames
+                    from name in theme.ColorNames
                     where name.EndsWith("-rgb")
                     let channels = string.Join(", ", theme.ChannelsOf(name[..^"-rgb".Length]))
                     where theme[name] != channels
@@ -51,7 +51,7 @@ public sealed partial class ThemeTests : MudContext
     public void Marks_have_enough_contrast_on_every_surface(string marks, double contrast)
     {
         var faint = from theme in Themes
-                    from mark in theme.ColourNames.Where(name => Regex.IsMatch(name, marks))
+                    from mark in theme.ColorNames.Where(name => Regex.IsMatch(name, marks))
                     from surface in (string[])["--surface", "--page"]
                     let found = theme.ContrastOf(mark, surface)
                     where found < contrast
@@ -64,7 +64,7 @@ public sealed partial class ThemeTests : MudContext
     public void Labels_have_enough_contrast_on_their_fill()
     {
         var faint = from theme in Themes
-                    from label in theme.ColourNames.Where(name => name.StartsWith("--on-data-"))
+                    from label in theme.ColorNames.Where(name => name.StartsWith("--on-data-"))
                     let found = theme.ContrastOf(label, label.Replace("--on-", "--"))
                     where found < 4.5
                     select $"{label} {theme[label]}: {found:0.00}";

@@ -18,7 +18,7 @@ internal sealed partial class Tokens
     public static Tokens Dark { get; } = new("tokens-dark.css");
 
     /// <summary>The properties that contain a color, as a hexadecimal number or as separate channels.</summary>
-    public IEnumerable<string> ColourNames =>
+    public IEnumerable<string> ColorNames =>
         _values.Keys.Where(name => this[name].StartsWith('#') || name.EndsWith("-rgb"));
 
     public string this[string name] => _values[name];

@@ -44,8 +44,8 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     private readonly Func<VersionedValue, byte> _colorOf;
 
     /// <summary>Creates a collector.</summary>
-    /// <param name="colourOf">Returns the color of a value that a message carries.</param>
-    public FlightCollector(Func<VersionedValue, byte> colourOf) => _colorOf = colourOf;
+    /// <param name="colorOf">Returns the color of a value that a message carries.</param>
+    public FlightCollector(Func<VersionedValue, byte> colorOf) => _colorOf = colorOf;
 
     /// <summary>The messages collected since the last <see cref="Clear"/>.</summary>
     public IReadOnlyList<FlightMark> Marks => _marks;

@@ -95,8 +95,8 @@ public sealed class FrameBuilder
         Nodes(_changed);
         Labels(source, _changed);
         Arcs(source);
-        var inAir = source.MessagesInFlight();
-        Flights(new PastFrame(span, Sample(source, inAir, MaxFlights), inAir.Count));
+        var inFlight = source.MessagesInFlight();
+        Flights(new PastFrame(span, Sample(source, inFlight, MaxFlights), inFlight.Count));
         return _writer.ToArray();
     }
 

@@ -42,7 +42,7 @@ export function A_node_changes_when_the_message_with_its_value_arrives() {
   const flights = new Flights();
   const told = read({
     fromMs: 0, toMs: 100, nodes: [{ index: 2, fill: 1 }, { index: 3, fill: 1 }],
-    flights: [{ id: 1, from: 0, to: 2, departs: 5, arrives: 40, colour: 1 }],
+    flights: [{ id: 1, from: 0, to: 2, departs: 5, arrives: 40, color: 1 }],
   });
   flights.add(told);
   state.ingest(told, flights.arrivalsIn(told));
@@ -109,9 +109,9 @@ export function Invalid_parts_of_a_scene_are_removed() {
     walls: [{ name: 'w', side: [0, 99] }, { name: 'all', side: [0, 1, 2, 3] }, null], cuts: [[0, 1], [0, 9], 3],
   });
 
-  const { mode, names, zones, cue, lens, walls, cuts } = state.scene;
+  const { mode, names, zones, cue, lens, partitions, cuts } = state.scene;
   equal([mode, names, zones, cue, lens], ['ring', null, null, null, null]);
-  equal([walls, cuts], [[{ name: 'w', side: [0] }], [[0, 1]]]);
+  equal([partitions, cuts], [[{ name: 'w', side: [0] }], [[0, 1]]]);
 }
 
 export function Values_are_shortened_to_fit_a_disc() {

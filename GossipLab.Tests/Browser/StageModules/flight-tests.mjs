@@ -15,7 +15,7 @@ function flying(more = {}, parts = {}) {
 }
 
 export function The_position_of_a_flight_follows_simulated_time() {
-  const [mark] = flying().inAir;
+  const [mark] = flying().inFlight;
 
   equal([-5, 0, 25, 50, 70].map(ms => shareAt(mark, ms)), [0, 0, 0.5, 1, 1]);
 }
@@ -36,7 +36,7 @@ export function A_flight_ends_when_it_lands() {
 
 export function A_lost_flight_stops_where_it_was_lost_and_leaves_a_mark() {
   const flights = flying({ fate: 1, fateAt: 102 });
-  const [mark] = flights.inAir;
+  const [mark] = flights.inFlight;
   near(shareAt(mark, 50), 0.4, 0.01);
 
   flights.advance(21, 1000);
@@ -59,7 +59,7 @@ export function Each_fate_leaves_its_own_mark() {
 export function A_held_flight_stays_until_it_is_sent_on() {
   const flights = flying({ fate: 5, fateAt: 128 });
   flights.advance(10_000, 0);
-  const [held] = flights.inAir;
+  const [held] = flights.inFlight;
   near(shareAt(held, 10_000), 0.5, 0.01);
 
   flights.add(read({ fromMs: 100, toMs: 200, flights: [flight({ departs: 0, arrives: 20 })] }));
@@ -73,7 +73,7 @@ export function A_snapshot_takes_away_what_is_no_longer_in_the_air() {
 
   flights.add(read({ kind: 0, toMs: 200, flights: [flight({ id: 2, arrives: 500 })] }));
 
-  equal([...flights.inAir].map(mark => mark.id), [2]);
+  equal([...flights.inFlight].map(mark => mark.id), [2]);
 }
 
 export function A_flight_too_fast_to_see_leaves_a_line() {
@@ -85,7 +85,7 @@ export function A_flight_too_fast_to_see_leaves_a_line() {
 
 export function A_flight_that_was_seen_leaves_none() {
   const flights = flying();
-  for (const mark of flights.inAir) mark.seen = 30;
+  for (const mark of flights.inFlight) mark.seen = 30;
   flights.advance(60, 0);
 
   equal(flights.endings.map(ending => ending.type), ['landing']);

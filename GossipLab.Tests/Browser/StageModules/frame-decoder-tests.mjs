@@ -24,11 +24,11 @@ export function A_frame_is_read_back_as_it_was_written() {
 
 export function The_times_of_a_flight_become_simulated_time() {
   const way = { id: 7, from: 1, to: 2, departs: -12.5, arrives: 30 };
-  const flight = { ...way, kind: 6, colour: 5, pips: 3, fate: 1, fateAt: 255 };
+  const flight = { ...way, kind: 6, color: 5, pips: 3, fate: 1, fateAt: 255 };
 
   const [read] = decode(frame({ fromMs: 500, toMs: 600, flights: [flight] })).frame.flights;
 
-  equal([read.id, read.from, read.to, read.kind, read.colour, read.pips, read.fate], [7, 1, 2, 6, 5, 3, 1]);
+  equal([read.id, read.from, read.to, read.kind, read.color, read.pips, read.fate], [7, 1, 2, 6, 5, 3, 1]);
   near(read.departsMs, 487.5, 1e-6);
   near(read.arrivesMs, 530, 1e-6);
   equal(read.fateAt, 1);

@@ -14,14 +14,16 @@ export function frame(parts = {}) {
   const { nodes, labels, arcs, flights } = frameParts;
   const length = Bytes.header + 5 * Bytes.count + nodes.length * Bytes.node + labels.length * Bytes.label
     + arcs.length * Bytes.arc + flights.length * Bytes.flight;
-  const pen = new Pen(length);
-  writeHeader(pen, frameParts);
-  pen.list(nodes, node => pen.u32(node.index).u8(node.fill ?? 0, node.ring ?? 0, node.badges ?? 0, node.aux ?? 0));
-  pen.list(labels, label => pen.u32(label.index).i64(label.value).u32(label.generation).u32(label.incarnation).u32(0));
-  pen.list(arcs, arc => pen.u32(arc.subject).f64(arc.startMs).f64(arc.endMs));
-  pen.list(flights, flight => writeFlight(pen, flight));
-  pen.u32(frameParts.flightsTotal);
-  return pen.bytes;
+  const writer = new ByteWriter(length);
+  writeHeader(writer, frameParts);
+  writer.list(nodes, node =>
+    writer.u32(node.index).u8(node.fill ?? 0, node.ring ?? 0, node.badges ?? 0, node.aux ?? 0));
+  writer.list(labels, label =>
+    writer.u32(label.index).i64(label.value).u32(label.generation).u32(label.incarnation).u32(0));
+  writer.list(arcs, arc => writer.u32(arc.subject).f64(arc.startMs).f64(arc.endMs));
+  writer.list(flights, flight => writeFlight(writer, flight));
+  writer.u32(frameParts.flightsTotal);
+  return writer.bytes;
 }
 
 /** @param {object | string} scene @returns {Uint8Array} */
@@ -30,16 +32,16 @@ export function scene(scene) {
   return Uint8Array.of(2, ...text);
 }
 
-function writeHeader(pen, { kind, flags, missed, sequence, fromMs, toMs, rate, count, informed }) {
-  pen.u8(kind, 1, flags, missed).u32(sequence).f64(fromMs).f64(toMs).f64(rate).u32(count).u32(informed);
+function writeHeader(writer, { kind, flags, missed, sequence, fromMs, toMs, rate, count, informed }) {
+  writer.u8(kind, 1, flags, missed).u32(sequence).f64(fromMs).f64(toMs).f64(rate).u32(count).u32(informed);
 }
 
-function writeFlight(pen, flight) {
-  pen.u32(flight.id).u32(flight.from).u32(flight.to).f32(flight.departs).f32(flight.arrives)
-    .u8(flight.kind ?? 0, flight.colour ?? 0, flight.pips ?? 0, flight.fate ?? 0, flight.fateAt ?? 0, 0, 0, 0);
+function writeFlight(writer, flight) {
+  writer.u32(flight.id).u32(flight.from).u32(flight.to).f32(flight.departs).f32(flight.arrives)
+    .u8(flight.kind ?? 0, flight.color ?? 0, flight.pips ?? 0, flight.fate ?? 0, flight.fateAt ?? 0, 0, 0, 0);
 }
 
-class Pen {
+class ByteWriter {
   #at = 0;
 
   constructor(length) {

@@ -1,4 +1,4 @@
-import { nearestMark, nearestNode, neighbourOf } from '/js/stage/hit-test.mjs';
+import { nearestMark, nearestNode, neighborOf } from '/js/stage/hit-test.mjs';
 import { layOut } from '/js/stage/layouts.mjs';
 import { equal } from './check.mjs';
 
@@ -19,12 +19,12 @@ export function The_nearest_mark_within_reach_is_hit() {
 }
 
 export function Arrow_keys_lead_to_the_nearest_node_in_their_direction() {
-  equal(neighbourOf(Square, 0, 'right'), 1);
-  equal(neighbourOf(Square, 0, 'down'), 2);
-  equal(neighbourOf(Square, 3, 'left'), 2);
-  equal(neighbourOf(Square, 3, 'up'), 1);
-  equal(neighbourOf(Square, 0, 'left'), -1);
-  equal(neighbourOf(Square, 0, 'sideways'), -1);
+  equal(neighborOf(Square, 0, 'right'), 1);
+  equal(neighborOf(Square, 0, 'down'), 2);
+  equal(neighborOf(Square, 3, 'left'), 2);
+  equal(neighborOf(Square, 3, 'up'), 1);
+  equal(neighborOf(Square, 0, 'left'), -1);
+  equal(neighborOf(Square, 0, 'sideways'), -1);
 }
 
 export function Arrows_reach_every_node_of_a_ring() {
@@ -34,7 +34,7 @@ export function Arrows_reach_every_node_of_a_ring() {
   while (open.length > 0) {
     const from = open.pop();
     for (const direction of ['left', 'right', 'up', 'down']) {
-      const next = neighbourOf(ring, from, direction);
+      const next = neighborOf(ring, from, direction);
       if (next < 0 || reached.has(next)) continue;
       reached.add(next);
       open.push(next);

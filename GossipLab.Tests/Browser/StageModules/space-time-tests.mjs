@@ -1,7 +1,7 @@
 import { Camera } from '/js/space-time/camera.mjs';
 import { Diagram } from '/js/space-time/diagram.mjs';
-import { spansOf } from '/js/space-time/lane-spans.mjs';
-import { SvgPen } from '/js/space-time/pens.mjs';
+import { spansOf } from '/js/space-time/state-spans.mjs';
+import { SvgPainter } from '/js/space-time/painters.mjs';
 import { draw } from '/js/space-time/picture.mjs';
 import { orderScale, timeScale } from '/js/space-time/scale.mjs';
 import { Kind, Trace } from '/js/space-time/trace.mjs';
@@ -9,8 +9,8 @@ import { readPalette } from '/js/stage/palette.mjs';
 import { equal, isTrue, near } from './check.mjs';
 
 let made = 0;
-const event = (kind, lane, at, rest = {}) => ({
-  id: ++made, at, end: 0, link: 0, lane, other: -1, kind, detail: 0, colour: 0, byTimer: false, ...rest,
+const event = (kind, node, at, rest = {}) => ({
+  id: ++made, at, end: 0, link: 0, node, other: -1, kind, detail: 0, color: 0, byTimer: false, ...rest,
 });
 const send = (from, to, at, link) => event(Kind.Sent, from, at, { other: to, link, end: at + 10 });
 const arrive = (from, to, at, link) => event(Kind.Arrived, to, at, { other: from, link });
@@ -45,13 +45,13 @@ export function A_lost_message_leads_nowhere() {
   equal(trace.acrossFrom(sent, false).id, lost.id);
 }
 
-export function Influences_through_hidden_lanes_are_found() {
+export function Influences_through_hidden_lifelines_are_found() {
   const [a, b] = [send(0, 1, 10, 1), arrive(0, 1, 20, 1)];
   const [c, d] = [send(1, 2, 30, 2), arrive(1, 2, 40, 2)];
   const [e, f] = [send(2, 3, 50, 3), arrive(2, 3, 60, 3)];
   const trace = traceOf(a, b, c, d, e, f);
 
-  const through = trace.throughHidden(lane => lane === 0 || lane === 3);
+  const through = trace.throughHidden(node => node === 0 || node === 3);
 
   equal(through.map(edge => [edge.from.id, edge.to.id]), [[a.id, f.id]]);
   equal(trace.throughHidden(() => true), []);
@@ -62,7 +62,7 @@ export function A_message_sent_before_its_sender_was_reached_has_no_influence() 
   const [a, b] = [send(0, 1, 15, 1), arrive(0, 1, 20, 1)];
   const trace = traceOf(early, a, b, late);
 
-  equal(trace.throughHidden(lane => lane !== 1), []);
+  equal(trace.throughHidden(node => node !== 1), []);
 }
 
 export function Idle_spans_are_shortened_and_keep_their_order() {
@@ -83,13 +83,13 @@ export function The_order_of_events_gives_each_the_same_room() {
 
 export function The_state_of_discarded_events_applies_at_the_beginning() {
   const trace = new Trace(2);
-  trace.append([event(Kind.Value, 0, 1, { colour: 2 }), event(Kind.Killed, 1, 2)]);
+  trace.append([event(Kind.Value, 0, 1, { color: 2 }), event(Kind.Killed, 1, 2)]);
   trace.append([event(Kind.Self, 2, 5), event(Kind.Self, 2, 6)]);
 
   const spans = spansOf(trace, 10, -1);
 
   equal(trace.events.length, 2);
-  equal(spans.get(0).map(span => [span.from, span.to, span.colour]), [[5, 10, 2]]);
+  equal(spans.get(0).map(span => [span.from, span.to, span.color]), [[5, 10, 2]]);
   equal(spans.get(1).map(span => span.life), ['down']);
 }
 
@@ -111,19 +111,19 @@ export function A_picture_can_be_saved_with_its_losses_where_they_were() {
   camera.resize(800, 200);
   camera.show([0, 1], trace.events);
   camera.fit(3, 100);
-  const pen = new SvgPen(readPalette(document.documentElement));
+  const painter = new SvgPainter(readPalette(document.documentElement));
 
-  draw(pen, camera, {
+  draw(painter, camera, {
     trace, spans: spansOf(trace, 100, -1), now: 100, chosen: null, subject: -1, through: [], cone: null,
   });
-  const file = new DOMParser().parseFromString(pen.finish(800, 200, 'a < b'), 'image/svg+xml');
+  const file = new DOMParser().parseFromString(painter.finish(800, 200, 'a < b'), 'image/svg+xml');
 
   equal(file.querySelector('parsererror'), null);
   equal(file.querySelector('title').textContent, 'a < b');
   isTrue([...file.querySelectorAll('text')].some(text => text.textContent === 'n1'), 'a line has no name');
 }
 
-export function A_saved_picture_has_all_lanes_although_few_fit_on_the_screen() {
+export function A_saved_picture_has_all_lifelines_although_few_fit_on_the_screen() {
   const canvas = document.body.appendChild(document.createElement('canvas'));
   canvas.style.cssText = 'width: 700px; height: 140px';
   const diagram = new Diagram(canvas, () => {});
@@ -133,7 +133,7 @@ export function A_saved_picture_has_all_lanes_although_few_fit_on_the_screen() {
   diagram.setHidden([]);
   diagram.resize();
 
-  const file = diagram.svg('Lanes');
+  const file = diagram.svg('Lifelines');
   canvas.remove();
 
   equal(nodes.filter(node => !file.includes(`>n${node}</text>`)), []);

@@ -97,8 +97,8 @@ public sealed class SpaceTimeRecorder(int nodes, int capacity = SpaceTimeRecorde
             TraceKind.Arrived => DiagramEventKind.Arrived,
             _ => DiagramEventKind.Lost,
         };
-        var colour = message.CarriesValue ? ColorOf(message.Value) : (byte)0;
-        Keep(new DiagramEvent(entry, drawn, end, (byte)message.Kind, colour));
+        var color = message.CarriesValue ? ColorOf(message.Value) : (byte)0;
+        Keep(new DiagramEvent(entry, drawn, end, (byte)message.Kind, color));
     }
 
     private void Keep(DiagramEvent item)
@@ -136,15 +136,15 @@ public sealed class SpaceTimeRecorder(int nodes, int capacity = SpaceTimeRecorde
             return 0;
         }
 
-        if (!_colors.TryGetValue(value, out var colour))
+        if (!_colors.TryGetValue(value, out var color))
         {
-            colour = (byte)(_colors.Count % 3 + 1);
+            color = (byte)(_colors.Count % 3 + 1);
             if (_colors.Count < capacity)
             {
-                _colors.Add(value, colour);
+                _colors.Add(value, color);
             }
         }
 
-        return colour;
+        return color;
     }
 }

@@ -1,5 +1,5 @@
 // Keeps the latest labs in the browser, so that they continue after a restart of the server. Each lab has two entries:
-// its scenarios, which seldom change, and its playback, which changes every second.
+// its scenarios, which rarely change, and its playback, which changes every second.
 
 const maxLabs = 20;
 

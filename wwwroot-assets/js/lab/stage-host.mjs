@@ -74,7 +74,7 @@ function followNodes(frame, stage, wantMenu) {
     const direction = arrows[event.key];
     if (!button || !direction || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
-    const next = stage.neighbour(Number(button.dataset.node), direction);
+    const next = stage.neighbor(Number(button.dataset.node), direction);
     frame.querySelector(`[data-node="${next}"]`)?.focus();
   }
 

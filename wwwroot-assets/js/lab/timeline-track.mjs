@@ -2,7 +2,7 @@
 // as it can. While one request is pending, only the newest of the later ones is kept.
 
 /** Returns the step that a key requests: a share of the timeline or one event; null for other keys. */
-export function wishOf(event) {
+export function stepOf(event) {
   const way = event.key === "ArrowLeft" || event.key === "ArrowDown" ? -1
     : event.key === "ArrowRight" || event.key === "ArrowUp" ? 1 : 0;
   if (way !== 0) return event.altKey ? { event: way } : { share: way * (event.shiftKey ? 0.1 : 0.01) };
@@ -70,11 +70,11 @@ export function create(track, component) {
 
   function onKey(event) {
     if (event.ctrlKey || event.metaKey) return;
-    const wish = wishOf(event);
-    if (wish === null) return;
+    const step = stepOf(event);
+    if (step === null) return;
     event.preventDefault();
-    if (wish.event) send("Stepped", wish.event < 0);
-    else send("Nudged", wish.share);
+    if (step.event) send("Stepped", step.event < 0);
+    else send("Nudged", step.share);
   }
 
   const handlers = {

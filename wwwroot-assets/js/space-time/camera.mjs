@@ -1,18 +1,18 @@
 /**
- * The visible part of the diagram and its position on the screen. On narrow screens time runs downward. A lane is the
- * line of one node.
+ * The visible part of the diagram and its position on the screen. On narrow screens time runs downward. A lifeline is
+ * the line of one node.
  */
 import { firstAfter, orderScale, timeScale } from './scale.mjs';
 
 const Gutter = 38;
 const AxisRoom = 30;
-const MinLane = 13;
-const MaxLane = 44;
-/** Size of a lane in a saved picture, which needs room for names and symbols, in px. */
-const SavedLane = 24;
+const MinSpacing = 13;
+const MaxSpacing = 44;
+/** Size of a lifeline in a saved picture, which needs room for names and symbols, in px. */
+const SavedSpacing = 24;
 
 export class Camera {
-  lanes = [];
+  lifelines = [];
   isTurned = false;
   /** 0 shows simulated time, 1 the order of events; values between them occur during the transition. */
   order = 0;
@@ -35,11 +35,11 @@ export class Camera {
     this.#spread();
   }
 
-  /** Draws with enough room for all lanes, regardless of how many fit on the screen. @param {() => void} draw */
-  withAllLanes(draw) {
-    const { width, height, breadth, lane, scroll } = this;
-    this.lane = Math.max(lane, SavedLane);
-    const more = Math.max(0, this.lanes.length * this.lane - breadth);
+  /** Draws with enough room for all lifelines, regardless of how many fit on the screen. @param {() => void} draw */
+  withAllLifelines(draw) {
+    const { width, height, breadth, spacing, scroll } = this;
+    this.spacing = Math.max(spacing, SavedSpacing);
+    const more = Math.max(0, this.lifelines.length * this.spacing - breadth);
     this.breadth += more;
     if (this.isTurned) this.width += more;
     else this.height += more;
@@ -47,14 +47,14 @@ export class Camera {
     try {
       return draw();
     } finally {
-      Object.assign(this, { width, height, breadth, lane, scroll });
+      Object.assign(this, { width, height, breadth, spacing, scroll });
     }
   }
 
-  /** @param {number[]} lanes @param {import('./trace.mjs').Event[]} events */
-  show(lanes, events) {
-    this.lanes = lanes;
-    this.#places = new Map(lanes.map((node, place) => [node, place]));
+  /** @param {number[]} lifelines @param {import('./trace.mjs').Event[]} events */
+  show(lifelines, events) {
+    this.lifelines = lifelines;
+    this.#places = new Map(lifelines.map((node, place) => [node, place]));
     this.scales = [timeScale(events.map(event => event.at)), orderScale(events)];
     // Computed once, because it is needed for each event in each frame.
     const [time, order] = this.scales;
@@ -63,8 +63,8 @@ export class Camera {
   }
 
   #spread() {
-    const least = this.isTurned ? 26 : MinLane;
-    this.lane = Math.min(MaxLane, Math.max(least, this.breadth / Math.max(1, this.lanes.length)));
+    const least = this.isTurned ? 26 : MinSpacing;
+    this.spacing = Math.min(MaxSpacing, Math.max(least, this.breadth / Math.max(1, this.lifelines.length)));
     this.scrollBy(0);
   }
 
@@ -89,12 +89,12 @@ export class Camera {
   /** Returns the position of an event. @returns {[number, number]} */
   at(event) {
     const units = this.#units.get(event.id) ?? [this.scales[0].of(event.at), this.scales[1].ofEvent(event)];
-    return this.point(this.#mix(...units), this.placeOf(event.lane));
+    return this.point(this.#mix(...units), this.placeOf(event.node));
   }
 
-  /** @param {number} along @param {number} place index of a lane @param {number} [aside] @returns {[number, number]} */
+  /** @param {number} along @param {number} place of a lifeline @param {number} [aside] @returns {[number, number]} */
   point(along, place, aside = 0) {
-    const across = (place + 0.5) * this.lane - this.scroll + aside;
+    const across = (place + 0.5) * this.spacing - this.scroll + aside;
     return this.isTurned ? [across, along] : [along, across];
   }
 
@@ -122,9 +122,9 @@ export class Camera {
     return along > Gutter && along < Gutter + this.length && across > 0 && across < this.breadth;
   }
 
-  seesLane(place) {
-    const across = (place + 0.5) * this.lane - this.scroll;
-    return across > -this.lane && across < this.breadth + this.lane;
+  seesLifeline(place) {
+    const across = (place + 0.5) * this.spacing - this.scroll;
+    return across > -this.spacing && across < this.breadth + this.spacing;
   }
 
   touches(x1, y1, x2, y2) {
@@ -169,7 +169,7 @@ export class Camera {
   }
 
   scrollBy(pixels) {
-    const most = Math.max(0, this.lanes.length * this.lane - this.breadth);
+    const most = Math.max(0, this.lifelines.length * this.spacing - this.breadth);
     this.scroll = Math.min(most, Math.max(0, this.scroll + pixels));
   }
 

@@ -2,15 +2,15 @@
 import { save } from '../lab/files.mjs';
 import { readPalette } from '../stage/palette.mjs';
 import { Camera } from './camera.mjs';
-import { spansOf } from './lane-spans.mjs';
-import { CanvasPen, SvgPen } from './pens.mjs';
+import { spansOf } from './state-spans.mjs';
+import { CanvasPainter, SvgPainter } from './painters.mjs';
 import { draw } from './picture.mjs';
 import { eventAt, lastOn } from './pick.mjs';
-import { listenTo } from './hand.mjs';
+import { listenTo } from './input.mjs';
 import { readEvents, Trace } from './trace.mjs';
 
 const MorphMs = 400;
-const MaxLanes = 64;
+const MaxLifelines = 64;
 
 export class Diagram {
   trace = new Trace();
@@ -56,17 +56,17 @@ export class Diagram {
     this.spans = spansOf(trace, this.now, this.subject);
     const seen = trace.events.filter(event => this.coneIds === null || this.coneIds.has(event.id));
     const busy = new Map();
-    for (const event of seen) if (event.lane >= 0) busy.set(event.lane, (busy.get(event.lane) ?? 0) + 1);
+    for (const event of seen) if (event.node >= 0) busy.set(event.node, (busy.get(event.node) ?? 0) + 1);
     const all = this.coneIds === null ? [...this.spans.keys()] : [...busy.keys()];
-    const most = all.length <= MaxLanes ? all
-      : all.sort((a, b) => (busy.get(b) ?? 0) - (busy.get(a) ?? 0)).slice(0, MaxLanes);
-    const lanes = most.filter(node => !this.hidden.has(node)).sort((a, b) => a - b);
-    this.left = all.length - lanes.length;
-    const shown = new Set(lanes);
-    this.camera.show(lanes, seen.filter(event => shown.has(event.lane)));
-    this.through = trace.throughHidden(node => shown.has(node)).filter(edge => shown.has(edge.from.lane));
+    const most = all.length <= MaxLifelines ? all
+      : all.sort((a, b) => (busy.get(b) ?? 0) - (busy.get(a) ?? 0)).slice(0, MaxLifelines);
+    const lifelines = most.filter(node => !this.hidden.has(node)).sort((a, b) => a - b);
+    this.left = all.length - lifelines.length;
+    const shown = new Set(lifelines);
+    this.camera.show(lifelines, seen.filter(event => shown.has(event.node)));
+    this.through = trace.throughHidden(node => shown.has(node)).filter(edge => shown.has(edge.from.node));
     this.canvas.dataset.events = String(seen.length);
-    this.canvas.dataset.lanes = String(lanes.length);
+    this.canvas.dataset.lanes = String(lifelines.length);
   }
 
   get scene() {
@@ -105,9 +105,9 @@ export class Diagram {
     const ratio = this.canvas.width / this.camera.width;
     this.context.setTransform(ratio, 0, 0, ratio, 0, 0);
     this.context.clearRect(0, 0, this.camera.width, this.camera.height);
-    const pen = new CanvasPen(this.context, this.palette);
-    draw(pen, this.camera, this.scene);
-    pen.finish();
+    const painter = new CanvasPainter(this.context, this.palette);
+    draw(painter, this.camera, this.scene);
+    painter.finish();
   }
 
   /** Switches between simulated time and the order of events. The selected event keeps its position. */
@@ -159,13 +159,13 @@ export class Diagram {
     this.redraw();
   }
 
-  /** Selects the event or message at a position; without one, the last event of the lane before that time. */
+  /** Selects the event or message at a position; without one, the last event of the lifeline before that time. */
   press(x, y) {
     const event = eventAt(this.trace, this.camera, this.coneIds, x, y) ?? lastOn(this.trace, this.camera, x, y);
     this.select(event?.id ?? null);
   }
 
-  /** Selects the next event along a lane or a message. @param {"back"|"on"|"from"|"to"} way */
+  /** Selects the next event along a lifeline or a message. @param {"back"|"on"|"from"|"to"} way */
   step(way) {
     const { trace } = this;
     const event = trace.byId.get(this.chosen);
@@ -173,7 +173,7 @@ export class Diagram {
       this.select(trace.events.at(-1)?.id ?? null);
       return;
     }
-    const next = way === 'back' ? trace.neighbour(event, -1) : way === 'on' ? trace.neighbour(event, 1)
+    const next = way === 'back' ? trace.neighbor(event, -1) : way === 'on' ? trace.neighbor(event, 1)
       : trace.acrossFrom(event, way === 'from');
     if (next !== null) this.select(next.id);
   }
@@ -188,17 +188,17 @@ export class Diagram {
     save(name, this.svg(title), 'image/svg+xml');
   }
 
-  /** Returns the diagram as an SVG file: the visible time span with all lanes. */
+  /** Returns the diagram as an SVG file: the visible time span with all lifelines. */
   svg(title) {
     const { camera } = this;
-    return camera.withAllLanes(() => {
-      const pen = new SvgPen(this.palette);
-      draw(pen, camera, this.scene);
-      return pen.finish(camera.width, camera.height, title);
+    return camera.withAllLifelines(() => {
+      const painter = new SvgPainter(this.palette);
+      draw(painter, camera, this.scene);
+      return painter.finish(camera.width, camera.height, title);
     });
   }
 
-  refreshColours() {
+  refreshColors() {
     this.palette = readPalette(this.canvas);
     this.redraw();
   }

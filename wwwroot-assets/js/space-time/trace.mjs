@@ -13,11 +13,11 @@ const RecordBytes = 32;
  * @property {number} at      simulated time in microseconds
  * @property {number} end     the time at which a message is due or was lost, or a pause ends
  * @property {number} link    the number of a message; otherwise the event that caused this one
- * @property {number} lane    the node on whose lane the event is, or -1
+ * @property {number} node    the node on whose lifeline the event is, or -1
  * @property {number} other   the other node, or -1
  * @property {number} kind
  * @property {number} detail  the kind of a message, or the state of a belief
- * @property {number} colour  the color of a value, from 1; 0 for none
+ * @property {number} color  the color of a value, from 1; 0 for none
  * @property {boolean} byTimer
  */
 
@@ -28,16 +28,16 @@ export function readEvents(bytes) {
   for (let p = 0; p + RecordBytes <= bytes.byteLength; p += RecordBytes) {
     events.push({
       id: view.getUint32(p, true), at: view.getFloat64(p + 4, true), end: view.getFloat64(p + 12, true),
-      link: view.getUint32(p + 20, true), lane: view.getInt16(p + 24, true), other: view.getInt16(p + 26, true),
-      kind: view.getUint8(p + 28), detail: view.getUint8(p + 29), colour: view.getUint8(p + 30),
+      link: view.getUint32(p + 20, true), node: view.getInt16(p + 24, true), other: view.getInt16(p + 26, true),
+      kind: view.getUint8(p + 28), detail: view.getUint8(p + 29), color: view.getUint8(p + 30),
       byTimer: view.getUint8(p + 31) === 1,
     });
   }
   return events;
 }
 
-/** Returns whether an event is on the lane of its node. The loss of a message is between lanes. @param {Event} event */
-const isOnLane = event => event.kind !== Kind.Lost && event.lane >= 0;
+/** Returns whether an event is on the lifeline of its node. A loss is between lifelines. @param {Event} event */
+const isOnLifeline = event => event.kind !== Kind.Lost && event.node >= 0;
 
 export class Trace {
   /** @param {number} [capacity] maximum number of stored events */
@@ -72,17 +72,17 @@ export class Trace {
   #index() {
     this.byId = new Map();
     /** @type {Map<number, Event[]>} */
-    this.lanes = new Map();
+    this.lifelines = new Map();
     this.places = new Map();
     /** The events of each message by its number: sent, arrived and lost. */
     this.messages = new Map();
     for (const event of this.events) {
       this.byId.set(event.id, event);
-      if (isOnLane(event)) {
-        const lane = this.lanes.get(event.lane) ?? [];
-        this.places.set(event.id, lane.length);
-        lane.push(event);
-        this.lanes.set(event.lane, lane);
+      if (isOnLifeline(event)) {
+        const lifeline = this.lifelines.get(event.node) ?? [];
+        this.places.set(event.id, lifeline.length);
+        lifeline.push(event);
+        this.lifelines.set(event.node, lifeline);
       }
       if (event.kind >= Kind.Sent && event.kind <= Kind.Lost) this.#link(event);
     }
@@ -96,10 +96,10 @@ export class Trace {
     this.messages.set(event.link, message);
   }
 
-  /** Returns the previous event on the same lane. @param {Event} event @param {number} [step] 1 for the next event */
-  neighbour(event, step = -1) {
+  /** Returns the previous event of the same node. @param {Event} event @param {number} [step] 1 for the next event */
+  neighbor(event, step = -1) {
     const place = this.places.get(event.id);
-    return place === undefined ? null : this.lanes.get(event.lane)[place + step] ?? null;
+    return place === undefined ? null : this.lifelines.get(event.node)[place + step] ?? null;
   }
 
   /** Returns the other end of a message: its arrival, or its origin. @param {Event} event @param {boolean} isBack */
@@ -111,7 +111,7 @@ export class Trace {
   }
 
   /**
-   * Returns all events that can have influenced an event, or that it can have influenced, along lanes and messages.
+   * Returns all events that can have influenced an event, or that it can have influenced, along lifelines and messages.
    * @param {Event} event @param {"past"|"future"|"both"} way
    * @returns {Set<number>} the ids, including that of the event itself
    */
@@ -128,7 +128,7 @@ export class Trace {
     while (open.length > 0) {
       const event = open.pop();
       found.add(event.id);
-      const next = [this.neighbour(event, isBack ? -1 : 1), ...this.#across(event, isBack)];
+      const next = [this.neighbor(event, isBack ? -1 : 1), ...this.#across(event, isBack)];
       for (const one of next) {
         if (one !== null && !seen.has(one.id)) {
           seen.add(one.id);
@@ -146,27 +146,27 @@ export class Trace {
   }
 
   /**
-   * Finds influences through hidden lanes: for each arrival from a hidden lane, the latest event on a visible lane that
-   * can have caused it.
-   * @param {(lane: number) => boolean} isShown
+   * Finds influences through hidden lifelines: for each arrival from a hidden lifeline, the latest event on a visible
+   * lifeline that can have caused it.
+   * @param {(node: number) => boolean} isShown
    * @returns {{ from: Event, to: Event }[]}
    */
   throughHidden(isShown) {
     const edges = [];
-    /** By hidden lane: the latest visible event that reached it. */
+    /** By hidden lifeline: the latest visible event that reached it. */
     const reached = new Map();
-    /** By message from a hidden lane: the latest visible event that had reached the lane when the message was sent. */
+    /** By message from a hidden lifeline: the latest visible event that had reached its sender before. */
     const carried = new Map();
     for (const event of this.events) {
-      if (event.kind === Kind.Sent && !isShown(event.lane)) carried.set(event.link, reached.get(event.lane) ?? null);
+      if (event.kind === Kind.Sent && !isShown(event.node)) carried.set(event.link, reached.get(event.node) ?? null);
       if (event.kind !== Kind.Arrived) continue;
       const sent = this.messages.get(event.link).sent;
       if (sent === null) continue;
-      const from = isShown(sent.lane) ? sent : carried.get(event.link) ?? null;
-      if (isShown(event.lane)) {
-        if (!isShown(sent.lane) && from !== null && from.lane !== event.lane) edges.push({ from, to: event });
-      } else if (from !== null && from.id > (reached.get(event.lane)?.id ?? -1)) {
-        reached.set(event.lane, from);
+      const from = isShown(sent.node) ? sent : carried.get(event.link) ?? null;
+      if (isShown(event.node)) {
+        if (!isShown(sent.node) && from !== null && from.node !== event.node) edges.push({ from, to: event });
+      } else if (from !== null && from.id > (reached.get(event.node)?.id ?? -1)) {
+        reached.set(event.node, from);
       }
     }
     return edges;

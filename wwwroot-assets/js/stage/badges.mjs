@@ -11,10 +11,10 @@ import { Badge, Fill, FillBit, FillMask, Ring } from './frame-format.mjs';
 export function drawBadges(ctx, palette, disc) {
   const { badges, r } = disc;
   const spots = [[0.74, 0.74], [-0.74, 0.74]];
-  for (const [bit, colour, icon] of Faults) {
+  for (const [bit, color, icon] of Faults) {
     if (!(badges & bit) || spots.length === 0) continue;
     const [dx, dy] = spots.shift();
-    drawIcon(ctx, palette, place(disc, dx, dy), colour, icon);
+    drawIcon(ctx, palette, place(disc, dx, dy), color, icon);
   }
   if (disc.ring === Ring.Joining) drawIcon(ctx, palette, place(disc, 0.74, -0.74), 'alive', plus);
   if (disc.ring === Ring.Suspect) drawText(ctx, palette, place(disc, -0.74, -0.74), 'suspect', suspicion(disc));
@@ -39,34 +39,34 @@ function place({ x, y, r }, dx, dy) {
   return { x: x + dx * r, y: y + dy * r, size };
 }
 
-function plate(ctx, palette, { x, y, size }, colour, stretch = 0) {
+function plate(ctx, palette, { x, y, size }, color, stretch = 0) {
   ctx.beginPath();
   ctx.roundRect(x - size - stretch, y - size, 2 * (size + stretch), 2 * size, size);
   ctx.lineWidth = 3;
   ctx.strokeStyle = palette.css('canvas');
   ctx.stroke();
-  ctx.fillStyle = palette.css(colour);
+  ctx.fillStyle = palette.css(color);
   ctx.fill();
 }
 
-function drawIcon(ctx, palette, spot, colour, icon) {
-  plate(ctx, palette, spot, colour);
+function drawIcon(ctx, palette, spot, color, icon) {
+  plate(ctx, palette, spot, color);
   ctx.save();
   ctx.translate(spot.x, spot.y);
   ctx.scale(spot.size, spot.size);
   ctx.lineWidth = 0.24;
   ctx.lineCap = 'round';
   ctx.lineJoin = 'round';
-  ctx.strokeStyle = ctx.fillStyle = palette.ink(colour);
+  ctx.strokeStyle = ctx.fillStyle = palette.ink(color);
   ctx.beginPath();
   icon(ctx);
   ctx.stroke();
   ctx.restore();
 }
 
-function drawText(ctx, palette, spot, colour, text) {
-  plate(ctx, palette, spot, colour, (text.length - 1) * spot.size * 0.5);
-  ctx.fillStyle = palette.ink(colour);
+function drawText(ctx, palette, spot, color, text) {
+  plate(ctx, palette, spot, color, (text.length - 1) * spot.size * 0.5);
+  ctx.fillStyle = palette.ink(color);
   ctx.font = `700 ${(spot.size * 1.4).toFixed(1)}px ${palette.font}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';

@@ -10,7 +10,7 @@ export class Camera {
   y = 0;
   #glide = null;
   #cell = 0;
-  #wish = 1;
+  #step = 1;
 
   get isFit() { return this.scale === 1 && this.x === 0 && this.y === 0; }
 
@@ -19,8 +19,8 @@ export class Camera {
   /** @param {number} factor @param {number} atX screen @param {number} atY screen */
   zoom(factor, atX, atY) {
     this.#glide = null;
-    this.#wish = Math.min(MaxScale, Math.max(MinScale, this.#wish * factor));
-    const scale = this.#snapped(this.#wish);
+    this.#step = Math.min(MaxScale, Math.max(MinScale, this.#step * factor));
+    const scale = this.#snapped(this.#step);
     this.x = atX - ((atX - this.x) * scale) / this.scale;
     this.y = atY - ((atY - this.y) * scale) / this.scale;
     this.scale = scale;
@@ -29,7 +29,7 @@ export class Camera {
   /** Restricts the scale so that a cell of the given size stays a whole number of device px; 0 allows any scale. */
   snapTo(cell) {
     this.#cell = cell;
-    this.scale = this.#snapped(this.#wish);
+    this.scale = this.#snapped(this.#step);
   }
 
   #snapped(scale) {
@@ -50,7 +50,7 @@ export class Camera {
 
   /** @param {{ scale: number, x: number, y: number }} target @param {number} wallMs @param {boolean} isCut */
   glideTo(target, wallMs, isCut) {
-    this.#wish = target.scale;
+    this.#step = target.scale;
     if (isCut) Object.assign(this, target);
     this.#glide = isCut ? null : { from: { scale: this.scale, x: this.x, y: this.y }, target, since: wallMs };
   }

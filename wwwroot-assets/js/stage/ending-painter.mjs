@@ -30,13 +30,13 @@ export function drawEndings(ctx, picture) {
   ctx.globalAlpha = 1;
 }
 
-const colourOf = (palette, flight) => palette.cargo[flight.colour] ?? 'text2';
+const colorOf = (palette, flight) => palette.messageColors[flight.color] ?? 'text2';
 
 function drawTrace(ctx, { layout, palette }, { flight, share, lasts }, { age, faint }) {
   const link = linkBetween(layout, flight.from, flight.to, Margin);
   const end = pointOn(link, share);
   ctx.globalAlpha *= 0.55 * faint * (1 - age / lasts);
-  ctx.strokeStyle = ctx.fillStyle = palette.css(colourOf(palette, flight));
+  ctx.strokeStyle = ctx.fillStyle = palette.css(colorOf(palette, flight));
   ctx.beginPath();
   ctx.moveTo(link.x, link.y);
   ctx.lineTo(end.x, end.y);
@@ -57,7 +57,7 @@ function drawLanding(ctx, { palette, isReduced }, { flight, at, age, size }) {
   ctx.beginPath();
   ctx.arc(at.x, at.y, size * (0.5 + 0.7 * easeOut(p)), 0, 2 * Math.PI);
   ctx.lineWidth = 1.4;
-  ctx.strokeStyle = palette.css(colourOf(palette, flight));
+  ctx.strokeStyle = palette.css(colorOf(palette, flight));
   ctx.stroke();
 }
 
@@ -72,12 +72,12 @@ function drawLoss(ctx, picture, { type, flight, at, age, size }) {
   traceMark(ctx, markOf(picture.cluster.scene, flight.kind), place, size);
   ctx.lineWidth = 1.5;
   ctx.setLineDash([2.5, 2]);
-  ctx.strokeStyle = palette.css(colourOf(palette, flight));
+  ctx.strokeStyle = palette.css(colorOf(palette, flight));
   ctx.stroke();
   ctx.setLineDash([]);
   ctx.globalAlpha = base;
   drawCross(ctx, palette, place, size * (isReduced ? 1 : 0.6 + 0.4 * easeOut(age / 160)));
-  if (type === 'dropped') drawHand(ctx, palette, place, size);
+  if (type === 'dropped') drawDropMark(ctx, palette, place, size);
 }
 
 function drawCross(ctx, palette, { x, y }, size) {
@@ -88,16 +88,16 @@ function drawCross(ctx, palette, { x, y }, size) {
   ctx.moveTo(x + reach, y - reach);
   ctx.lineTo(x - reach, y + reach);
   ctx.lineCap = 'round';
-  for (const [wide, colour] of [[6, palette.css('canvas', 0.9)], [2.6, palette.css('dead')]]) {
+  for (const [wide, color] of [[6, palette.css('canvas', 0.9)], [2.6, palette.css('dead')]]) {
     ctx.lineWidth = wide;
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.stroke();
   }
   ctx.lineCap = 'butt';
 }
 
 /** Draws a small open hand: the message was dropped by the visitor. */
-function drawHand(ctx, palette, { x, y }, size) {
+function drawDropMark(ctx, palette, { x, y }, size) {
   const s = size * 0.5;
   const hx = x + size * 1.5;
   const hy = y - size * 1.3;

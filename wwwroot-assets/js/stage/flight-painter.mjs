@@ -32,7 +32,7 @@ export function drawFlights(ctx, picture) {
   const { flights, playheadMs, layout } = picture;
   const size = sizeOf(picture);
   const marks = [];
-  for (const flight of flights.inAir) {
+  for (const flight of flights.inFlight) {
     if (flight.departsMs > playheadMs || flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
     if (flight.fate === Fate.Stopped && flight.stop === null) flight.stop = stopShare(picture, flight, Margin);
     const link = linkBetween(layout, flight.from, flight.to, Margin);
@@ -49,7 +49,7 @@ export function drawFlights(ctx, picture) {
 
 /** A value sent to a node that already has it is drawn dim. */
 function isWasted(picture, flight) {
-  return flight.colour >= 1 && flight.colour <= 3 && picture.cluster.slotOf(flight.to) === flight.colour;
+  return flight.color >= 1 && flight.color <= 3 && picture.cluster.slotOf(flight.to) === flight.color;
 }
 
 function brightness(picture, flight) {
@@ -62,7 +62,7 @@ const still = share => Math.min(1, share * 6, (1 - share) * 4 + 0.15);
 
 function drawWay(ctx, picture, { flight, link, share }) {
   const { palette } = picture;
-  const name = palette.cargo[flight.colour] ?? 'text2';
+  const name = palette.messageColors[flight.color] ?? 'text2';
   const isHovered = picture.hoverFlight === flight.id;
   const shown = picture.isReduced ? 3.2 * still(share) : Math.min(1, share * 5);
   ctx.globalAlpha = Math.min(1, brightness(picture, flight) * (isHovered ? 0.6 : 0.15 * shown));
@@ -83,7 +83,7 @@ function drawFlight(ctx, picture, mark, { size, hasLetter }) {
   if (!picture.isReduced) drawTrail(ctx, palette, mark, size);
   const grown = picture.isReduced ? 1 : Math.min(1, 0.35 + share * 6);
   drawMark(ctx, palette, {
-    kind: flight.kind, colour: flight.colour, x: mark.x, y: mark.y, ux: link.ux, uy: link.uy,
+    kind: flight.kind, color: flight.color, x: mark.x, y: mark.y, ux: link.ux, uy: link.uy,
     shape: markOf(picture.cluster.scene, flight.kind), size: size * grown, hasLetter: hasLetter && !isDim,
   });
   drawPips(ctx, palette, mark, size);
@@ -94,7 +94,7 @@ function drawFlight(ctx, picture, mark, { size, hasLetter }) {
 function drawTrail(ctx, palette, { flight, link, share: done, x, y }, size) {
   const length = Math.min(TrailPx, link.length * done);
   if (length < 4) return;
-  const name = palette.cargo[flight.colour] ?? 'text2';
+  const name = palette.messageColors[flight.color] ?? 'text2';
   const tailX = x - link.ux * length;
   const tailY = y - link.uy * length;
   const wide = size * 0.5;

@@ -7,7 +7,7 @@ const MaxEndings = 220;
 const MaxTraces = 140;
 
 /** A message drawn fewer times than this was too fast to see, so a line shows its path. */
-const MinSightings = 5;
+const MinFramesSeen = 5;
 
 /**
  * @typedef {import('./frame-decoder.mjs').FlightRecord & {
@@ -26,17 +26,17 @@ const MinSightings = 5;
 
 export class Flights {
   /** @type {Map<number, Flight>} */
-  #inAir = new Map();
+  #inFlight = new Map();
   /** @type {Ending[]} */
   endings = [];
 
   /** @returns {IterableIterator<Flight>} */
-  get inAir() { return this.#inAir.values(); }
+  get inFlight() { return this.#inFlight.values(); }
 
-  get count() { return this.#inAir.size; }
+  get count() { return this.#inFlight.size; }
 
   /** @param {number} id @returns {Flight | undefined} */
-  find(id) { return this.#inAir.get(id); }
+  find(id) { return this.#inFlight.get(id); }
 
   /**
    * Adds new messages. A snapshot contains all messages in flight, so any other message that has not ended by then is
@@ -46,12 +46,12 @@ export class Flights {
   add(frame) {
     if (frame.isSnapshot) this.#keepOnly(frame);
     for (const record of frame.flights) {
-      const old = this.#inAir.get(record.id);
-      this.#inAir.set(record.id, {
+      const old = this.#inFlight.get(record.id);
+      this.#inFlight.set(record.id, {
         ...record, endMs: endOf(record), stop: null, seen: old?.seen ?? 0, isTracer: false,
       });
     }
-    while (this.#inAir.size > MaxFlights) this.#inAir.delete(this.#inAir.keys().next().value);
+    while (this.#inFlight.size > MaxFlights) this.#inFlight.delete(this.#inFlight.keys().next().value);
   }
 
   /**
@@ -61,9 +61,9 @@ export class Flights {
    */
   arrivalsIn(frame) {
     const byNode = new Map();
-    for (const flight of this.#inAir.values()) {
+    for (const flight of this.#inFlight.values()) {
       if (flight.fate !== Fate.Arrives || flight.arrivesMs < frame.fromMs || flight.arrivesMs > frame.toMs) continue;
-      const key = flight.to * 8 + flight.colour;
+      const key = flight.to * 8 + flight.color;
       byNode.set(key, Math.min(byNode.get(key) ?? Infinity, flight.arrivesMs));
     }
     return (index, slot) => byNode.get(index * 8 + slot) ?? NaN;
@@ -75,9 +75,9 @@ export class Flights {
    * @param {number} wallMs
    */
   advance(playheadMs, wallMs) {
-    for (const flight of this.#inAir.values()) {
+    for (const flight of this.#inFlight.values()) {
       if (flight.endMs > playheadMs) continue;
-      this.#inAir.delete(flight.id);
+      this.#inFlight.delete(flight.id);
       this.#leaveMark(flight, wallMs);
     }
     if (this.endings.length > 0) this.endings = this.endings.filter(ending => wallMs - ending.since < ending.lasts);
@@ -85,18 +85,18 @@ export class Flights {
 
   /** Marks all messages that end during a step of the clock, so that each leaves a line. @param {number} toMs */
   traceUntil(toMs) {
-    for (const flight of this.#inAir.values()) flight.isTracer ||= flight.endMs <= toMs;
+    for (const flight of this.#inFlight.values()) flight.isTracer ||= flight.endMs <= toMs;
   }
 
   clear() {
-    this.#inAir.clear();
+    this.#inFlight.clear();
     this.endings = [];
   }
 
   #keepOnly(frame) {
     const listed = new Set(frame.flights.map(flight => flight.id));
-    for (const flight of this.#inAir.values()) {
-      if (!listed.has(flight.id) && (frame.isJump || flight.endMs > frame.toMs)) this.#inAir.delete(flight.id);
+    for (const flight of this.#inFlight.values()) {
+      if (!listed.has(flight.id) && (frame.isJump || flight.endMs > frame.toMs)) this.#inFlight.delete(flight.id);
     }
   }
 
@@ -106,7 +106,7 @@ export class Flights {
       [Fate.ReceiverDown]: 'down' }[flight.fate];
     const share = shareAt(flight, flight.endMs);
     if (fell) this.endings.push({ type: fell, flight, share, since, lasts: Lasts.lostMark + Lasts.ghost });
-    const wasFast = flight.seen < MinSightings;
+    const wasFast = flight.seen < MinFramesSeen;
     if ((wasFast || flight.isTracer) && this.#traces() < MaxTraces) {
       const lasts = flight.isTracer ? Lasts.stepTrace : Lasts.trace;
       this.endings.push({ type: 'trace', flight, share, since, lasts });

@@ -25,7 +25,7 @@ import {
  * @property {number} departsMs  simulated time
  * @property {number} arrivesMs  simulated time
  * @property {number} kind
- * @property {number} colour
+ * @property {number} color
  * @property {number} pips
  * @property {number} fate
  * @property {number} fateAt     share of the link at which it ends, 0..1
@@ -205,7 +205,7 @@ function readFlight(view, at, fromMs) {
     // A message cannot arrive before it was sent, but rounding to 32-bit floats may produce that.
     arrivesMs: Math.max(departsMs, fromMs + view.getFloat32(at + 16, true)),
     kind: view.getUint8(at + 20),
-    colour: view.getUint8(at + 21),
+    color: view.getUint8(at + 21),
     pips: view.getUint8(at + 22),
     fate: view.getUint8(at + 23),
     fateAt: view.getUint8(at + 24) / 255,

@@ -44,6 +44,6 @@ const Answers = new Set([Kind.PushFeedback, Kind.PullReply, Kind.ExchangeReply, 
 export const isAnswer = kind => Answers.has(kind);
 
 /** The content of a message. 1 to 3 are the value slots. */
-export const Colour = Object.freeze({ Neutral: 0, A: 1, B: 2, C: 3, Stale: 4, Suspect: 5, Dead: 6, Alive: 7 });
+export const Color = Object.freeze({ Neutral: 0, A: 1, B: 2, C: 3, Stale: 4, Suspect: 5, Dead: 6, Alive: 7 });
 
 export const Fate = Object.freeze({ Arrives: 0, LostOnLink: 1, Stopped: 2, Dropped: 3, ReceiverDown: 4, Held: 5 });

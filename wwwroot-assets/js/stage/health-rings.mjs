@@ -20,10 +20,10 @@ export const ringRadius = r => r + Math.max(2.5, Math.min(5, r * 0.16));
  *   ringShown 0..1: progress of the ring's animation; share 0..1: share of the other nodes with this belief, default 1
  */
 export function drawHealthRing(ctx, palette, disc) {
-  const colour = palette.rings[disc.ring] ?? 'none';
+  const color = palette.rings[disc.ring] ?? 'none';
   const base = ctx.globalAlpha;
   ctx.globalAlpha = base * Math.min(1, disc.ringShown);
-  ctx.strokeStyle = palette.css(colour);
+  ctx.strokeStyle = palette.css(color);
   const wide = Math.max(1.5, Math.min(2.5, disc.r * 0.09));
   if (disc.ring === Ring.Alive) line(ctx, disc, wide, []);
   if (disc.ring === Ring.Suspect && !disc.hasArc) line(ctx, disc, wide + 0.5, [5, 3.5]);
@@ -70,12 +70,12 @@ function drawCross(ctx, disc, wide, halo) {
     ctx.lineTo(x + reach - 2 * reach * second, y - reach + 2 * reach * second);
   }
   ctx.lineCap = 'round';
-  const colour = ctx.strokeStyle;
+  const color = ctx.strokeStyle;
   ctx.lineWidth = wide + 3.5;
   ctx.strokeStyle = halo;
   ctx.stroke();
   ctx.lineWidth = wide + 1;
-  ctx.strokeStyle = colour;
+  ctx.strokeStyle = color;
   ctx.stroke();
   ctx.lineCap = 'butt';
 }

@@ -51,7 +51,7 @@ const Directions = { left: [-1, 0], right: [1, 0], up: [0, -1], down: [0, 1] };
  * @param {'left'|'right'|'up'|'down'} direction
  * @returns {number} -1 if there is none in this direction
  */
-export function neighbourOf(places, from, direction) {
+export function neighborOf(places, from, direction) {
   const [ux, uy] = Directions[direction] ?? [0, 0];
   let best = -1;
   let least = Infinity;

@@ -98,11 +98,11 @@ function drawPanel(ctx, { palette }, { x, y, width, height }, caption) {
   ctx.fillText(caption, x + width / 2, y + height - Caption / 2 - 3);
 }
 
-function drawNode(ctx, picture, node, place, isCentre) {
+function drawNode(ctx, picture, node, place, isCenter) {
   const disc = discOf(picture, node, place);
   drawDisc(ctx, picture.palette, disc);
   drawHealthRing(ctx, picture.palette, disc);
-  if (!isCentre) return;
+  if (!isCenter) return;
   ctx.beginPath();
   ctx.arc(place.x, place.y, place.r + 3.5, 0, 2 * Math.PI);
   ctx.lineWidth = 1.8;

@@ -61,8 +61,8 @@ const HaloPx = 2;
 const UpdateLetters = ['', '', '', '', '', 's', '×', 'o'];
 
 /** @returns {string} at most one character */
-function letterOf({ kind, colour, shape }) {
-  return kind === Kind.Gossip ? UpdateLetters[colour] ?? '' : shape.letter;
+function letterOf({ kind, color, shape }) {
+  return kind === Kind.Gossip ? UpdateLetters[color] ?? '' : shape.letter;
 }
 
 /**
@@ -94,17 +94,17 @@ export function traceMark(ctx, shape, at, size) {
  * Draws a symbol with its letter and a clear rim.
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./palette.mjs').Palette} palette
- * @param {{ kind: number, colour: number, x: number, y: number, ux: number, uy: number, size: number,
+ * @param {{ kind: number, color: number, x: number, y: number, ux: number, uy: number, size: number,
  *   shape: Mark, hasLetter: boolean }} drawn
  */
 export function drawMark(ctx, palette, drawn) {
   const { shape } = drawn;
-  const name = palette.cargo[drawn.colour] ?? 'text2';
+  const name = palette.messageColors[drawn.color] ?? 'text2';
   const { size } = drawn;
   // Larger fills below smaller ones instead of outlines: filling is much faster than stroking.
-  fillMark(ctx, shape, drawn, { size: size + HaloPx, colour: palette.css('canvas') });
-  fillMark(ctx, shape, drawn, { size, colour: palette.css(name) });
-  if (shape.isHollow) fillMark(ctx, shape, drawn, { size: size - rim(shape, size), colour: palette.css('canvas') });
+  fillMark(ctx, shape, drawn, { size: size + HaloPx, color: palette.css('canvas') });
+  fillMark(ctx, shape, drawn, { size, color: palette.css(name) });
+  if (shape.isHollow) fillMark(ctx, shape, drawn, { size: size - rim(shape, size), color: palette.css('canvas') });
   if (shape.hasHalo) drawHalo(ctx, palette, drawn, name);
   const ink = shape.isHollow ? palette.css(name) : palette.ink(name);
   if (shape.hasTick) drawTick(ctx, drawn, ink);
@@ -114,10 +114,10 @@ export function drawMark(ctx, palette, drawn) {
 /** Returns how much smaller the inside of a hollow symbol is. Pointed shapes need more for a rim of 2 px. */
 const rim = (shape, size) => (shape.points === null ? 2.2 : Math.min(3.4, size * 0.31));
 
-function fillMark(ctx, shape, at, { size, colour }) {
+function fillMark(ctx, shape, at, { size, color }) {
   ctx.beginPath();
   traceMark(ctx, shape, at, size);
-  ctx.fillStyle = colour;
+  ctx.fillStyle = color;
   ctx.fill();
 }
 

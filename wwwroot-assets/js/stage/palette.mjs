@@ -29,7 +29,7 @@ export const LightInk = '#FFFFFF';
 
 /**
  * @typedef {[number, number, number]} Rgb
- * @typedef {Record<keyof typeof Light, Rgb> & { isDark: boolean, font: string }} Colours
+ * @typedef {Record<keyof typeof Light, Rgb> & { isDark: boolean, font: string }} Colors
  */
 
 export const UsualNameSize = 13;
@@ -38,9 +38,9 @@ export class Palette {
   /** @type {Map<string, string>} */
   #texts = new Map();
 
-  /** @param {Record<string, Rgb>} colours @param {boolean} isDark @param {string} font @param {number} nameSize px */
-  constructor(colours, isDark, font, nameSize = UsualNameSize) {
-    this.colours = colours;
+  /** @param {Record<string, Rgb>} colors @param {boolean} isDark @param {string} font @param {number} nameSize px */
+  constructor(colors, isDark, font, nameSize = UsualNameSize) {
+    this.colors = colors;
     this.isDark = isDark;
     this.font = font;
     /** Maximum font size of a node's name; larger in the presentation view. */
@@ -48,9 +48,9 @@ export class Palette {
     /** Colors by the low bits of a node's fill byte; an outdated value is gray. */
     this.fills = ['none', 'a', 'b', 'c', 'none'];
     /** Colors of a message's content, by its color number. */
-    this.cargo = ['text2', 'a', 'b', 'c', 'none', 'suspect', 'dead', 'alive'];
+    this.messageColors = ['text2', 'a', 'b', 'c', 'none', 'suspect', 'dead', 'alive'];
     this.rings = ['none', 'alive', 'suspect', 'dead', 'left', 'alive', 'left'];
-    this.inks = Object.fromEntries(Object.keys(colours).map(name => [name, inkOn(colours[name])]));
+    this.inks = Object.fromEntries(Object.keys(colors).map(name => [name, inkOn(colors[name])]));
   }
 
   /** @param {string} name @param {number} [alpha] @returns {string} a CSS color */
@@ -58,7 +58,7 @@ export class Palette {
     const key = alpha === 1 ? name : `${name}/${alpha.toFixed(2)}`;
     let text = this.#texts.get(key);
     if (text === undefined) {
-      const [r, g, b] = this.colours[name];
+      const [r, g, b] = this.colors[name];
       text = alpha === 1 ? `rgb(${r},${g},${b})` : `rgba(${r},${g},${b},${alpha.toFixed(2)})`;
       this.#texts.set(key, text);
     }
@@ -73,7 +73,7 @@ export class Palette {
   /** @param {Palette} other */
   isSameAs(other) {
     return this.font === other.font && this.nameSize === other.nameSize
-      && JSON.stringify(this.colours) === JSON.stringify(other.colours);
+      && JSON.stringify(this.colors) === JSON.stringify(other.colors);
   }
 
   /** Returns the text color with the best contrast on a named fill. @param {string} name */
@@ -83,7 +83,7 @@ export class Palette {
 
   /** Returns a named color blended over the canvas. @param {string} name @param {number} alpha @returns {Rgb} */
   over(name, alpha) {
-    return mix(this.colours.canvas, this.colours[name], alpha);
+    return mix(this.colors.canvas, this.colors[name], alpha);
   }
 }
 
@@ -100,13 +100,13 @@ export function readPalette(element) {
   const style = getComputedStyle(element);
   const font = style.fontFamily || 'system-ui, sans-serif';
   const nameSize = parseFloat(style.getPropertyValue('--stage-name-size')) || UsualNameSize;
-  if (matchMedia('(forced-colors: active)').matches) return new Palette(systemColours(element), false, font, nameSize);
+  if (matchMedia('(forced-colors: active)').matches) return new Palette(systemColors(element), false, font, nameSize);
   const fallback = matchMedia('(prefers-color-scheme: dark)').matches ? Dark : Light;
-  const colours = {};
+  const colors = {};
   for (const [name, property] of Object.entries(Properties)) {
-    colours[name] = parseColour(style.getPropertyValue(property)) ?? parseColour(fallback[name]);
+    colors[name] = parseColor(style.getPropertyValue(property)) ?? parseColor(fallback[name]);
   }
-  return new Palette(colours, luminance(colours.canvas) < 0.2, font, nameSize);
+  return new Palette(colors, luminance(colors.canvas) < 0.2, font, nameSize);
 }
 
 /** Used in forced-colors mode. Letters, stripes and lines distinguish the states. */
@@ -116,21 +116,21 @@ const System = {
   text2: 'CanvasText', canvas: 'Canvas', page: 'Canvas', border: 'GrayText',
 };
 
-function systemColours(element) {
+function systemColors(element) {
   const probe = element.ownerDocument.createElement('i');
   probe.hidden = true;
   element.append(probe);
-  const colours = {};
+  const colors = {};
   for (const [name, system] of Object.entries(System)) {
     probe.style.color = system;
-    colours[name] = parseColour(getComputedStyle(probe).color) ?? parseColour(Light[name]);
+    colors[name] = parseColor(getComputedStyle(probe).color) ?? parseColor(Light[name]);
   }
   probe.remove();
-  return colours;
+  return colors;
 }
 
 /** @param {string} text @returns {Rgb | null} */
-export function parseColour(text) {
+export function parseColor(text) {
   const hex = /^\s*#([0-9a-f]{3}|[0-9a-f]{6})\s*$/i.exec(text);
   if (hex) {
     const full = hex[1].length === 3 ? [...hex[1]].map(c => c + c).join('') : hex[1];
@@ -140,15 +140,15 @@ export function parseColour(text) {
   return rgb ? [1, 2, 3].map(i => Math.min(255, Math.round(Number(rgb[i])))) : null;
 }
 
-/** @param {Rgb} colour WCAG 2 relative luminance */
-function luminance(colour) {
-  const [r, g, b] = colour.map(c => (c / 255 <= 0.04045 ? c / 255 / 12.92 : ((c / 255 + 0.055) / 1.055) ** 2.4));
+/** @param {Rgb} color WCAG 2 relative luminance */
+function luminance(color) {
+  const [r, g, b] = color.map(c => (c / 255 <= 0.04045 ? c / 255 / 12.92 : ((c / 255 + 0.055) / 1.055) ** 2.4));
   return 0.2126 * r + 0.7152 * g + 0.0722 * b;
 }
 
-function inkOn(colour) {
+function inkOn(color) {
   const contrast = text => {
-    const [dark, light] = [luminance(colour), luminance(parseColour(text))].sort((x, y) => x - y);
+    const [dark, light] = [luminance(color), luminance(parseColor(text))].sort((x, y) => x - y);
     return (light + 0.05) / (dark + 0.05);
   };
   return contrast(LightInk) >= contrast(DarkInk) ? LightInk : DarkInk;

@@ -24,7 +24,7 @@ const MaxNodes = 1_000;
  */
 export function buildPartitions(old, scene, layout, wallMs) {
   if (scene.n > MaxNodes || layout.x.length < scene.n) return [];
-  const standing = scene.walls.map(partition => {
+  const standing = scene.partitions.map(partition => {
     const before = old.find(shape => shape.name === partition.name && shape.endedAt === null);
     const side = new Uint8Array(scene.n);
     for (const index of partition.side) side[index] = 1;
@@ -65,9 +65,9 @@ function drawPartition(ctx, palette, line, shown) {
   ctx.lineJoin = 'round';
   ctx.lineCap = 'round';
   const strokes = [[13, palette.css('canvas')], [8, palette.css('text', 0.16)], [2.5, palette.css('text', 0.75)]];
-  for (const [wide, colour] of strokes) {
+  for (const [wide, color] of strokes) {
     ctx.lineWidth = wide;
-    ctx.strokeStyle = colour;
+    ctx.strokeStyle = color;
     ctx.stroke();
   }
   // Short cross strokes identify a partition without its color.

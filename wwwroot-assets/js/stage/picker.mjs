@@ -48,7 +48,7 @@ export class Picker {
   }
 
   /** @param {number} index @param {'left'|'right'|'up'|'down'} direction @returns {number} */
-  gridNeighbour(index, direction) {
+  gridNeighbor(index, direction) {
     const view = this.#renderer.gridView;
     const cell = view?.cellOf[index] ?? -1;
     if (cell < 0) return -1;

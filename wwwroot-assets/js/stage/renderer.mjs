@@ -139,7 +139,7 @@ export class Renderer {
     this.#move = mayMove ? { old, since: picture.wallMs } : null;
     picture.layout = this.#target;
     picture.partitions = buildPartitions(picture.partitions, cluster.scene, this.#target, picture.wallMs);
-    for (const flight of picture.flights.inAir) flight.stop = null;
+    for (const flight of picture.flights.inFlight) flight.stop = null;
   }
 
   /** Animates the nodes from the old layout to the new one. */

@@ -12,7 +12,7 @@
  * @property {[number, number][]} edges the neighbors in an overlay; empty for a complete graph and a large cluster
  * @property {LinkLabel[]} zoneLinks loss and latency between zones
  * @property {LinkLabel[]} links     links between nodes with loss or latency of their own
- * @property {{ name: string, side: number[] }[]} walls
+ * @property {{ name: string, side: number[] }[]} partitions
  * @property {[number, number][]} cuts
  * @property {number | null} lens
  * @property {{ slot: number, text: string }[]} values
@@ -29,7 +29,7 @@ const Modes = new Set(['ring', 'cloud', 'grid']);
 /** @type {Readonly<Scene>} */
 export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
-  zoneLinks: [], links: [], walls: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
+  zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
 });
 
 /**
@@ -50,7 +50,7 @@ export function toScene(raw) {
     edges: list(raw.edges).filter(edge => list(edge).length === 2 && edge.every(isNode)),
     zoneLinks: list(raw.zoneLinks).map(toLabel),
     links: list(raw.links).filter(link => isNode(link?.from) && isNode(link.to)).map(toLabel),
-    walls: list(raw.walls)
+    partitions: list(raw.walls)
       .map(partition => ({ name: String(partition?.name ?? ''), side: list(partition?.side).filter(isNode) }))
       .filter(partition => partition.side.length > 0 && partition.side.length < raw.n),
     cuts: list(raw.cuts).filter(cut => list(cut).length === 2 && cut.every(isNode)),

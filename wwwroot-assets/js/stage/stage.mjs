@@ -5,7 +5,7 @@ import { Camera } from './camera.mjs';
 import { ClusterState } from './cluster-state.mjs';
 import { Flights } from './flights.mjs';
 import { FrameReader } from './frame-decoder.mjs';
-import { neighbourOf } from './hit-test.mjs';
+import { neighborOf } from './hit-test.mjs';
 import { Interaction } from './interaction.mjs';
 import { readPalette } from './palette.mjs';
 import { Picker } from './picker.mjs';
@@ -90,10 +90,10 @@ class Stage {
 
   /** Reads the colors again. */
   setTheme() {
-    this.#readColours();
+    this.#readColors();
     // A style sheet that was not active before may take a moment to load.
     clearTimeout(this.#themeTimer);
-    this.#themeTimer = setTimeout(() => this.#readColours(), ThemeSettlesMs);
+    this.#themeTimer = setTimeout(() => this.#readColors(), ThemeSettlesMs);
   }
 
   setMotion(reduced) {
@@ -142,9 +142,9 @@ class Stage {
   }
 
   /** Returns the node to which an arrow key leads, or -1. @param {'left'|'right'|'up'|'down'} direction */
-  neighbour(index, direction) {
-    return this.#renderer.mode === 'grid' ? this.#picker.gridNeighbour(index, direction)
-      : neighbourOf(this.#picture.layout, index, direction);
+  neighbor(index, direction) {
+    return this.#renderer.mode === 'grid' ? this.#picker.gridNeighbor(index, direction)
+      : neighborOf(this.#picture.layout, index, direction);
   }
 
   report() {
@@ -161,7 +161,7 @@ class Stage {
     this.#surface.dispose();
   }
 
-  #readColours() {
+  #readColors() {
     const palette = readPalette(this.#root);
     if (palette.isSameAs(this.#picture.palette)) return;
     this.#picture.palette = palette;

@@ -20,9 +20,9 @@ export function drawStreaks(ctx, picture) {
   const groups = collect(picture, share);
   const marks = [];
   for (const [key, group] of groups) {
-    const colour = palette.css(palette.cargo[key >> 8] ?? 'text2');
+    const color = palette.css(palette.messageColors[key >> 8] ?? 'text2');
     const isDim = (key & 0x80) !== 0;
-    drawGroup(ctx, picture, group, { colour, isDim, shape: markOf(picture.cluster.scene, key & 0x7f) });
+    drawGroup(ctx, picture, group, { color, isDim, shape: markOf(picture.cluster.scene, key & 0x7f) });
     marks.push(...group);
   }
   ctx.globalAlpha = 1;
@@ -33,14 +33,14 @@ export function drawStreaks(ctx, picture) {
 function collect(picture, share) {
   const { flights, layout, playheadMs, cluster } = picture;
   const groups = new Map();
-  for (const flight of flights.inAir) {
+  for (const flight of flights.inFlight) {
     if (flight.departsMs > playheadMs || !isSampled(flight.id, share)) continue;
     if (flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
     const link = linkBetween(layout, flight.from, flight.to, Margin);
     const done = shareAt(flight, playheadMs);
-    const isValue = flight.colour >= 1 && flight.colour <= 3;
-    const isDim = !picture.isFlightBright(flight) || (isValue && cluster.slotOf(flight.to) === flight.colour);
-    const key = (flight.colour << 8) | (isDim ? 0x80 : 0) | (flight.kind & 0x7f);
+    const isValue = flight.color >= 1 && flight.color <= 3;
+    const isDim = !picture.isFlightBright(flight) || (isValue && cluster.slotOf(flight.to) === flight.color);
+    const key = (flight.color << 8) | (isDim ? 0x80 : 0) | (flight.kind & 0x7f);
     if (!groups.has(key)) groups.set(key, []);
     flight.seen++;
     groups.get(key).push({ id: flight.id, tail: Math.min(StreakPx, link.length * done), ...pointOn(link, done) });
@@ -48,9 +48,9 @@ function collect(picture, share) {
   return groups;
 }
 
-function drawGroup(ctx, picture, group, { colour, isDim, shape }) {
+function drawGroup(ctx, picture, group, { color, isDim, shape }) {
   const size = Math.max(2.6, Math.min(4.6, picture.layout.r * 0.62));
-  ctx.strokeStyle = ctx.fillStyle = colour;
+  ctx.strokeStyle = ctx.fillStyle = color;
   if (!picture.isReduced) {
     ctx.globalAlpha = isDim ? 0.12 : 0.32;
     ctx.lineWidth = 1.4;

@@ -97,9 +97,9 @@ function alphaOf(slot, isOut) {
   return isOut ? alpha * 0.4 : alpha;
 }
 
-function square(ctx, colour, edge, inner) {
+function square(ctx, color, edge, inner) {
   const at = Math.floor((edge - inner) / 2);
-  ctx.fillStyle = colour;
+  ctx.fillStyle = color;
   if (inner >= 7) {
     ctx.beginPath();
     ctx.roundRect(at, at, inner, inner, inner * 0.22);
@@ -117,8 +117,8 @@ function mark(ctx, palette, slot, edge) {
   ctx.globalAlpha *= 2;
 }
 
-function slash(ctx, colour, edge) {
-  ctx.strokeStyle = colour;
+function slash(ctx, color, edge) {
+  ctx.strokeStyle = color;
   ctx.lineWidth = Math.max(1, edge * 0.16);
   ctx.beginPath();
   ctx.moveTo(0.5, edge - 0.5);

@@ -18,7 +18,7 @@ const MaxBufferMs = 350;
 const RunOutMs = 120;
 
 /** A longer buffer is caused by a stall of the page, not by jitter; older frames are then skipped, wall-clock ms. */
-const HopelessMs = 2_000;
+const MaxBufferedMs = 2_000;
 
 /** Longer gaps between frames are ignored when the frame interval is measured, wall-clock ms. */
 const MaxGapMs = 1_000;
@@ -122,7 +122,7 @@ export class Timeline {
     const rate = isUsable ? span.rate : (span.toMs - span.fromMs) / Math.max(1, this.#gapMs);
     this.#queue.push({ toMs: span.toMs, rate });
     // The buffer is limited: a page that cannot keep up skips the oldest frames, never the newest.
-    while (this.#queue.length > 1 && this.#bufferedMs() > HopelessMs) this.#playheadMs = this.#queue.shift().toMs;
+    while (this.#queue.length > 1 && this.#bufferedMs() > MaxBufferedMs) this.#playheadMs = this.#queue.shift().toMs;
   }
 
   #bufferedMs() {

@@ -1,32 +1,32 @@
 /** Two drawing targets with the same functions: a canvas and an SVG file. */
 
-/** The styles of lines and shapes. "colour" is a name in the palette. */
+/** The styles of lines and shapes. "color" is a name in the palette. */
 export const Styles = Object.freeze({
-  base: { colour: 'border', width: 1 },
-  up: { colour: 'none', width: 3, alpha: 0.35 },
-  value1: { colour: 'a', width: 4 },
-  value2: { colour: 'b', width: 4 },
-  value3: { colour: 'c', width: 4 },
-  paused: { colour: 'paused', width: 5, dash: [2, 3] },
-  down: { colour: 'text2', width: 1, dash: [1, 4] },
-  suspect: { colour: 'suspect', width: 3, dash: [5, 2] },
-  dead: { colour: 'dead', width: 3 },
-  left: { colour: 'left', width: 3, dash: [1, 2] },
-  message: { colour: 'text2', width: 1, alpha: 0.55 },
-  message1: { colour: 'a', width: 1.4 },
-  message2: { colour: 'b', width: 1.4 },
-  message3: { colour: 'c', width: 1.4 },
-  flying: { colour: 'text2', width: 1, dash: [3, 3] },
-  lost: { colour: 'dead', width: 1.2 },
-  through: { colour: 'accent', width: 1, dash: [6, 4] },
-  event: { colour: 'text2', width: 1 },
-  timer: { colour: 'text2', width: 1.4 },
-  mark: { colour: 'text', width: 1.4 },
-  chosen: { colour: 'accent', width: 2.5 },
-  now: { colour: 'accent', width: 1.5 },
-  text: { colour: 'text', width: 0 },
-  faint: { colour: 'text2', width: 0 },
-  canvas: { colour: 'canvas', width: 0 },
+  base: { color: 'border', width: 1 },
+  up: { color: 'none', width: 3, alpha: 0.35 },
+  value1: { color: 'a', width: 4 },
+  value2: { color: 'b', width: 4 },
+  value3: { color: 'c', width: 4 },
+  paused: { color: 'paused', width: 5, dash: [2, 3] },
+  down: { color: 'text2', width: 1, dash: [1, 4] },
+  suspect: { color: 'suspect', width: 3, dash: [5, 2] },
+  dead: { color: 'dead', width: 3 },
+  left: { color: 'left', width: 3, dash: [1, 2] },
+  message: { color: 'text2', width: 1, alpha: 0.55 },
+  message1: { color: 'a', width: 1.4 },
+  message2: { color: 'b', width: 1.4 },
+  message3: { color: 'c', width: 1.4 },
+  flying: { color: 'text2', width: 1, dash: [3, 3] },
+  lost: { color: 'dead', width: 1.2 },
+  through: { color: 'accent', width: 1, dash: [6, 4] },
+  event: { color: 'text2', width: 1 },
+  timer: { color: 'text2', width: 1.4 },
+  mark: { color: 'text', width: 1.4 },
+  chosen: { color: 'accent', width: 2.5 },
+  now: { color: 'accent', width: 1.5 },
+  text: { color: 'text', width: 0 },
+  faint: { color: 'text2', width: 0 },
+  canvas: { color: 'canvas', width: 0 },
 });
 
 /** Number of segments in one path: longer paths take more time to draw, shorter ones more to create. */
@@ -38,7 +38,7 @@ const SquareUpTo = 2;
 /**
  * Draws on a canvas. Shapes are filled one by one, because one path with thousands of them takes five times as long.
  */
-export class CanvasPen {
+export class CanvasPainter {
   #strokes = new Map();
   #fills = new Map();
   #texts = [];
@@ -96,15 +96,15 @@ export class CanvasPen {
   finish() {
     const { context, palette } = this;
     for (const [style, paths] of this.#strokes) {
-      const { colour, width, alpha = 1, dash = [] } = Styles[style];
-      context.strokeStyle = palette.css(colour, alpha);
+      const { color, width, alpha = 1, dash = [] } = Styles[style];
+      context.strokeStyle = palette.css(color, alpha);
       context.lineWidth = width;
       context.setLineDash(dash);
       for (const { path } of paths) context.stroke(path);
     }
     context.setLineDash([]);
     for (const [style, fills] of this.#fills) {
-      context.fillStyle = palette.css(Styles[style].colour);
+      context.fillStyle = palette.css(Styles[style].color);
       for (const fill of fills) fill(context);
     }
     for (const [style, x, y, words, align, size] of this.#texts) {
@@ -114,7 +114,7 @@ export class CanvasPen {
       context.lineWidth = 3;
       context.strokeStyle = palette.css('canvas');
       context.strokeText(words, x, y);
-      context.fillStyle = palette.css(Styles[style].colour);
+      context.fillStyle = palette.css(Styles[style].color);
       context.fillText(words, x, y);
     }
   }
@@ -126,7 +126,7 @@ function listOf(lists, style) {
   return list;
 }
 
-export class SvgPen {
+export class SvgPainter {
   #parts = [];
 
   constructor(palette) {
@@ -134,13 +134,13 @@ export class SvgPen {
   }
 
   #stroke(style) {
-    const { colour, width, alpha = 1, dash } = Styles[style];
+    const { color, width, alpha = 1, dash } = Styles[style];
     const dashes = dash === undefined ? '' : ` stroke-dasharray="${dash.join(' ')}"`;
-    return `fill="none" stroke="${this.palette.css(colour, alpha)}" stroke-width="${width}"${dashes}`;
+    return `fill="none" stroke="${this.palette.css(color, alpha)}" stroke-width="${width}"${dashes}`;
   }
 
   #fill(style) {
-    return `fill="${this.palette.css(Styles[style].colour)}"`;
+    return `fill="${this.palette.css(Styles[style].color)}"`;
   }
 
   line(style, x1, y1, x2, y2) {

@@ -1,7 +1,7 @@
-/** The state of a node along its lane, as spans between changes. */
+/** The state of a node along its lifeline, as spans between changes. */
 import { Kind } from './trace.mjs';
 
-/** @typedef {{ from: number, to: number, colour: number, life: "up"|"down"|"paused", belief: number }} Span */
+/** @typedef {{ from: number, to: number, color: number, life: "up"|"down"|"paused", belief: number }} Span */
 
 /**
  * @param {import('./trace.mjs').Trace} trace
@@ -13,7 +13,7 @@ export function spansOf(trace, now, subject) {
   const spans = new Map();
   const start = trace.events[0]?.at ?? 0;
   const change = (event, what) => {
-    const line = spans.get(event.lane) ?? begin(spans, event.lane, start);
+    const line = spans.get(event.node) ?? begin(spans, event.node, start);
     const at = Math.max(event.at, start);
     const last = line.at(-1);
     last.to = at;
@@ -23,23 +23,23 @@ export function spansOf(trace, now, subject) {
   };
   for (const event of [...trace.standing, ...trace.events]) {
     const what = changeBy(event, subject);
-    if (what !== null && event.lane >= 0) change(event, what);
-    else if (event.lane >= 0 && !spans.has(event.lane)) begin(spans, event.lane, start);
+    if (what !== null && event.node >= 0) change(event, what);
+    else if (event.node >= 0 && !spans.has(event.node)) begin(spans, event.node, start);
   }
   for (const line of spans.values()) endAt(line, now);
   return spans;
 }
 
-function begin(spans, lane, start) {
-  const line = [{ from: start, to: start, colour: 0, life: 'up', belief: 0, until: Infinity }];
-  spans.set(lane, line);
+function begin(spans, node, start) {
+  const line = [{ from: start, to: start, color: 0, life: 'up', belief: 0, until: Infinity }];
+  spans.set(node, line);
   return line;
 }
 
 function changeBy(event, subject) {
   switch (event.kind) {
-    case Kind.Value: return { colour: event.colour };
-    case Kind.Killed: return { life: 'down', colour: 0, belief: 0, until: Infinity };
+    case Kind.Value: return { color: event.color };
+    case Kind.Killed: return { life: 'down', color: 0, belief: 0, until: Infinity };
     case Kind.Restarted: return { life: 'up', until: Infinity };
     case Kind.Paused: return { life: 'paused', until: event.end };
     case Kind.Resumed: return { life: 'up', until: Infinity };

@@ -68,15 +68,15 @@ export function listenTo(canvas, diagram, ask) {
   for (const [name, handler] of Object.entries(handlers)) canvas.addEventListener(name, handler, { passive: false });
   const size = new ResizeObserver(() => diagram.resize());
   size.observe(canvas);
-  const theme = new MutationObserver(() => diagram.refreshColours());
+  const theme = new MutationObserver(() => diagram.refreshColors());
   theme.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] });
   const dark = matchMedia('(prefers-color-scheme: dark)');
-  const recolour = () => diagram.refreshColours();
-  dark.addEventListener('change', recolour);
+  const recolor = () => diagram.refreshColors();
+  dark.addEventListener('change', recolor);
   return () => {
     for (const [name, handler] of Object.entries(handlers)) canvas.removeEventListener(name, handler);
     size.disconnect();
     theme.disconnect();
-    dark.removeEventListener('change', recolour);
+    dark.removeEventListener('change', recolor);
   };
 }
