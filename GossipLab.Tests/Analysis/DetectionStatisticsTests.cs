@@ -8,7 +8,7 @@ namespace GossipLab.Tests.Analysis;
 public sealed class DetectionStatisticsTests
 {
     [Fact]
-    public void A_crash_is_measured_until_all_know()
+    public void A_crash_is_measured_until_all_nodes_have_detected_it()
     {
         var scenario = ScenarioLibrary.Find("crash-detection")!.Scenario;
 

@@ -12,7 +12,7 @@ public sealed class ForecasterTests
     private static readonly Ratio SomeLoss = Ratio.Percent(5);
 
     [Fact]
-    public void Nine_tenths_of_what_really_happens_lies_in_the_interval()
+    public void Ninety_percent_of_the_outcomes_lie_in_the_forecast_interval()
     {
         var (held, asked) = (0, 0);
         for (var seed = 1UL; seed <= 50; seed++)
@@ -37,7 +37,7 @@ public sealed class ForecasterTests
     }
 
     [Fact]
-    public void The_same_question_has_the_same_answer()
+    public void A_repeated_forecast_gives_the_same_result()
     {
         var at = new Instant(3_000_000);
 
@@ -100,7 +100,7 @@ public sealed class ForecasterTests
     }
 
     [Fact]
-    public void A_cluster_cut_in_two_is_never_all_informed()
+    public void A_partitioned_cluster_is_never_fully_informed()
     {
         var calm = Spreading(1);
         var scenario = calm with

@@ -17,7 +17,7 @@ public sealed class ModelCheckTests
     }
 
     [Fact]
-    public void Every_measurement_gives_the_same_result()
+    public void A_repeated_measurement_gives_the_same_result()
     {
         Assert.Equal(Checks[6], ModelChecks.All[6]());
     }

@@ -11,7 +11,7 @@ namespace GossipLab.Tests.Analysis;
 public sealed class RunDefinitionTests
 {
     [Fact]
-    public void A_run_of_a_sweep_has_the_same_results_elsewhere()
+    public void A_run_of_a_sweep_has_the_same_results_on_another_machine()
     {
         var ledger = new SweepLedger(SweepRig.FanOuts(16, 20, 1, 2));
         var cell = new RunCell(1, 7);
@@ -22,7 +22,7 @@ public sealed class RunDefinitionTests
     }
 
     [Fact]
-    public void A_run_of_a_search_has_the_same_results_elsewhere()
+    public void A_run_of_a_search_has_the_same_results_on_another_machine()
     {
         var ledger = new TuningLedger(new TuningPlan
         {
@@ -39,7 +39,7 @@ public sealed class RunDefinitionTests
     }
 
     [Fact]
-    public void All_settings_of_a_search_survive_as_text()
+    public void All_settings_of_a_search_survive_serialization()
     {
         var options = new MembershipOptions
         {

@@ -36,7 +36,7 @@ public sealed class SpreadEnsembleTests
     }
 
     [Fact]
-    public void The_band_is_that_of_runs_counted_one_by_one()
+    public void The_band_equals_the_percentiles_of_separately_measured_runs()
     {
         var band = Play(Spreading(1), new EnsembleBounds { Runs = 20 })!;
 
@@ -53,7 +53,7 @@ public sealed class SpreadEnsembleTests
     }
 
     [Fact]
-    public void A_run_has_the_percentile_of_those_that_were_faster()
+    public void The_percentile_of_a_run_is_the_share_of_faster_runs()
     {
         var band = Play(Spreading(1))!;
         var times = band.SecondsToAll(Set);
@@ -147,7 +147,7 @@ public sealed class SpreadEnsembleTests
     }
 
     [Fact]
-    public void A_long_run_has_no_more_moments_than_are_kept()
+    public void The_number_of_samples_of_a_long_run_is_limited()
     {
         var calm = Spreading(1);
         var late = calm with

@@ -20,7 +20,7 @@ public sealed class SteadyTrafficTests
     [Theory]
     [InlineData(20)]
     [InlineData(100)]
-    public void A_short_run_measures_what_the_cluster_settles_at(int seconds)
+    public void A_short_run_measures_the_steady_state_bandwidth(int seconds)
     {
         var cluster = new SimulatedCluster(Calm);
         cluster.RunUntil(Instant.FromMilliseconds(120_000));
@@ -36,7 +36,7 @@ public sealed class SteadyTrafficTests
     }
 
     [Fact]
-    public void A_search_for_settings_measures_the_same()
+    public void A_search_for_settings_measures_the_steady_state_bandwidth()
     {
         var plan = new TuningPlan { Cluster = new TuningCluster { Nodes = 64 }, Limits = new TuningLimits() };
         var run = plan.Measure(MembershipOptions.Lan, 0, static () => false)!;
@@ -46,6 +46,6 @@ public sealed class SteadyTrafficTests
     }
 
     [Fact]
-    public void Most_of_what_2000_nodes_send_are_full_exchanges() =>
+    public void Push_pull_is_most_of_the_traffic_of_2000_nodes() =>
         Assert.InRange(SteadyTraffic.ExchangedPerSecond(GossipNodeOptions.Swim, 2_000), 1_260, 1_270);
 }

@@ -37,7 +37,7 @@ public sealed class SweepJsonTests
     }
 
     [Fact]
-    public void Words_are_values_like_numbers()
+    public void A_parameter_can_have_words_as_values()
     {
         var plan = SweepRig.FanOuts(16, 20, 1) with { X = new SweepAxis("OverlayKind", [0, 1, 7]) };
 

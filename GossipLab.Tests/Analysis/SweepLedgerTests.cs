@@ -8,7 +8,7 @@ public sealed class SweepLedgerTests
     [Theory]
     [InlineData(null)]
     [InlineData(2.0)]
-    public void Any_number_of_workers_in_any_order_gives_the_same(double? narrowEnough)
+    public void The_number_and_order_of_workers_do_not_change_the_results(double? narrowEnough)
     {
         var plan = SweepRig.FanOuts(16, 60, 1, 2, 4) with { MaxBandWidth = narrowEnough };
         var alone = SweepRig.Finish(new SweepLedger(plan));
@@ -25,7 +25,7 @@ public sealed class SweepLedgerTests
     }
 
     [Fact]
-    public void Two_threads_give_what_one_gives()
+    public void Two_threads_give_the_same_results_as_one()
     {
         var plan = SweepRig.FanOuts(16, 40, 1, 3) with { MaxBandWidth = 2 };
         var ledger = new SweepLedger(plan);
@@ -89,7 +89,7 @@ public sealed class SweepLedgerTests
     }
 
     [Fact]
-    public void The_points_grow_together_and_each_run_is_given_out_once()
+    public void All_points_get_runs_evenly_and_each_run_is_assigned_once()
     {
         var ledger = new SweepLedger(SweepRig.FanOuts(4, 20, 1, 2));
         var given = new List<RunCell>();
@@ -123,7 +123,7 @@ public sealed class SweepLedgerTests
     }
 
     [Fact]
-    public void The_end_is_forecast_from_the_pace_since_the_work_began()
+    public void The_remaining_time_is_estimated_from_the_average_speed()
     {
         var ledger = new SweepLedger(SweepRig.FanOuts(4, 20, 1, 2));
         Assert.Null(ledger.Forecast(TimeSpan.FromSeconds(1)));

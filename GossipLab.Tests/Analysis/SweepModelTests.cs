@@ -12,7 +12,7 @@ namespace GossipLab.Tests.Analysis;
 public sealed class SweepModelTests
 {
     [Fact]
-    public void It_is_near_the_median_of_a_sweep_without_faults()
+    public void The_model_is_near_the_median_of_a_sweep_without_faults()
     {
         var ledger = SweepRig.Finish(new SweepLedger(SweepRig.FanOuts(64, 60, 1, 2, 3, 4)));
 
@@ -25,7 +25,7 @@ public sealed class SweepModelTests
     }
 
     [Fact]
-    public void Half_comes_before_most_and_most_before_all()
+    public void The_predicted_times_to_inform_half_most_and_all_nodes_increase()
     {
         var run = SweepRig.FanOuts(1_000, 20, 2).Scenario;
 
@@ -38,12 +38,12 @@ public sealed class SweepModelTests
     }
 
     [Fact]
-    public void Loss_takes_longer() => Assert.True(
+    public void Loss_increases_the_predicted_time() => Assert.True(
         SweepModel.Of(Push with { Network = Push.Network with { Loss = Ratio.Percent(50) } }, RunMetric.RoundsToAll)
             > SweepModel.Of(Push, RunMetric.RoundsToAll));
 
     [Fact]
-    public void It_has_no_prediction_for_runs_that_it_does_not_cover()
+    public void The_model_has_no_prediction_for_runs_that_it_does_not_cover()
     {
         var pull = Push.Node with { Dissemination = Push.Node.Dissemination with { Mode = DisseminationMode.Pull } };
 

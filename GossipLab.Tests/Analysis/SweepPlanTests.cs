@@ -38,7 +38,7 @@ public sealed class SweepPlanTests
     }
 
     [Fact]
-    public void A_run_that_never_ends_is_infinite_and_says_what_was_left()
+    public void A_run_that_never_ends_has_an_infinite_time_and_reports_its_residue()
     {
         var plan = SweepRig.FanOuts(8, 20, 1) with
         {

@@ -14,7 +14,8 @@ public sealed class HistoryCheckerTests
     [InlineData(RequestOutcome.Refused, new[] { 1 })]
     [InlineData(RequestOutcome.Unconfirmed, new int[0])]
     [InlineData(RequestOutcome.Unanswered, new int[0])]
-    public void Only_a_refused_set_must_not_take_effect(RequestOutcome outcome, int[] broken) => Assert.Equal(
+    public void A_set_that_takes_effect_is_a_violation_only_if_it_was_refused(
+        RequestOutcome outcome, int[] broken) => Assert.Equal(
         broken, Broken([Set(0, Seven) with { Outcome = outcome, Answer = null }, Read(2, "n1", Seven)], Seven));
 
     [Fact]

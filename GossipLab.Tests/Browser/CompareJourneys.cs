@@ -49,7 +49,7 @@ public sealed class CompareJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task On_a_phone_the_two_stand_below_each_other()
+    public async Task On_a_phone_the_two_runs_are_stacked()
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);
         await visit.GoAsync("/compare?pair=lifeguard");

@@ -67,7 +67,7 @@ public sealed class CrossSiteJourneys(BrowserFixture browser) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_site_whose_name_leads_to_this_machine_is_not_taken_for_the_node()
+    public async Task The_node_refuses_a_site_that_uses_DNS_rebinding()
     {
         var node = await _servers.StartAsync(NodeServers.Quick() with { Api = ApiKind.Both });
         var site = FormattableString.Invariant($"http://rebound.test:{NodeServers.AddressOf(node, "/").Port}/");

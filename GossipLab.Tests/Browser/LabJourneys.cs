@@ -223,7 +223,7 @@ public sealed class LabJourneys(BrowserFixture browser)
     [Theory]
     [InlineData("rumour-1000", "1000", "cloud")]
     [InlineData("rumour-10000", "10000", "grid")]
-    public async Task A_large_cluster_is_drawn_and_learns(string scenario, string nodes, string mode)
+    public async Task A_large_cluster_is_drawn_while_the_value_spreads(string scenario, string nodes, string mode)
     {
         await using var visit = await browser.VisitAsync();
 

@@ -57,7 +57,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task One_truth_is_predicted_and_two_are_found()
+    public async Task The_lesson_on_simultaneous_sets_shows_two_values_after_a_prediction_of_one()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/learn/two-truths/1");
@@ -112,7 +112,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
     [InlineData(320, 568)]
     [InlineData(844, 390)]
     [InlineData(1024, 768)]
-    public async Task A_lesson_fits_every_screen_from_side_to_side(int width, int height)
+    public async Task A_lesson_fits_the_width_of_every_screen(int width, int height)
     {
         await using var visit = await browser.VisitAsync(new() { Width = width, Height = height });
         await visit.GoAsync("/learn/two-truths/2");

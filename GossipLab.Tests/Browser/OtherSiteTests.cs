@@ -35,7 +35,7 @@ public sealed class OtherSiteTests(BrowserFixture browser, DashboardFixture shar
         """;
 
     [Fact]
-    public async Task A_page_of_another_site_reaches_nothing()
+    public async Task A_page_of_another_site_reaches_no_endpoint()
     {
         var dashboard = await shared.Process;
         await using var site = await OtherSite.StartAsync();
@@ -49,7 +49,7 @@ public sealed class OtherSiteTests(BrowserFixture browser, DashboardFixture shar
     }
 
     [Fact]
-    public async Task A_host_name_that_resolves_to_this_machine_reaches_nothing()
+    public async Task A_foreign_host_name_that_resolves_to_this_machine_reaches_no_endpoint()
     {
         var dashboard = await shared.Process;
         var rebound = $"http://rebound.example:{dashboard.Address.Port}";
@@ -65,7 +65,7 @@ public sealed class OtherSiteTests(BrowserFixture browser, DashboardFixture shar
     [Theory]
     [InlineData("localhost")]
     [InlineData("127.0.0.1")]
-    public async Task The_dashboards_own_page_reaches_all_of_it(string host)
+    public async Task The_page_of_the_dashboard_reaches_all_endpoints(string host)
     {
         var dashboard = await shared.Process;
         var own = $"http://{host}:{dashboard.Address.Port}";

@@ -38,7 +38,7 @@ public sealed class PresenterJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task A_remote_steps_plays_and_blackens_a_lab()
+    public async Task A_presentation_remote_steps_plays_and_blanks_a_lab()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/lab?s=hello&clock=manual");
@@ -64,7 +64,7 @@ public sealed class PresenterJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task The_key_of_a_remote_that_blanks_elsewhere_plays_and_pauses()
+    public async Task The_period_key_of_a_presentation_remote_plays_and_pauses()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/present?s=rumour-1000");
@@ -160,7 +160,7 @@ public sealed class PresenterJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task Notes_of_no_presentation_say_so()
+    public async Task The_notes_page_reports_that_no_presentation_is_open()
     {
         await using var visit = await browser.VisitAsync();
 

@@ -92,7 +92,7 @@ public sealed class RealJourneys(BrowserFixture browser)
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task On_a_phone_it_fits_and_has_no_barriers(bool isDark)
+    public async Task On_a_phone_the_page_fits_and_is_accessible(bool isDark)
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone with { IsDark = isDark });
         await visit.GoAsync("/real");

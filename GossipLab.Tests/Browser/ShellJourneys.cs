@@ -79,7 +79,7 @@ public sealed class ShellJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task The_chosen_theme_beats_the_systems_and_lasts()
+    public async Task The_chosen_theme_overrides_the_system_theme_and_is_stored()
     {
         await using var visit = await browser.VisitAsync(new() { IsDark = true });
         await visit.GoAsync("/lab");

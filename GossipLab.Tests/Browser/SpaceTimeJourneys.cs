@@ -33,7 +33,7 @@ public sealed class SpaceTimeJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task Lines_are_hidden_order_changes_and_the_picture_is_saved()
+    public async Task The_diagram_can_hide_nodes_change_its_axis_and_be_saved()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync(Hello);
@@ -53,7 +53,7 @@ public sealed class SpaceTimeJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task The_table_says_the_same_and_the_help_says_how_to_read_it()
+    public async Task The_table_lists_the_events_of_the_diagram_and_the_help_explains_it()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync(Hello);
@@ -70,7 +70,7 @@ public sealed class SpaceTimeJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task On_a_phone_time_runs_down_and_nothing_sticks_out()
+    public async Task On_a_phone_the_time_axis_is_vertical_and_nothing_overflows()
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);
         await visit.GoAsync(Hello);

@@ -8,7 +8,7 @@ namespace GossipLab.Tests.Browser;
 public sealed class SweepJourneys(BrowserFixture browser)
 {
     [Fact]
-    public async Task A_sweep_is_played_and_a_point_leads_to_its_run()
+    public async Task A_point_of_a_finished_sweep_opens_its_run()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/sweep");

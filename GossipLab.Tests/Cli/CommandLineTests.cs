@@ -113,7 +113,7 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Fact]
-    public async Task A_crash_that_all_know_leaves_the_cluster_whole()
+    public async Task A_crash_that_all_nodes_detected_is_not_reported_as_a_split()
     {
         var code = await RunAsync("simulate", "crash-detection", "--until", "30000");
 

@@ -20,7 +20,7 @@ public sealed class WatchCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Members_that_agree_have_exit_code_0_and_a_paused_one_has_3()
+    public async Task The_exit_code_is_0_if_members_agree_and_3_if_one_is_paused()
     {
         using var agents = await SerfAgents.StartAsync(3, "-profile=local");
 

@@ -7,7 +7,7 @@ namespace GossipLab.Tests.Conventions;
 public sealed class LessonDocumentTests
 {
     [Fact]
-    public void The_example_is_a_lesson()
+    public void The_example_is_a_valid_lesson()
     {
         var example = Repository.Read("docs/guide/LESSONS.md").ReplaceLineEndings("\n")
             .Split("```yaml\n")[1].Split("```")[0];

@@ -32,7 +32,7 @@ public sealed class ComposeTests
     }
 
     [Fact]
-    public void Nodes_advertise_the_name_that_others_find_them_by_and_ask_nodes_that_there_are()
+    public void Nodes_advertise_their_service_names_and_join_existing_nodes()
     {
         Assert.All(Nodes, node => Assert.Equal($"{node.Key}:8080", node.Value.Environment["ADVERTISE_ADDR"]));
         Assert.All(Nodes, node => Assert.All(

@@ -27,7 +27,7 @@ public sealed class ImageTests(PublishedImages images) : IClassFixture<Published
     }
 
     [Fact]
-    public async Task The_node_of_the_image_answers_and_its_health_check_tells()
+    public async Task The_node_of_the_image_answers_and_passes_its_health_check()
     {
         var port = $"{ChildNode.FreePort()}";
         var node = Start("node", "app/node", ("GOSSIPLAB_PORT", port));
@@ -60,7 +60,7 @@ public sealed class ImageTests(PublishedImages images) : IClassFixture<Published
     }
 
     [Fact]
-    public async Task The_dashboard_brings_the_program_that_it_starts_as_real_nodes()
+    public async Task The_dashboard_image_contains_the_node_program()
     {
         var (code, said) = await PublishedImages.RunAsync(
             "dotnet", "GossipLab.Node.dll --help", images.PathOf("app/dashboard"));

@@ -80,7 +80,7 @@ public sealed class ManifestTests
     }
 
     [Fact]
-    public void Probes_ask_routes_that_nodes_have()
+    public void Kubernetes_probes_use_routes_that_exist()
     {
         Assert.Equal("/healthz", Node.LivenessProbe.HttpGet.Path);
         Assert.Equal("/healthz", Node.StartupProbe.HttpGet.Path);
@@ -88,7 +88,7 @@ public sealed class ManifestTests
     }
 
     [Fact]
-    public void Every_selector_chooses_what_there_is()
+    public void Every_selector_matches_a_workload()
     {
         var labels = Templates().Select(one => one.Metadata.Labels).ToList();
         var selectors = All.OfType<V1Service>().Select(one => one.Spec.Selector)

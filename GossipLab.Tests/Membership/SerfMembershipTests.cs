@@ -13,7 +13,7 @@ public sealed class SerfMembershipTests
     private const string Key = "AAECAwQFBgcICQoLDA0ODw==";
 
     [Fact]
-    public async Task A_member_sees_what_happens_and_is_seen_by_the_agents()
+    public async Task A_member_receives_changes_and_is_listed_by_the_Serf_agents()
     {
         using var agents = await SerfAgents.StartAsync(
             3, "-profile=local", "-log-level=debug", "-event-handler=user=cat", $"-encrypt={Key}");

@@ -62,7 +62,7 @@ public sealed class ArticleApiTests : IAsyncDisposable
     [InlineData("//get", "/get")]
     [InlineData("/x/../get", "/get")]
     [InlineData("//set/5?a=b", "/set/5?a=b")]
-    public async Task A_path_that_is_not_clean_is_sent_to_the_clean_one(string target, string location)
+    public async Task A_path_that_is_not_canonical_is_redirected(string target, string location)
     {
         var node = await _servers.StartAsync(NodeServers.Quick() with { Api = ApiKind.Article });
 
@@ -98,7 +98,7 @@ public sealed class ArticleApiTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Beside_other_routes_the_article_s_stay_the_same()
+    public async Task Other_routes_do_not_change_the_routes_of_the_article()
     {
         var node = await _servers.StartAsync(NodeServers.Quick());
 

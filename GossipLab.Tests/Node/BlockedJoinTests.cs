@@ -11,7 +11,8 @@ public sealed class BlockedJoinTests
     [InlineData(34.2, "n1 still knows c at 127.0.0.1:18505; free in about 35 s")]
     [InlineData(-1, "n1 still knows c at 127.0.0.1:18505, where a node with this name may be running: "
         + "stop it, or choose another --name")]
-    public void The_message_names_the_address_and_the_time(double seconds, string text) => Assert.Equal(text,
+    public void A_blocked_join_names_the_old_address_and_the_waiting_time(
+        double seconds, string text) => Assert.Equal(text,
         BlockedJoinText.Of(new BlockedJoin("n1", "c", "127.0.0.1:18505", TimeSpan.FromSeconds(seconds))));
 
     [Fact]

@@ -44,7 +44,7 @@ public sealed class CrossSiteTests : IAsyncDisposable
     [InlineData("contact.example:8080")]
     [InlineData("value.example")]
     [InlineData("a.b.corp:80")]
-    public async Task Its_own_names_and_those_that_are_allowed_are_answered(string host)
+    public async Task Own_and_allowed_host_names_are_answered(string host)
     {
         var node = await _servers.StartAsync(NodeServers.Quick() with
         {

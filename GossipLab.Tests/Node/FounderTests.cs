@@ -11,7 +11,7 @@ public sealed class FounderTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _servers.DisposeAsync();
 
     [Fact]
-    public async Task Founders_know_each_other_from_the_beginning()
+    public async Task Initial_members_know_each_other_from_the_start()
     {
         var settings = Enumerable.Range(0, 4).Select(index => NodeServers.Quick($"n{index}")).ToArray();
         var founders = settings.Select(one => (one.Name!, FormattableString.Invariant($"127.0.0.1:{one.Port}")))

@@ -46,7 +46,7 @@ public sealed class NodeJournalTests : IDisposable
     }
 
     [Fact]
-    public void A_line_that_a_crash_cut_off_was_never_acknowledged()
+    public void A_line_that_a_crash_truncated_is_ignored()
     {
         Keep(new PersistedState(7, 1, "n1", 1));
         var copyAtCrash = System.IO.File.ReadAllBytes(Copy);
@@ -140,7 +140,7 @@ public sealed class NodeJournalTests : IDisposable
     }
 
     [Fact]
-    public void After_a_cut_line_the_next_one_is_whole()
+    public void The_line_after_a_truncated_line_is_written_completely()
     {
         Keep(new PersistedState(7, 1, "n1", 1));
         System.IO.File.AppendAllText(File, "9 9 9 n1 12");
@@ -185,7 +185,7 @@ public sealed class NodeJournalTests : IDisposable
     }
 
     [Fact]
-    public void A_damaged_end_may_have_held_newer_states()
+    public void A_damaged_end_of_the_journal_counts_as_lost_states()
     {
         Keep(new PersistedState(7, 1, "n1", 1));
         System.IO.File.AppendAllText(File, new string('x', 60) + "\n");
@@ -197,7 +197,7 @@ public sealed class NodeJournalTests : IDisposable
     }
 
     [Fact]
-    public void A_damaged_file_stays_until_a_state_is_kept_and_then_has_another_name()
+    public void A_damaged_file_is_renamed_only_after_a_new_state_is_stored()
     {
         System.IO.File.WriteAllText(File, "garbage\n");
         Read();

@@ -15,7 +15,7 @@ public sealed class ProcessTests
     private static CancellationToken Cancel => Xunit.TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Four_processes_do_what_a_cluster_has_to() =>
+    public async Task Four_processes_pass_the_basic_cluster_scenarios() =>
         Assert.Empty(await FourNodes.RunAsync(TextWriter.Null, isFull: false));
 
     /// <summary>

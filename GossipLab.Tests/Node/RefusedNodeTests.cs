@@ -87,7 +87,7 @@ public sealed class RefusedNodeTests : IAsyncDisposable
     [InlineData("x.", false)]
     [InlineData("xxx.", true)]
     [InlineData("xx..", false)]
-    public async Task Only_a_node_that_most_members_refuse_is_out(string answers, bool isOut)
+    public async Task Only_a_node_that_most_members_refuse_counts_as_excluded(string answers, bool isOut)
     {
         var refusals = new PeerRefusals(TimeProvider.System);
         for (var index = 0; index < answers.Length; index++)

@@ -9,7 +9,7 @@ namespace GossipLab.Tests.Node;
 public sealed class SettingsTests
 {
     [Fact]
-    public void Without_any_setting_a_node_is_the_article_s_without_its_bugs()
+    public void By_default_a_node_behaves_as_in_the_article_without_its_bugs()
     {
         var settings = Read([]);
 
@@ -21,7 +21,7 @@ public sealed class SettingsTests
     }
 
     [Fact]
-    public void Flags_win_over_the_environment_and_that_over_the_file()
+    public void Flags_override_the_environment_which_overrides_the_file()
     {
         const string file = """{ "Node": { "port": 1, "fanout": 1, "interval": "1s", "join": ["a", "b:1"] } }""";
         var settings = Read(
@@ -43,7 +43,7 @@ public sealed class SettingsTests
     }
 
     [Fact]
-    public void The_article_s_variables_work_as_there()
+    public void The_environment_variables_of_the_article_are_supported()
     {
         var settings = Read(["--port", "8081"], null, ("ADVERTISE_ADDR", "10.0.0.7"), ("CLUSTER_ADDR", "db1,db2:9000"));
 
@@ -131,7 +131,7 @@ public sealed class SettingsTests
     }
 
     [Fact]
-    public void A_token_file_has_a_token_a_line_and_needs_a_secret()
+    public void A_token_file_has_one_token_per_line_and_needs_a_secret()
     {
         var file = FileOf("the first token!\nthe second token\n");
 

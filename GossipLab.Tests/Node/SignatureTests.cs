@@ -46,7 +46,7 @@ public sealed class SignatureTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Nodes_with_one_secret_understand_each_other_and_no_one_else()
+    public async Task Nodes_accept_only_messages_signed_with_their_secret()
     {
         var first = await _servers.StartAsync(Guarded("n1"));
         await _servers.StartAsync(Guarded("n2") with { Join = [first.Host.Options.Address] });
@@ -60,7 +60,7 @@ public sealed class SignatureTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_request_counts_once()
+    public async Task A_replayed_request_is_refused()
     {
         var node = await _servers.StartAsync(Guarded("n1"));
         var header = _signer.Sign(await ReceiverAsync(node), "POST", "/v1/message", "hello"u8);
@@ -71,7 +71,7 @@ public sealed class SignatureTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_signature_is_of_one_body()
+    public async Task A_signature_is_valid_for_one_body_only()
     {
         var node = await _servers.StartAsync(Guarded("n1"));
 
@@ -83,7 +83,7 @@ public sealed class SignatureTests : IAsyncDisposable
     [Theory]
     [InlineData(-31)]
     [InlineData(31)]
-    public async Task A_signature_is_of_this_moment(int seconds)
+    public async Task A_signature_with_a_time_outside_the_window_is_refused(int seconds)
     {
         var node = await _servers.StartAsync(Guarded("n1"));
         var other = new RequestSigner([Secret], new ShiftedTime(TimeSpan.FromSeconds(seconds)));
@@ -98,10 +98,11 @@ public sealed class SignatureTests : IAsyncDisposable
     [InlineData("GossipLab t=1, n=2, m=3")]
     [InlineData("GossipLab t=x, n=0123456789abcdef, m=0123")]
     [InlineData("GossipLab to=1")]
-    public void Other_headers_are_no_signature(string header) => Assert.Null(RequestSigner.TryRead(header));
+    public void Malformed_headers_are_not_accepted_as_a_signature(
+        string header) => Assert.Null(RequestSigner.TryRead(header));
 
     [Fact]
-    public void A_full_window_forgets_the_oldest_and_takes_nothing_as_old()
+    public void A_full_replay_window_drops_its_oldest_entry_and_refuses_requests_that_old()
     {
         var window = new ReplayWindow(most: 3);
         var all = Enumerable.Range(1, 4).Select(at => new Signature("", at, $"n{at}", default)).ToArray();
@@ -114,7 +115,7 @@ public sealed class SignatureTests : IAsyncDisposable
     }
 
     [Fact]
-    public void What_is_older_than_the_window_is_forgotten()
+    public void Entries_older_than_the_replay_window_are_removed()
     {
         var window = new ReplayWindow();
         window.TryNote(new Signature("", 0, "n1", default), nowMs: 0);

@@ -73,7 +73,7 @@ public abstract class TransportContract : IAsyncDisposable
     }
 
     [Fact]
-    public async Task What_waits_for_a_slow_receiver_is_bounded_and_the_oldest_is_lost()
+    public async Task The_queue_for_a_slow_receiver_is_bounded_and_drops_the_oldest_message()
     {
         var (sender, _) = await OpenAndKeepAsync(static _ => default);
         var goOn = new TaskCompletionSource();
@@ -108,7 +108,7 @@ public abstract class TransportContract : IAsyncDisposable
     }
 
     [Fact]
-    public async Task After_the_end_nothing_is_sent_and_nothing_throws()
+    public async Task A_disposed_transport_sends_nothing_and_does_not_throw()
     {
         var (sender, _) = await OpenAndKeepAsync(static _ => default);
         await sender.DisposeAsync();

@@ -57,7 +57,7 @@ public sealed class ValueApiTests : IAsyncDisposable
     [InlineData("""{"valeu": 7}""", null)]
     [InlineData("""{"value": 7}""", "3")]
     [InlineData("""{"value": 7}""", "\"x\"")]
-    public async Task A_wrong_request_names_what_is_wrong_and_changes_nothing(string body, string? match)
+    public async Task An_invalid_request_is_explained_and_changes_nothing(string body, string? match)
     {
         var node = await _servers.StartAsync(NodeServers.Quick());
 
@@ -73,7 +73,7 @@ public sealed class ValueApiTests : IAsyncDisposable
     [InlineData("GET", "/v1/nothing", 404)]
     [InlineData("DELETE", "/v1/value", 405)]
     [InlineData("PUT", "/v1/faults", 404)]
-    public async Task Other_routes_and_verbs_are_problems_too(string verb, string path, int status)
+    public async Task Unknown_routes_and_methods_return_problem_details(string verb, string path, int status)
     {
         var node = await _servers.StartAsync(NodeServers.Quick());
         using var request = new HttpRequestMessage(new HttpMethod(verb), NodeServers.AddressOf(node, path));
@@ -134,7 +134,7 @@ public sealed class ValueApiTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Events_begin_with_the_whole_state_and_go_on_with_what_happens()
+    public async Task The_event_stream_begins_with_the_full_state_and_continues_with_changes()
     {
         var node = await _servers.StartAsync(NodeServers.Quick());
         await using var stream = await _servers.Client.GetStreamAsync(

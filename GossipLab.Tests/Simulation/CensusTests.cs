@@ -57,7 +57,7 @@ public sealed class CensusTests
     }
 
     [Fact]
-    public void When_the_last_holder_of_the_newest_is_gone_an_older_one_is_the_newest_again()
+    public void An_older_value_is_the_newest_again_when_no_node_holds_the_newer_one()
     {
         _rig.Post(new SetValue(N0, 1), new SetValue(N1, 2), new SetValue(N1, 3), new KillNode(N1));
 

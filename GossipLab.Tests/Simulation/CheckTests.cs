@@ -22,7 +22,7 @@ public sealed class CheckTests
     private int _events;
 
     [Fact]
-    public void A_generation_that_fell_is_found()
+    public void A_decreasing_generation_is_found()
     {
         var check = new GenerationNeverFalls();
         check.OnStarted(new ClusterRig(ClusterRig.Calm(3)).Post(new SetValue(N0, 7)).Cluster);
@@ -62,7 +62,7 @@ public sealed class CheckTests
     }
 
     [Fact]
-    public void A_recorded_incarnation_that_fell_is_found_unless_it_was_forgotten_between()
+    public void A_decreasing_incarnation_is_found_unless_the_member_was_removed_in_between()
     {
         var check = new RecordedIncarnationNeverFalls();
         Report(check, N1, NodeEvent.OfBelief(Rule.AliveAccepted, Update with { Incarnation = new Incarnation(5) }));
@@ -181,7 +181,7 @@ public sealed class CheckTests
     }
 
     [Fact]
-    public void Every_promise_is_a_sentence() =>
+    public void Every_invariant_is_described_by_a_sentence() =>
         Assert.All(CheckedCluster.All(new Scenario()), check => Assert.EndsWith(".", check.Description));
 
     private sealed class NobodyIsSet : ICheck

@@ -34,7 +34,7 @@ public sealed class ClusterStateTests
     }
 
     [Fact]
-    public void A_copy_fits_into_another_cluster_that_plays_the_same_scenario()
+    public void A_checkpoint_can_be_restored_in_another_cluster_of_the_same_scenario()
     {
         var scenario = RandomScenarios.Of(77) with { Node = GossipNodeOptions.Swim };
         var (first, second) = (new Listing(), new Listing());

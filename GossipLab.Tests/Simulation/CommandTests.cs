@@ -61,7 +61,7 @@ public sealed class CommandTests
     [Theory]
     [InlineData(true, 7, 1)]
     [InlineData(false, 42, 0)]
-    public void A_restart_finds_the_disk_or_a_new_one(bool keepDisk, long value, long generation)
+    public void A_node_restarts_with_its_old_disk_or_an_empty_one(bool keepDisk, long value, long generation)
     {
         _rig.Post(new SetValue(N0, 7)).RunFor(5);
         _rig.Post(new KillNode(N0)).RunFor(5);
@@ -74,7 +74,7 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public void The_timers_of_an_earlier_life_are_ignored()
+    public void Timers_from_before_a_restart_are_ignored()
     {
         _rig.Post(new SetValue(N0, 7)).RunFor(5);
         _rig.Post(new KillNode(N0)).RunFor(0.1);
@@ -152,7 +152,7 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public void A_node_that_leaves_ends_a_while_later()
+    public void A_leaving_node_stops_after_a_delay()
     {
         _rig.Post(new LeaveNode(N0));
         Assert.Equal((true, true), (_rig.Cluster.Condition(N0).IsUp, _rig.Cluster.Condition(N0).HasLeft));
@@ -183,7 +183,7 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public void A_command_that_does_not_fit_any_more_has_no_effect_and_is_still_recorded()
+    public void A_command_that_is_no_longer_valid_has_no_effect_and_is_still_recorded()
     {
         var twice = ClusterRig.Calm(4) with
         {

@@ -19,7 +19,7 @@ public sealed class EventQueueModelTests
 
     [Theory]
     [MemberData(nameof(Seeds))]
-    public void The_queue_gives_what_a_sorted_set_gives(int seed)
+    public void The_queue_returns_events_in_the_order_of_a_sorted_set(int seed)
     {
         var model = new Model(slotBits: 2 * seed + 2);
         var rng = new KeyedRandom((ulong)seed, 0).Draw(DrawPurpose.Scenario, Instant.Zero);
@@ -40,7 +40,7 @@ public sealed class EventQueueModelTests
     }
 
     [Fact]
-    public void Events_added_after_a_look_far_ahead_still_come_first()
+    public void Earlier_events_come_first_even_if_they_are_added_after_a_peek()
     {
         var model = new Model();
         foreach (var delay in new[] { 0L, 1, 1_023, 1_024, 1 << 20, (1 << 20) + 1, 1 << 30, 1L << 40, 1L << 45 })

@@ -60,7 +60,7 @@ public sealed class EventQueueTests
     }
 
     [Fact]
-    public void It_lists_waiting_events_without_removing_them()
+    public void The_queue_lists_waiting_events_without_removing_them()
     {
         var queue = Filled([new ScheduledEvent { Due = 5 }, new ScheduledEvent { Due = 3 }]);
 

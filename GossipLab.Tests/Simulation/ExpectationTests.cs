@@ -12,11 +12,11 @@ namespace GossipLab.Tests.Simulation;
 public sealed class ExpectationTests
 {
     [Fact]
-    public void One_set_breaks_nothing() =>
+    public void A_single_set_violates_no_expectation() =>
         Assert.All(Run(Sets((1, 0, 5))).Checks, check => Assert.Null(check.Violation));
 
     [Fact]
-    public void Two_sets_in_one_round_give_a_generation_two_values()
+    public void Two_sets_in_one_round_give_one_generation_two_values()
     {
         var broken = Run(Sets((1, 0, 5), (2, 8, 7))).Checks[0].Violation;
 

@@ -10,7 +10,7 @@ public sealed class LatencyTests
     private const int Draws = 40_000;
 
     [Fact]
-    public void Fixed_is_always_the_base()
+    public void Fixed_latency_equals_the_base()
     {
         var sample = Draw(new LatencyOptions { Kind = LatencyKind.Fixed, Base = Ms(30), Spread = Ms(99) });
 
@@ -18,7 +18,7 @@ public sealed class LatencyTests
     }
 
     [Fact]
-    public void Uniform_lies_between_base_and_base_plus_spread()
+    public void Uniform_latency_lies_between_base_and_base_plus_spread()
     {
         var sample = Draw(new LatencyOptions { Kind = LatencyKind.Uniform, Base = Ms(10), Spread = Ms(20) });
 
@@ -29,7 +29,7 @@ public sealed class LatencyTests
     }
 
     [Fact]
-    public void Exponential_is_the_base_and_a_wait_whose_mean_and_deviation_are_the_spread()
+    public void Exponential_latency_adds_a_delay_whose_mean_and_deviation_are_the_spread()
     {
         var sample = Draw(new LatencyOptions { Kind = LatencyKind.Exponential, Base = Ms(5), Spread = Ms(40) });
 
@@ -40,7 +40,7 @@ public sealed class LatencyTests
     }
 
     [Fact]
-    public void Log_normal_has_the_spread_as_the_median_of_its_wait_and_a_long_tail()
+    public void Log_normal_latency_adds_a_delay_whose_median_is_the_spread_and_has_a_long_tail()
     {
         var sample = Draw(LogNormal(sigmaPercent: 50));
 
@@ -50,7 +50,7 @@ public sealed class LatencyTests
     }
 
     [Fact]
-    public void Log_normal_without_deviation_is_its_median()
+    public void Log_normal_latency_without_deviation_equals_its_median()
     {
         var sample = Draw(LogNormal(sigmaPercent: 0));
 
@@ -59,7 +59,7 @@ public sealed class LatencyTests
     }
 
     [Fact]
-    public void Nothing_takes_longer_than_a_minute()
+    public void Latency_is_at_most_one_minute()
     {
         var sample = Draw(new LatencyOptions
         {
@@ -70,7 +70,7 @@ public sealed class LatencyTests
     }
 
     [Fact]
-    public void No_spread_is_no_wait()
+    public void A_spread_of_zero_adds_no_delay()
     {
         foreach (var kind in Enum.GetValues<LatencyKind>())
         {

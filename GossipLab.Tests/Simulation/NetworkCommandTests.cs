@@ -112,7 +112,7 @@ public sealed class NetworkCommandTests
     }
 
     [Fact]
-    public void Extra_latency_is_added_to_the_networks()
+    public void Extra_latency_is_added_to_the_latency_of_the_network()
     {
         var rig = new ClusterRig(ClusterRig.Calm(2));
 
@@ -124,7 +124,7 @@ public sealed class NetworkCommandTests
     }
 
     [Fact]
-    public void A_node_can_lose_everything()
+    public void A_node_can_lose_all_its_messages()
     {
         _rig.Post(new SetNodeLoss(N0, Ratio.One), new SetValue(N1, 7)).RunFor(10);
         Assert.Equal([42, 7, 7, 7, 7, 7], _rig.Values);

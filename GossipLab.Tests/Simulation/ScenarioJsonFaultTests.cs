@@ -141,7 +141,7 @@ public sealed class ScenarioJsonFaultTests
     }
 
     [Fact]
-    public void Deep_long_and_crowded_files_are_rejected_at_once()
+    public void Files_that_are_too_deep_or_too_large_are_rejected_at_once()
     {
         Assert.Equal(
             ["$: is not valid JSON, or nested deeper than 8 levels: line 1, byte 9"],
@@ -166,7 +166,7 @@ public sealed class ScenarioJsonFaultTests
     }
 
     [Fact]
-    public void Garbage_never_throws() =>
+    public void Random_input_never_throws() =>
         Gen.String.Sample(text => { ScenarioJson.TryRead(text, out _, out _); }, iter: 2_000);
 
     [Fact]

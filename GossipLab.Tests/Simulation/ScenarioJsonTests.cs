@@ -51,7 +51,7 @@ public sealed class ScenarioJsonTests
     }
 
     [Fact]
-    public void A_file_reads_like_a_description_of_the_run()
+    public void A_written_file_has_the_expected_readable_text()
     {
         var scenario = new Scenario
         {
@@ -111,7 +111,7 @@ public sealed class ScenarioJsonTests
     }
 
     [Fact]
-    public void Every_kind_of_command_is_in_that_list()
+    public void The_round_trip_test_covers_every_kind_of_command()
     {
         var all = typeof(ClusterCommand).Assembly.GetTypes().Where(type => type.BaseType == typeof(ClusterCommand));
 
@@ -178,7 +178,7 @@ public sealed class ScenarioJsonTests
     }
 
     [Fact]
-    public void Every_setting_of_the_membership_is_written_over_the_nearest_preset()
+    public void Membership_settings_are_written_as_differences_to_the_nearest_preset()
     {
         foreach (var property in typeof(MembershipOptions).GetProperties().Where(property => property.CanWrite))
         {

@@ -45,7 +45,7 @@ public sealed class ScenarioLibraryTests
     }
 
     [Fact]
-    public void Hello_informs_all_16_nodes_by_doubling()
+    public void The_hello_scenario_informs_all_16_nodes_by_doubling()
     {
         var rig = Run("hello", 3);
         Assert.Equal(3, rig.Cluster.Census.Informed);

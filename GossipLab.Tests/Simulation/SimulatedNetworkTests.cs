@@ -44,7 +44,7 @@ public sealed class SimulatedNetworkTests
     }
 
     [Fact]
-    public void Messages_are_lost_anywhere_on_their_way()
+    public void Lost_messages_end_at_random_points_of_their_path()
     {
         var way = new Sample();
         var watch = new LossPoints(way);

@@ -15,7 +15,7 @@ public sealed class SkippedTimerTests
 
     [Theory]
     [MemberData(nameof(Library))]
-    public void A_built_in_scenario_gives_the_same_events_and_causes_either_way(string name)
+    public void Skipping_timers_changes_no_event_or_cause_of_a_built_in_scenario(string name)
     {
         var scenario = ScenarioLibrary.All.Single(entry => entry.Name == name).Scenario;
 
@@ -23,7 +23,7 @@ public sealed class SkippedTimerTests
     }
 
     [Fact]
-    public void Random_scenarios_give_the_same_events_and_causes_either_way()
+    public void Skipping_timers_changes_no_event_or_cause_of_random_scenarios()
     {
         for (ulong number = 1; number <= 150; number++)
         {

@@ -91,7 +91,7 @@ public sealed class TraceTests
     }
 
     [Fact]
-    public void It_keeps_the_latest_events_and_counts_the_dropped_ones()
+    public void A_trace_keeps_the_latest_events_and_counts_the_dropped_ones()
     {
         var trace = new Trace(capacity: 10);
         var cluster = new SimulatedCluster(ClusterRig.Swim(4), trace);
@@ -104,7 +104,7 @@ public sealed class TraceTests
     }
 
     [Fact]
-    public void It_keeps_only_the_events_selected_by_its_filter()
+    public void A_trace_keeps_only_the_events_selected_by_its_filter()
     {
         var trace = new Trace(filter: TraceFilter.ReportsOnly);
 

@@ -15,7 +15,8 @@ public sealed class EndpointTests(LabServer server)
     private readonly CancellationToken _cancel = TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Health_is_one_word() => Assert.Equal("ok", await _client.GetStringAsync("/healthz", _cancel));
+    public async Task The_health_route_answers_with_one_word() =>
+        Assert.Equal("ok", await _client.GetStringAsync("/healthz", _cancel));
 
     [Theory]
     [InlineData("/css/tokens.css", "text/css")]
@@ -78,7 +79,7 @@ public sealed class EndpointTests(LabServer server)
     [InlineData("/embed/else", "frame-ancestors 'none'")]
     [InlineData("/present", "frame-ancestors 'none'")]
     [InlineData("/", "frame-ancestors 'none'")]
-    public async Task Other_sites_may_frame_only_the_embed_page(string path, string rule)
+    public async Task Other_sites_may_embed_only_the_embed_page(string path, string rule)
     {
         using var answer = await _client.GetAsync(path, _cancel);
 

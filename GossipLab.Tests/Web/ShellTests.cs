@@ -35,7 +35,7 @@ public sealed class ShellTests : MudContext
     }
 
     [Fact]
-    public async Task The_menu_button_asks_for_the_menu()
+    public async Task The_menu_button_opens_the_menu()
     {
         var asked = 0;
         var bar = Render<AppBar>(parameters => parameters.Add(one => one.MenuOpened, () => asked++));

@@ -33,7 +33,7 @@ public sealed partial class ThemeTests : MudContext
     public void The_colors_of_MudBlazor_have_no_specificity() => Assert.Contains(":where(:root){", WrittenByMudBlazor);
 
     [Fact]
-    public void Channel_values_match_their_color()
+    public void RGB_channel_tokens_match_their_color()
     {
         var wrong = from theme in Themes
                     from name in theme.ColorNames

@@ -41,7 +41,7 @@ public sealed class GossipConfigurationTests
     }
 
     [Fact]
-    public void The_two_pools_of_Consul_are_apart()
+    public void The_LAN_and_WAN_pools_of_Consul_are_read_separately()
     {
         const string both = """
             { "gossip_lan": { "gossip_nodes": 5 }, "gossip_wan": { "gossip_nodes": 7 } }
@@ -129,7 +129,7 @@ public sealed class GossipConfigurationTests
     }
 
     [Fact]
-    public void Any_pasted_text_ends_with_notes()
+    public void A_text_above_the_limits_is_rejected_with_a_note()
     {
         var nested = "server = {" + string.Concat(Enumerable.Repeat("a = {", 100));
         var many = "server = true\n" + string.Concat(Enumerable.Range(0, 41_000).Select(index => $"k{index} = 1\n"));

@@ -31,7 +31,7 @@ public sealed class GossipSnippetTests
 
     [Theory]
     [MemberData(nameof(Texts))]
-    public void What_is_recommended_reads_as_recommended(string text)
+    public void Written_settings_are_read_back_unchanged(string text)
     {
         var written = Assert.IsType<string>(GossipConfiguration.Read(text).Write(Wanted));
 
@@ -56,7 +56,7 @@ public sealed class GossipSnippetTests
     }
 
     [Fact]
-    public void What_is_added_to_a_block_of_one_line_stands_in_lines_of_its_own()
+    public void Keys_added_to_a_one_line_block_get_their_own_lines()
     {
         var read = GossipConfiguration.Read("gossip_lan { probe_interval = \"1s\" }");
 
@@ -120,5 +120,5 @@ public sealed class GossipSnippetTests
     [InlineData("1.2.3s")]
     [InlineData("1d")]
     [InlineData("99999999h")]
-    public void What_Go_rejects_is_rejected(string text) => Assert.False(GoDuration.TryParse(text, out _));
+    public void Durations_that_Go_rejects_are_rejected(string text) => Assert.False(GoDuration.TryParse(text, out _));
 }

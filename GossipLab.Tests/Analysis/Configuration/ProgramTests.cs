@@ -50,7 +50,7 @@ public sealed class ProgramTests
     }
 
     [Fact]
-    public void A_syntax_error_within_another_text_has_its_place_there()
+    public void A_syntax_error_in_an_embedded_configuration_has_its_position_in_the_file()
     {
         var read = GossipConfiguration.Read("server:\n  extraConfig: |\n    {\n      \"gossip_lan\": {},\n    }\n");
 
@@ -179,7 +179,7 @@ public sealed class ProgramTests
     [InlineData("server = true", "hcl")]
     [InlineData("memberlist:\n  gossip_nodes: 2", "yaml")]
     [InlineData("serf agent -node=a", "txt")]
-    public void The_answer_is_saved_with_the_ending_of_its_language(string text, string ending) =>
+    public void The_result_is_saved_with_the_file_extension_of_its_format(string text, string ending) =>
         Assert.Equal(ending, GossipConfiguration.Read(text).FileEnding);
 
     [Fact]

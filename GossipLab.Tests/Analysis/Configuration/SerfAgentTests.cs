@@ -88,7 +88,7 @@ public sealed class SerfAgentTests
     }
 
     [Fact]
-    public void A_profile_is_the_only_choice()
+    public void Serf_can_be_tuned_only_by_its_profile()
     {
         const string text = """{ "node_name": "a", "Profile": "lan", "reconnect_interval": "10s" }""";
         var read = GossipConfiguration.Read(text);

@@ -225,7 +225,7 @@ public sealed class WrapperTests
     [InlineData(
         "metrics_generator: {}\nmemberlist:\n  join_members: [a]\n",
         "metrics_generator: {}\nmemberlist:\n  gossip_nodes: 5\n  join_members: [a]\n", GossipProgram.Tempo)]
-    public void Settings_of_dskit_are_written_where_they_stand(
+    public void Settings_of_dskit_are_changed_in_place(
         string text, string changed, GossipProgram program = GossipProgram.Loki)
     {
         var read = GossipConfiguration.Read(text);
@@ -245,7 +245,7 @@ public sealed class WrapperTests
     [InlineData(
         "args: [\"--cluster.probe-interval=1s\", \"--log.level=warn\"]",
         "args: [\"--cluster.probe-timeout=200ms\", \"--cluster.probe-interval=1s\", \"--log.level=warn\"]")]
-    public void A_new_flag_looks_like_the_others(string text, string changed)
+    public void A_new_flag_is_written_in_the_style_of_the_existing_flags(string text, string changed)
     {
         var read = GossipConfiguration.Read(text);
 

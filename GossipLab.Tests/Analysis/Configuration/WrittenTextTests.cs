@@ -199,7 +199,7 @@ public sealed class WrittenTextTests
     [InlineData("args: [\"--cluster.peer=a\"]", "args: [\"{0} {1} --cluster.peer=a\"]")]
     [InlineData("{{\"a\": [\"--cluster.peer=a\"]}}", "{{\"a\": [\"{0}\" \"{1}\" \"--cluster.peer=a\"]}}")]
     [InlineData("a: 1\nargs:\n- --cluster.peer=a", "a: 2\nargs:\n- {0}\n- {1}\n- --cluster.peer=a")]
-    public void A_text_with_another_difference_is_refused(string before, string after)
+    public void A_result_that_changes_more_than_the_settings_is_refused(string before, string after)
     {
         var text = string.Format(null, before, New.Split('|'));
         var reading = ProgramReader.Read(

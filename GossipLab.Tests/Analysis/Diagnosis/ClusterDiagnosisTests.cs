@@ -62,7 +62,7 @@ public sealed class ClusterDiagnosisTests
         Assert.Equal(summary, Diagnose(Regex.Replace(Read("starved-member"), removed, "")).Summary);
 
     [Fact]
-    public void The_log_of_the_overloaded_member_alone_tells_by_a_late_write() => Assert.StartsWith(
+    public void A_late_write_in_its_own_log_identifies_an_overloaded_member() => Assert.StartsWith(
         "n4 is overloaded", Diagnose(LogOf("starved-member", "n4")).Summary, StringComparison.Ordinal);
 
     [Fact]
@@ -75,7 +75,7 @@ public sealed class ClusterDiagnosisTests
     }
 
     [Fact]
-    public void The_log_of_the_overloaded_member_alone_does_not_tell_without_a_late_write()
+    public void Its_own_log_without_a_late_write_does_not_identify_an_overloaded_member()
     {
         var diagnosis = Diagnose(LogOf("starved-member", "n4").Replace("write", "read", StringComparison.Ordinal));
 

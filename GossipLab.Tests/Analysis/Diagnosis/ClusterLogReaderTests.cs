@@ -103,7 +103,7 @@ public sealed class ClusterLogReaderTests
         Assert.Equal(program, Read("n1", start, prefix + Suspicion("n2")).Program.Name);
 
     [Fact]
-    public void The_author_is_the_member_that_an_agent_lists_first()
+    public void The_author_of_a_log_is_the_first_member_that_it_lists()
     {
         var log = Read("journal.txt",
             "2026/12/24 12:05:00 [INFO] agent: Serf agent starting",
@@ -136,7 +136,7 @@ public sealed class ClusterLogReaderTests
     }
 
     [Fact]
-    public void Files_that_tail_joined_are_separated()
+    public void Output_of_tail_with_several_files_is_split_by_file()
     {
         var log = Read("all", "==> /var/log/n1.log <==", Suspicion("n2"), "", "==> /var/log/n2.log <==",
             Suspicion("n1"));

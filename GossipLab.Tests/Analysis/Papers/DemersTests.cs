@@ -20,7 +20,8 @@ public sealed class DemersTests
     [InlineData(3, 0.011, 0.0005, 4.5, 17.4)]
     [InlineData(4, 0.0036, 0.00005, 5.6, 17.5)]
     [InlineData(5, 0.0012, 0.00005, 6.7, 17.7)]
-    public void Table_1(int counter, double residue, double roundedBy, double traffic, double last)
+    public void Push_with_feedback_and_a_counter_reproduces_table_1(
+        int counter, double residue, double roundedBy, double traffic, double last)
     {
         var spread = new DisseminationOptions { FanOut = 1, Stop = StopRule.FeedbackCounter, StopAfter = counter };
 
@@ -37,7 +38,8 @@ public sealed class DemersTests
     [InlineData(3, 0.060, 0.0005, 2.8, 32)]
     [InlineData(4, 0.021, 0.0005, 3.9, 32)]
     [InlineData(5, 0.008, 0.0005, 4.9, 32)]
-    public void Table_2(int coin, double residue, double roundedBy, double traffic, double last)
+    public void Blind_push_with_a_coin_reproduces_table_2(
+        int coin, double residue, double roundedBy, double traffic, double last)
     {
         var spread = new DisseminationOptions { FanOut = 1, Stop = StopRule.BlindCoin, StopAfter = coin };
 
@@ -52,7 +54,7 @@ public sealed class DemersTests
     /// Table 2, k = 1: each site informs one other on average, and the rumor reaches only 4 % of the sites.
     /// </summary>
     [Fact]
-    public void Table_2_a_coin_of_one_ends_the_rumor()
+    public void A_stop_probability_of_one_ends_the_rumor_as_in_table_2()
     {
         var spread = new DisseminationOptions { FanOut = 1, Stop = StopRule.BlindCoin, StopAfter = 1 };
 
@@ -68,7 +70,8 @@ public sealed class DemersTests
     [Theory]
     [InlineData(1, 0.031, 0.0005, 2.7, 17.63)]
     [InlineData(2, 0.00058, 0.000005, 4.49, 15.39)]
-    public void Table_3(int counter, double residue, double roundedBy, double traffic, double last)
+    public void Pull_with_feedback_and_a_counter_reproduces_table_3(
+        int counter, double residue, double roundedBy, double traffic, double last)
     {
         var spread = new DisseminationOptions
         {
@@ -87,7 +90,7 @@ public sealed class DemersTests
     [InlineData(StopRule.FeedbackCounter, 2)]
     [InlineData(StopRule.BlindCoin, 3)]
     [InlineData(StopRule.AfterRounds, 3)]
-    public void Residue_and_traffic_obey_one_law(StopRule stop, int stopAfter)
+    public void The_residue_falls_exponentially_with_the_traffic(StopRule stop, int stopAfter)
     {
         var spread = new DisseminationOptions { FanOut = 1, Stop = stop, StopAfter = stopAfter };
 

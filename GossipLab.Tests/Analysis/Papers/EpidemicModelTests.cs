@@ -23,7 +23,7 @@ public sealed class EpidemicModelTests
     [InlineData(4, 3.4)]
     [InlineData(100, 11.2)]
     [InlineData(1_000, 16.9)]
-    public void With_a_fan_out_of_one_it_is_the_bound_of_Pittel(int nodes, double rounds)
+    public void With_a_fan_out_of_one_the_model_equals_the_bound_of_Pittel(int nodes, double rounds)
     {
         Assert.Equal(rounds, EpidemicModel.LogRounds(nodes, 1), 0.05);
     }
@@ -61,7 +61,7 @@ public sealed class EpidemicModelTests
     [Theory]
     [InlineData(1, 5.541)]
     [InlineData(2, 2.771)]
-    public void The_logistic_curve_is_at_its_middle_after_the_logarithm(int fanOut, double intervals) =>
+    public void The_logistic_curve_reaches_half_of_the_nodes_in_logarithmic_time(int fanOut, double intervals) =>
         Assert.Equal(intervals, EpidemicModel.LogisticIntervals(256, fanOut, 0.5), 0.001);
 
     /// <summary>SWIM (Das et al. 2002), section 3.2, and the probabilities of lessons.md L6.</summary>
@@ -75,7 +75,7 @@ public sealed class EpidemicModelTests
     }
 
     [Fact]
-    public void A_formula_refuses_what_is_out_of_its_range()
+    public void A_formula_rejects_arguments_out_of_range()
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => MembershipModel.FirstProbePeriods(1));
         Assert.Throws<ArgumentOutOfRangeException>(() => MembershipModel.FalseFailure(1.1, 0));

@@ -33,7 +33,7 @@ public sealed class LessonBandTests
 
     [Theory]
     [MemberData(nameof(Bands))]
-    public void Rounds_have_the_mean_and_fall_into_the_band(
+    public void The_number_of_rounds_has_the_expected_mean_and_range(
         int nodes, DisseminationMode mode, int fanOut, double mean, (int Fifth, int NinetyFifth) band)
     {
         var sample = Epidemic.RoundsUntilAllKnow(
@@ -44,7 +44,7 @@ public sealed class LessonBandTests
     }
 
     [Fact]
-    public void Half_of_all_messages_lost_takes_longer_and_arrives()
+    public void With_50_percent_loss_the_value_arrives_later()
     {
         var sample = Epidemic.RoundsUntilAllKnow(32, new DisseminationOptions(), runs: 1_000, Ratio.Percent(50));
 

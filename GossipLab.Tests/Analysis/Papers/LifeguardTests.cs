@@ -19,7 +19,7 @@ public sealed class LifeguardTests
     [InlineData(50, 40.752)]
     [InlineData(100, 48.000)]
     [InlineData(200, 55.224)]
-    public void A_suspicion_begins_at_its_longest(int nodes, double seconds)
+    public void A_suspicion_starts_with_the_maximum_timeout(int nodes, double seconds)
     {
         var first = new Crash(nodes, runFor: 8).AboutVictim(Rule.SuspectAccepted).First();
 
@@ -32,7 +32,7 @@ public sealed class LifeguardTests
     [InlineData(50, 6.792)]
     [InlineData(100, 8.000)]
     [InlineData(200, 9.204)]
-    public void Two_accusers_more_shorten_it_to_its_shortest(int nodes, double seconds)
+    public void Two_confirmations_shorten_a_suspicion_to_the_minimum_timeout(int nodes, double seconds)
     {
         var first = new Crash(nodes).AboutVictim(Rule.SuspicionTimeout).First();
 
@@ -43,7 +43,7 @@ public sealed class LifeguardTests
     [InlineData(1, 4.0)] // Two others accuse.
     [InlineData(2, 11.381)] // One other accuses.
     [InlineData(3, 24.0)] // No other member is left.
-    public void In_a_cluster_of_four_it_lasts_as_long_as_fewer_others_accuse(int killed, double seconds)
+    public void In_a_cluster_of_four_the_timeout_depends_on_the_number_of_confirmations(int killed, double seconds)
     {
         var first = new Crash(4, killed, runFor: 40).AboutVictim(Rule.SuspicionTimeout).First();
 

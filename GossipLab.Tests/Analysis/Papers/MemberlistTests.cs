@@ -27,7 +27,7 @@ public sealed class MemberlistTests
     }
 
     [Fact]
-    public void A_partition_of_20_seconds_heals_within_two()
+    public void A_partition_of_20_seconds_heals_within_two_seconds()
     {
         var seconds = Measure(seed =>
         {
@@ -124,7 +124,7 @@ public sealed class MemberlistTests
     [Theory]
     [InlineData(5_000, 0.4, 1.2)] // Its announcement has been sent often enough.
     [InlineData(300, 0.3, 0.301)]
-    public void A_leaving_node_stops_once_that_is_known_and_at_its_timeout_at_the_latest(
+    public void A_leaving_node_stops_when_its_leave_has_spread_or_at_its_timeout(
         int timeout, double earliest, double latest)
     {
         var scenario = ClusterRig.Swim(10);

@@ -24,7 +24,7 @@ public sealed class OverlaySpreadTests
     [InlineData(OverlayKind.Ring, 64)]
     [InlineData(OverlayKind.Line, 64)]
     [InlineData(OverlayKind.Grid, 256)]
-    public void The_spread_takes_as_long_as_the_diameter_demands(OverlayKind kind, int nodes)
+    public void The_diameter_of_the_overlay_bounds_the_time_of_the_spread(OverlayKind kind, int nodes)
     {
         var options = new OverlayOptions { Kind = kind };
         var overlay = OverlayGraph.Create(options, nodes, seed: 1)!; // not a complete graph

@@ -10,14 +10,15 @@ public sealed class PaperTablesTests
         [.. PaperTables.All(isReduced: true).Select(play => new Lazy<PaperTable>(play))];
 
     [Fact]
-    public void Demers_counter_leaves_the_printed_residue() =>
+    public void The_counter_rule_leaves_the_residue_that_Demers_published() =>
         ResidueIsAsPrinted(Tables[0].Value, within: 0.35, lines: 4);
 
     [Fact]
-    public void Demers_coin_leaves_the_printed_residue() => ResidueIsAsPrinted(Tables[1].Value, within: 0.35, lines: 4);
+    public void The_coin_rule_leaves_the_residue_that_Demers_published() =>
+        ResidueIsAsPrinted(Tables[1].Value, within: 0.35, lines: 4);
 
     [Fact]
-    public void Demers_pull_leaves_the_printed_residue_with_the_printed_traffic()
+    public void Pull_has_the_residue_and_traffic_that_Demers_published()
     {
         var table = Tables[2].Value;
 

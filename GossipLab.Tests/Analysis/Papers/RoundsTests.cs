@@ -20,7 +20,8 @@ public sealed class RoundsTests
     [InlineData(30, 9.2)]
     [InlineData(100, 12.3)]
     [InlineData(1_000, 18.1)]
-    public void Push_to_one(int nodes, double rounds) => Check(nodes, Push with { FanOut = 1 }, rounds);
+    public void Push_to_one_peer_takes_the_expected_rounds(
+        int nodes, double rounds) => Check(nodes, Push with { FanOut = 1 }, rounds);
 
     [Theory]
     [InlineData(4, 2.0)]
@@ -28,7 +29,7 @@ public sealed class RoundsTests
     [InlineData(30, 5.5)]
     [InlineData(100, 7.4)]
     [InlineData(1_000, 10.7)]
-    public void Push_to_two(int nodes, double rounds) => Check(nodes, Push, rounds);
+    public void Push_to_two_peers_takes_the_expected_rounds(int nodes, double rounds) => Check(nodes, Push, rounds);
 
     /// <summary>
     /// The repository of the article: a random member and the next one. This has no disadvantage (section 3.4).
@@ -39,7 +40,7 @@ public sealed class RoundsTests
     [InlineData(30, 5.5)]
     [InlineData(100, 7.3)]
     [InlineData(1_000, 10.6)]
-    public void Push_to_two_neighbors(int nodes, double rounds) =>
+    public void Push_to_two_neighbors_takes_the_expected_rounds(int nodes, double rounds) =>
         Check(nodes, Push with { Peers = PeerSelection.Consecutive }, rounds);
 
     [Theory]
@@ -48,7 +49,7 @@ public sealed class RoundsTests
     [InlineData(30, 6.7)]
     [InlineData(100, 9.1)]
     [InlineData(1_000, 13.2)]
-    public void Push_to_two_with_a_quarter_lost(int nodes, double rounds) =>
+    public void Push_to_two_peers_with_25_percent_loss_takes_the_expected_rounds(int nodes, double rounds) =>
         Check(nodes, Push, rounds, Ratio.Percent(25));
 
     [Theory]
@@ -57,7 +58,7 @@ public sealed class RoundsTests
     [InlineData(30, 7.5)]
     [InlineData(100, 9.7)]
     [InlineData(1_000, 13.9)]
-    public void Pull_from_one(int nodes, double rounds) => Check(nodes, Pull, rounds);
+    public void Pull_from_one_peer_takes_the_expected_rounds(int nodes, double rounds) => Check(nodes, Pull, rounds);
 
     [Theory]
     [InlineData(4, 2.0)]
@@ -65,7 +66,8 @@ public sealed class RoundsTests
     [InlineData(30, 5.0)]
     [InlineData(100, 6.5)]
     [InlineData(1_000, 9.2)]
-    public void Push_pull_with_one(int nodes, double rounds) => Check(nodes, PushPull, rounds);
+    public void Push_pull_with_one_peer_takes_the_expected_rounds(
+        int nodes, double rounds) => Check(nodes, PushPull, rounds);
 
     [Theory]
     [InlineData(4, 1.3)]
@@ -73,13 +75,14 @@ public sealed class RoundsTests
     [InlineData(30, 3.5)]
     [InlineData(100, 4.5)]
     [InlineData(1_000, 6.2)]
-    public void Push_pull_with_two(int nodes, double rounds) => Check(nodes, PushPull with { FanOut = 2 }, rounds);
+    public void Push_pull_with_two_peers_takes_the_expected_rounds(
+        int nodes, double rounds) => Check(nodes, PushPull with { FanOut = 2 }, rounds);
 
     /// <summary>
     /// The text of the article: both goroutines send to the same node, as if there were only one (section 4).
     /// </summary>
     [Fact]
-    public void Push_to_the_same_one_twice_is_push_to_one() =>
+    public void Two_pushes_to_the_same_peer_take_as_many_rounds_as_one() =>
         Check(30, Push with { Peers = PeerSelection.SamePeerTwice }, 9.2);
 
     private static void Check(int nodes, DisseminationOptions spread, double rounds, Ratio loss = default)

@@ -45,7 +45,7 @@ public sealed class SwimPaperTests
     }
 
     [Fact]
-    public void Every_member_probes_one_other_a_period_and_all_before_any_again()
+    public void Every_member_probes_one_member_per_period_and_all_before_it_repeats_one()
     {
         var rig = new ClusterRig(ClusterRig.Swim(8)).RunUntil(71);
         foreach (var probes in rig.Reported(Rule.ProbeStarted).GroupBy(probe => probe.Stamp.Node))
@@ -91,7 +91,7 @@ public sealed class SwimPaperTests
     [InlineData("swim", 64, 128)]
     [InlineData("heartbeat", 32, 992)]
     [InlineData("heartbeat", 64, 4_032)]
-    public void Messages_a_second_of_an_idle_cluster(string kind, int nodes, int perSecond)
+    public void An_idle_cluster_sends_the_expected_number_of_messages_per_second(string kind, int nodes, int perSecond)
     {
         var cluster = new ClusterRig(ClusterRig.Swim(nodes) with
         {

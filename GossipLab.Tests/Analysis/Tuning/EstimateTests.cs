@@ -5,7 +5,7 @@ namespace GossipLab.Tests.Analysis.Tuning;
 public sealed class EstimateTests
 {
     [Fact]
-    public void No_event_is_bounded_by_the_rule_of_three()
+    public void Zero_events_have_the_upper_bound_of_the_rule_of_three()
     {
         var rate = Estimate.OfRate(new int[60], exposure: 2);
 

@@ -10,7 +10,7 @@ public sealed class TuningLedgerTests
     // SWIM cannot detect a crash before the minimum suspicion ends: 4 s with LAN settings and 8 nodes (PROTOCOL.md).
     // The first probe of a crashed node comes within a few intervals, and three of seven nodes confirm the suspicion.
     [Fact]
-    public void Settings_whose_suspicion_is_longer_than_the_limit_break_it()
+    public void A_suspicion_timeout_above_the_detection_limit_violates_the_limit()
     {
         var ledger = TuningRig.Finish(TuningRig.Plan(seconds: 3.5) with { Runs = 600 });
 
@@ -81,7 +81,7 @@ public sealed class TuningLedgerTests
     }
 
     [Fact]
-    public void A_search_costs_as_many_runs_as_it_may()
+    public void A_search_stays_within_its_budget_of_runs()
     {
         var ledger = TuningRig.Finish(TuningRig.Plan(seconds: 6));
 

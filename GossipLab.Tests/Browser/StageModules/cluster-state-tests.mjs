@@ -13,7 +13,7 @@ function cluster(count = 4) {
   return state;
 }
 
-export function A_change_waits_for_the_end_of_its_frame() {
+export function A_change_is_applied_at_the_end_of_its_frame() {
   const state = cluster();
   state.ingest(read({ fromMs: 0, toMs: 100, nodes: [{ index: 2, fill: 1 }], informed: 1 }), null);
 
@@ -56,7 +56,7 @@ export function A_node_changes_when_the_message_with_its_value_arrives() {
   equal([before, landed, [state.slotOf(2), state.slotOf(3)]], [[0, 0], [1, 0], [1, 1]]);
 }
 
-export function A_label_comes_with_its_node_and_an_unwritten_value_has_none() {
+export function A_label_arrives_with_its_node_and_a_node_without_a_value_has_none() {
   const state = cluster();
   state.ingest(read({
     nodes: [{ index: 1, fill: 1 }],
@@ -81,7 +81,7 @@ export function Only_what_changed_is_drawn_again() {
   equal(state.takeChanged(), []);
 }
 
-export function A_new_run_forgets_the_old_one() {
+export function A_new_run_clears_the_state_of_the_old_one() {
   const state = cluster();
   state.ingest(read({ nodes: [{ index: 1, fill: 1 }], informed: 1 }), null);
   state.catchUp(0);

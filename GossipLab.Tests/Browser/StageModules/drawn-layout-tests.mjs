@@ -31,7 +31,7 @@ export function Discs_never_overlap_if_the_nodes_have_a_distance() {
   isTrue(layout.x[1] - layout.x[0] > 2 * layout.r, 'neighbors in a row overlap');
 }
 
-export function Names_stand_below_their_nodes_or_beside_them_if_another_node_is_below() {
+export function Names_are_drawn_below_their_nodes_or_beside_them_if_another_node_is_below() {
   const layout = layOutDrawn(3, Stage, { nodes: [[0, 0], [0, 4], [100, 50]], zones: [] }, null);
 
   equal([...layout.lx], [-1, 0, 0]);
@@ -78,7 +78,7 @@ export function A_cluster_that_has_grown_far_beyond_its_drawing_keeps_only_the_z
   equal(toScene({ n: 5, drawing }).drawing, { nodes: [], zones: [[0, 0, 10, 10]] });
 }
 
-export function A_single_node_gives_no_nonsense() {
+export function A_single_node_has_a_valid_position() {
   const layout = layOutDrawn(1, { width: 30, height: 20 }, { nodes: [[5, 5]], zones: [] }, null);
 
   isTrue([...layout.x, ...layout.y, layout.r].every(Number.isFinite), 'all numbers are finite');

@@ -24,7 +24,7 @@ export function A_small_drawing_shows_fewer_due_times() {
   equal([24, 11, 7].map(maxTimed), [12, 5, 3]);
 }
 
-export function A_flight_ends_when_it_lands() {
+export function A_flight_ends_when_its_message_arrives() {
   const flights = flying();
 
   flights.advance(49, 0);
@@ -46,7 +46,7 @@ export function A_lost_flight_stops_where_it_was_lost_and_leaves_a_mark() {
   near(lost.share, 0.4, 0.01);
 }
 
-export function Each_fate_leaves_its_own_mark() {
+export function Each_outcome_of_a_message_has_its_own_mark() {
   const left = [1, 2, 3, 4].map(fate => {
     const flights = flying({ fate, fateAt: 128 });
     flights.advance(60, 0);
@@ -68,7 +68,7 @@ export function A_held_flight_stays_until_it_is_sent_on() {
   equal(flights.count, 0);
 }
 
-export function A_snapshot_takes_away_what_is_no_longer_in_the_air() {
+export function A_snapshot_removes_messages_that_are_no_longer_in_flight() {
   const flights = flying({ arrives: 5000 });
 
   flights.add(read({ kind: 0, toMs: 200, flights: [flight({ id: 2, arrives: 500 })] }));
@@ -83,7 +83,7 @@ export function A_flight_too_fast_to_see_leaves_a_line() {
   equal(flights.endings.map(ending => ending.type), ['trace']);
 }
 
-export function A_flight_that_was_seen_leaves_none() {
+export function A_flight_that_was_visible_leaves_no_line() {
   const flights = flying();
   for (const mark of flights.inFlight) mark.seen = 30;
   flights.advance(60, 0);
@@ -91,7 +91,7 @@ export function A_flight_that_was_seen_leaves_none() {
   equal(flights.endings.map(ending => ending.type), ['landing']);
 }
 
-export function Marks_go_when_their_time_is_over() {
+export function Marks_are_removed_after_their_duration() {
   const flights = flying();
   flights.advance(60, 0);
   flights.advance(60, 5000);
@@ -111,7 +111,7 @@ export function A_flood_of_flights_is_bounded() {
   isTrue(flights.endings.length <= 220, `${flights.endings.length} marks are left`);
 }
 
-export function Sampling_is_a_property_of_the_flight() {
+export function A_smaller_sample_of_flights_is_part_of_a_larger_one() {
   const ids = Array.from({ length: 4000 }, (_, id) => id);
   const tenth = ids.filter(id => isSampled(id, 0.1));
   const half = new Set(ids.filter(id => isSampled(id, 0.5)));
@@ -121,7 +121,7 @@ export function Sampling_is_a_property_of_the_flight() {
   isTrue(ids.every(id => isSampled(id, 1)), 'a full sample has all');
 }
 
-export function Waiting_doubles_up_to_its_bound_and_starts_anew_after_a_success() {
+export function The_reconnect_delay_doubles_up_to_its_limit_and_resets_after_a_success() {
   const backoff = new Backoff(500, 4000, () => 1);
 
   equal([1, 2, 3, 4, 5].map(() => backoff.next()), [500, 1000, 2000, 4000, 4000]);

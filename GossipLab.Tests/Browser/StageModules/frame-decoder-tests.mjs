@@ -44,7 +44,7 @@ export function A_frame_is_read_from_the_middle_of_a_buffer() {
   equal(read.frame.nodeIndex, [1]);
 }
 
-export function Every_cut_of_a_frame_is_refused() {
+export function Every_truncated_frame_is_refused() {
   const bytes = frame({
     nodes: [{ index: 1 }], labels: [{ index: 1, value: 1, generation: 1, incarnation: 0 }],
     arcs: [{ subject: 1, startMs: 0, endMs: 1 }], flights: [{ id: 1, from: 0, to: 1, departs: 0, arrives: 1 }],
@@ -55,7 +55,7 @@ export function Every_cut_of_a_frame_is_refused() {
   }
 }
 
-export function Garbage_is_answered_with_a_reason_and_never_throws() {
+export function Random_bytes_are_rejected_with_a_reason_and_never_throw() {
   let state = 12345;
   const next = () => (state = (Math.imul(state, 1664525) + 1013904223) >>> 0) >>> 24;
   const good = frame({ nodes: [{ index: 1 }], flights: [{ id: 1, from: 0, to: 1, departs: 0, arrives: 1 }] });
@@ -68,7 +68,7 @@ export function Garbage_is_answered_with_a_reason_and_never_throws() {
   }
 }
 
-export function What_lies_outside_the_cluster_is_refused() {
+export function Node_indexes_outside_the_cluster_are_refused() {
   equal(decode(frame({ nodes: [{ index: 4 }] })), { error: 'node-index' });
   equal(decode(frame({ labels: [{ index: 9, value: 0, generation: 0, incarnation: 0 }] })), { error: 'label-index' });
   equal(decode(frame({ arcs: [{ subject: 4, startMs: 0, endMs: 1 }] })), { error: 'arc-subject' });
@@ -87,7 +87,7 @@ export function A_scene_is_read_and_a_broken_one_refused() {
   equal(decode(Uint8Array.of(2, 0xff, 0xfe)), { error: 'scene-json' });
 }
 
-export function A_delta_counts_only_after_the_frame_before_it() {
+export function A_delta_is_accepted_only_after_the_previous_frame() {
   const reader = new FrameReader();
 
   equal(reader.read(frame({ sequence: 5 })), { resync: 'waiting-for-snapshot' });
@@ -106,7 +106,7 @@ export function A_delta_stands_for_the_frames_that_a_slow_viewer_missed() {
   equal(reader.read(frame({ sequence: 12, missed: 1 })), { resync: 'sequence-gap' });
 }
 
-export function The_sequence_runs_over_its_end() {
+export function The_sequence_number_wraps_around() {
   const reader = new FrameReader();
   reader.read(frame({ kind: 0, sequence: 0xffffffff }));
 

@@ -37,7 +37,7 @@ export function Rows_begin_at_round_numbers_where_that_fits() {
   equal(planHeatGrid(10_000, Stage, 1).columns % 10, 0);
 }
 
-export function A_point_finds_its_cell_and_the_outside_finds_none() {
+export function A_point_maps_to_its_cell_and_a_point_outside_to_none() {
   const grid = planHeatGrid(10_000, Stage, 1);
   const cell = grid.cellOf[4321];
   const corner = cornerOf(grid, cell);

@@ -56,7 +56,7 @@ export function Discs_of_sixteen_nodes_are_large() {
   isTrue(layOut('auto', 16, Phone).r >= 15, 'on a phone, for discs of 15 px');
 }
 
-export function Nodes_of_a_zone_stand_together() {
+export function Nodes_of_a_zone_are_adjacent() {
   const zones = Array.from({ length: 12 }, (_, i) => i % 2);
   const { x } = layOut('ring', 12, Stage, zones);
 
@@ -76,7 +76,7 @@ export function A_cloud_of_zones_keeps_zones_apart() {
   }
 }
 
-export function A_tiny_stage_gives_no_nonsense() {
+export function A_tiny_stage_has_valid_positions() {
   for (const n of [0, 1, 16, 64, 500]) {
     const layout = layOut('auto', n, { width: 30, height: 20 });
     isTrue([...layout.x, ...layout.y, layout.r].every(Number.isFinite), `${n} nodes on a tiny stage`);

@@ -34,7 +34,7 @@ export function A_partition_line_keeps_its_distance_from_nodes() {
   }
 }
 
-export function One_side_in_one_piece_makes_one_line() {
+export function A_contiguous_side_has_one_partition_line() {
   const layout = layOut('ring', 16, Stage);
 
   equal(partitionLines(layout, sideOf(16, [2, 3, 4, 5])).length, 1);

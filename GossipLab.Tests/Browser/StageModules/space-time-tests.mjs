@@ -21,7 +21,7 @@ function traceOf(...events) {
   return trace;
 }
 
-export function A_cone_goes_along_lines_and_messages_and_nowhere_else() {
+export function A_causal_cone_follows_only_node_lines_and_messages() {
   const [a, b] = [send(0, 1, 10, 1), arrive(0, 1, 20, 1)];
   const [c, d] = [send(1, 2, 30, 2), arrive(1, 2, 40, 2)];
   const other = event(Kind.Self, 3, 5);
@@ -35,7 +35,7 @@ export function A_cone_goes_along_lines_and_messages_and_nowhere_else() {
   isTrue(!trace.cone(b, 'both').has(before.id), 'what came before an effect is not an effect');
 }
 
-export function A_lost_message_leads_nowhere() {
+export function A_lost_message_influences_no_event() {
   const sent = send(0, 1, 10, 7);
   const lost = event(Kind.Lost, 1, 10, { other: 0, link: 7, end: 14 });
   const later = event(Kind.Self, 1, 30);
@@ -74,7 +74,7 @@ export function Idle_spans_are_shortened_and_keep_their_order() {
   isTrue(scale.of(1_000_050) > scale.of(1_000_040), 'time runs backwards');
 }
 
-export function The_order_of_events_gives_each_the_same_room() {
+export function The_axis_by_event_order_gives_each_event_the_same_space() {
   const events = [event(Kind.Self, 0, 5), event(Kind.Self, 1, 5), event(Kind.Self, 0, 900)];
   const scale = orderScale(events);
 
@@ -93,7 +93,7 @@ export function The_state_of_discarded_events_applies_at_the_beginning() {
   equal(spans.get(1).map(span => span.life), ['down']);
 }
 
-export function A_pause_ends_by_itself_and_beliefs_are_painted_of_one_subject() {
+export function A_timed_pause_ends_and_only_beliefs_about_the_selected_node_are_drawn() {
   const trace = traceOf(
     event(Kind.Paused, 0, 10, { end: 50 }), event(Kind.Belief, 1, 20, { other: 0, detail: 1 }),
     event(Kind.Belief, 1, 30, { other: 2, detail: 2 }));

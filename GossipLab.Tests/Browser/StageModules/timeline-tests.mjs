@@ -36,7 +36,7 @@ function stream({ count, gapMs, jitterMs, rateOf }) {
   return arrivals;
 }
 
-export function The_first_frame_is_jumped_to() {
+export function The_playhead_jumps_to_the_first_frame() {
   const timeline = new Timeline();
 
   const jumped = timeline.accept(span(4000, 4000, 1), 10);
@@ -44,7 +44,7 @@ export function The_first_frame_is_jumped_to() {
   equal([jumped, timeline.advance(20)], [true, 4000]);
 }
 
-export function A_standing_clock_stands_exactly_at_the_newest_end() {
+export function A_paused_clock_stays_exactly_at_the_end_of_the_newest_frame() {
   const timeline = new Timeline();
   timeline.accept(span(0, 0, 0, { isPlaying: false, isJump: true }), 0);
   timeline.accept(span(0, 1234.5, 0, { isPlaying: false, isJump: true }), 5);
@@ -54,7 +54,7 @@ export function A_standing_clock_stands_exactly_at_the_newest_end() {
   equal([timeline.isMoving, timeline.speed], [false, 0]);
 }
 
-export function A_pause_plays_out_what_is_in_hand_and_then_holds() {
+export function A_pause_plays_the_buffered_frames_and_then_stops() {
   const { timeline } = play(stream({ count: 20, gapMs: 50, jitterMs: 0, rateOf: () => 1 }), 1000);
   const endMs = 1000 + 3;
 
@@ -64,7 +64,7 @@ export function A_pause_plays_out_what_is_in_hand_and_then_holds() {
   equal([timeline.playheadMs, timeline.isMoving], [endMs, false]);
 }
 
-export function Uneven_arrival_is_not_seen() {
+export function Frames_that_arrive_unevenly_play_smoothly() {
   const { heads } = play(stream({ count: 120, gapMs: 50, jitterMs: 30, rateOf: () => 0.02 }), 5800);
 
   const steps = heads.slice(60).map((head, i) => head - heads[59 + i]);
@@ -122,7 +122,7 @@ export function An_unplayable_rate_is_played_at_the_pace_of_arrival() {
   isTrue(heads[heads.length - 1] > 700 * 50, `it only reached ${heads[heads.length - 1]}`);
 }
 
-export function A_page_that_slept_skips_to_the_end() {
+export function A_suspended_page_skips_to_the_newest_frame() {
   const { timeline } = play(stream({ count: 10, gapMs: 50, jitterMs: 0, rateOf: () => 1 }), 300);
 
   timeline.skipToEnd();
@@ -131,7 +131,7 @@ export function A_page_that_slept_skips_to_the_end() {
   equal(timeline.advance(10_000), timeline.playheadMs);
 }
 
-export function What_nobody_plays_does_not_pile_up() {
+export function The_buffer_of_unplayed_frames_is_bounded() {
   const timeline = new Timeline();
   timeline.accept(span(0, 0, 1), 0);
   for (let k = 0; k < 1000; k++) timeline.accept(span(k * 50, (k + 1) * 50, 1), k * 50);

@@ -99,7 +99,7 @@ public sealed class DisseminatorTests
     }
 
     [Fact]
-    public void It_stops_after_the_configured_rounds_and_reports_it()
+    public void Spreading_stops_after_the_configured_rounds_and_is_reported()
     {
         _spread = new Disseminator(new DisseminationOptions { Stop = StopRule.AfterRounds, StopAfter = 3 });
 
@@ -173,7 +173,7 @@ public sealed class DisseminatorTests
     [Theory]
     [InlineData(2)]
     [InlineData(5)]
-    public void The_coin_stops_it_after_the_expected_number_of_contacts(int stopAfter)
+    public void The_coin_rule_stops_spreading_after_the_expected_number_of_contacts(int stopAfter)
     {
         var rounds = new Sample();
         for (var node = 0; node < 2_000; node++)

@@ -16,7 +16,7 @@ public sealed class PeerPickerTests
 
     [Theory]
     [MemberData(nameof(All))]
-    public void It_never_picks_itself_or_a_member_that_it_believes_dead(PeerSelection selection)
+    public void A_node_never_picks_itself_or_a_member_that_it_believes_dead(PeerSelection selection)
     {
         var picks = Pick(selection, new FewMembers(8, dead: [0, 5]), fanOut: 3, ticks: 500);
 
@@ -66,7 +66,7 @@ public sealed class PeerPickerTests
     }
 
     [Fact]
-    public void Uniform_picks_all_pairs_equally_often()
+    public void Uniform_selection_picks_all_pairs_equally_often()
     {
         var picks = Pick(PeerSelection.Uniform, new FewMembers(5), fanOut: 2, ticks: 12_000);
         var pairs = picks.GroupBy(pick => (pick[0], pick[1])).ToDictionary(pair => pair.Key, pair => pair.Count());
@@ -87,7 +87,7 @@ public sealed class PeerPickerTests
     }
 
     [Fact]
-    public void Consecutive_picks_neighbors_in_a_constant_order()
+    public void Consecutive_selection_picks_neighbors_in_a_constant_order()
     {
         var picks = Pick(PeerSelection.Consecutive, new FewMembers(9), fanOut: 2, ticks: 2_000);
 

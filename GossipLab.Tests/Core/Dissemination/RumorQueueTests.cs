@@ -31,7 +31,7 @@ public sealed class RumorQueueTests
     [Trait("row", "Q2")]
     [InlineData(2, 4)]
     [InlineData(3, 3)]
-    public void A_packet_takes_what_fits_with_its_overhead(int overhead, int told)
+    public void A_packet_takes_the_updates_that_fit_including_their_overhead(int overhead, int told)
     {
         var queue = new RumorQueue();
         for (var subject = 1; subject <= 4; subject++)
@@ -83,7 +83,8 @@ public sealed class RumorQueueTests
     [InlineData(4, 10, 8)]
     [InlineData(4, 999, 12)]
     [InlineData(4, 1000, 16)]
-    public void The_limit_grows_with_the_digits_of_the_cluster(int multiplier, int members, int limit) =>
+    public void The_retransmit_limit_grows_with_the_logarithm_of_the_cluster_size(
+        int multiplier, int members, int limit) =>
         Assert.Equal(limit, RumorQueue.LimitFor(multiplier, members));
 
     [Fact]
@@ -143,7 +144,7 @@ public sealed class RumorQueueTests
     }
 
     [Fact]
-    public void It_matches_the_naive_queue() =>
+    public void The_queue_matches_a_naive_implementation() =>
         Gen.Select(Gen.Int[0, 5], Gen.Int[0, 11], Gen.Int[0, 300]).Array[0, 100].Sample(
             operations =>
             {
@@ -158,7 +159,7 @@ public sealed class RumorQueueTests
 
     // A joining node queues an update about every member.
     [Fact]
-    public void It_matches_the_naive_queue_when_it_is_long() =>
+    public void A_long_queue_matches_a_naive_implementation() =>
         Gen.Select(Gen.Int[0, 5], Gen.Int[0, 150], Gen.Int[0, 300]).Array[0, 100].Sample(
             operations =>
             {

@@ -27,7 +27,7 @@ public sealed class AddressBookTests
     public void Other_texts_are_not_addresses(string text) => Assert.False(AddressBook.IsAddress(text));
 
     [Fact]
-    public void Its_owner_is_number_zero()
+    public void The_local_node_has_number_zero()
     {
         Assert.Equal(AddressBook.Self, _book.Find("n1"));
         Assert.Equal("127.0.0.1:8080", _book.TextOf(NodeAddress.Of(AddressBook.Self)));

@@ -51,7 +51,7 @@ public sealed class FarAheadHostTests : IAsyncDisposable
 
     /// <summary>A node that accepted the last generation could never set the value again.</summary>
     [Fact]
-    public async Task A_member_at_the_last_generation_does_not_bring_the_other_there()
+    public async Task A_member_at_the_maximum_generation_does_not_raise_the_generation_of_the_other()
     {
         using var store = StoreWith(Generation.MaxNumber);
         var honest = _rig.Start(HostRig.Options(0));

@@ -18,7 +18,7 @@ public sealed class InventedMemberTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _rig.DisposeAsync();
 
     [Fact]
-    public async Task Eight_hundred_invented_members_do_not_keep_real_ones_out()
+    public async Task Eight_hundred_forged_members_do_not_keep_real_ones_out()
     {
         var first = _rig.Start(HostRig.Options(0) with { MaxMembers = 16 });
         var answers = new List<WireError?>();
@@ -38,7 +38,7 @@ public sealed class InventedMemberTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_value_still_reaches_all_while_members_are_invented()
+    public async Task A_value_still_reaches_all_nodes_while_members_are_forged()
     {
         var hosts = _rig.Start(3);
         await _rig.UntilAsync(hosts, "n1", MemberState.Alive);

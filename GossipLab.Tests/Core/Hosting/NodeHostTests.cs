@@ -156,7 +156,7 @@ public sealed class NodeHostTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Compare_and_set_changes_only_what_the_client_saw()
+    public async Task Compare_and_set_succeeds_only_for_the_generation_that_the_client_read()
     {
         var host = _rig.Start(HostRig.Options(0));
 

@@ -60,7 +60,7 @@ public sealed class AliveTests
 
     [Fact]
     [Trait("row", "S4")]
-    public void A_newer_incarnation_brings_a_new_meta()
+    public void A_newer_incarnation_replaces_the_metadata()
     {
         var rig = new NodeRig();
         rig.Hear(Alive(1, 1) with { Meta = new MemberMeta("val1") });
@@ -74,7 +74,7 @@ public sealed class AliveTests
 
     [Fact]
     [Trait("row", "S6")]
-    public void Another_address_is_a_conflict_until_the_dead_may_be_replaced()
+    public void Another_address_is_a_conflict_until_the_name_of_the_dead_member_can_be_reclaimed()
     {
         var rig = new NodeRig(options: new MembershipOptions { DeadNodeReclaimTime = TimeSpan.FromMilliseconds(10) });
         rig.Hear(Alive(1, 1));
@@ -181,7 +181,7 @@ public sealed class AliveTests
     }
 
     [Fact]
-    public void A_meta_beyond_the_bound_is_refused()
+    public void Metadata_above_the_size_limit_is_refused()
     {
         var rig = new NodeRig(options: new MembershipOptions { MaxMetaBytes = 3 });
 
@@ -205,7 +205,7 @@ public sealed class AliveTests
     }
 
     [Fact]
-    public void A_new_member_is_probed_in_the_order_that_runs_at_a_random_place_of_it()
+    public void A_new_member_gets_a_random_place_in_the_current_probe_order()
     {
         var turns = Enumerable.Range(1, 64).Select(seed =>
         {

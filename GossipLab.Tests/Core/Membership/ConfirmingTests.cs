@@ -85,7 +85,7 @@ public sealed class ConfirmingTests
     }
 
     [Fact]
-    public void Invented_members_are_never_added_and_few_are_pinged_at_the_same_time()
+    public void Forged_members_are_never_added_and_few_are_pinged_at_the_same_time()
     {
         var rig = new NodeRig(options: Confirming, known: [1, 2]);
 

@@ -25,7 +25,7 @@ public sealed class ConformanceTests
     ];
 
     [Fact]
-    public void Every_row_that_concerns_membership_is_a_test()
+    public void Every_membership_rule_of_the_conformance_table_has_a_test()
     {
         var tested = typeof(ConformanceTests).Assembly.GetTypes()
             .SelectMany(type => type.GetMethods())

@@ -18,7 +18,7 @@ public sealed class DenseTableTests
     }
 
     [Fact]
-    public void A_member_is_at_the_place_of_its_number_and_places_between_are_empty()
+    public void A_member_is_stored_at_the_index_of_its_number_and_other_indexes_are_empty()
     {
         _table.Add(Record(7));
 
@@ -28,7 +28,7 @@ public sealed class DenseTableTests
     }
 
     [Fact]
-    public void Founders_who_have_a_record_keep_it()
+    public void Initial_members_keep_their_existing_records()
     {
         _table.Set(Record(1) with { State = MemberState.Dead });
 

@@ -7,7 +7,7 @@ public sealed class LocalHealthTests
 {
     [Fact]
     [Trait("row", "P9")]
-    public void The_score_stays_within_its_bounds_and_stretches_time()
+    public void The_health_score_stays_within_its_bounds_and_scales_timeouts()
     {
         var health = new LocalHealth(maxMultiplier: 8);
         int[] changes = [0, -1, -10, +1, -1, +10, -1, -1, -1, -1, -1, -1, -1, -1];

@@ -123,7 +123,7 @@ public sealed class ProbeHealthTests
     }
 
     [Fact]
-    public void The_score_may_stretch_the_timeout_too()
+    public void The_health_score_can_also_scale_the_probe_timeout()
     {
         var rig = NodeRig.WhoProbesFirst(1, [1, 2, 3], new MembershipOptions { ScaleTimeoutWithHealth = true });
         rig.Hear(Suspect(0, 1, from: 9));

@@ -11,7 +11,7 @@ public sealed class ProbeOrderTests
 {
     [Fact]
     [Trait("row", "P22")]
-    public void All_are_probed_in_a_random_order_then_in_another_order()
+    public void All_members_are_probed_in_a_random_order_that_changes_with_each_pass()
     {
         var rig = new NodeRig(known: [1, 2, 3, 4, 5]);
 

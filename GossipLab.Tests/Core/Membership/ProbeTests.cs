@@ -82,7 +82,7 @@ public sealed class ProbeTests
     }
 
     [Fact]
-    public void An_answer_through_a_helper_is_an_answer()
+    public void An_ack_through_a_helper_completes_the_probe()
     {
         var rig = MembershipRig.WhereTheLastIsProbed(4);
         rig.IsLost = (from, to, _) => (from, to) is (0, 3) or (3, 0);

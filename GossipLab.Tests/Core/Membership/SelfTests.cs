@@ -54,7 +54,7 @@ public sealed class SelfTests
     }
 
     [Fact]
-    public void Its_own_announcement_is_ignored_when_it_returns()
+    public void A_node_ignores_its_own_announcement()
     {
         var rig = new NodeRig();
         rig.Announce("me");
@@ -67,7 +67,7 @@ public sealed class SelfTests
     }
 
     [Fact]
-    public void Its_own_incarnation_with_other_content_is_refuted()
+    public void A_node_refutes_its_own_incarnation_with_other_content()
     {
         var rig = new NodeRig();
 

@@ -8,7 +8,7 @@ namespace GossipLab.Tests.Core.Membership;
 public sealed class StaticRosterTests
 {
     [Fact]
-    public void It_holds_the_first_numbers_and_believes_all_of_them_alive()
+    public void A_static_roster_lists_the_first_node_numbers_as_alive()
     {
         var roster = new StaticRoster(3);
 
@@ -18,7 +18,7 @@ public sealed class StaticRosterTests
     }
 
     [Fact]
-    public void It_grows_by_one_member()
+    public void A_static_roster_can_grow_by_one_member()
     {
         var roster = new StaticRoster(3);
 

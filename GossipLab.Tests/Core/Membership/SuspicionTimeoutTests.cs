@@ -17,7 +17,7 @@ public sealed class SuspicionTimeoutTests
     [InlineData(100, 2000)]
     [InlineData(500, 2698)]
     [InlineData(1000, 3000)]
-    public void The_shortest_grows_with_the_logarithm_of_the_cluster(int members, int thirdMs)
+    public void The_minimum_timeout_grows_with_the_logarithm_of_the_cluster_size(int members, int thirdMs)
     {
         var span = SuspicionTimeout.For(new MembershipOptions { SuspicionMultiplier = 3 }, members);
 
@@ -32,7 +32,7 @@ public sealed class SuspicionTimeoutTests
     [InlineData(200, 9204, 55_224)]
     [InlineData(500, 10_792, 64_752)]
     [InlineData(1000, 12_000, 72_000)]
-    public void The_LAN_profile_has_these_times(int members, int shortestMs, int longestMs)
+    public void The_LAN_profile_has_the_expected_timeouts(int members, int shortestMs, int longestMs)
     {
         var span = SuspicionTimeout.For(MembershipOptions.Lan, members);
 
@@ -52,7 +52,7 @@ public sealed class SuspicionTimeoutTests
     }
 
     [Fact]
-    public void The_WAN_and_local_profiles_want_four_confirmations_and_one()
+    public void The_WAN_profile_expects_four_confirmations_and_the_local_profile_one()
     {
         var wan = SuspicionTimeout.For(MembershipOptions.Wan, 10);
         var local = SuspicionTimeout.For(MembershipOptions.Local, 10);
@@ -69,7 +69,8 @@ public sealed class SuspicionTimeoutTests
     [InlineData(3, 4, -2000)]
     [InlineData(4, 5, -3000)]
     [InlineData(5, 10, -8000)]
-    public void What_remains_after_confirmations_and_time(int confirmations, int elapsedSeconds, int remainingMs)
+    public void The_remaining_time_depends_on_confirmations_and_elapsed_time(
+        int confirmations, int elapsedSeconds, int remainingMs)
     {
         var span = new SuspicionTimeout(TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(30), Wanted: 3);
 
@@ -124,7 +125,7 @@ public sealed class SuspicionTimeoutTests
     }
 
     [Fact]
-    public void Without_LHA_Suspicion_nothing_shortens_the_shortest()
+    public void Without_LHA_Suspicion_the_timeout_is_always_the_minimum()
     {
         var span = SuspicionTimeout.For(MembershipOptions.Lan with { DynamicSuspicion = false }, 100);
 

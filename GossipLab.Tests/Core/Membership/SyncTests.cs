@@ -27,7 +27,7 @@ public sealed class SyncTests
     }
 
     [Fact]
-    public void Accusations_in_an_exchange_count_as_the_nodes_own()
+    public void Accusations_in_a_push_pull_count_as_made_by_the_receiver()
     {
         var rig = new NodeRig(known: [1, 2, 3]);
 
@@ -115,7 +115,7 @@ public sealed class SyncTests
         Assert.Equal(stretch, SwimMembership.SyncIntervalFactor(members));
 
     [Fact]
-    public void The_first_exchange_comes_after_a_random_part_and_a_whole_interval()
+    public void The_first_push_pull_follows_a_random_delay_and_one_interval()
     {
         var rig = new NodeRig(known: [1, 2], isTicking: true);
         var never = new NodeRig(known: [1], options: new MembershipOptions { SyncInterval = TimeSpan.Zero });
@@ -154,7 +154,7 @@ public sealed class SyncTests
     }
 
     [Fact]
-    public void More_records_than_members_fit_are_refused()
+    public void More_records_than_the_maximum_number_of_members_are_refused()
     {
         var rig = new NodeRig(options: new MembershipOptions { MaxMembers = 3 });
 

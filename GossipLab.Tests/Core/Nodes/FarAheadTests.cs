@@ -23,7 +23,7 @@ public sealed class FarAheadTests
     private Instant _now = Start;
 
     [Fact]
-    public void A_single_message_is_not_accepted_and_members_are_asked()
+    public void A_generation_far_ahead_from_one_message_is_not_accepted_and_members_are_asked()
     {
         var node = Node(members: 4);
 
@@ -36,7 +36,7 @@ public sealed class FarAheadTests
     }
 
     [Fact]
-    public void Two_members_that_hold_it_confirm_it()
+    public void Two_members_confirm_a_generation_far_ahead()
     {
         var node = Node(members: 4);
         Receive(node, 1, Message.Push(Value(Far)));
@@ -72,7 +72,7 @@ public sealed class FarAheadTests
     /// only one member holds the new value and no other can confirm it.
     /// </summary>
     [Fact]
-    public void A_single_holder_is_accepted_if_the_writes_fit_into_the_elapsed_time()
+    public void A_generation_of_one_member_is_accepted_if_its_writes_fit_into_the_elapsed_time()
     {
         var node = Node(members: 3);
 
@@ -130,7 +130,7 @@ public sealed class FarAheadTests
     /// A node that never received a written value contradicts nothing, so several nodes may join at the same time.
     /// </summary>
     [Fact]
-    public void New_members_contradict_no_claim()
+    public void New_members_do_not_count_against_a_generation_far_ahead()
     {
         var node = Node(members: 3);
         Receive(node, 1, Message.Push(Value(Far)));

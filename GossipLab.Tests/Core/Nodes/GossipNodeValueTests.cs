@@ -71,7 +71,7 @@ public sealed class GossipNodeValueTests
     }
 
     [Fact]
-    public void An_exchange_is_answered_with_what_was_held_before_it()
+    public void An_exchange_is_answered_with_the_value_from_before_the_exchange()
     {
         var node = Node();
 
@@ -124,7 +124,7 @@ public sealed class GossipNodeValueTests
     }
 
     [Fact]
-    public void Its_disk_keeps_the_value_and_its_view_shows_it()
+    public void The_disk_of_a_node_keeps_the_value_and_its_view_shows_it()
     {
         var node = Node();
         Receive(node, Early, Message.Push(Updates));

@@ -48,7 +48,7 @@ public sealed class MajorityTests
     /// The answers bring the newest generation, so that a writer with an old value does not write below it.
     /// </summary>
     [Fact]
-    public void A_writer_that_missed_a_set_writes_above_it()
+    public void A_writer_that_missed_a_set_uses_a_higher_generation()
     {
         var rig = Rig().Post(new CreatePartition("wall", [new NodeId(2)]), new SetValue(new NodeId(6), 9)).RunFor(20);
 

@@ -5,14 +5,14 @@ namespace GossipLab.Tests.Core.Primitives;
 public sealed class InstantTests
 {
     [Fact]
-    public void Spans_are_cut_to_whole_microseconds()
+    public void Durations_are_truncated_to_whole_microseconds()
     {
         Assert.Equal(new Instant(1), Instant.Zero + TimeSpan.FromTicks(19));
         Assert.Equal(new Instant(9), new Instant(10) - TimeSpan.FromTicks(19));
     }
 
     [Fact]
-    public void The_span_between_two_moments_has_a_sign()
+    public void The_difference_of_two_instants_can_be_negative()
     {
         Assert.Equal(TimeSpan.FromMilliseconds(3), Instant.FromMilliseconds(5) - Instant.FromMilliseconds(2));
         Assert.Equal(TimeSpan.FromMilliseconds(-3), Instant.FromMilliseconds(2) - Instant.FromMilliseconds(5));
@@ -27,7 +27,7 @@ public sealed class InstantTests
     }
 
     [Fact]
-    public void Moments_have_an_order()
+    public void Instants_are_ordered_by_time()
     {
         var early = Instant.FromMilliseconds(1);
         var late = Instant.FromMilliseconds(2);
@@ -37,7 +37,7 @@ public sealed class InstantTests
     }
 
     [Fact]
-    public void It_reads_in_seconds()
+    public void An_instant_is_formatted_in_seconds()
     {
         Assert.Equal("4.200 s", Instant.FromMilliseconds(4_200).ToString());
         Assert.Equal(4.2, Instant.FromMilliseconds(4_200).Seconds);

@@ -16,7 +16,7 @@ public sealed class KeyedRandomTests
     }
 
     [Fact]
-    public void Every_part_of_the_key_counts()
+    public void Every_part_of_the_key_changes_the_numbers()
     {
         var draws = new[]
         {

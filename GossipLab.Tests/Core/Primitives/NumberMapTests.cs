@@ -9,7 +9,7 @@ public sealed class NumberMapTests
         Gen.Select(Gen.Int[0, 4], Gen.Int[0, 200]).Array[0, 600];
 
     [Fact]
-    public void It_matches_a_dictionary_after_any_operations() => Acts.Sample(acts =>
+    public void The_map_matches_a_dictionary_after_any_operations() => Acts.Sample(acts =>
     {
         var (map, model) = (default(NumberMap<long>), new Dictionary<int, long>());
         foreach (var (act, number) in acts)

@@ -6,7 +6,7 @@ namespace GossipLab.Tests.Core.Primitives;
 public sealed class PermutationTests
 {
     [Fact]
-    public void Every_number_comes_exactly_once() =>
+    public void A_permutation_contains_every_number_exactly_once() =>
         Gen.Select(Gen.ULong, Gen.Int[1, 500]).Sample(
             (key, count) =>
             {
@@ -17,7 +17,7 @@ public sealed class PermutationTests
             iter: 500);
 
     [Fact]
-    public void Eight_numbers_at_once_are_those_of_the_eight_places() =>
+    public void A_batch_of_eight_numbers_equals_eight_single_numbers() =>
         Gen.Select(Gen.ULong, Gen.Int[3, 12]).Sample(
             (key, bits) =>
             {

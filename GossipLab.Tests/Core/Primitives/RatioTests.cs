@@ -44,7 +44,8 @@ public sealed class RatioTests
     [InlineData(1, 3, "33.3333 %", 0.333333)]
     [InlineData(0, 1, "0 %", 0)]
     [InlineData(1, 1, "100 %", 1)]
-    public void It_reads_as_a_percentage_and_as_a_decimal(uint numerator, uint denominator, string text, decimal share)
+    public void A_ratio_is_formatted_as_a_percentage_and_as_a_decimal(
+        uint numerator, uint denominator, string text, decimal share)
     {
         var ratio = new Ratio(numerator, denominator);
 

@@ -34,7 +34,7 @@ public sealed class RngTests
     }
 
     [Fact]
-    public void Below_covers_spans_beyond_32_bits()
+    public void Below_supports_bounds_beyond_32_bits()
     {
         var rng = new Rng(5);
         var largest = Enumerable.Range(0, 1_000).Max(_ => rng.Below(1L << 40));
@@ -59,7 +59,7 @@ public sealed class RngTests
     }
 
     [Fact]
-    public void A_third_happens_in_a_third_of_all_cases()
+    public void A_probability_of_one_third_occurs_in_a_third_of_all_draws()
     {
         var rng = new Rng(3);
         var happened = Enumerable.Range(0, 90_000).Count(_ => rng.Happens(new Ratio(1, 3)));

@@ -25,7 +25,7 @@ public sealed class CounterTests
     }
 
     [Fact]
-    public void Two_sales_of_the_last_item_make_minus_one()
+    public void Two_concurrent_decrements_of_one_give_minus_one()
     {
         var (left, right) = (Store(2), Store(6));
         left.Set(9, Instant.Zero);

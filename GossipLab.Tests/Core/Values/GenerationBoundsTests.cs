@@ -25,7 +25,7 @@ public sealed class GenerationBoundsTests
     }
 
     [Fact]
-    public void The_largest_allowed_jump_is_taken()
+    public void The_largest_allowed_generation_jump_is_accepted()
     {
         var store = new ValueStore(Self, new ValueOptions());
 
@@ -46,7 +46,7 @@ public sealed class GenerationBoundsTests
     }
 
     [Fact]
-    public void Without_limits_one_message_wins_forever()
+    public void Without_limits_a_message_with_the_maximum_generation_wins_forever()
     {
         var store = Unbounded();
 

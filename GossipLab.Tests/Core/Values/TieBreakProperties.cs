@@ -17,7 +17,7 @@ public sealed class TieBreakProperties
     [InlineData(TieBreak.HighestWriter)]
     [InlineData(TieBreak.HighestValue)]
     [InlineData(TieBreak.KeepBoth)]
-    public void Any_order_of_the_same_offers_ends_the_same(TieBreak tieBreak) =>
+    public void The_order_of_received_values_does_not_change_the_result(TieBreak tieBreak) =>
         Gen.Select(Offers.Array[0, 12], Gen.ULong).Sample(
             (offers, key) =>
             {
@@ -31,7 +31,7 @@ public sealed class TieBreakProperties
     [InlineData(TieBreak.KeepMine)]
     [InlineData(TieBreak.HighestValue)]
     [InlineData(TieBreak.KeepBoth)]
-    public void Receiving_an_offer_twice_changes_nothing(TieBreak tieBreak) =>
+    public void Receiving_a_value_twice_changes_nothing(TieBreak tieBreak) =>
         Offers.Array[1, 12].Sample(
             offers => Assert.Equal(After(offers, tieBreak), After([.. offers, .. offers.Reverse()], tieBreak)),
             iter: 2_000);

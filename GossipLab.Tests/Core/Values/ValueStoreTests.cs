@@ -53,7 +53,7 @@ public sealed class ValueStoreTests
     [InlineData(TieBreak.HighestWriter)]
     [InlineData(TieBreak.HighestValue)]
     [InlineData(TieBreak.KeepBoth)]
-    public void The_value_it_holds_is_known(TieBreak tieBreak)
+    public void Receiving_the_stored_value_is_reported_as_known(TieBreak tieBreak)
     {
         var held = new VersionedValue(5, new Generation(1), new NodeId(1));
 
@@ -124,7 +124,7 @@ public sealed class ValueStoreTests
     }
 
     [Fact]
-    public void The_state_before_a_point_in_time_does_not_change_at_that_time()
+    public void The_state_before_an_instant_excludes_changes_at_that_instant()
     {
         var store = new ValueStore(Self, new ValueOptions());
         store.Offer(new VersionedValue(1, new Generation(1), new NodeId(1)), new(1), Early);

@@ -34,7 +34,7 @@ public sealed class WireCodecTests
             (new VersionedValue(value, new Generation(generation), subject), MemberUpdates.Of(updates))));
 
     [Fact]
-    public void What_is_read_is_what_was_written() => AnyMessage.Sample(message =>
+    public void Decoding_restores_every_encoded_message() => AnyMessage.Sample(message =>
     {
         var bytes = Write(message);
 
@@ -68,7 +68,7 @@ public sealed class WireCodecTests
     });
 
     [Fact]
-    public void Any_bytes_after_the_first_never_throw() => Gen.Byte.Array[0, 300].Sample(rest =>
+    public void Random_bytes_after_a_valid_first_byte_never_throw() => Gen.Byte.Array[0, 300].Sample(rest =>
     {
         byte[] bytes = [(byte)'G', (byte)'L', WireCodec.Version, .. rest];
         WireCodec.TryRead(bytes, Names, out _);
@@ -108,7 +108,7 @@ public sealed class WireCodecTests
     }
 
     [Fact]
-    public void The_first_bytes_are_those_of_the_document()
+    public void The_encoded_bytes_match_the_example_in_the_document()
     {
         var bytes = Write(Message.Push(new VersionedValue(-1, new Generation(2), new NodeId(3))));
 

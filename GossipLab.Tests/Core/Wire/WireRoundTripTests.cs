@@ -15,11 +15,11 @@ public sealed class WireRoundTripTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Built_in_scenarios_give_one_trace_with_and_without_the_wire(string name) =>
+    public void Built_in_scenarios_give_the_same_trace_with_and_without_the_wire_codec(string name) =>
         AssertSame(ScenarioLibrary.Find(name)!.Scenario, seconds: 60);
 
     [Fact]
-    public void Random_scenarios_give_one_trace_with_and_without_the_wire()
+    public void Random_scenarios_give_the_same_trace_with_and_without_the_wire_codec()
     {
         for (var seed = 0ul; seed < 40; seed++)
         {

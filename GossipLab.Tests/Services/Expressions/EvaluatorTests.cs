@@ -13,16 +13,16 @@ public sealed class EvaluatorTests
     private static readonly ExpressionLimits Roomy = Patient with { Statements = 0 };
 
     [Fact]
-    public void Time_is_limited() => Assert.Equal("no result within 20 ms",
+    public void The_running_time_of_a_script_is_limited() => Assert.Equal("no result within 20 ms",
         Refusal("for (;;);", Roomy with { Time = TimeSpan.FromMilliseconds(20) }));
 
     [Fact]
-    public void Statements_are_limited() =>
+    public void The_number_of_statements_of_a_script_is_limited() =>
         Assert.Equal("the evaluation needs more than 64 statements", Refusal("for (let i = 0;;) i++;",
             Patient));
 
     [Fact]
-    public void Memory_is_limited() => Assert.Equal("the evaluation needs more than 2,000 kB",
+    public void The_memory_of_a_script_is_limited() => Assert.Equal("the evaluation needs more than 2,000 kB",
         Refusal("let a = []; for (;;) a.push('abcdefgh' + a.length);", Roomy));
 
     [Fact]

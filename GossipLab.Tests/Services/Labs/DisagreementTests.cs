@@ -15,7 +15,7 @@ namespace GossipLab.Tests.Services.Labs;
 public sealed class DisagreementTests
 {
     [Fact]
-    public void It_equals_the_computed_index_in_random_scenarios_and_after_jumps()
+    public void The_recorded_disagreement_equals_the_computed_one_in_random_scenarios_and_after_jumps()
     {
         var differing = 0;
         for (ulong number = 0; number < 60; number++)

@@ -118,7 +118,7 @@ public sealed class LabTests
     }
 
     [Fact(Timeout = 30_000)]
-    public async Task Running_until_all_know_stops_when_they_do()
+    public async Task Running_until_all_nodes_are_informed_stops_at_that_moment()
     {
         await using var lab = LabRig.Open();
         var done = new TaskCompletionSource();

@@ -50,7 +50,7 @@ public sealed class LabTimeTests
     }
 
     [Fact]
-    public async Task A_run_goes_on_in_a_branch_with_changes_and_other_plans()
+    public async Task A_run_continues_in_a_branch_with_changes_and_other_planned_commands()
     {
         await using var lab = await LabRig.OpenAtAsync(Swim(), Early);
         var planned = new TimedCommand(Late, new KillNode(new NodeId(2)));

@@ -7,7 +7,7 @@ namespace GossipLab.Tests.Services.Labs;
 public sealed class PacingTests
 {
     [Fact]
-    public void A_watchable_flight_takes_nine_tenths_of_a_second_on_the_screen()
+    public void At_the_watchable_speed_a_message_takes_900_ms_on_the_screen()
     {
         var pacing = new Pacing();
 
@@ -17,7 +17,7 @@ public sealed class PacingTests
     }
 
     [Fact]
-    public void Quiet_spans_are_crossed_faster_and_faster_until_a_message_is_in_flight()
+    public void Idle_periods_are_played_faster_until_a_message_is_in_flight()
     {
         var pacing = new Pacing();
 

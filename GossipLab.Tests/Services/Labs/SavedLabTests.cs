@@ -71,7 +71,7 @@ public sealed class SavedLabTests
     }
 
     [Fact]
-    public void A_run_that_no_file_can_hold_is_not_written()
+    public void A_run_that_exceeds_the_limits_of_a_file_is_not_saved()
     {
         var commands = Enumerable.Range(1, 30_000)
             .Select(ms => new TimedCommand(Instant.FromMilliseconds(ms), new SetValue(new NodeId(0), ms)));

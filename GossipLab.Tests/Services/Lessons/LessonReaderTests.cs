@@ -173,7 +173,7 @@ public sealed class LessonReaderTests
         LessonCatalog.Check(new string('a', 10_000_000), out _).Single().ToString());
 
     [Fact]
-    public void Depth_is_limited()
+    public void The_nesting_depth_of_a_file_is_limited()
     {
         var deep = new string('[', 500) + new string(']', 500);
 

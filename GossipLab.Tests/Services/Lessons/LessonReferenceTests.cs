@@ -21,7 +21,7 @@ public sealed class LessonReferenceTests
     [InlineData("push-pull", 1, AsItIs, 8.96, new[] { 7, 11 })]
     [InlineData("push-pull", 3, AsItIs, 5.98, new[] { 5, 7 })]
     [InlineData("loss-and-stopping", 0, AsItIs, 9.48, new[] { 7, 12 })]
-    public void Rounds_have_the_mean_and_the_5th_and_95th_percentile(
+    public void The_number_of_rounds_has_the_reference_mean_and_percentiles(
         string slug, int step, int change, double mean, int[] percentiles)
     {
         var band = BandOf(slug, step, change);
@@ -44,13 +44,14 @@ public sealed class LessonReferenceTests
     [Theory]
     [InlineData("a-budget", 0, new[] { 11.0, 7, 5, 4, 4 })]
     [InlineData("loss-and-stopping", 3, new[] { 12.0, 1, 0, 0, 0 })]
-    public void Curves_over_several_runs_have_the_medians(string slug, int step, double[] medians) =>
+    public void Curves_over_several_runs_have_the_reference_medians(string slug, int step, double[] medians) =>
         Assert.Equal(medians, BandOf(slug, step, AsItIs).Points.Select(point => point.Median));
 
     [Theory]
     [InlineData("a-budget", 1, new[] { 319.0, 382, 366, 332, 612 })]
     [InlineData("push-pull", 4, new[] { 319.0, 768, 1_152 })]
-    public void Messages_until_all_know_have_the_medians(string slug, int step, double[] medians)
+    public void The_number_of_messages_until_all_are_informed_has_the_reference_median(
+        string slug, int step, double[] medians)
     {
         var points = BandOf(slug, step, AsItIs).Points;
 

@@ -21,7 +21,7 @@ public sealed class ClusterHealthTests
     }
 
     [Fact]
-    public void Members_that_no_longer_answer_have_no_version()
+    public void Members_that_no_longer_answer_are_not_counted_by_version()
     {
         Report(0, 1, second: 0, "1.17.2");
         Report(1, 1, second: 0, "1.16.0");

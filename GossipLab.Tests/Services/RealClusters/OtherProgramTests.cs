@@ -27,7 +27,7 @@ public sealed class OtherProgramTests : MudContext
     public OtherProgramTests() => Services.AddSingleton(TimeProvider.System);
 
     [Fact]
-    public async Task What_one_agent_reports_is_known_and_the_rest_is_unknown()
+    public async Task Only_the_beliefs_that_an_agent_reports_are_known()
     {
         await using var rig = new RealClusterRig();
         var cluster = await rig.OpenAsync(Options);

@@ -30,7 +30,7 @@ public sealed class RunQueueTests : IDisposable
     }
 
     [Fact]
-    public void Time_without_jobs_gives_no_priority_later()
+    public void Idle_time_earns_a_visitor_no_priority()
     {
         var first = Add("Ann");
         Enumerable.Range(0, 100).ToList().ForEach(_ => Measure(_ => Second));

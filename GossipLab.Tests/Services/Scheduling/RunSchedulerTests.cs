@@ -28,7 +28,7 @@ public sealed class RunSchedulerTests : IDisposable
     public void Dispose() => _scheduler.Dispose();
 
     [Fact]
-    public async Task Results_do_not_depend_on_who_shares_the_threads()
+    public async Task Results_do_not_depend_on_other_jobs()
     {
         var (sweep, search) = (SweepRig.FanOuts(16, 40, 1, 2, 3) with { MaxBandWidth = 2 }, TuningRig.Plan(seconds: 6));
         var sweepRunner = new LedgerRunner<SweepLedger, RunResult>(new SweepLedger(sweep), _time);
@@ -42,7 +42,7 @@ public sealed class RunSchedulerTests : IDisposable
     }
 
     [Fact]
-    public async Task Another_visitor_waits_for_one_run_and_not_for_all_of_them()
+    public async Task Another_visitor_waits_for_one_run_and_not_for_a_whole_sweep()
     {
         var (many, one) = (new GatedRuns(1_000), new GatedRuns(1));
         Submit(Ann, many);
@@ -58,7 +58,7 @@ public sealed class RunSchedulerTests : IDisposable
     }
 
     [Fact]
-    public async Task An_answer_does_not_wait_for_the_runs_of_two_sweeps()
+    public async Task An_interactive_run_does_not_wait_for_the_runs_of_two_sweeps()
     {
         var (first, second, answer) = (new GatedRuns(1), new GatedRuns(1), new GatedRuns(3));
         var sweeps = new[] { Submit(Ann, first), Submit(Ben, second) };

@@ -34,7 +34,7 @@ public sealed class CounterfactualTests
     }
 
     [Fact]
-    public void Every_result_is_what_a_fresh_run_with_that_change_gives()
+    public void Every_result_equals_a_new_run_with_that_change()
     {
         _search.Continue(() => true);
 
@@ -89,7 +89,7 @@ public sealed class CounterfactualTests
     }
 
     [Fact]
-    public void A_branch_cannot_change_what_was_done()
+    public void A_branch_cannot_change_commands_before_its_fork()
     {
         var history = new RunHistory(Stall, []);
         history.RunUntil(Asked);

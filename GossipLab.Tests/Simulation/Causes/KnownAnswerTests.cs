@@ -79,7 +79,7 @@ public sealed class KnownAnswerTests
     }
 
     [Fact]
-    public void Settings_are_those_of_the_rules_in_the_answer()
+    public void Only_settings_of_the_rules_in_the_answer_are_tried()
     {
         var question = CauseQuestion.OfBelief(new NodeId(0), new NodeId(1));
         string[] For(params Rule[] rules) =>

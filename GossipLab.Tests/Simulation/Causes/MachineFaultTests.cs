@@ -11,7 +11,7 @@ public sealed class MachineFaultTests
     private static readonly NodeId Node = new(3);
 
     [Fact]
-    public void Of_overlapping_faults_the_one_that_ended_last_counts()
+    public void Of_overlapping_faults_the_one_that_ended_last_is_the_cause()
     {
         var history = new MachineFaultHistory(
         [

@@ -87,7 +87,7 @@ public sealed class MessageAnswerTests
     }
 
     [Fact]
-    public void What_never_happened_has_no_answer()
+    public void An_event_that_never_happened_has_no_explanation()
     {
         var inquiry = new Inquiry(Hello, CauseQuestion.OfEvent(1_000_000), Instant.FromMilliseconds(2_000));
         inquiry.Play(() => true);

@@ -47,7 +47,7 @@ public sealed class NeededCauseTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public void The_rules_that_answers_name_stand_in_the_protocol()
+    public void The_rules_that_answers_name_are_in_the_protocol_document()
     {
         var document = Repository.Read("docs/reference/PROTOCOL.md");
         var named = new HashSet<string>();

@@ -13,7 +13,7 @@ public sealed class StallFalseDeathTests
     private readonly CauseGraph _graph = Answer(11_000);
 
     [Fact]
-    public void The_belief_is_a_death_that_was_false_when_it_was_formed()
+    public void The_explanation_says_that_the_member_was_running_when_it_was_declared_dead()
     {
         Assert.Equal(Rule.DeadAccepted, _graph.Root.Rule);
         Assert.True(_graph.IsFalse);

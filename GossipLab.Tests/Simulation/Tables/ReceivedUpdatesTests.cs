@@ -51,7 +51,7 @@ public sealed class ReceivedUpdatesTests
     }
 
     [Fact]
-    public void A_node_without_room_remembers_nothing()
+    public void Facts_of_a_node_outside_the_cluster_are_not_recorded()
     {
         Begin(100);
 

@@ -16,7 +16,7 @@ public sealed class SharedTableTests
         static (kind, node, subject, incarnation, pause) => new Act(kind, node, subject, incarnation, pause));
 
     [Fact]
-    public void Both_kinds_of_tables_believe_the_same_after_any_history() =>
+    public void Shared_and_dense_tables_hold_the_same_beliefs_after_any_history() =>
         AnyAct.Array[0, 250].Sample(acts =>
         {
             var pair = new TablePair(Nodes);
@@ -44,7 +44,7 @@ public sealed class SharedTableTests
     }
 
     [Fact]
-    public void A_death_stays_with_the_nodes_while_its_age_matters_and_is_shared_afterwards()
+    public void A_death_is_stored_per_node_while_its_age_matters_and_is_shared_afterwards()
     {
         var pair = new TablePair(Nodes);
         for (var node = 0; node < Nodes; node++)

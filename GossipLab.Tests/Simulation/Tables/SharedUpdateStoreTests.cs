@@ -45,7 +45,7 @@ public sealed class SharedUpdateStoreTests
     }
 
     [Fact]
-    public void Equal_packets_taken_together_are_those_taken_one_by_one()
+    public void Packets_taken_in_a_batch_equal_packets_taken_one_by_one()
     {
         var (together, single) = (new RumorQueue(_updates), new RumorQueue(_updates));
         foreach (var (subject, transmits) in new[] { (1, 0), (2, 3), (3, 5) })
@@ -100,7 +100,7 @@ public sealed class SharedUpdateStoreTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void Random_scenarios_end_alike_whether_packets_carry_numbers_or_updates(ulong batch)
+    public void Random_scenarios_give_the_same_result_whether_packets_carry_numbers_or_updates(ulong batch)
     {
         var end = Instant.FromMilliseconds(60_000);
         for (var seed = 0ul; seed < 25; seed++)

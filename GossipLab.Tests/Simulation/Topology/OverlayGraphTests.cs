@@ -16,7 +16,7 @@ public sealed class OverlayGraphTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public void It_is_connected_and_neighbors_are_mutual(OverlayKind kind)
+    public void An_overlay_is_connected_and_its_edges_are_symmetric(OverlayKind kind)
     {
         foreach (var (overlay, name) in Generated(kind))
         {
@@ -48,7 +48,7 @@ public sealed class OverlayGraphTests
     [InlineData(OverlayKind.Star, "9 1 1 1 1 1 1 1 1 1")]
     [InlineData(OverlayKind.Tree, "3 4 4 1 1 1 1 1 1 1")] // three children each
     [InlineData(OverlayKind.Grid, "2 3 3 2 3 4 3 2 2 2")] // 4 + 4 + 2
-    public void Each_node_has_the_neighbors_of_its_place(OverlayKind kind, string degrees)
+    public void Each_node_has_the_neighbors_that_its_position_in_the_overlay_defines(OverlayKind kind, string degrees)
     {
         var overlay = Create(new OverlayOptions { Kind = kind }, 10, 1);
 
@@ -91,7 +91,7 @@ public sealed class OverlayGraphTests
     /// Watts and Strogatz 1998, figure 2: few shortcuts reduce the lengths of paths, but not the clustering.
     /// </summary>
     [Fact]
-    public void A_few_shortcuts_make_a_small_world()
+    public void A_few_random_edges_shorten_the_paths_of_a_small_world_graph()
     {
         var options = new OverlayOptions { Kind = OverlayKind.SmallWorld, Degree = 10 };
 

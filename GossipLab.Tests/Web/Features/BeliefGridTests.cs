@@ -12,7 +12,7 @@ namespace GossipLab.Tests.Web.Features;
 public sealed class BeliefGridTests
 {
     [Fact]
-    public void The_smallest_minority_is_named_first()
+    public void The_least_common_belief_is_listed_first()
     {
         var seen = new Stated(16)
         {
@@ -94,7 +94,7 @@ public sealed class BeliefGridTests
     [InlineData(65)]
     [InlineData(300)]
     [InlineData(1_000)]
-    public void No_minority_is_hidden_in_a_crowd_of_different_views(int nodes)
+    public void A_rare_belief_stays_visible_among_many_different_views(int nodes)
     {
         var seen = new Stated(nodes);
         foreach (var (one, other) in Pairs(nodes).Where(pair => (pair.One * 31 + pair.Other * 17) % 23 == 0))

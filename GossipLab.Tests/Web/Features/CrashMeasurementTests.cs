@@ -34,7 +34,7 @@ public sealed class CrashMeasurementTests
     }
 
     [Fact]
-    public void A_crashed_rack_itself_knows_nothing()
+    public void A_crashed_zone_has_no_detection_time()
     {
         var measurement = CrashMeasurement.Measure(TopologyTemplate.All[2].Scenario, () => false);
 

@@ -20,7 +20,7 @@ public sealed class CurvePlotTests
         Assert.Equal(expected, CurveScale.NiceEnd(seconds));
 
     [Fact]
-    public void The_measured_line_goes_in_steps()
+    public void The_measured_curve_is_drawn_as_a_step_function()
     {
         var plot = CurvePlot.Of(View((0, 0), (2, 4), (5, 8)));
 
@@ -28,7 +28,7 @@ public sealed class CurvePlotTests
     }
 
     [Fact]
-    public void The_ticks_are_evenly_apart()
+    public void The_ticks_of_the_axis_are_evenly_spaced()
     {
         var plot = CurvePlot.Of(View((0, 0)));
 

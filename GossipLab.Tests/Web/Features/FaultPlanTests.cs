@@ -58,7 +58,7 @@ public sealed class FaultPlanTests
     }
 
     [Fact]
-    public void The_role_of_a_node_is_no_fault_and_can_be_changed()
+    public void The_role_of_a_node_is_not_listed_as_a_fault_and_can_be_changed()
     {
         var slow = Cluster.WithRole([2, 3], NodeRole.Slow);
         var paused = slow.WithRole([2], NodeRole.Paused);

@@ -9,7 +9,7 @@ public sealed class LessonStorageTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Progress_ignores_a_closed_page(bool canImport)
+    public async Task Storing_progress_ignores_a_closed_page(bool canImport)
     {
         await using var page = new ClosingPage(canImport);
         await using var progress = new LessonProgress(page);
@@ -23,7 +23,7 @@ public sealed class LessonStorageTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Files_ignore_a_closed_page(bool canImport)
+    public async Task Storing_lesson_files_ignores_a_closed_page(bool canImport)
     {
         await using var page = new ClosingPage(canImport);
         await using var files = new LessonFiles(page);

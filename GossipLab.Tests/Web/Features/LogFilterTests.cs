@@ -36,7 +36,7 @@ public sealed class LogFilterTests
     private static readonly TraceEntry[] Log = [Sent, Learned, KnewIt, Killed];
 
     [Fact]
-    public void An_open_filter_shows_all_newest_first() =>
+    public void An_empty_filter_shows_all_events_with_the_newest_first() =>
         Assert.Equal([Killed, KnewIt, Learned, Sent], new LogFilter().NewestFirst(Log));
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class LogFilterTests
         Assert.Equal([Killed, Learned], new LogFilter { ChangedOnly = true }.NewestFirst(Log));
 
     [Fact]
-    public void A_node_is_found_as_receiver_too() =>
+    public void The_filter_for_a_node_also_matches_messages_to_it() =>
         Assert.Equal([KnewIt, Learned, Sent], new LogFilter { Node = new NodeId(4) }.NewestFirst(Log));
 
     [Fact]
@@ -58,7 +58,7 @@ public sealed class LogFilterTests
         Assert.Equal([Killed], new LogFilter { Text = text }.NewestFirst(Log));
 
     [Fact]
-    public void All_conditions_hold_together() =>
+    public void An_event_must_match_all_conditions_of_a_filter() =>
         Assert.Empty(new LogFilter { Kind = LogKind.Messages, Node = new NodeId(9) }.NewestFirst(Log));
 
     private static TraceEntry Reported(long id, int node, NodeEvent what) =>

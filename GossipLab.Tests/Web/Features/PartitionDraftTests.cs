@@ -16,7 +16,7 @@ public sealed class PartitionDraftTests
     }
 
     [Fact]
-    public void Half_of_seven_is_three() =>
+    public void Half_of_an_odd_number_of_nodes_is_rounded_down() =>
         Assert.Equal([new NodeId(0), new(1), new(2)], PartitionDraft.Half(7).Side);
 
     [Fact]

@@ -36,7 +36,7 @@ public sealed class SpaceTimeTests : MudContext
     }
 
     [Fact]
-    public async Task It_follows_the_lab_and_restarts_when_the_lab_goes_back()
+    public async Task The_recorder_follows_the_lab_and_restarts_when_the_lab_goes_back()
     {
         await using var lab = await LabRig.OpenAtAsync(LabRig.Rumour(), Instant.FromMilliseconds(4_000));
         var run = new SpaceTimeRun();

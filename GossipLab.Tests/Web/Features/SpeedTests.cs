@@ -11,11 +11,11 @@ public sealed class SpeedTests
     [InlineData(0, 1)]
     [InlineData(2, 100)]
     [InlineData(9, 100)]
-    public void Both_extremes_can_be_reached(double place, double speed) =>
+    public void The_slider_reaches_the_minimum_and_the_maximum_speed(double place, double speed) =>
         Assert.Equal(speed, SpeedScale.SpeedAt(place));
 
     [Fact]
-    public void Every_place_of_the_slider_is_found_again_from_its_speed()
+    public void Every_slider_position_converts_to_a_speed_and_back()
     {
         for (var step = 0; step <= 80; step++)
         {
@@ -49,7 +49,7 @@ public sealed class SpeedTests
     [InlineData(1, "1 s of protocol = 1 s here")]
     [InlineData(31.4, "31 s of protocol = 1 s here")]
     [InlineData(4321, "4320 s of protocol = 1 s here")]
-    public void The_relation_uses_a_number_of_at_least_one(double speed, string expected) =>
+    public void The_speed_is_shown_as_a_ratio_of_at_least_one(double speed, string expected) =>
         Assert.Equal(expected, PlaybackText.Relation(speed));
 
     [Fact]

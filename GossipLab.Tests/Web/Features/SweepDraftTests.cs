@@ -64,7 +64,7 @@ public sealed class SweepDraftTests
     [Theory]
     [InlineData(1, 9.0, 5.0, 4.0, 4.0, 4.0)]
     [InlineData(null, 9.0, 5.0, 6.0, 4.0, 3.0)]
-    public void Only_a_curve_that_keeps_its_direction_has_a_knee(int? knee, params double[] medians)
+    public void Only_a_monotonic_curve_has_a_knee(int? knee, params double[] medians)
     {
         var plan = SweepRig.FanOuts(16, 20, 1, 2, 3, 4, 5);
         var picture = new SweepPicture(plan, [.. medians.Select(median => Band.Of([median]))], new double[5]);

@@ -64,7 +64,7 @@ public sealed class TopologyEditTests
     }
 
     [Fact]
-    public void A_drawing_with_a_lonely_node_is_kept_but_one_with_a_missing_node_is_not()
+    public void A_drawing_with_an_isolated_node_is_kept_but_one_with_a_missing_node_is_not()
     {
         var lonely = Three with { Node = GossipNodeOptions.Swim, Contacts = [new(new(1), new(0))] };
         var missing = lonely with { Contacts = [new(new(1), new(99))] };

@@ -70,7 +70,7 @@ public sealed class TopologyLinkTests
     }
 
     [Fact]
-    public void Neighbors_can_be_drawn_from_a_ring_on()
+    public void Edges_can_be_added_to_a_ring_overlay()
     {
         var ring = OverlayEdges.Keep(Apart);
 

@@ -35,7 +35,7 @@ public sealed class WhyTests : IDisposable
     }
 
     [Fact]
-    public async Task The_drawing_has_few_boxes_first_and_all_when_asked()
+    public async Task The_graph_shows_few_causes_first_and_all_on_request()
     {
         var graph = (await AnswerAsync(WhyDead)).Graph!; // There is an answer.
 
@@ -51,7 +51,7 @@ public sealed class WhyTests : IDisposable
     }
 
     [Fact]
-    public async Task Boxes_lie_apart_and_causes_to_the_left_of_their_effects()
+    public async Task Boxes_do_not_overlap_and_causes_are_left_of_their_effects()
     {
         var plot = CausePlot.Of((await AnswerAsync(WhyDead)).Graph!, isWhole: true); // There is an answer.
 

@@ -35,7 +35,7 @@ public sealed class LabPageTests : MudContext
     }
 
     [Fact]
-    public void An_action_that_ends_late_does_not_call_a_visitor_back()
+    public void An_action_that_ends_late_does_not_navigate_back_to_the_lab()
     {
         _navigation.NavigateTo("/lab?s=hello");
         var begun = _navigation.CurrentPath();

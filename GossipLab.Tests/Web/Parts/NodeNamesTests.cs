@@ -10,7 +10,7 @@ public sealed class NodeNamesTests
     [InlineData("n7", 7)]
     [InlineData("N7", 7)]
     [InlineData(" 12 ", 12)]
-    public void A_node_is_named_with_or_without_its_letter(string text, int index)
+    public void A_node_name_is_accepted_with_or_without_its_prefix(string text, int index)
     {
         var isRead = NodeNames.TryRead(text, out var node);
 
@@ -27,7 +27,7 @@ public sealed class NodeNamesTests
     public void Invalid_names_are_refused(string text) => Assert.False(NodeNames.TryRead(text, out _));
 
     [Fact]
-    public void A_list_may_hold_ranges_and_repeat_itself()
+    public void A_list_may_contain_ranges_and_duplicates()
     {
         var isRead = NodeNames.TryReadList("n2-n4, 9 n3", count: 16, out var nodes, out var error);
 
@@ -49,7 +49,7 @@ public sealed class NodeNamesTests
     }
 
     [Fact]
-    public void A_list_is_written_with_ranges_from_three_on()
+    public void Three_or_more_consecutive_nodes_are_written_as_a_range()
     {
         var text = NodeNames.Write([new(9), new(0), new(1), new(2), new(4), new(5)]);
 

@@ -22,6 +22,6 @@ public sealed class NumbersTests
     [InlineData("n3 is not running", "n3 is not running.")]
     [InlineData("there is no partition w1", "There is no partition w1.")]
     [InlineData("done!", "Done!")]
-    public void A_phrase_becomes_a_sentence(string phrase, string expected) =>
+    public void A_phrase_gets_a_capital_letter_and_final_punctuation(string phrase, string expected) =>
         Assert.Equal(expected, UiSentence.Of(phrase));
 }

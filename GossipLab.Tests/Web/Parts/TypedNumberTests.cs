@@ -25,7 +25,7 @@ public sealed class TypedNumberTests
     [InlineData("1,2,3")]
     [InlineData("1.000,5")]
     [InlineData("NaN")]
-    public void Other_texts_are_no_numbers(string text) => Assert.False(TypedNumber.TryRead(text, out _));
+    public void Malformed_numbers_are_rejected(string text) => Assert.False(TypedNumber.TryRead(text, out _));
 
     [Fact]
     public void A_loss_of_half_a_percent_with_a_comma_is_not_five_percent() =>

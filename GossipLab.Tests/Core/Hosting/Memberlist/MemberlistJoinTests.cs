@@ -45,7 +45,7 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_silent_owner_keeps_its_name_while_the_cluster_lists_it_as_alive()
+    public async Task A_silent_member_keeps_its_name_while_the_cluster_lists_it_as_alive()
     {
         _cluster.Members = [Contact, Member("self", 2, MemberState.Alive)];
         _host.Start();
@@ -56,7 +56,7 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_name_that_becomes_free_ends_the_refusal()
+    public async Task A_refused_member_joins_when_its_name_becomes_free()
     {
         var cancel = TestContext.Current.CancellationToken;
         _cluster.Members = [Contact, Member("self", 2, MemberState.Alive)];

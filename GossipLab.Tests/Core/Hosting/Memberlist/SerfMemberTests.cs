@@ -31,7 +31,7 @@ public sealed class SerfMemberTests
     }
 
     [Fact]
-    public void The_events_of_one_time_are_limited()
+    public void The_number_of_events_with_one_Lamport_time_is_limited()
     {
         for (var number = 0; number <= RecentMessages<SerfUserEvent>.MaxAtOneTime; number++)
         {
@@ -75,7 +75,7 @@ public sealed class SerfMemberTests
     }
 
     [Fact]
-    public void A_member_that_is_said_to_leave_answers_with_a_later_join()
+    public void A_member_refutes_a_false_leave_with_a_newer_join()
     {
         _serf.Receive(new SerfLeave(7, "self", IsPruned: false));
 

@@ -30,7 +30,7 @@ public sealed class LzwTests
     }
 
     [Fact]
-    public void A_small_input_cannot_become_larger_than_allowed()
+    public void Decompressed_output_is_limited_in_size()
     {
         var compressed = Lzw.Compress(new byte[1_000_000]);
 

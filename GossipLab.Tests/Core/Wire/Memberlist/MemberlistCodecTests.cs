@@ -9,7 +9,7 @@ public sealed class MemberlistCodecTests
     private static readonly MemberlistAccess Open = new();
 
     [Fact]
-    public void The_question_for_a_member_list_has_29_bytes() => Assert.Equal(
+    public void The_request_for_a_member_list_has_29_bytes() => Assert.Equal(
         "0683a44a6f696ec2a54e6f64657300ac5573657253746174654c656e00",
         Convert.ToHexStringLower(MemberlistCodec.WriteStream(new PushPullMessage(false, [], default), Open, new())));
 
@@ -76,7 +76,7 @@ public sealed class MemberlistCodecTests
     }
 
     [Fact]
-    public void A_key_is_not_part_of_any_text()
+    public void An_encryption_key_is_never_printed()
     {
         const string Text = "AAECAwQFBgcICQoLDA0ODw==";
         Assert.True(EncryptionKey.TryParse(Text, out var key));

@@ -21,7 +21,7 @@ public sealed class AgentLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Their_lines_say_who_accused_a_dead_member()
+    public async Task Log_lines_of_agents_name_the_accuser_of_a_dead_member()
     {
         await File.WriteAllTextAsync(_file, $$"""{"rpc_auth": "{{Key}}"}""", TestContext.Current.CancellationToken);
         using var agents = await SerfAgents.StartAsync(3, "-profile=local", $"-config-file={_file}");

@@ -8,7 +8,7 @@ public sealed class ClusterPollerTests
 {
     // A question that is 1 ms overdue has a delay of -1 ms, which means "forever" in .NET.
     [Fact]
-    public async Task Watching_goes_on_however_late_a_question_is()
+    public async Task Watching_continues_after_a_late_poll()
     {
         using var patience = new CancellationTokenSource(Patience.Max);
         var poller = new ClusterPoller(new OneMember(), new UnevenClock());

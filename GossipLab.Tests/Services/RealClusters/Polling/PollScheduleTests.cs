@@ -8,7 +8,7 @@ public sealed class PollScheduleTests
     private readonly PollSchedule _schedule = new();
 
     [Fact]
-    public void At_most_19_questions_a_second_are_asked_however_many_members_there_are()
+    public void At_most_19_polls_per_second_are_sent_for_any_number_of_members()
     {
         AddMembers(1_000);
         var asked = 0;

@@ -59,7 +59,7 @@ public sealed class PolledSourceTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_member_that_hangs_up_may_need_a_label()
+    public async Task A_closed_connection_suggests_a_missing_label()
     {
         using var listener = new Listener();
 

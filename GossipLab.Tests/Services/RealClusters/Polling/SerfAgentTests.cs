@@ -63,7 +63,7 @@ public sealed class SerfAgentTests
     }
 
     [Fact]
-    public async Task Keys_that_do_not_fit_are_named_but_not_shown()
+    public async Task Wrong_keys_are_reported_without_their_content()
     {
         using var plain = await SerfAgents.StartAsync(1);
         using var encrypted = await SerfAgents.StartAsync(1, $"-encrypt={Key}");

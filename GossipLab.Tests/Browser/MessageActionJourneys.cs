@@ -6,9 +6,9 @@ namespace GossipLab.Tests.Browser;
 
 /// <summary>Dropping, holding and delivering messages in flight, on the stage and by keyboard.</summary>
 [RealTime]
-public sealed class HandJourneys(BrowserFixture browser)
+public sealed class MessageActionJourneys(BrowserFixture browser)
 {
-    private const string InTheAir = "/lab?s=hello&clock=manual&t=2012&tab=messages";
+    private const string InFlight = "/lab?s=hello&clock=manual&t=2012&tab=messages";
 
     // Moves the pointer over the stage to find positions with a pointer cursor. Nodes are larger than messages. Returns
     // null while there are no messages.
@@ -53,7 +53,7 @@ public sealed class HandJourneys(BrowserFixture browser)
     public async Task A_message_pressed_on_the_stage_is_dropped_from_its_menu()
     {
         await using var visit = await browser.VisitAsync();
-        await visit.GoAsync(InTheAir);
+        await visit.GoAsync(InFlight);
         await visit.Find("stage").Locator("canvas").First.WaitForAsync();
         await Expect(visit.Find("messages")).ToContainTextAsync("→");
         var before = await visit.Find("messages").Locator(".flight").CountAsync();
@@ -70,7 +70,7 @@ public sealed class HandJourneys(BrowserFixture browser)
     public async Task A_message_is_read_held_and_delivered_by_keyboard()
     {
         await using var visit = await browser.VisitAsync();
-        await visit.GoAsync(InTheAir);
+        await visit.GoAsync(InFlight);
         var first = visit.Find("messages").Locator(".flight button").First;
         await first.FocusAsync();
 

@@ -14,7 +14,7 @@ using MudBlazor;
 namespace GossipLab.Tests.Web.Features;
 
 /// <summary>Actions of visitors become commands, or an error explains why not.</summary>
-public sealed class HandTests : MudContext
+public sealed class VisitorActionTests : MudContext
 {
     [Fact]
     public async Task A_long_list_of_messages_says_how_many_are_in_flight()

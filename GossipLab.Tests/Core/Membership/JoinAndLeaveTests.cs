@@ -7,7 +7,7 @@ using static GossipLab.Tests.TestKit.TestUpdates;
 namespace GossipLab.Tests.Core.Membership;
 
 /// <summary>Joining, leaving, crashing and returning (memberlist's Join and Leave; Serf's reconnect).</summary>
-public sealed class ComingAndGoingTests
+public sealed class JoinAndLeaveTests
 {
     [Fact]
     public void A_joiner_learns_all_members_and_all_learn_the_joiner()
@@ -141,7 +141,7 @@ public sealed class ComingAndGoingTests
     [InlineData(3)]
     [InlineData(5)]
     [InlineData(8)]
-    public void All_find_a_crash_within_the_bound_of_the_protocol(int nodes)
+    public void All_nodes_detect_a_crash_within_the_bound_of_the_protocol(int nodes)
     {
         var rig = new MembershipRig(nodes);
         rig.Run(5000);
