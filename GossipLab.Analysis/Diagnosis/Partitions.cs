@@ -62,8 +62,14 @@ internal static class Partitions
                 case LogEventKind.ConnectionSilent or LogEventKind.OnlyTcpAnswered when isAcross:
                     connected++;
                     break;
+                case LogEventKind.Suspicion when !isAcross:
+                    within++;
+                    break;
+                case LogEventKind.Suspicion when side.Contains(found.Subject):
+                    inward++;
+                    break;
                 case LogEventKind.Suspicion:
-                    _ = !isAcross ? within++ : side.Contains(found.Subject) ? inward++ : outward++;
+                    outward++;
                     break;
             }
         }

@@ -148,7 +148,8 @@ public struct Disseminator
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     internal void SyncState(StateSerializer state)
     {
-        (_useless, _rounds) = (state.Sync(_useless), state.Sync(_rounds));
+        _useless = state.Sync(_useless);
+        _rounds = state.Sync(_rounds);
         var flags = state.Sync((IsSpreading ? 1 : 0) | (_served ? 2 : 0) | (_wasNeeded ? 4 : 0));
         (IsSpreading, _served, _wasNeeded) = ((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0);
         _picker.SyncState(state);

@@ -48,7 +48,8 @@ public sealed class PeerPicker
         if (_selection == PeerSelection.ShuffledRoundRobin)
         {
             _order = _order.SyncState(state);
-            (_orderCount, _place) = (state.Sync(_orderCount), state.Sync(_place));
+            _orderCount = state.Sync(_orderCount);
+            _place = state.Sync(_place);
         }
     }
 

@@ -231,7 +231,9 @@ public sealed class RumorQueue
     internal void Reset(UpdateStore? updates)
     {
         _order.Truncate(0);
-        (_updates, _subjects, FinishedCount) = (updates ?? new PrivateUpdateStore(), default, 0);
+        _updates = updates ?? new PrivateUpdateStore();
+        _subjects = default;
+        FinishedCount = 0;
     }
 
     /// <summary>Writes a queue, or null, to a serializer, or reads it from one.</summary>
@@ -250,7 +252,8 @@ public sealed class RumorQueue
         // Only an own store is part of the state. A shared one would keep the memory of the whole cluster alive.
         updates ??= state.Sync(queue?._updates, static own => own.ForCopy())!; // A queue has a store.
         queue ??= new RumorQueue(updates);
-        (queue.FinishedCount, queue._lastOrder) = (state.Sync(queue.FinishedCount), state.Sync(queue._lastOrder));
+        queue.FinishedCount = state.Sync(queue.FinishedCount);
+        queue._lastOrder = state.Sync(queue._lastOrder);
         queue._order.SyncState(state);
         queue.IndexSubjects();
         return queue;

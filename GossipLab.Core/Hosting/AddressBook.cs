@@ -37,7 +37,9 @@ public sealed class AddressBook : IMemberNames, IComparer<NodeId>
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(most, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(most, 1_000_000);
-        (_max, _names, _addresses) = (most, new StringTable(most), new StringTable(2 * most));
+        _max = most;
+        _names = new StringTable(most);
+        _addresses = new StringTable(2 * most);
         _allowsAnyName = allowsAnyName;
         if (!TryAdd(name, address, out _))
         {

@@ -20,7 +20,8 @@ internal sealed class TimerQueue : IAsyncDisposable
     /// <param name="wake">Wakes the loop; called by another thread.</param>
     public TimerQueue(TimeProvider time, Action wake)
     {
-        (_time, _startedAt) = (time, time.GetTimestamp());
+        _time = time;
+        _startedAt = time.GetTimestamp();
         _alarm = time.CreateTimer(_ => wake(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 

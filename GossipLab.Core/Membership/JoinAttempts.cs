@@ -75,7 +75,9 @@ public struct JoinAttempts
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     public void SyncState(StateSerializer state)
     {
-        (_next, Token, Delay) = (state.Sync(_next), state.Sync(Token), state.Sync(Delay));
+        _next = state.Sync(_next);
+        Token = state.Sync(Token);
+        Delay = state.Sync(Delay);
         _contacts = state.Sync(IsTrying ? _contacts : null, static contacts => [.. contacts]);
         Conflict = state.Sync(Conflict, static conflict => conflict);
     }

@@ -200,7 +200,8 @@ public abstract class MemberTable : IRoster
     /// <summary>Writes the counters to a serializer, or reads them from one.</summary>
     private protected void SyncCounts(StateSerializer state)
     {
-        (Count, PlaceCount) = (state.Sync(Count), state.Sync(PlaceCount));
+        Count = state.Sync(Count);
+        PlaceCount = state.Sync(PlaceCount);
         for (var index = 0; index <= (int)MemberState.Left; index++)
         {
             _countByState[index] = state.Sync(_countByState[index]);

@@ -58,8 +58,11 @@ internal struct ProbeOrder
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     public void SyncState(StateSerializer state)
     {
-        (_key, _lengthBits, _hasNumbers) = ((ulong)state.Sync((long)_key), (byte)state.Sync(_lengthBits), false);
-        (_next, HasPendingTick) = (state.Sync(_next), state.Sync(HasPendingTick));
+        _key = (ulong)state.Sync((long)_key);
+        _lengthBits = (byte)state.Sync(_lengthBits);
+        _hasNumbers = false;
+        _next = state.Sync(_next);
+        HasPendingTick = state.Sync(HasPendingTick);
     }
 
     /// <summary>Takes the next known member from the order.</summary>

@@ -97,8 +97,10 @@ internal struct Suspicion
     {
         var passed = this;
         passed._scale = (ushort)state.Sync(_scale);
-        (passed.Started, passed.Token) = (state.Sync(Started), state.Sync(Token));
-        (passed._wanted, passed._confirmations) = ((byte)state.Sync(_wanted), (byte)state.Sync(_confirmations));
+        passed.Started = state.Sync(Started);
+        passed.Token = state.Sync(Token);
+        passed._wanted = (byte)state.Sync(_wanted);
+        passed._confirmations = (byte)state.Sync(_confirmations);
         passed._first = state.Sync(_first);
         return passed;
     }

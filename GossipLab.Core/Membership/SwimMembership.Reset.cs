@@ -11,7 +11,9 @@ public sealed partial class SwimMembership
     [MemberNotNull(nameof(_options), nameof(_table))]
     internal void Reset(NodeAddress address, MembershipOptions options, MemberTable? table)
     {
-        (Address, _options, _table) = (address, options, table ?? new DenseTable(options.MaxMembers));
+        Address = address;
+        _options = options;
+        _table = table ?? new DenseTable(options.MaxMembers);
         _health = new LocalHealth(options.HealthAwareProbe ? options.HealthMaxMultiplier : 1);
         (Incarnation, _sequence, _lastSuspicionToken) = (Incarnation.Zero, 0, 0);
         (IsLeaving, HasLeft, _list, _order) = (false, false, null, default);

@@ -42,10 +42,13 @@ public sealed partial class SwimMembership
         Incarnation = new Incarnation(state.Sync(Incarnation.Number));
         _health.SyncState(state);
         _sequence = state.Sync(_sequence);
-        (_firstGossip, _nextGossip) = (state.Sync(_firstGossip), state.Sync(_nextGossip));
-        (_nextProbe, _nextSync) = (state.Sync(_nextProbe), state.Sync(_nextSync));
+        _firstGossip = state.Sync(_firstGossip);
+        _nextGossip = state.Sync(_nextGossip);
+        _nextProbe = state.Sync(_nextProbe);
+        _nextSync = state.Sync(_nextSync);
         _nextReconnect = state.Sync(_nextReconnect);
-        (IsLeaving, HasLeft) = (state.Sync(IsLeaving), state.Sync(HasLeft));
+        IsLeaving = state.Sync(IsLeaving);
+        HasLeft = state.Sync(HasLeft);
         _order.SyncState(state);
         _probe.SyncState(state);
         _lastSuspicionToken = state.Sync(_lastSuspicionToken);

@@ -84,7 +84,8 @@ internal struct NumberMap<TValue>
     public void Reset(int capacity)
     {
         var length = capacity == 0 ? 0 : (int)BitOperations.RoundUpToPowerOf2((uint)(capacity * 4 / 3 + 2));
-        (Count, _entries) = (0, Length >= length && Length <= Math.Max(KeptWhenEmpty, 2 * length) ? _entries : null);
+        Count = 0;
+        _entries = Length >= length && Length <= Math.Max(KeptWhenEmpty, 2 * length) ? _entries : null;
         _entries.AsSpan().Clear();
         if (Length < length)
         {

@@ -17,7 +17,9 @@ public sealed class MessageType
         ArgumentOutOfRangeException.ThrowIfNegative(number);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(number, MaxCount);
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
-        (Number, Name, _empty) = (number, name, new MessageContent(this, null));
+        Number = number;
+        Name = name;
+        _empty = new MessageContent(this, null);
     }
 
     /// <summary>The number among the types of the protocol.</summary>

@@ -82,7 +82,8 @@ public partial struct ValueStore
         var (sum, changes) = (_options.InitialValue, 0L);
         foreach (ref readonly var each in parts)
         {
-            (sum, changes) = (unchecked(sum + each.Value), changes + each.Generation.Number);
+            sum = unchecked(sum + each.Value);
+            changes += each.Generation.Number;
         }
 
         _current = new VersionedValue(sum, new Generation(changes), parts[0].Writer);

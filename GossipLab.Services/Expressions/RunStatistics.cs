@@ -122,7 +122,9 @@ public sealed class RunStatistics : IRewindable
     public void Restore(ObserverState state)
     {
         var saved = (State)state;
-        (_tallies, _crashes, _reached) = (new(saved.Tallies), new(saved.Crashes), [.. saved.Reached]);
+        _tallies = new(saved.Tallies);
+        _crashes = new(saved.Crashes);
+        _reached = [.. saved.Reached];
         (_newest, NewestSince, ConvergedAt, LastLearner) = saved.Last;
     }
 

@@ -63,7 +63,9 @@ public sealed class DrawingRate(TimeProvider time)
             var mean = _lateness / _ticks;
             var step = mean > Late ? StepUp : mean < OnTime ? -StepDown : 0;
             Volatile.Write(ref _load, Math.Clamp(_load + step, 0, 1));
-            (_windowStart, _lateness, _ticks) = (time.GetTimestamp(), TimeSpan.Zero, 0);
+            _windowStart = time.GetTimestamp();
+            _lateness = TimeSpan.Zero;
+            _ticks = 0;
         }
     }
 

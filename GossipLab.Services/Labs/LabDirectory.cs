@@ -32,7 +32,8 @@ public sealed class LabDirectory : IAsyncDisposable
     /// <summary>Creates a directory without labs.</summary>
     public LabDirectory(LabLimits limits, TimeProvider time, ILogger<LabDirectory> logger)
     {
-        (_limits, _host) = (limits, new LabHost(limits, time, logger));
+        _limits = limits;
+        _host = new LabHost(limits, time, logger);
         _look = time.CreateTimer(_ => CloseOld(), null, LookEvery, LookEvery);
     }
 
@@ -154,7 +155,11 @@ public sealed class LabDirectory : IAsyncDisposable
         {
             var lab = new Lab(id, scenario, start, _host) { Owner = owner };
             var first = _labs.GetOrAdd(id, lab);
-            _ = first == lab ? null : DisposeAsync(lab);
+            if (first != lab)
+            {
+                _ = DisposeAsync(lab);
+            }
+
             return first;
         }
         finally

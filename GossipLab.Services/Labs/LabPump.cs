@@ -35,7 +35,9 @@ public sealed partial class LabPump : IAsyncDisposable
     public LabPump(Action<TimeSpan> tick, Func<bool> isRunning, DrawingRate rate, TimeProvider time, ILogger logger)
     {
         (_tick, _isRunning, _rate) = (tick, isRunning, rate);
-        (_time, _logger, _bornAt) = (time, logger, time.GetTimestamp());
+        _time = time;
+        _logger = logger;
+        _bornAt = time.GetTimestamp();
         _loop = Task.Run(LoopAsync);
     }
 

@@ -54,7 +54,10 @@ public static class LessonTestRun
         foreach (var number in step.Question.Misconceptions.Select(model => model.Expression)
             .Append(step.Question.Tolerance))
         {
-            _ = number is null ? default : run.Answer(number);
+            if (number is not null)
+            {
+                run.Answer(number);
+            }
         }
     }
 

@@ -112,7 +112,8 @@ public sealed partial class RunHistory
     public void EndTravel()
     {
         (_to, _restoredAt) = (null, null);
-        (_checkpointInterval, _nextCheckpointAt) = (CostBetween, Math.Min(_nextCheckpointAt, _cost + CostBetween));
+        _checkpointInterval = CostBetween;
+        _nextCheckpointAt = Math.Min(_nextCheckpointAt, _cost + CostBetween);
     }
 
     private void ReturnTo(Checkpoint? checkpoint)

@@ -88,7 +88,8 @@ public sealed class AcceptedWriteIsVisible : ICheck
     public ICheck Copy()
     {
         var copy = (AcceptedWriteIsVisible)MemberwiseClone();
-        (copy._touched, copy._open) = (_touched.Copy(), [.. _open]);
+        copy._touched = _touched.Copy();
+        copy._open = [.. _open];
         return copy;
     }
 

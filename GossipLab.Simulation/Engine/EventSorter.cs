@@ -35,7 +35,9 @@ internal sealed class EventSorter
         var (from, to, targets) = (long.MaxValue, 0L, 0);
         foreach (ref readonly var one in events)
         {
-            (from, to, targets) = (Math.Min(from, one.Due), Math.Max(to, one.Due), targets | one.Target);
+            from = Math.Min(from, one.Due);
+            to = Math.Max(to, one.Due);
+            targets |= one.Target;
         }
 
         var targetMask = from == to ? targets : 0;

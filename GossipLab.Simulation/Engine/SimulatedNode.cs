@@ -63,8 +63,11 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
     /// <summary>Reads or writes the condition of the machine with a serializer.</summary>
     public void SyncState(StateSerializer state)
     {
-        (ProcessingDelay, BusyUntil) = (state.Sync(ProcessingDelay), state.Sync(BusyUntil));
-        (Waiting, Moves, MovedAt) = (state.Sync(Waiting), state.Sync(Moves), state.Sync(MovedAt));
+        ProcessingDelay = state.Sync(ProcessingDelay);
+        BusyUntil = state.Sync(BusyUntil);
+        Waiting = state.Sync(Waiting);
+        Moves = state.Sync(Moves);
+        MovedAt = state.Sync(MovedAt);
         Disk = state.SyncValue(Disk, static disk => disk);
         CollectionsMarshal.SetCount(Backlog, state.Sync(Backlog.Count));
         foreach (ref var waiting in CollectionsMarshal.AsSpan(Backlog))
@@ -72,8 +75,11 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
             waiting = waiting.SyncState(state);
         }
 
-        (Life, Interruptions) = (state.Sync(Life), state.Sync(Interruptions));
-        (IsPaused, HasLeft, IsUp) = (state.Sync(IsPaused), state.Sync(HasLeft), state.Sync(IsUp));
+        Life = state.Sync(Life);
+        Interruptions = state.Sync(Interruptions);
+        IsPaused = state.Sync(IsPaused);
+        HasLeft = state.Sync(HasLeft);
+        IsUp = state.Sync(IsUp);
     }
 
     private void Note<T>(ref T field, T value)

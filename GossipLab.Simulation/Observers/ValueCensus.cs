@@ -84,7 +84,8 @@ public sealed class ValueCensus
     internal ValueCensus Copy()
     {
         var copy = (ValueCensus)MemberwiseClone();
-        (copy._newest, copy._holders) = ([.. _newest], _holders.Copy());
+        copy._newest = [.. _newest];
+        copy._holders = _holders.Copy();
         return copy;
     }
 

@@ -28,7 +28,8 @@ public sealed partial class RealScreen(IDialogService dialogs, ISnackbar snackba
 
     protected override void OnInitialized()
     {
-        (_view, _replay) = (Cluster.View, WatchLinks.ToLab(Cluster.View));
+        _view = Cluster.View;
+        _replay = WatchLinks.ToLab(Cluster.View);
         var layout = new ScreenLayout { Right = RightTab.Matrix, PhonePanel = PhonePanel.Node };
         _state = new ClusterScreenState(Cluster, layout, dialogs, snackbar);
         _subscription = Cluster.Subscribe(() => InvokeAsync(Refresh));

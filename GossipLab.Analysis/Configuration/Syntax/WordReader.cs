@@ -144,7 +144,8 @@ internal sealed class WordReader
     {
         if (word.StartsWith("<<", StringComparison.Ordinal) && !word.StartsWith("<<<", StringComparison.Ordinal))
         {
-            (_hasHereDocument, _endMarker) = (true, word[2..].TrimStart('-', '~'));
+            _hasHereDocument = true;
+            _endMarker = word[2..].TrimStart('-', '~');
         }
         else if (_hasHereDocument && _endMarker.Length == 0)
         {

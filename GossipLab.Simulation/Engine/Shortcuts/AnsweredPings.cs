@@ -124,7 +124,8 @@ internal sealed class AnsweredPings
         ref var sent = ref _pings[sender];
         sent.IsPending = true;
         (sent.Target, sent.Sequence, sent.Cause) = (to, ping.Sequence, _recorder.EventCount);
-        (sent.FlightId, sent.Ordinal) = (_router.Flights.Next(MessageKind.Ping), _queue.LastOrdinal + 1);
+        sent.FlightId = _router.Flights.Next(MessageKind.Ping);
+        sent.Ordinal = _queue.LastOrdinal + 1;
         (sent.SentAt, sent.ArrivesAt) = (Now, arrivesAt);
         sent.AnsweredAt = arrivesAt + Network.DelayWhenCalm(to, from, arrivesAt, placeInTurn: 0, MessageKind.Ack);
         (_pingedBy[to.Index], _pingedAt[to.Index]) = (sender, arrivesAt);

@@ -55,7 +55,9 @@ internal sealed class PacketUpdates(SharedUpdateStore updates) : MemberRecords
     public void Take(ReadOnlySpan<RumorOrder.Entry> told, int messages)
     {
         _messages = messages;
-        (_count, _bytes, _facts) = (told.Length, 0, new UpdateSet(updates.UpdateNumbers.Latest));
+        _count = told.Length;
+        _bytes = 0;
+        _facts = new UpdateSet(updates.UpdateNumbers.Latest);
         for (var place = 0; place < told.Length; place++)
         {
             _numbers[place] = told[place].Updates;

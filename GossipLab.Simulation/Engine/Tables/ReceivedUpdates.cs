@@ -42,7 +42,8 @@ internal sealed class ReceivedUpdates
     {
         if (node >= _nodes)
         {
-            (_nodes, _received) = (Math.Max(node + 1, _nodes + _nodes / 8), []);
+            _nodes = Math.Max(node + 1, _nodes + _nodes / 8);
+            _received = [];
             var wanted = _nodes / (_nodes <= MaxNodesByNode ? NodesPerWord : NodesPerWordWhenLarge);
             _words = (int)BitOperations.RoundUpToPowerOf2((uint)wanted);
             _words = Math.Clamp(_words, MinWords, MaxWords);

@@ -61,7 +61,8 @@ internal sealed class SharedRecords(MemberDetails details, Stack<SharedRecords> 
     internal override MemberUpdates Copy()
     {
         var copy = (SharedRecords)MemberwiseClone();
-        (copy._own, copy._spare) = (_own.Copy(), null);
+        copy._own = _own.Copy();
+        copy._spare = null;
         return new MemberUpdates(copy);
     }
 

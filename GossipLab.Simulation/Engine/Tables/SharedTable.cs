@@ -147,8 +147,10 @@ internal sealed partial class SharedTable : MemberTable
     public void SyncState(StateSerializer state)
     {
         SyncCounts(state);
-        (_customDetailsCount, _recordBytes) = (state.Sync(_customDetailsCount), state.Sync(_recordBytes));
-        (DifferenceCount, _usesColumns) = (state.Sync(DifferenceCount), state.Sync(_usesColumns));
+        _customDetailsCount = state.Sync(_customDetailsCount);
+        _recordBytes = state.Sync(_recordBytes);
+        DifferenceCount = state.Sync(DifferenceCount);
+        _usesColumns = state.Sync(_usesColumns);
         if (state.Sync(_private is not null))
         {
             Private.Suspicions.SyncState(state, static (state, suspicion) => suspicion.SyncState(state));

@@ -130,7 +130,9 @@ public sealed class TuneDraft
         ArgumentNullException.ThrowIfNull(search);
         var (plan, cluster, limits) = (search.Plan, search.Plan.Cluster, search.Plan.Limits);
         (Text, Pool, Runs) = (search.Configuration.Text, search.Configuration.Pool, plan.Runs);
-        (Nodes, LossPercent, Zones) = (cluster.Nodes, (double)(100 * cluster.Loss.ToDecimal()), cluster.Zones);
+        Nodes = cluster.Nodes;
+        LossPercent = (double)(100 * cluster.Loss.ToDecimal());
+        Zones = cluster.Zones;
         LatencyFromMs = cluster.Latency.Base.TotalMilliseconds;
         LatencyToMs = (cluster.Latency.Base + cluster.Latency.Spread).TotalMilliseconds;
         BetweenZonesMs = cluster.Zones > 1 ? cluster.LatencyBetweenZones.TotalMilliseconds : BetweenZonesMs;

@@ -114,7 +114,8 @@ public sealed class WhyRun : IDisposable
 
     private bool Explain(Func<bool> isCancelled)
     {
-        (Graph, WhyNot) = (_inquiry.Explain(), _inquiry.ExplainNot());
+        Graph = _inquiry.Explain();
+        WhyNot = _inquiry.ExplainNot();
         var isAboutState = Question.Kind is not (CauseQuestionKind.Message or CauseQuestionKind.Event);
         _search = isAboutState && (Graph is not null || WhyNot is not null)
             ? new CounterfactualSearch(_inquiry, Graph, WhyNot) : null;
