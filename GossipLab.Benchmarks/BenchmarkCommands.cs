@@ -54,15 +54,13 @@ internal static class BenchmarkCommands
     {
         var only = new Option<string?>("--only")
         {
-            Description = "Only workloads whose name contains the text: push, recorder, idle, loss, churn, wire, "
-                + "partition, checkpoint, jump, frame, memory, sweep",
+            Description = "Only workloads whose name contains the text, for example tune, sweep, simulate or lab",
         };
-        var json = CommandOptions.OutputFile("--json", "Also writes the results to a file");
         var against = OtherBuildFolder();
         var command = new Command(
-            "engine", "Measures the speed of the simulator. A full run also writes docs/reference/BENCHMARKS.md.")
+            "engine", "Measures runs as the product starts them. A full run writes docs/reference/BENCHMARKS.md.")
         {
-            Quick, only, json, against,
+            Quick, only, against,
         };
         command.SetAction(given =>
         {
@@ -72,7 +70,7 @@ internal static class BenchmarkCommands
                 return;
             }
 
-            EngineBenchmark.Run(given.GetValue(Quick), given.GetValue(only), given.GetValue(json));
+            EngineBenchmark.Run(given.GetValue(Quick), given.GetValue(only));
         });
         return command;
     }
@@ -82,14 +80,14 @@ internal static class BenchmarkCommands
         var option = new Option<string?>("--against")
         {
             Description = "Compares the speed with another build instead: runs the same workloads with both in turns. "
-                + $"The folder must contain its {OtherBuild.SimulatorFile}",
+                + $"The folder must contain its {OtherBuild.RequiredFile}",
             HelpName = "DIR",
         };
         option.Validators.Add(given =>
         {
-            if (given.Tokens is [var folder] && !File.Exists(Path.Combine(folder.Value, OtherBuild.SimulatorFile)))
+            if (given.Tokens is [var folder] && !File.Exists(Path.Combine(folder.Value, OtherBuild.RequiredFile)))
             {
-                given.AddError($"--against: \"{folder.Value}\" contains no {OtherBuild.SimulatorFile}");
+                given.AddError($"--against: \"{folder.Value}\" contains no {OtherBuild.RequiredFile}");
             }
         });
         return option;
@@ -118,7 +116,7 @@ internal static class BenchmarkCommands
         var address = Address();
         var only = new Option<string>("--only") { Description = "Part of the names", DefaultValueFactory = _ => "" };
         var command = new Command("screenshots", "Takes the screenshots in docs/images. Needs a Chromium "
-            + "(CHROMIUM_PATH).") { address, only };
+            + "(CHROMIUM_PATH), and \"convert\" of ImageMagick for the animation.") { address, only };
         command.SetAction((given, _) =>
             Screenshots.RunAsync(given.GetRequiredValue(address), given.GetRequiredValue(only)));
         return command;

@@ -24,9 +24,6 @@ internal static partial class BenchmarkDocument
 
     private static string File => Path.Combine(Docs, "reference", "BENCHMARKS.md");
 
-    /// <summary>Replaces the part about the simulator.</summary>
-    public static void WriteEngine(string text) => Replace(text);
-
     /// <summary>Replaces the part about real nodes.</summary>
     public static void WriteNodes(string table) => Replace(NodesLead.TrimEnd() + "\n" + table);
 

@@ -12,15 +12,14 @@ namespace GossipLab.Benchmarks;
 internal static class EngineComparison
 {
     private const int MinRounds = 3;
-    private const int FirstWarmUpRun = 1_000;
 
     private const string Document = """
         # Comparison of two builds of the simulator
 
         Written by `dotnet run -c Release --project GossipLab.Benchmarks -- engine --against DIR`. Both builds run the
         same workloads in turns in one process. The times are medians of thread CPU time; "faster" is the median of the
-        ratios of each pair of runs. "Allocated" is the memory allocated in a run. If the numbers of delivered messages
-        are equal, both builds simulated the same run.
+        ratios of each pair of runs. "Allocated" is the memory allocated in a run. The last column compares a result of
+        the runs, such as the number of messages.
 
         """;
 
@@ -29,6 +28,9 @@ internal static class EngineComparison
 
     // Long workloads get fewer rounds.
     private static readonly TimeSpan MaxPerWorkload = TimeSpan.FromSeconds(20);
+
+    /// <summary>The version of this build, with its commit.</summary>
+    public static string OwnVersion => VersionOf(typeof(SimulatedCluster).Assembly.Location);
 
     /// <summary>
     /// Prints one line for each workload. A run of all workloads also writes docs/reference/BENCHMARKS.md.
@@ -39,18 +41,14 @@ internal static class EngineComparison
     public static void Run(string folder, string? only, int rounds)
     {
         var other = OtherBuild.Measure(folder);
-        var (before, now) = (VersionOf(Path.Combine(folder, OtherBuild.SimulatorFile)),
-            VersionOf(typeof(SimulatedCluster).Assembly.Location));
+        var before = VersionOf(Path.Combine(folder, OtherBuild.RequiredFile));
         var text = new StringBuilder(Document);
-        Add($"\nThe other build is {before}, this build is {now}.\n");
-        Add("| workload | other build, ms | this build, ms | faster | allocated, kB | delivered messages |");
+        Add($"\nThe other build is {before}, this build is {OwnVersion}.\n");
+        Add("| workload | other build, ms | this build, ms | faster | allocated, kB | results |");
         Add("|---|--:|--:|--:|--:|---|");
-        foreach (var name in ComparedWorkloads.Names)
+        foreach (var name in Workloads.Named(only))
         {
-            if (only is null || name.Contains(only, StringComparison.OrdinalIgnoreCase))
-            {
-                Add(Compare(name, other, rounds));
-            }
+            Add(Compare(name, other, rounds));
         }
 
         if (only is null)
@@ -66,38 +64,28 @@ internal static class EngineComparison
     }
 
     private static string Compare(
-        string name, Func<string, int, (TimeSpan Cpu, long Bytes, long Delivered)> other, int rounds)
+        string name, Func<string, int, (TimeSpan Cpu, long Bytes, long Result)> other, int rounds)
     {
-        Repeat(other, name);
-        Repeat(ComparedWorkloads.Measure, name);
+        Workloads.WarmUp(run => other(name, run), WarmUp);
+        Workloads.WarmUp(run => Workloads.Measure(name, run), WarmUp);
         var (before, now, ratios) = (new List<double>(), new List<double>(), new List<double>());
         var (areEqual, bytes, used) = (true, (Before: 0L, Now: 0L), TimeSpan.Zero);
         for (var round = 0; round < MinRounds || (round < rounds && used < MaxPerWorkload); round++)
         {
             // The order alternates, because the first run of a pair can find the caches in another state.
-            var first = round % 2 == 0 ? ComparedWorkloads.Measure(name, round) : default;
+            var first = round % 2 == 0 ? Workloads.Measure(name, round) : default;
             var old = other(name, round);
-            var own = round % 2 == 0 ? first : ComparedWorkloads.Measure(name, round);
+            var own = round % 2 == 0 ? first : Workloads.Measure(name, round);
             before.Add(old.Cpu.TotalMilliseconds);
             now.Add(own.Cpu.TotalMilliseconds);
             ratios.Add(old.Cpu / own.Cpu);
-            areEqual &= old.Delivered == own.Delivered;
+            areEqual &= old.Result == own.Result;
             (bytes, used) = ((old.Bytes, own.Bytes), used + old.Cpu + own.Cpu);
         }
 
         return string.Create(CultureInfo.InvariantCulture,
             $"| {name} | {Median(before):0.00} | {Median(now):0.00} | {Median(ratios):0.00}x | "
             + $"{bytes.Before / 1e3:0} → {bytes.Now / 1e3:0} | {(areEqual ? "equal" : "different")} |");
-    }
-
-    private static void Repeat(Func<string, int, (TimeSpan Cpu, long Bytes, long Delivered)> measure, string name)
-    {
-        // Other runs than the measured ones, so that no build profits from what it has stored.
-        var started = ThreadClock.Now;
-        for (var run = FirstWarmUpRun; ThreadClock.Now - started < WarmUp; run++)
-        {
-            measure(name, run);
-        }
     }
 
     // For example "1.0.0+dc6fe32", with the commit of the build.

@@ -24,8 +24,8 @@ public sealed class MemoryCensus
     /// <summary>Prints the bytes per node of an idle cluster and of one with churn.</summary>
     public static void Run()
     {
-        var idle = Measure(SwimWorkloads.Idle(Nodes), seconds: 32);
-        var churn = Measure(SwimWorkloads.WithChurn(Nodes, TimeSpan.FromSeconds(68)), seconds: 68);
+        var idle = Measure(WorkloadScenarios.Idle(Nodes), seconds: 32);
+        var churn = Measure(WorkloadScenarios.WithChurn(Nodes, TimeSpan.FromSeconds(68)), seconds: 68);
         Console.WriteLine("| type | idle | churn |\n|---|--:|--:|");
         foreach (var (type, bytes) in churn.Where(entry => entry.Value >= 4 * Nodes).OrderBy(entry => -entry.Value))
         {

@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Runtime.Loader;
-using GossipLab.Simulation.Engine;
+using GossipLab.Services.Labs;
 
 namespace GossipLab.Benchmarks;
 
@@ -15,20 +15,20 @@ internal sealed class OtherBuild : AssemblyLoadContext
         : base("other build") => _folder = Path.GetFullPath(folder);
 
     /// <summary>The file that the folder of a build must contain.</summary>
-    public static string SimulatorFile { get; } = typeof(SimulatedCluster).Assembly.GetName().Name + ".dll";
+    public static string RequiredFile { get; } = typeof(LabRun).Assembly.GetName().Name + ".dll";
 
-    /// <summary>Returns <see cref="ComparedWorkloads.Measure"/> for another build.</summary>
-    /// <param name="folder">The folder with the other build's <see cref="SimulatorFile"/>.</param>
-    public static Func<string, int, (TimeSpan Cpu, long Bytes, long Delivered)> Measure(string folder)
+    /// <summary>Returns <see cref="Workloads.Measure"/> for another build.</summary>
+    /// <param name="folder">The folder with the other build's <see cref="RequiredFile"/>.</param>
+    public static Func<string, int, (TimeSpan Cpu, long Bytes, long Result)> Measure(string folder)
     {
-        var benchmarks = new OtherBuild(folder).LoadFromAssemblyPath(typeof(ComparedWorkloads).Assembly.Location);
-        var method = benchmarks.GetType(typeof(ComparedWorkloads).FullName!, throwOnError: true)!
-            .GetMethod(nameof(ComparedWorkloads.Measure))!; // The copy has the same types and methods.
+        var benchmarks = new OtherBuild(folder).LoadFromAssemblyPath(typeof(Workloads).Assembly.Location);
+        var method = benchmarks.GetType(typeof(Workloads).FullName!, throwOnError: true)!
+            .GetMethod(nameof(Workloads.Measure))!; // The copy has the same types and methods.
         return method.CreateDelegate<Func<string, int, (TimeSpan, long, long)>>();
     }
 
     /// <inheritdoc/>
     protected override Assembly? Load(AssemblyName assemblyName) =>
-        assemblyName.Name is "GossipLab.Core" or "GossipLab.Simulation" or "GossipLab.Analysis"
+        assemblyName.Name?.StartsWith("GossipLab.", StringComparison.Ordinal) == true
             ? LoadFromAssemblyPath(Path.Combine(_folder, assemblyName.Name + ".dll")) : null;
 }

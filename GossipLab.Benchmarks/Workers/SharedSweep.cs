@@ -33,7 +33,7 @@ internal sealed class SharedSweep : IDisposable
     /// <summary>One write spreads by push among 1,000 nodes.</summary>
     public static SweepPlan Push(int seeds) => new()
     {
-        Scenario = PushWorkload.Scenario(Nodes),
+        Scenario = WorkloadScenarios.Push(Nodes),
         X = new SweepAxis("FanOut", [1, 2, 3, 4]),
         Seeds = seeds,
     };

@@ -6,8 +6,8 @@ using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Benchmarks;
 
-/// <summary>Scenarios for measurements with SWIM and memberlist's LAN settings.</summary>
-internal static class SwimWorkloads
+/// <summary>Scenarios for measurements. Those with SWIM have memberlist's LAN settings.</summary>
+internal static class WorkloadScenarios
 {
     private static readonly TimeSpan Outage = TimeSpan.FromSeconds(60);
 
@@ -18,8 +18,25 @@ internal static class SwimWorkloads
         Node = GossipNodeOptions.Swim,
     };
 
-    public static Scenario WithLoss(int nodes, uint percent) =>
-        Idle(nodes) with { Network = new NetworkOptions { Loss = Ratio.Percent(percent) } };
+    /// <summary>One value is pushed to two nodes every 2 s, without SWIM. The latency is 10 to 100 ms.</summary>
+    public static Scenario Push(int nodes) => new()
+    {
+        Nodes = nodes,
+        Seed = 3,
+        Network = new NetworkOptions
+        {
+            Latency = new LatencyOptions
+            {
+                Base = TimeSpan.FromMilliseconds(10),
+                Spread = TimeSpan.FromMilliseconds(90),
+            },
+        },
+        Commands = [new TimedCommand(Instant.Zero, new SetValue(new NodeId(0), 7))],
+    };
+
+    /// <summary>The same scenario on a network that loses 2 % of the messages.</summary>
+    public static Scenario WithLoss(Scenario scenario) =>
+        scenario with { Network = scenario.Network with { Loss = Ratio.Percent(2) } };
 
     /// <summary>
     /// One percent of the nodes crashes per minute. Each restarts after one minute with its old disk.
