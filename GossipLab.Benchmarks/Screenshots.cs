@@ -95,6 +95,11 @@ internal static class Screenshots
             await page.ScreenshotAsync(new() { Path = Path.Combine("docs", "images", shot.Name + ".png") });
             Console.WriteLine($"docs/images/{shot.Name}.png");
         }
+
+        if (LabAnimation.Name.Contains(only, StringComparison.OrdinalIgnoreCase))
+        {
+            await LabAnimation.RecordAsync(browser, dashboard);
+        }
     }
 
     private static async Task AskWhyAsync(IPage page)

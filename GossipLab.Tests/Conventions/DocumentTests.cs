@@ -20,7 +20,7 @@ public sealed class DocumentTests
     [Fact]
     public void Relative_links_between_documents_lead_somewhere()
     {
-        var broken = from path in Repository.FilesBelow("docs").Append("README.md")
+        var broken = from path in Repository.FilesBelow(".")
                      where path.EndsWith(".md")
                      from target in MarkdownLinks.TargetsIn(Repository.Read(path))
                      where !Path.Exists(Path.Combine(Repository.PathOf(path), "..", target))
@@ -30,7 +30,11 @@ public sealed class DocumentTests
     }
 
     [Fact]
-    public void A_map_is_read_by_its_indentation()
+    public void The_README_has_at_most_130_lines() =>
+        Assert.InRange(File.ReadLines(Repository.PathOf("README.md")).Count(), 1, 130);
+
+    [Fact]
+    public void The_folder_tree_is_parsed_by_its_indentation()
     {
         const string map = """
             ```tree
