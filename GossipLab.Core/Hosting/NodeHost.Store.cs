@@ -110,7 +110,8 @@ public sealed partial class NodeHost
     private void EndLoss()
     {
         var value = _node.Store.Current;
-        var lostSets = Math.Min((long)_found.LostStates * HostLoop.MaxPerBatch, _options.Node.Value.MaxGenerationJump / 2);
+        var lostSets = Math.Min(
+            (long)_found.LostStates * HostLoop.MaxPerBatch, _options.Node.Value.MaxGenerationJump / 2);
         _usedGeneration = Math.Max(_usedGeneration, value.Generation.Number + lostSets);
         if (value == _keptValue)
         {
