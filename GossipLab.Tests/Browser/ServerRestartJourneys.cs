@@ -1,3 +1,4 @@
+using System.Text;
 using GossipLab.Benchmarks.Trust;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
@@ -35,6 +36,22 @@ public sealed class ServerRestartJourneys(BrowserFixture browser)
         await Expect(viewer.Find("watch")).ToHaveAttributeAsync("data-t", before.Split('|')[0]);
         await Expect(tuner.Find("tune-text")).ToHaveValueAsync("# typed while the server was down");
         await Expect(tuner.Page.GetByLabel("Nodes", new() { Exact = true })).ToHaveValueAsync("77");
+    }
+
+    [Fact]
+    public async Task A_configuration_that_is_longer_than_a_message_survives_a_reload()
+    {
+        var text = string.Concat(Enumerable.Repeat($"# {new string('ö', 1_000)}\n", 150));
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/tune");
+        await visit.Find("tune-file").SetInputFilesAsync(
+            new FilePayload { Name = "a.hcl", MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(text) });
+        await Expect(visit.Find("tune-text")).Not.ToBeEditableAsync();
+
+        await visit.ReloadAsync();
+
+        await Expect(visit.Find("tune-text")).Not.ToBeEditableAsync();
+        Assert.Equal(text, await visit.Find("tune-text").InputValueAsync());
     }
 
     [Fact]

@@ -37,8 +37,8 @@ public sealed partial class HomePage(LabDirectory labs, Visitor visitor, Navigat
             return;
         }
 
-        await using var motion = await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/motion.mjs");
-        _waitsForPlay = _link.IsStill || await motion.InvokeAsync<bool>("isReduced");
+        // Without an answer the page was closed, and needs no lab.
+        _waitsForPlay = _link.IsStill || await js.CallModuleAsync<bool?>("./js/lab/motion.mjs", "isReduced") != false;
         if (!_waitsForPlay)
         {
             Open();

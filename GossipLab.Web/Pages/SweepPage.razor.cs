@@ -116,8 +116,7 @@ public sealed partial class SweepPage(
     {
         if (_run is { } run)
         {
-            await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
-            await module.InvokeVoidAsync("save", PageRoutes.SweepFile(run.Id, "svg"), $"sweep-{run.Id}.png");
+            await js.CallModuleAsync(Module, "save", PageRoutes.SweepFile(run.Id, "svg"), $"sweep-{run.Id}.png");
         }
     }
 }

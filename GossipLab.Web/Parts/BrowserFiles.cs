@@ -1,3 +1,4 @@
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -10,11 +11,8 @@ internal static class BrowserFiles
 
     /// <summary>Copies a text to the clipboard.</summary>
     /// <returns>Whether the browser allowed the copy.</returns>
-    public static async Task<bool> CopyAsync(this IJSRuntime js, string text)
-    {
-        await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
-        return await module.InvokeAsync<bool>("copy", text);
-    }
+    public static Task<bool> CopyAsync(this IJSRuntime js, string text) =>
+        js.CallModuleAsync<bool>(Module, "copy", text);
 
     /// <summary>
     /// Returns the text of a field as a stream, because it may be longer than a message may be. The stream of an empty
@@ -27,10 +25,7 @@ internal static class BrowserFiles
     }
 
     /// <summary>Downloads a text as a file.</summary>
-    public static async Task SaveAsync(
-        this IJSRuntime js, string name, string text, string type = "application/json")
-    {
-        await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
-        await module.InvokeVoidAsync("save", name, text, type);
-    }
+    public static Task SaveAsync(
+        this IJSRuntime js, string name, string text, string type = "application/json") =>
+        js.CallModuleAsync(Module, "save", name, text, type);
 }

@@ -12,16 +12,5 @@ internal static class BrowserFocus
     /// Moves the focus to the next part of an article and scrolls it into view, unless the focus is elsewhere on the
     /// page.
     /// </summary>
-    public static async Task MoveFocusAsync(this IJSRuntime js, string id)
-    {
-        try
-        {
-            await using var focus = await js.InvokeAsync<IJSObjectReference>("import", Module);
-            await focus.InvokeVoidAsync("follow", $"#{id}");
-        }
-        catch (Exception error) when (BrowserObjects.IsPageClosed(error))
-        {
-            // The visitor has left the page.
-        }
-    }
+    public static Task MoveFocusAsync(this IJSRuntime js, string id) => js.CallModuleAsync(Module, "follow", $"#{id}");
 }

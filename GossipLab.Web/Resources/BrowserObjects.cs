@@ -1,10 +1,14 @@
+using System.Text;
 using Microsoft.JSInterop;
+using Microsoft.JSInterop.Infrastructure;
 
 namespace GossipLab.Web.Resources;
 
 /// <summary>Calls and releases JavaScript objects, also if the page was closed.</summary>
 internal static class BrowserObjects
 {
+    private const int PartBytes = 128 * 1024; // Half of the limit for a message, see Program.cs.
+
     /// <summary>Calls a function of a module. Does nothing if the page was closed.</summary>
     /// <param name="module">The import of the module, which can also fail.</param>
     /// <param name="function">The name of the function.</param>
@@ -32,23 +36,52 @@ internal static class BrowserObjects
     public static async Task<string?> ReadTextAsync(
         this IJSRuntime js, string address, int maxBytes, params object?[] arguments)
     {
+        // In parts, because a stream that a closing page does not finish ends its circuit with an error.
+        var bytes = await js.CallModuleAsync<IJSObjectReference>(address, "read", arguments);
         try
         {
-            await using var module = await js.InvokeAsync<IJSObjectReference>("import", address);
-            await using var bytes = await module.InvokeAsync<IJSStreamReference?>("read", arguments);
-            if (bytes is null || bytes.Length > maxBytes)
+            using var text = new MemoryStream();
+            while (bytes is not null && text.Length % PartBytes == 0 && text.Length <= maxBytes
+                && await bytes.InvokeAsync<byte[]?>("slice", text.Length, text.Length + PartBytes) is [_, ..] part)
             {
-                return null;
+                text.Write(part);
             }
 
-            using var reader = new StreamReader(await bytes.OpenReadStreamAsync(maxBytes));
-            return await reader.ReadToEndAsync();
+            return text.Length is 0 || text.Length > maxBytes ? null : Encoding.UTF8.GetString(text.ToArray());
         }
         catch (Exception error) when (IsPageClosed(error))
         {
             return null;
         }
+        finally
+        {
+            await ReleaseAsync(bytes);
+        }
     }
+
+    /// <summary>Imports a module and calls a function once. Returns the default if the page was closed.</summary>
+    /// <param name="js">The browser.</param>
+    /// <param name="address">The address of the module.</param>
+    /// <param name="function">The name of the function.</param>
+    /// <param name="arguments">The arguments of the function.</param>
+    public static async Task<T?> CallModuleAsync<T>(
+        this IJSRuntime js, string address, string function, params object?[] arguments)
+    {
+        try
+        {
+            await using var module = await js.InvokeAsync<IJSObjectReference>("import", address);
+            return await module.InvokeAsync<T>(function, arguments);
+        }
+        catch (Exception error) when (IsPageClosed(error))
+        {
+            return default;
+        }
+    }
+
+    /// <inheritdoc cref="CallModuleAsync{T}"/>
+    public static Task CallModuleAsync(
+        this IJSRuntime js, string address, string function, params object?[] arguments) =>
+        js.CallModuleAsync<IJSVoidResult>(address, function, arguments);
 
     /// <summary>Calls the <c>dispose</c> function of an object and releases it.</summary>
     /// <param name="item">The object; null if it was not created yet.</param>

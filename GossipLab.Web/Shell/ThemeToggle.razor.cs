@@ -9,9 +9,6 @@ namespace GossipLab.Web.Shell;
 /// </summary>
 public sealed partial class ThemeToggle(IJSRuntime js)
 {
-    private async Task ToggleAsync()
-    {
-        await using var module = await js.InvokeAsync<IJSObjectReference>("import", "./js/shell/theme.mjs");
-        await module.InvokeVoidAsync("toggle", BrowserKeys.Theme);
-    }
+    private Task ToggleAsync() =>
+        js.CallModuleAsync("./js/shell/theme.mjs", "toggle", BrowserKeys.Theme);
 }

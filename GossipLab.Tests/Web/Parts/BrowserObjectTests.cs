@@ -1,3 +1,4 @@
+using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.JSInterop;
 
@@ -63,6 +64,8 @@ public sealed class BrowserObjectTests
         await item.DisposeAsync();
 
         Assert.False(await new BrowserObject("./module.mjs").CreateAsync(browser, "create"));
+        Assert.False(await browser.CopyAsync("text"));
+        Assert.Null(await browser.ReadTextAsync("./module.mjs", maxBytes: 100));
     }
 
     /// <summary>A browser that creates an object only when told to.</summary>

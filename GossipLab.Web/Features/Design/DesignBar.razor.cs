@@ -1,5 +1,6 @@
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 using MudBlazor;
@@ -56,9 +57,6 @@ public sealed partial class DesignBar(IJSRuntime js, IDialogService dialogs)
         }
     }
 
-    private async Task SavePngAsync()
-    {
-        await using var module = await js.InvokeAsync<IJSObjectReference>("import", "./js/design/image.mjs");
-        await module.InvokeVoidAsync("savePng", $"{Editor.Scenario.Name}.png", Drawing);
-    }
+    private Task SavePngAsync() =>
+        js.CallModuleAsync("./js/design/image.mjs", "savePng", $"{Editor.Scenario.Name}.png", Drawing);
 }

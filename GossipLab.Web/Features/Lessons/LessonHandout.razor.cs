@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Services.Lessons;
 using GossipLab.Services.Lessons.Questions;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -33,11 +34,8 @@ public sealed partial class LessonHandout(IJSRuntime js)
             [.. step.Question.Options.Select((_, option) => attempt.OptionText(option))], attempt.Plot);
     }
 
-    private async Task PrintAsync()
-    {
-        await using var module = await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/print.mjs");
-        await module.InvokeVoidAsync("print");
-    }
+    private Task PrintAsync() =>
+        js.CallModuleAsync("./js/lab/print.mjs", "print");
 
     private sealed record HandoutStep(
         string Title, string Text, string Question, string Unit, IReadOnlyList<string> Options, LessonCurvePlot? Plot);

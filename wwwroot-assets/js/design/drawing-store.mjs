@@ -1,13 +1,13 @@
 // Keeps the current drawing in the browser, so that a reload or a lost connection does not lose it.
 
-const nothing = "null"; // A stream has at least one byte.
+const nothing = "null";
 
 // Changes to the cluster of a link belong to that link and this tab. They do not replace the visitor's own drawing.
 const storageOf = (query) => query === "" ? localStorage : sessionStorage;
 
 /**
- * Returns the stored scenario file; JSON's null if there is none. It is returned as bytes, because a stream has no size
- * limit, unlike a message.
+ * Returns the stored scenario file; JSON's null if there is none. It is returned as bytes, which the server reads
+ * in parts.
  */
 export function read(key, query) {
   let text = nothing;

@@ -3,7 +3,7 @@
 
 const maxLabs = 20;
 
-/** Returns a saved lab as bytes, because a stream has no size limit, unlike a message. JSON's null if there is none. */
+/** Returns a saved lab as bytes, which the server reads in parts. JSON's null if there is none. */
 export function read(key, id) {
   let text = "null";
   try {
