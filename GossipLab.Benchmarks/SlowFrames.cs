@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 namespace GossipLab.Benchmarks;
 
 /// <summary>
-/// Gives pages 8 frames per second, as on a slow device. Without a graphics card, a running lab takes 0.4 cores at 60.
+/// Gives pages few frames per second, like a slow device. Without a graphics card, a running lab takes 0.4 cores at 60.
 /// </summary>
 public static class SlowFrames
 {
@@ -12,7 +12,7 @@ public static class SlowFrames
           const request = requestAnimationFrame, waiting = new Map();
           let last = 0, nextAt = 0, isPlanned = false;
           const draw = now => {
-            [isPlanned, nextAt] = [false, now + 125];
+            [isPlanned, nextAt] = [false, now + intervalMs];
             for (const [id, callback] of [...waiting]) if (waiting.delete(id)) callback(now);
           };
           window.cancelAnimationFrame = id => waiting.delete(id);
@@ -26,5 +26,8 @@ public static class SlowFrames
         """;
 
     /// <summary>Slows down all later pages of a browser profile.</summary>
-    public static Task AddToAsync(IBrowserContext context) => context.AddInitScriptAsync(Script);
+    /// <param name="context">The profile.</param>
+    /// <param name="perSecond">Frames per second, 1 to 60. Default 8.</param>
+    public static Task AddToAsync(IBrowserContext context, int perSecond = 8) =>
+        context.AddInitScriptAsync($"{{ const intervalMs = {1_000 / perSecond}; {Script} }}");
 }

@@ -14,6 +14,7 @@ namespace GossipLab.Benchmarks.Walk;
 public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboard, TimeSpan patience)
 {
     private const int ActionsPerVisit = 40;
+    private const int ActionsPerReport = 400;
 
     // After the removal of other actions, many controls never appear.
     private static readonly TimeSpan ControlWait = TimeSpan.FromMilliseconds(500);
@@ -24,7 +25,7 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
     /// <summary>Walks, and goes on with a new visit after a violation.</summary>
     /// <param name="seed">The seed of all choices.</param>
     /// <param name="actionCount">Number of actions. Attempts to use a covered control do not count.</param>
-    /// <param name="output">Receives each violation with its actions when it is found, and a summary.</param>
+    /// <param name="output">Receives the progress, each violation with its actions, and a summary.</param>
     /// <returns>The number of violations.</returns>
     public async Task<int> WalkAsync(int seed, int actionCount, TextWriter output)
     {
@@ -34,6 +35,11 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
         {
             var (actions, violation) = await VisitAsync(chooser, Math.Min(ActionsPerVisit, actionCount - done));
             done += actions.Count;
+            if (done % ActionsPerReport < actions.Count && done < actionCount)
+            {
+                await output.WriteLineAsync($"seed {seed}: {done} of {actionCount} actions");
+            }
+
             if (violation is not null)
             {
                 violations++;

@@ -40,7 +40,7 @@ internal static class WalkBenchmark
             await using var context = await browser.NewContextAsync(
                 new() { ViewportSize = new() { Width = width, Height = height } });
             context.SetDefaultTimeout(4 * (float)Patience.TotalMilliseconds);
-            await SlowFrames.AddToAsync(context);
+            await SlowFrames.AddToAsync(context, perSecond: 3);
             return await new RandomWalk(context, dashboard, Patience) { MaxReplays = maxReplays }
                 .WalkAsync(seed, actionCount, Console.Out);
         }));
