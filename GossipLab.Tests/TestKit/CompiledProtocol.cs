@@ -23,7 +23,11 @@ internal static partial class CompiledProtocol
     /// <summary>Returns the definition in some files. Fails with the errors of the compiler.</summary>
     public static ProtocolDefinition Of(IEnumerable<string> files)
     {
-        string[] framework = ["System.Runtime", "System.Private.CoreLib", "System.Collections", "System.Linq"];
+        string[] framework =
+        [
+            "System.Runtime", "System.Private.CoreLib", "System.Collections", "System.Collections.Immutable",
+            "System.Linq", "System.Memory",
+        ];
         Assembly[] used =
             [typeof(INode).Assembly, typeof(ProtocolDefinition).Assembly, .. framework.Select(Assembly.Load)];
         var compilation = CSharpCompilation.Create("Protocol",
