@@ -57,6 +57,15 @@ public sealed partial class SourceTextTests
         Faults.AssertNone(slow.Concat(inMarkup));
     }
 
+    /// <summary>Without a binding, the server's late echo of the value overwrites what was typed since.</summary>
+    [Fact]
+    public void Text_fields_that_report_each_key_use_a_binding() => Faults.AssertNone(
+        from path in Repository.FilesBelow("GossipLab.Web")
+        where path.EndsWith(".razor")
+        from element in Repository.Read(path).Split('<')
+        where element.Contains("@oninput=") && !element.Contains("type=\"range\"")
+        select $"{path}: use @bind with @bind:event=\"oninput\"");
+
     [Fact]
     public void A_page_that_later_tests_use_gets_no_lasting_changes()
     {

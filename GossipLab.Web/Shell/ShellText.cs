@@ -26,7 +26,7 @@ internal static class ShellText
         "This is an error in GossipLab. It has been logged. Reloading the page often helps.";
 
     public const string Reconnecting = "Reconnecting";
-    public const string ReconnectingNote = "The run continues; the page shows its last state.";
+    public const string ReconnectingNote = "The page shows its last state and continues when the server is back.";
     public const string ConnectionLost = "The server does not answer.";
 }
 

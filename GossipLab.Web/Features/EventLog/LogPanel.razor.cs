@@ -12,6 +12,7 @@ public sealed partial class LogPanel
     private const float RowHeight = 44;
 
     private LogFilter _filter = new();
+    private string _text = "";
     private string _nodeText = "";
     private bool _follows = true;
     private long _shownVersion = -1;
@@ -53,14 +54,9 @@ public sealed partial class LogPanel
         }
     }
 
-    private void TextChanged(ChangeEventArgs change) =>
-        Use(_filter with { Text = (change.Value as string ?? "").Trim() });
+    private void TextChanged() => Use(_filter with { Text = _text.Trim() });
 
-    private void NodeChanged(ChangeEventArgs change)
-    {
-        _nodeText = change.Value as string ?? "";
-        Use(_filter with { Node = NodeNames.Find(_nodeText, Source.View.Names) });
-    }
+    private void NodeChanged() => Use(_filter with { Node = NodeNames.Find(_nodeText, Source.View.Names) });
 
     private void KindChanged(ChangeEventArgs change)
     {
@@ -80,6 +76,7 @@ public sealed partial class LogPanel
 
     private void Clear()
     {
+        _text = "";
         _nodeText = "";
         Use(new LogFilter());
     }

@@ -12,7 +12,7 @@ internal static class InspectorText
     public const string Writer = "Set by";
     public const string NoWriter = "no node (initial value)";
     public const string Learned = "Received";
-    public const string AtStart = "at the start";
+    public const string AtStart = "had it when it started";
     public const string Itself = "itself";
     public const string Spreading = "Still spreading";
     public const string NoValueSet = "no value set";

@@ -32,6 +32,8 @@ internal static class ScenarioText
         "This browser cannot keep a copy of this run, so a restart of the server would lose it. Save it as a file.";
 
     public const string WatchLink = "Live, view only";
+    public const string LocalOnly = "These links work only on this computer. For other devices, start the server with "
+        + "--urls http://0.0.0.0:5080 --public true, and open it by its address in the network.";
     public const string WatchHint = "Anyone with this link can watch this lab live but cannot control it.";
 
     public const string DesignTitle = "Draw a cluster";

@@ -117,12 +117,6 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
         ParseConfiguration();
     }
 
-    private void Type(ChangeEventArgs change)
-    {
-        _draft.Text = change.Value as string ?? "";
-        ParseConfiguration();
-    }
-
     private void ParseConfiguration() => (_configuration, _error) = (_draft.Configuration, null);
 
     // A long text can be opened from a file, but not be edited here.

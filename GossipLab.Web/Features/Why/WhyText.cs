@@ -19,7 +19,8 @@ internal static class WhyText
     public const string AllOf = "because of all of these:";
     public const string WasFalse = "The verdict was wrong.";
     public const string WasTrue = "The verdict was right.";
-    public const string Truncated = "The answer has reached its maximum length. Earlier causes are left out.";
+    public const string Truncated =
+        "Earlier causes are left out: the answer has reached its maximum length, or the record does not show them.";
     public const string WhatIf = "What would have changed it";
     public const string Prevents = "Prevents it";
     public const string Moves = "Only moves it to another time";
