@@ -9,6 +9,7 @@ namespace GossipLab.Benchmarks.Walk;
 /// <summary>One visit with an empty browser profile: carries out actions, and checks the page after each.</summary>
 public sealed class WalkVisit : IAsyncDisposable
 {
+    private const int SettledReadings = 5;
     private const int MaxMovesWhilePaused = 3; // A step and a jump can each move the clock once.
 
     private static readonly TimeSpan ReadingInterval = TimeSpan.FromMilliseconds(100);
@@ -58,7 +59,7 @@ public sealed class WalkVisit : IAsyncDisposable
     /// <returns>Whether the control could be used, and the violated rule or null.</returns>
     public async Task<(bool IsDone, PageError? Violation)> DoAsync(WalkAction action)
     {
-        var before = Reading;
+        var before = action.Kind == WalkActionKind.Reload ? await ReadSettledAsync() : Reading;
         if (!await ActAsync(action))
         {
             await ReadAsync();
@@ -224,6 +225,25 @@ public sealed class WalkVisit : IAsyncDisposable
                 return problem is null ? null : new PageError(rule, problem);
             }
         }
+    }
+
+    // On a busy machine the effect of the last action can still be on its way. The circuit answers calls in order, also
+    // those to a method that does not exist.
+    private async Task<PageReading?> ReadSettledAsync()
+    {
+        var start = Stopwatch.GetTimestamp();
+        for (var equal = 0; equal < SettledReadings && Stopwatch.GetElapsedTime(start) < Patience;)
+        {
+            var last = Reading;
+            await _page.EvaluateAsync("() => DotNet.invokeMethodAsync('none', 'none').catch(() => {})");
+            await Task.Delay(ReadingInterval);
+            var now = await ReadAsync();
+            var isSame = now is { IsReady: true } && now.HasDraft == last?.HasDraft
+                && now.Clock?.Says == last.Clock?.Says && (now.Clock?.Says != "paused" || now.Clock == last.Clock);
+            equal = isSame ? equal + 1 : 0;
+        }
+
+        return Reading;
     }
 
     private async Task<PageReading?> ReadAsync()

@@ -21,6 +21,7 @@ public sealed class ServerRestartJourneys(BrowserFixture browser)
         await using var tuner = await browser.VisitAsync(first.Address);
         await viewer.GoAsync(await BranchAndShareAsync(teacher));
         await tuner.GoAsync("/tune");
+        await tuner.Page.Locator("form[data-kept]").WaitForAsync();
         await tuner.Page.GetByLabel("Nodes", new() { Exact = true }).FillAsync("77");
         var (address, before) = (teacher.Page.Url, await StateAsync(teacher));
         await teacher.Page.EvaluateAsync("document.body.dataset.old = ''");
@@ -44,6 +45,7 @@ public sealed class ServerRestartJourneys(BrowserFixture browser)
         var text = string.Concat(Enumerable.Repeat($"# {new string('ö', 1_000)}\n", 150));
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/tune");
+        await visit.Page.Locator("form[data-kept]").WaitForAsync();
         await visit.Find("tune-file").SetInputFilesAsync(
             new FilePayload { Name = "a.hcl", MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(text) });
         await Expect(visit.Find("tune-text")).Not.ToBeEditableAsync();

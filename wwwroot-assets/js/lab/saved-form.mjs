@@ -28,6 +28,7 @@ export function create(key, form) {
 
   const onHide = () => keep(location.search);
   addEventListener("pagehide", onHide);
+  form?.toggleAttribute("data-kept", true);
   return {
     dispose() {
       removeEventListener("pagehide", onHide);
