@@ -1,4 +1,4 @@
-using GossipLab.Web.Features.Caption;
+using GossipLab.Web.Features.Stage;
 
 namespace GossipLab.Tests.Web.Features;
 

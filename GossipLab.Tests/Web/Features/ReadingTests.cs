@@ -8,7 +8,6 @@ using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Features.Caption;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Stage;

@@ -5,7 +5,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
-using GossipLab.Web.Features.Caption;
+using GossipLab.Web.Features.Stage;
 
 namespace GossipLab.Tests.Web.Features;
 

@@ -4,7 +4,7 @@ using GossipLab.Services.Labs;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 
-namespace GossipLab.Web.Features.Caption;
+namespace GossipLab.Web.Features.Stage;
 
 /// <summary>
 /// A sentence about the current state of the cluster, also read aloud, and a note that explains why a run does not

@@ -1,4 +1,4 @@
-namespace GossipLab.Web.Features.Caption;
+namespace GossipLab.Web.Features.Stage;
 
 /// <summary>The texts of the caption below the stage.</summary>
 internal static class CaptionText

@@ -10,7 +10,7 @@ using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 
-namespace GossipLab.Web.Features.Caption;
+namespace GossipLab.Web.Features.Stage;
 
 /// <summary>Explains why a run does not progress, if the measurements show a reason.</summary>
 internal static class StatusNote

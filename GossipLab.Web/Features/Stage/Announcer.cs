@@ -1,4 +1,4 @@
-namespace GossipLab.Web.Features.Caption;
+namespace GossipLab.Web.Features.Stage;
 
 /// <summary>
 /// Limits changes of the spoken caption to one every 1.5 seconds, so that a screen reader can finish each one.
