@@ -12,6 +12,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Expressions;
 using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Benchmarks;

@@ -84,14 +84,20 @@ public record ClusterView
     /// <summary>The complete protocol state of the selected node; null if only its reports are known.</summary>
     public NodeView? SelectedState { get; init; }
 
-    /// <summary>The description of the latest event.</summary>
-    public string Caption { get; init; } = "";
+    /// <summary>What the stage and the narrator are about.</summary>
+    public StageSubject Subject { get; init; }
 
-    /// <summary>The moment of the event that the caption describes; null if unknown or part of the caption.</summary>
-    public Instant? CaptionAt { get; init; }
+    /// <summary>What the narrator says.</summary>
+    public StageSentence Sentence { get; init; } = StageSentence.None;
 
-    /// <summary>The node the caption is about.</summary>
-    public NodeId? CaptionNode { get; init; }
+    /// <summary>What the narrator says, as plain text.</summary>
+    public string Caption => Sentence.Text;
+
+    /// <summary>The named moments, oldest first. In a run that was rewound they include later ones.</summary>
+    public IReadOnlyList<Moment> Moments { get; init; } = [];
+
+    /// <summary>The rule that a node ran last for the subject; null if none ran since the last command.</summary>
+    public RunningRule? RunningRule { get; init; }
 
     /// <summary>The present share of datagrams that the network loses, 0 to 1.</summary>
     public double Loss { get; init; }

@@ -45,6 +45,9 @@ public interface IClusterSession
     /// <summary>Shows the cluster as a node believes it to be, or everything that is known for null.</summary>
     ValueTask SetLensAsync(NodeId? observer);
 
+    /// <summary>Chooses the subject of the stage until the next command, or follows the run again for null.</summary>
+    ValueTask SetSubjectAsync(StageSubject? subject);
+
     /// <summary>Returns a copy of what all nodes believe about each other.</summary>
     ValueTask<BeliefSnapshot> ReadBeliefsAsync();
 

@@ -174,7 +174,7 @@ public sealed partial class Lab
     {
         _run.Flights.Clear();
         _viewers.Restart();
-        _captionWriter.Reset(_run);
+        _captionWriter.Skip(_run.Narrator);
         _isDirty = true;
         if (_resumes)
         {
@@ -182,7 +182,7 @@ public sealed partial class Lab
             _player.IsPlaying = true;
         }
 
-        ShowView(afterIntent: true);
+        ShowView();
     }
 
     // During a jump the cluster is at an intermediate moment. The view keeps the old state and shows the progress.

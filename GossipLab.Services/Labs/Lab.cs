@@ -4,6 +4,7 @@ using System.Text;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs.Frames;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
@@ -56,6 +57,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         }
 
         _player.ContinueSeek(_maxIntentTime);
+        _captionWriter.Update(_run.Narrator, Wall, isPaused: true);
         _view = _views.Build(_run, _player, _captionWriter, _epoch, isParked: false);
         _memory = host.Memory.Register();
         _pump = new LabPump(Tick, () => IsMoving, _rate, _time, host.Logger);
@@ -154,6 +156,11 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     /// <summary>Goes one step forward and pauses.</summary>
     public ValueTask StepAsync(StepKind kind) => DoAsync(() =>
     {
+        if (kind is StepKind.Event or StepKind.Period && _run.Narrator.Subject == StageSubject.Value)
+        {
+            Choose(StageSubject.AllMessages); // Such a step often ends at a message that the value would hide.
+        }
+
         _player.Step(kind, Prober);
         _player.ContinueSeek(_maxIntentTime);
     });
@@ -172,6 +179,9 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask SelectAsync(NodeId? node) => DoAsync(() => { _views.Selected = _run.FindNode(node); });
+
+    /// <inheritdoc/>
+    public ValueTask SetSubjectAsync(StageSubject? subject) => DoAsync(() => Choose(subject));
 
     /// <summary>Selects a message in flight.</summary>
     public ValueTask SelectFlightAsync(long? flight) => DoAsync(() => { _views.SelectedFlight = flight; });
@@ -205,6 +215,13 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         _memory.Dispose();
     }
 
+    private void Choose(StageSubject? subject)
+    {
+        _run.Narrator.Choose(subject);
+        _captionWriter.Skip(_run.Narrator);
+        _viewers.Restart(); // Other messages in flight are shown.
+    }
+
     private void Begin(Scenario scenario, LabStart start)
     {
         var run = new LabRun(scenario) { Cue = start.Cue };
@@ -213,7 +230,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         _player = new LabPlayer(run, start with { WaitsForStage = _player.WaitsForStage });
         _resumes = false;
         _views = new LabViewBuilder { Selected = _run.FindNode(_views.Selected) };
-        _captionWriter.Reset(run);
+        _captionWriter.Skip(run.Narrator);
         _viewers.Restart();
         _epoch++;
     }
@@ -230,7 +247,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         var result = intent();
         _isDirty = true;
         _seenAt = Wall;
-        ShowView(afterIntent: true);
+        ShowView();
         return result;
     });
 
@@ -248,6 +265,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
 
         _player.CancelSeek();
         _run.Cue = null;
+        _captionWriter.Skip(_run.Narrator);
         _run.RunWhile(_run.Post(command), static () => true);
         return null;
     }
@@ -258,6 +276,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         var isParked = IsParked;
         var wasMoving = IsMoving;
         var wasTraveling = _player.IsTraveling;
+        _player.Caption = _captionWriter.StateAt(_run.Narrator, Wall);
         var span = isParked ? PausedSpan() : _player.Advance(wall, _rate.Budget);
         if (_player.IsTraveling)
         {
@@ -289,15 +308,15 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         var stopped = wasMoving && !IsMoving;
         if (stopped || (isDue && (IsMoving || isParked)))
         {
-            ShowView(afterIntent: stopped);
+            ShowView();
         }
     }
 
     private FrameSpan PausedSpan() => new(_run.Cluster.Now, _run.Cluster.Now, 0, false, true);
 
-    private void ShowView(bool afterIntent)
+    private void ShowView()
     {
-        _captionWriter.Update(_run, Wall, afterIntent && !_player.IsPlaying);
+        _captionWriter.Update(_run.Narrator, Wall, isPaused: !_player.IsPlaying || _player.IsSeeking);
         _view = _views.Build(_run, _player, _captionWriter, _epoch, IsParked) with { MemoryError = _full };
         _viewedAt = Wall;
         _subscribers.Notify();

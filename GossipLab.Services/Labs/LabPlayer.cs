@@ -3,6 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs.Frames;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Checkpoints;
 
 namespace GossipLab.Services.Labs;
@@ -16,7 +17,6 @@ public sealed class LabPlayer
 
     private static readonly TimeSpan FarthestSeek = TimeSpan.FromHours(1);
 
-    private readonly Pacing _pacing = new();
     private readonly LabRun _run;
     private readonly Stack<Stride> _strides = new();
     private readonly Queue<(int Branch, Destination To)> _jumps = new();
@@ -56,6 +56,9 @@ public sealed class LabPlayer
 
     /// <summary>The requested pace.</summary>
     public Pace Pace { get; set; }
+
+    /// <summary>Whether the caption needs time. A watchable pace then slows down.</summary>
+    public CaptionState Caption { get; set; }
 
     /// <summary>Whether a step, a run to a condition or a jump is in progress.</summary>
     public bool IsSeeking => _seeks is not null || IsTraveling;
@@ -307,14 +310,31 @@ public sealed class LabPlayer
             return;
         }
 
-        var flights = Pace.Kind == PaceKind.Watchable ? _run.WatchedFlights() : [];
-        var isQuiet = Pace.Kind == PaceKind.Watchable && flights.Count == 0;
-        var speed = _pacing.SpeedFor(Pace, flights);
+        var isWatchable = Pace.Kind == PaceKind.Watchable;
+        var speed = isWatchable ? Pacing.SpeedFor(ReadState(), _run.WatchedFlights()) : Pace.Speed;
         var end = _run.Cluster.Now + Pacing.Advance(wall, speed);
         end = end < _playEnd ? end : _playEnd;
-        var watched = _run.Flights.Watched;
-        var reached = _run.RunWhile(end, () => clock.HasTime && !(isQuiet && _run.Flights.Watched > watched));
+
+        // The tick ends early when there is a reason to slow down, but not between two events of one moment.
+        var (hadWatched, notable) = (_run.SendCauses.HasWatched, _run.Narrator.Log.LastNotable);
+        bool IsCalm() => (hadWatched || !_run.SendCauses.HasWatched) && _run.Narrator.Log.LastNotable == notable;
+        var reached = _run.RunWhile(
+            end, () => clock.HasTime && (!isWatchable || IsCalm() || _run.Cluster.NextDue == _run.Cluster.Now));
         IsCpuLimited = !reached && !clock.HasTime;
+    }
+
+    private PaceState ReadState()
+    {
+        var (narrator, now) = (_run.Narrator, _run.Cluster.Now);
+        return new PaceState
+        {
+            Caption = Caption,
+            IsOpen = narrator.IsOpen,
+            HasTimer = narrator.HasTimer,
+            HasPlan = _playEnd < Instant.Max || (_run.History.Branch.Commands is [.., var last] && last.At > now),
+            IsLarge = _run.Cluster.NodeCount > FrameBuilder.MaxLabelled,
+            Silence = now - narrator.Log.ChangedAt,
+        };
     }
 
     private readonly record struct Stride(StepKind Kind, RunPosition From, RunPosition To);

@@ -4,6 +4,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Expressions;
 using GossipLab.Services.Labs.Frames;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Services.Labs.Rules;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Engine;
@@ -26,7 +27,6 @@ public sealed class LabRun : IStageSource
     private static readonly string TooManyCommands = $"a run has at most {Scenario.MaxCommands} commands";
 
     private readonly TraceHash _hash = new();
-    private readonly LatestEvents _latestEvents = new();
     private readonly RunStatistics _statistics = new();
     private readonly List<TimeSpan> _durations = [];
 
@@ -39,7 +39,10 @@ public sealed class LabRun : IStageSource
         // first event.
         RunHistory? history = null;
         Beliefs = new BeliefCensus(id => history!.Cluster.Condition(id).IsUp);
-        Flights = new FlightCollector(value => ColorOf(history!.Cluster, value));
+        Narration = new RunNarration(scenario, () => history!);
+        var filter = new MessageFilter(Narration);
+        SendCauses = new SendCauses(filter);
+        Flights = new FlightCollector(value => ColorOf(history!.Cluster, value), filter);
         Log = new RunLog(LogCapacity, LogRetentionFilter.For(scenario.Nodes));
         Timelines = new TimelineRecorder(() => history?.Branch);
         Rules = new RuleWatch(scenario, () => history);
@@ -51,7 +54,7 @@ public sealed class LabRun : IStageSource
         Disagreement = new Disagreement(scenario.Nodes);
         history = new RunHistory(
             played ?? scenario,
-            [_hash, Beliefs, Flights, Log, _latestEvents, Curve, Timelines, _statistics, Rules, SendCauses,
+            [_hash, Beliefs, Narration, Flights, Log, Curve, Timelines, _statistics, Rules, SendCauses,
                 Disagreement]);
         history.BranchOpened = branch => Timelines.Fork(branch, history.Cluster.EventCount);
         History = history;
@@ -101,7 +104,7 @@ public sealed class LabRun : IStageSource
     public Disagreement Disagreement { get; }
 
     /// <summary>The messages in flight and the reasons why they were sent.</summary>
-    public SendCauses SendCauses { get; } = new();
+    public SendCauses SendCauses { get; }
 
     /// <summary>The log of the run.</summary>
     public RunLog Log { get; }
@@ -118,8 +121,11 @@ public sealed class LabRun : IStageSource
     /// <summary>The timelines of the branches.</summary>
     public TimelineRecorder Timelines { get; }
 
-    /// <summary>The latest events, for captions.</summary>
-    public LatestEvents LatestEvents => _latestEvents;
+    /// <summary>The narration of the run.</summary>
+    public RunNarration Narration { get; }
+
+    /// <summary>The narrator at the present moment.</summary>
+    public Narrator Narrator => Narration.Narrator;
 
     /// <inheritdoc/>
     public NodeId? Lens { get => FindNode(field); set; }
@@ -204,6 +210,7 @@ public sealed class LabRun : IStageSource
     {
         History.Delete(branch);
         Timelines.Remove(branch.Id);
+        Narration.Remove(branch.Id);
     }
 
     /// <inheritdoc/>
@@ -214,7 +221,10 @@ public sealed class LabRun : IStageSource
         {
             foreach (var (flight, message) in Cluster.InFlight())
             {
-                marks.Add(Flights.Mark(flight, message, FlightFate.Arrives, byte.MaxValue));
+                if (Flights.Mark(flight, message) is { } mark)
+                {
+                    marks.Add(mark);
+                }
             }
         }
 
@@ -234,7 +244,7 @@ public sealed class LabRun : IStageSource
     /// Returns the running suspicions of the selected observer. Without an observer, returns the suspicion with the
     /// earliest deadline for each suspected member.
     /// </summary>
-    public IEnumerable<(NodeId Subject, Instant Start, Instant End)> SuspicionArcs()
+    public IEnumerable<SuspicionArc> SuspicionArcs()
     {
         if (Cluster.NodeCount > FrameBuilder.MaxLabelled || Beliefs.Suspicions == 0)
         {
@@ -246,7 +256,7 @@ public sealed class LabRun : IStageSource
             var id = new NodeId(subject);
             if (Beliefs.Suspecting(id) > 0 && ArcOf(id) is { } arc)
             {
-                yield return (id, arc.Start, arc.End);
+                yield return arc;
             }
         }
     }
@@ -261,9 +271,9 @@ public sealed class LabRun : IStageSource
         return (what.Length <= room ? what : $"{what[..(room - 1)]}…") + at;
     }
 
-    private (Instant Start, Instant End)? ArcOf(NodeId subject)
+    private SuspicionArc? ArcOf(NodeId subject)
     {
-        (Instant Start, Instant End)? first = null;
+        SuspicionArc? first = null;
         for (var index = 0; index < Cluster.NodeCount; index++)
         {
             var observer = new NodeId(index);
@@ -275,7 +285,7 @@ public sealed class LabRun : IStageSource
             if (Cluster.Node(observer).Detector is { } detector && detector.SuspicionDeadline(subject) is { } end
                 && detector.TryFind(subject, out var member) && (first is null || end < first.Value.End))
             {
-                first = (member.Since, end);
+                first = new SuspicionArc(subject, observer, member.Since, end);
             }
         }
 

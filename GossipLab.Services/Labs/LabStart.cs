@@ -8,7 +8,7 @@ public enum PaceKind
     /// <summary>A fixed number of seconds of virtual time per second of wall-clock time.</summary>
     Fixed,
 
-    /// <summary>Slow while messages are in flight, and fast in the quiet periods between them.</summary>
+    /// <summary>Slow at what matters, fast while waiting for it, and normal when nothing is expected.</summary>
     Watchable,
 
     /// <summary>As fast as the machine allows.</summary>

@@ -4,6 +4,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs.Frames;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
@@ -53,9 +54,6 @@ public sealed class LabViewBuilder
             Values = [.. cluster.Census.Values],
             Mode = FrameBuilder.ModeFor(cluster.NodeCount),
             Lens = run.Lens,
-            Caption = captionWriter.Text,
-            CaptionAt = captionWriter.At,
-            CaptionNode = captionWriter.Node,
             Counters = CounterView.Of(cluster.Counters, run.Options.Protocol),
             BytesPerNodeSecond = SteadyTraffic.BytesPerNodeSecond(cluster, cluster.Now - Instant.Zero),
             Beliefs = beliefs,
@@ -84,6 +82,7 @@ public sealed class LabViewBuilder
             Scenario = cluster.Scenario,
             InitialScenario = run.Options,
         });
+        view = captionWriter.AddTo(view, run.Narrator, run.Narration.Moments);
         return player.IsPlaying || player.IsSeeking ? view : AddFlights(cluster, view);
     }
 

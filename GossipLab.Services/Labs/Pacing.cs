@@ -1,42 +1,70 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs.Narration;
 
 namespace GossipLab.Services.Labs;
 
+/// <summary>What a watchable pace depends on, besides the messages in flight.</summary>
+public readonly record struct PaceState
+{
+    /// <summary>Whether the caption needs time.</summary>
+    public CaptionState Caption { get; init; }
+
+    /// <summary>Whether the narrator expects an ending.</summary>
+    public bool IsOpen { get; init; }
+
+    /// <summary>Whether a suspicion of the subject counts down.</summary>
+    public bool HasTimer { get; init; }
+
+    /// <summary>Whether a command or the end of the playback is still to come.</summary>
+    public bool HasPlan { get; init; }
+
+    /// <summary>Whether the cluster has too many messages to follow single ones.</summary>
+    public bool IsLarge { get; init; }
+
+    /// <summary>Virtual time since the subject last changed.</summary>
+    public TimeSpan Silence { get; init; }
+}
+
 /// <summary>Converts wall-clock time to virtual time. It only computes speeds and never accesses a run.</summary>
-public sealed class Pacing
+public static class Pacing
 {
     /// <summary>Time that the flight of a message takes on the screen at a watchable pace.</summary>
     public static readonly TimeSpan WatchableFlight = TimeSpan.FromMilliseconds(900);
 
-    private const double QuietStart = 2;
-    private const double QuietLimit = 64;
-    private double _quietSpeed = QuietStart;
+    // Speeds, in seconds of virtual time per second of wall-clock time.
+    private const double WhileBehind = 0.02;
+    private const double WhileReading = 0.4;
+    private const double WhileTimerRuns = 2;
+    private const double WhileWaiting = 4;
+    private const double WhileSkipping = 64;
+    private const double MinOfLargeCluster = 0.25;
 
-    /// <summary>Returns whether a watchable pace slows down for a kind of message.</summary>
-    public static bool IsWatched(MessageKind kind) =>
-        kind <= MessageKind.ExchangeReply || kind == MessageKind.PingRequest;
+    // After the first time without a change the run skips ahead. After the second no ending is expected any more.
+    private static readonly TimeSpan SkipAfter = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan GiveUpAfter = TimeSpan.FromMinutes(5);
 
-    /// <summary>Returns the present speed, in seconds of virtual time per second of wall-clock time.</summary>
-    /// <param name="pace">The requested pace.</param>
+    /// <summary>Returns the speed of a watchable pace, in seconds of virtual time per second.</summary>
+    /// <param name="state">The state of the run.</param>
     /// <param name="flights">The total flight time of each watched message in flight.</param>
-    public double SpeedFor(Pace pace, List<TimeSpan> flights)
+    public static double SpeedFor(in PaceState state, List<TimeSpan> flights)
     {
-        if (pace.Kind != PaceKind.Watchable)
+        var speed = state switch
         {
-            return pace.Speed;
-        }
-
+            { Caption: CaptionState.Behind } => WhileBehind,
+            { Caption: CaptionState.Reading } => WhileReading,
+            { HasTimer: true } when state.Silence < GiveUpAfter => WhileTimerRuns,
+            _ when state.HasPlan || (state.IsOpen && state.Silence < GiveUpAfter) =>
+                state.Silence < SkipAfter ? WhileWaiting : WhileSkipping,
+            _ => 1,
+        };
         if (flights.Count == 0)
         {
-            // Quiet period: the speed doubles with each tick, so that any gap is crossed in about 0.3 s.
-            _quietSpeed = Math.Min(_quietSpeed * 2, QuietLimit);
-            return _quietSpeed;
+            return speed;
         }
 
-        _quietSpeed = QuietStart;
         flights.Sort();
-        return Math.Min(flights[flights.Count / 2] / WatchableFlight, 1);
+        var watchable = Math.Max(flights[flights.Count / 2] / WatchableFlight, state.IsLarge ? MinOfLargeCluster : 0);
+        return Math.Min(Math.Min(watchable, 1), speed);
     }
 
     /// <summary>Converts a span of wall-clock time to virtual time; at least 1 µs.</summary>

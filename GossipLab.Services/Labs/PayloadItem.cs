@@ -54,7 +54,7 @@ public sealed record PayloadItem(VersionedValue? Value, MemberUpdate Update, Upd
         return items;
     }
 
-    private static PayloadItem Compare(Core.Nodes.GossipNode receiver, in MemberUpdate update)
+    internal static PayloadItem Compare(Core.Nodes.GossipNode receiver, in MemberUpdate update)
     {
         if (receiver.Swim is not { } swim)
         {

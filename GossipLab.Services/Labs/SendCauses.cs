@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Labs.Frames;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
@@ -7,7 +8,8 @@ using GossipLab.Simulation.Scenarios;
 namespace GossipLab.Services.Labs;
 
 /// <summary>The messages in flight, with the event that sent each one and its flight time.</summary>
-public sealed class SendCauses : IRewindable, IMessageObserver
+/// <param name="filter">Selects the messages for which Auto speed slows down.</param>
+public sealed class SendCauses(MessageFilter filter) : IRewindable, IMessageObserver
 {
     private readonly Dictionary<long, SentMessage> _sends = [];
     private int _watched;
@@ -18,6 +20,9 @@ public sealed class SendCauses : IRewindable, IMessageObserver
 
     /// <summary>Number of messages in flight.</summary>
     public int Count => _sends.Count;
+
+    /// <summary>Whether a message is in flight for which Auto speed slows down.</summary>
+    public bool HasWatched => _watched > 0;
 
     /// <summary>Adds the flight time of each message in flight for which a watchable pace slows down.</summary>
     /// <param name="durations">The list to add to.</param>
@@ -40,7 +45,7 @@ public sealed class SendCauses : IRewindable, IMessageObserver
     /// <inheritdoc/>
     public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
     {
-        var sent = new SentMessage(stamp, flight.DueAt - flight.SentAt, Pacing.IsWatched(message.Kind));
+        var sent = new SentMessage(stamp, flight.DueAt - flight.SentAt, filter.IsWatched(flight, message));
         Remove(flight.Id);
         _sends.Add(flight.Id, sent);
         _watched += sent.IsWatched ? 1 : 0;

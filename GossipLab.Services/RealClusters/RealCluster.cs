@@ -3,6 +3,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Services.RealClusters.Joining;
 using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.SimulatedBaseline;
@@ -31,7 +32,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
     private readonly IClusterReader _reader;
     private readonly StagePublisher _stage;
     private readonly RealClusterViewBuilder _views;
-    private readonly ObservedCaption _caption = new();
+    private readonly CaptionWriter _caption = new();
     private readonly BaselineService _spread;
     private readonly BaselineService _death;
     private readonly LabPump _pump;
@@ -48,6 +49,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
         (Id, Options, _time) = (id, options, host.Time);
         _bornAt = _time.GetTimestamp();
         _observed = new ObservedCluster(options.Nodes);
+        _observed.Narration.TieBreak = options.Watched is null ? options.TieBreak : null;
         _reader = options.Watched?.Open(
             _observations.Writer, NodeReach.ForExternalNodes(new AllowedNetworks(host.Limits.Networks), _time))
             ?? new NodeFleet(new FleetOptions(id, options, _time.GetUtcNow()), host.Starter, _observations.Writer);
@@ -142,6 +144,13 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
     /// <inheritdoc/>
     public ValueTask SelectAsync(NodeId? node) => DoAsync(() => { _views.Selected = Known(node); });
 
+    /// <inheritdoc/>
+    public ValueTask SetSubjectAsync(StageSubject? subject) => DoAsync(() =>
+    {
+        _observed.Narration.Narrator.Choose(subject);
+        _caption.Skip(_observed.Narration.Narrator);
+    });
+
     /// <summary>Cancels the running simulations. Their results so far are kept.</summary>
     public ValueTask CancelBaselineAsync() => DoAsync(() =>
     {
@@ -179,6 +188,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
             return (error, 0);
         }
 
+        _caption.Skip(_observed.Narration.Narrator);
         _observed.OnCommand(command);
         _observed.Network = RealNodeActions.Apply(_observed.Network, command);
         if (command is RestartNode restart)
@@ -246,6 +256,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
             ObservationReducer.Apply(_observed, heard);
         }
 
+        _observed.Narration.Narrator.Settle(_observed.Now, isChanged: true);
         _stage.Publish();
         if (Wall - _viewedAt >= ViewEvery)
         {
@@ -284,7 +295,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
 
     private void ShowView()
     {
-        _caption.Update(_observed, Wall);
+        _caption.Update(_observed.Narration.Narrator, Wall, isPaused: false);
         _view = _views.Build(_observed, _caption, _spread, _death);
         _viewedAt = Wall;
         _subscribers.Notify();

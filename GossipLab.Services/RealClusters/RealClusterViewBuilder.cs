@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Services.RealClusters.SimulatedBaseline;
 using GossipLab.Services.RealClusters.Watching;
 using GossipLab.Simulation.Network;
@@ -26,13 +27,13 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options)
 
     /// <summary>Builds a view of the present state.</summary>
     public RealClusterView Build(
-        ObservedCluster cluster, ObservedCaption caption, BaselineService spread, BaselineService death)
+        ObservedCluster cluster, CaptionWriter caption, BaselineService spread, BaselineService death)
     {
         Log.Update(cluster.Log, cluster.LogForgotten, onlyIfRead: false);
         var (census, network) = (cluster.Census, cluster.Network);
         var nodes = cluster.Nodes.Select(node => RowOf(cluster, node)).ToList();
         var beliefs = Summarize(nodes);
-        return new RealClusterView
+        var view = new RealClusterView
         {
             Capabilities = options.Capabilities,
             Names = cluster.Names,
@@ -71,9 +72,8 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options)
             AgentLogs = cluster.Evidence.Sources.ToImmutableSortedDictionary(),
             Expected = options.Watched is { UsesSwim: true } ? ExpectedDetection.Of(death.Band) : null,
             Outages = options.Watched is null ? [] : cluster.Outages.CommandsUntil(cluster.Now),
-            Caption = cluster.Names.In(caption.Text),
-            CaptionNode = caption.Node,
         };
+        return caption.AddTo(view, cluster.Narration.Narrator, cluster.Narration.Narrator.Log.Moments);
     }
 
     private static ClusterNode RowOf(ObservedCluster cluster, ClusterNode node)

@@ -23,6 +23,7 @@ internal sealed class StagePublisher(ObservedCluster cluster, int mostViewers)
         var span = new FrameSpan(_last, cluster.Now, 1, IsPlaying: true, IsJump: false);
         _last = cluster.Now;
         _viewers.Publish(cluster, SceneOf(), span);
+        cluster.Narration.ClearMessages();
     }
 
     /// <summary>Ends the streams of all viewers.</summary>
@@ -34,6 +35,9 @@ internal sealed class StagePublisher(ObservedCluster cluster, int mostViewers)
         Partitions = cluster.Network.Partition.Count == 0
             ? [] : [("partition", [.. cluster.Network.Partition.Select(node => node.Index)])],
         Lens = cluster.Lens,
+        Subject = cluster.Narration.Narrator.Subject,
+        Generation = cluster.Census.Newest.Number,
+        PastMessages = [.. cluster.Narration.Narrator.PastMessages],
         Values = [.. cluster.Census.Values.Take(3).Select(held => (held.Slot, held.Value))],
     };
 }

@@ -39,6 +39,9 @@ public sealed class ProtocolDefinition(string name, string label, Func<NodeConte
     /// <summary>The protocol's own messages. Default none.</summary>
     public IReadOnlyList<MessageType> Messages { get; init; } = [];
 
+    /// <summary>The words for the states of members, on the stage and in captions. Default: those of SWIM.</summary>
+    public MemberWords Words { get; init; } = MemberWords.Default;
+
     /// <summary>The protocol's own timers. Default none.</summary>
     public IReadOnlyList<TimerType> Timers { get; init; } = [];
 

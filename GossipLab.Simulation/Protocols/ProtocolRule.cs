@@ -40,12 +40,15 @@ public sealed class ProtocolRule
     /// <summary>The sentence in "Why?". Default: the time and <see cref="Sentence"/>.</summary>
     public string PastSentence { get; init; }
 
+    /// <summary>The pseudocode that is shown beside the stage when a node runs the rule. Default none.</summary>
+    public Pseudocode? Code { get; init; }
+
     /// <summary>The paper or the program that the rule comes from. Default empty.</summary>
     public string Source { get; init; } = "";
 
     /// <summary>
-    /// Rank of the event for the caption of the stage, 0 to 9. SWIM has 3 for a missing answer, 6 for a suspicion and 9
-    /// for a death. Default 0: no caption.
+    /// Rank of an event that changes no belief, for the caption of the stage: 0 to 9; from 8 on time slows for it.
+    /// Default 0: no caption. The first accusation of a member always has a caption.
     /// </summary>
     public int Importance { get; init; }
 

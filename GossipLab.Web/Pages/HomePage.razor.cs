@@ -1,7 +1,7 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Features.Home;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
@@ -10,11 +10,13 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Pages;
 
 /// <summary>
-/// The start page. The run plays automatically, and captions explain it. A visitor who prefers reduced motion sees a
-/// still picture first.
+/// The start page. The run plays automatically. A visitor who prefers reduced motion sees a still picture first.
 /// </summary>
 public sealed partial class HomePage(LabDirectory labs, Visitor visitor, NavigationManager navigation, IJSRuntime js)
 {
+    // A shared run starts again after this moment, when all nodes have the value.
+    private static readonly Instant SharedEnd = Instant.FromMilliseconds(14_000);
+
     private LabLink _link = null!; // Set before the first render.
     private Lab? _lab;
     private string? _problem;
@@ -51,7 +53,7 @@ public sealed partial class HomePage(LabDirectory labs, Visitor visitor, Navigat
     {
         try
         {
-            _lab = OpenLab(_link.Start with { Cue = HomeCaptions.SuggestedNode.Index });
+            _lab = OpenLab(_link.Start with { Cue = HomeRun.Suggested });
             _labAddress = LabLinkWriter.Open(_link, _lab.Id);
         }
         catch (LabLimitException limit)
@@ -69,7 +71,7 @@ public sealed partial class HomePage(LabDirectory labs, Visitor visitor, Navigat
         }
         catch (LabLimitException)
         {
-            return labs.Share(_link.Scenario, () => start with { RepeatsAfter = HomeCaptions.End });
+            return labs.Share(_link.Scenario, () => start with { RepeatsAfter = SharedEnd });
         }
     }
 }

@@ -1,9 +1,13 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
 using GossipLab.Services.Visitors;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Home;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Web;
 using MudBlazor;
 
 namespace GossipLab.Web.Pages;
@@ -12,12 +16,20 @@ namespace GossipLab.Web.Pages;
 /// The run on the home page, for visitors who see GossipLab for the first time. All other controls are in the lab,
 /// which shows the same run.
 /// </summary>
-public sealed partial class HomeRun(Visitor visitor, IDialogService dialogs, ISnackbar snackbar) : IDisposable
+public sealed partial class HomeRun(
+    Visitor visitor, IDialogService dialogs, ISnackbar snackbar, VisitorRuns runs, TimeProvider time) : IDisposable
 {
+    /// <summary>The index of the node that the page suggests to kill.</summary>
+    internal const int Suggested = 5;
+
     private LabView _view = null!; // Set before the first render.
     private ClusterCommands _commands = null!; // Set before the first render.
     private IDisposable? _subscription;
-    private bool _isTouched;
+    private CancellationTokenSource? _tour;
+    private Pace _pace = Pace.Watchable;
+    private DeathBelief? _death;
+    private NodeId _target;
+    private string? _words;
 
     [Parameter, EditorRequired]
     public Lab Lab { get; set; } = null!;
@@ -30,21 +42,22 @@ public sealed partial class HomeRun(Visitor visitor, IDialogService dialogs, ISn
     [Parameter]
     public bool IsStill { get; set; }
 
-    private bool IsLive => _view.Status is LabStatus.Live or LabStatus.Parked;
+    private bool IsLive => _tour is not null || _view.Status is LabStatus.Live or LabStatus.Parked;
 
-    private NodeId Node =>
-        _view.Selected?.Id ?? new NodeId(Math.Min(HomeCaptions.SuggestedNode.Index, _view.Nodes - 1));
+    private long NextValue => _commands.ProposedValue();
 
-    private bool IsUp => _commands.IsUp(Node);
-
-    // The first action of the visitor ends the explanation of the first run.
-    private string? Words => _isTouched ? null : HomeCaptions.CaptionOf(_view);
-
-    public void Dispose() => _subscription?.Dispose();
+    public void Dispose()
+    {
+        _subscription?.Dispose();
+        _tour?.Cancel();
+        _tour?.Dispose();
+        _tour = null;
+    }
 
     protected override void OnInitialized()
     {
         _view = Lab.View;
+        _target = new NodeId(Math.Min(Suggested, _view.Nodes - 1));
         _commands = new ClusterCommands(Lab, dialogs, snackbar);
         _subscription = Lab.Subscribe(() => InvokeAsync(Refresh), visitor);
     }
@@ -52,29 +65,100 @@ public sealed partial class HomeRun(Visitor visitor, IDialogService dialogs, ISn
     private void Refresh()
     {
         _view = Lab.View;
+        if (_tour is null && _view.Subject.Member != _death?.Member)
+        {
+            _death = null;
+        }
+
+        if (_death is null && !Lab.IsShared
+            && _view is { RunningRule: { Tone: Tone.Dead } rule, Subject.Member: { } member })
+        {
+            _death = new DeathBelief(rule.Node, member, _view.Now);
+        }
+
         StateHasChanged();
     }
 
+    private string KillText(NodeId node) => _commands.IsUp(node) ? HomeText.Kill(node) : HomeText.Restart(node);
+
     private async Task SelectAsync(NodeId node)
     {
-        _isTouched = true;
+        await EndTourAsync();
         await Lab.SelectAsync(node);
     }
 
-    private Task ToggleAsync() => IsLive ? Lab.PauseAsync().AsTask() : Lab.PlayAsync().AsTask();
+    private Task UnselectAsync() => Lab.SelectAsync(null).AsTask();
 
-    private async Task KillOrRestartAsync()
+    private Task PressAsync(KeyboardEventArgs press) => press.Key == "Escape" ? UnselectAsync() : Task.CompletedTask;
+
+    private async Task ToggleAsync()
     {
-        _isTouched = true;
-        await Lab.SelectAsync(Node);
-        await _commands.KillOrRestartAsync(Node, keepsDisk: true);
+        var wasLive = IsLive;
+        await EndTourAsync();
+        await (wasLive ? Lab.PauseAsync() : Lab.PlayAsync());
+    }
+
+    private async Task KillOrRestartAsync(NodeId node)
+    {
+        await EndTourAsync();
+        _target = node;
+        await PostAsync(_commands.IsUp(node) ? new KillNode(node) : new RestartNode(node, KeepDisk: true));
+    }
+
+    private async Task PostAsync(ClusterCommand command)
+    {
+        await Lab.SelectAsync(null);
+        await _commands.PostAsync(command);
+        _death = null;
         await Lab.PlayAsync();
     }
 
     private async Task SetValueAsync()
     {
-        _isTouched = true;
+        await EndTourAsync();
         await _commands.SetValueAsync();
+        await Lab.PlayAsync();
+    }
+
+    private async Task ToggleWhyAsync()
+    {
+        if (_tour is not null || _death is not { } death)
+        {
+            await EndTourAsync();
+            return;
+        }
+
+        (_tour, _pace) = (new CancellationTokenSource(), _view.Pace);
+        try
+        {
+            await new CauseTour(Lab, runs, time).PlayAsync(death, Say, _tour.Token);
+            await EndTourAsync();
+        }
+        catch (OperationCanceledException)
+        {
+            // The visitor did something else.
+        }
+    }
+
+    private void Say(string words)
+    {
+        _words = words;
+        StateHasChanged();
+    }
+
+    private async Task EndTourAsync()
+    {
+        if (_tour is not { } tour)
+        {
+            return;
+        }
+
+        (_tour, _words) = (null, null);
+        await tour.CancelAsync();
+        tour.Dispose();
+        await Lab.SelectAsync(null);
+        await Lab.SetPaceAsync(_pace);
+        await Lab.GoLiveAsync();
         await Lab.PlayAsync();
     }
 }

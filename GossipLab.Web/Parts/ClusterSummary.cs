@@ -50,7 +50,7 @@ internal sealed record ClusterSummary(string Figure, string Text)
     private static ClusterSummary OfValues(IReadOnlyList<ValueCensus.HeldValue> values)
     {
         var parts = values.Take(MaxValues)
-            .Select(held => UiText.Caption.Hold(Numbers.Of(held.Holders), Numbers.Of(held.Value)));
+            .Select(held => Quantity.Holders(held.Holders, held.Value));
         return new(UiText.Caption.Values(values.Count),
             string.Join(", ", parts) + (values.Count > MaxValues ? ", …" : ""));
     }

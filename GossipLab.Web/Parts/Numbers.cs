@@ -1,4 +1,5 @@
 using System.Globalization;
+using GossipLab.Services.Clusters;
 
 namespace GossipLab.Web.Parts;
 
@@ -6,7 +7,7 @@ namespace GossipLab.Web.Parts;
 internal static class Numbers
 {
     /// <summary>Formats a count with thousands separators, for example <c>4,312</c>.</summary>
-    public static string Of(long count) => count.ToString("N0", CultureInfo.InvariantCulture);
+    public static string Of(long count) => Quantity.Of(count);
 
     /// <summary>Formats a size, for example <c>1.4 KB</c>.</summary>
     public static string Bytes(long bytes) => bytes switch

@@ -6,6 +6,7 @@ internal static class PageRoutes
     public const string Home = "/";
     public const string Lab = "/lab";
     public const string Learn = "/learn";
+    public const string Story = "/story";
     public const string Design = "/design";
     public const string Compare = "/compare";
     public const string Sweep = "/sweep";
@@ -17,6 +18,7 @@ internal static class PageRoutes
     public const string Embed = "/embed";
     public const string Glossary = "/glossary";
     public const string Model = "/about/model";
+    public const string Protocol = "/about/protocol";
     public const string Error = "/error";
     public const string NotFound = "/not-found";
     public const string Health = "/healthz";

@@ -37,8 +37,14 @@ internal static class UiText
         public static string AreRunning(string nodes) => $"of {nodes} nodes running";
 
         public static string Values(int count) => $"{count} values:";
+    }
 
-        public static string Hold(string holders, string value) => $"{holders} hold {value}";
+    public static class Rule
+    {
+        public const string Document = "Protocol";
+        public const string Hint = "Read this rule in the description of the protocol";
+
+        public static string Title(string node) => $"The rule that {node} just ran";
     }
 
     public static class Labels

@@ -31,7 +31,16 @@ public enum FlightFate : byte
 /// <summary>A message as the stage draws it.</summary>
 public readonly record struct FlightMark(
     long Id, NodeId From, NodeId To, Instant SentAt, Instant DueAt, MessageKind Kind, byte Color, byte Pips,
-    FlightFate Fate, byte FateAt);
+    FlightFate Fate, byte FateAt)
+{
+    internal const byte Redundant = 1, Joins = 2, NamesUpdate = 4;
+
+    /// <summary>The bits of the frame format that say how the message is labeled.</summary>
+    public byte Traits { get; init; }
+
+    /// <summary>The index of the member that the label names.</summary>
+    public int Member { get; init; }
+}
 
 /// <summary>
 /// Collects the messages that were sent since the last frame, and the messages in flight that do not end with the
@@ -42,10 +51,13 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     private readonly List<FlightMark> _marks = [];
     private readonly Dictionary<long, int> _places = [];
     private readonly Func<VersionedValue, byte> _colorOf;
+    private readonly MessageFilter _filter;
 
     /// <summary>Creates a collector.</summary>
     /// <param name="colorOf">Returns the color of a value that a message carries.</param>
-    public FlightCollector(Func<VersionedValue, byte> colorOf) => _colorOf = colorOf;
+    /// <param name="filter">Selects the messages about the subject of the stage.</param>
+    public FlightCollector(Func<VersionedValue, byte> colorOf, MessageFilter filter) =>
+        (_colorOf, _filter) = (colorOf, filter);
 
     /// <summary>The messages collected since the last <see cref="Clear"/>.</summary>
     public IReadOnlyList<FlightMark> Marks => _marks;
@@ -53,13 +65,8 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     /// <summary>Whether messages are collected. False for clusters that are drawn without messages.</summary>
     public bool IsEnabled { get; set; } = true;
 
-    /// <summary>Number of messages sent since the last <see cref="Clear"/>, collected or not.</summary>
+    /// <summary>Number of messages about the subject that were sent since the last <see cref="Clear"/>.</summary>
     public int Total { get; private set; }
-
-    /// <summary>
-    /// Number of messages sent since the last <see cref="Clear"/> for which a watchable pace slows down.
-    /// </summary>
-    public int Watched { get; private set; }
 
     /// <summary>Removes all collected messages.</summary>
     public void Clear()
@@ -67,24 +74,22 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         _marks.Clear();
         _places.Clear();
         Total = 0;
-        Watched = 0;
     }
 
     /// <inheritdoc/>
     public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
     {
-        Total++;
-        Watched += Pacing.IsWatched(message.Kind) ? 1 : 0;
-        if (IsEnabled)
+        if (IsEnabled && Mark(flight, message) is { } mark)
         {
-            Keep(Mark(flight, message, FlightFate.Arrives, byte.MaxValue));
+            Total++;
+            Keep(mark);
         }
     }
 
     /// <inheritdoc/>
     public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
     {
-        if (!IsEnabled)
+        if (!IsEnabled || Mark(flight, message) is not { } mark)
         {
             return;
         }
@@ -98,7 +103,7 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         };
         var whole = Math.Max(1, (flight.DueAt - flight.SentAt).Ticks);
         var share = Math.Clamp((double)(lostAt - flight.SentAt).Ticks / whole, 0, 1);
-        Keep(Mark(flight, message, fate, (byte)Math.Round(share * byte.MaxValue)));
+        Keep(mark with { Fate = fate, FateAt = (byte)Math.Round(share * byte.MaxValue) });
     }
 
     /// <inheritdoc/>
@@ -122,10 +127,25 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     /// <inheritdoc/>
     public void Restore(ObserverState state) => Clear();
 
-    /// <summary>Returns a message as the stage draws it.</summary>
-    public FlightMark Mark(in Flight flight, in Message message, FlightFate fate, byte fateAt) => new(
-        flight.Id, flight.From, flight.To, flight.SentAt, flight.DueAt, message.Kind, ColorOf(message),
-        (byte)Math.Min(message.Updates.Count, byte.MaxValue), fate, fateAt);
+    /// <summary>Returns a message as the stage draws it; null if it is not about the subject.</summary>
+    public FlightMark? Mark(in Flight flight, in Message message)
+    {
+        var relevance = _filter.Judge(flight, message, out var update);
+        if (relevance == Relevance.None)
+        {
+            return null;
+        }
+
+        var joins = message is { Kind: MessageKind.SyncRequest or MessageKind.SyncReply, Flag: true };
+        return new FlightMark(
+            flight.Id, flight.From, flight.To, flight.SentAt, flight.DueAt, message.Kind, ColorOf(message, update),
+            (byte)Math.Min(message.Updates.Count, byte.MaxValue), FlightFate.Arrives, byte.MaxValue)
+        {
+            Traits = (byte)((relevance == Relevance.Redundant ? FlightMark.Redundant : 0)
+                | (joins ? FlightMark.Joins : 0) | (update is null ? 0 : FlightMark.NamesUpdate)),
+            Member = Math.Max(0, (update?.Subject ?? message.Subject).Index),
+        };
+    }
 
     private void Keep(in FlightMark mark)
     {
@@ -139,22 +159,14 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         _marks.Add(mark);
     }
 
-    private byte ColorOf(in Message message)
+    private byte ColorOf(in Message message, MemberUpdate? update) => update?.State switch
     {
-        if (message.CarriesValue)
-        {
-            return _colorOf(message.Value);
-        }
-
-        return message.Updates.Count == 0 || message.Kind is MessageKind.SyncRequest or MessageKind.SyncReply
-            ? (byte)0
-            : message.Updates.Items[0].State switch
-            {
-                MemberState.Suspect => (byte)5,
-                MemberState.Dead or MemberState.Left => (byte)6,
-                _ => (byte)7,
-            };
-    }
+        null => message.CarriesValue ? _colorOf(message.Value) : (byte)0,
+        MemberState.Suspect => 5,
+        MemberState.Dead => 6,
+        MemberState.Alive => 7,
+        _ => 8,
+    };
 
     private sealed record Nothing() : ObserverState(Bytes: 24);
 }

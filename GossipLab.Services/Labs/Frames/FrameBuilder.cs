@@ -26,7 +26,7 @@ public sealed class FrameBuilder
     // many.
     private const int MinMergedFlights = 40;
 
-    private const byte Snapshot = 0, Delta = 1;
+    private const byte Snapshot = 0, Delta = 1, Version = 2;
 
     private readonly FrameWriter _writer = new();
     private readonly List<NodeMark> _drawn = [];
@@ -180,7 +180,7 @@ public sealed class FrameBuilder
         var flags = (span.IsPlaying ? 1 : 0) | (source.Lens is null ? 0 : 2) | (span.IsJump ? 4 : 0);
         _writer.Clear();
         _writer.WriteByte(kind);
-        _writer.WriteByte(1);
+        _writer.WriteByte(Version);
         _writer.WriteByte((byte)flags);
         _writer.WriteByte((byte)missed);
         _writer.WriteUInt32(Sequence);
@@ -199,7 +199,7 @@ public sealed class FrameBuilder
             var mark = _drawn[index];
             _writer.WriteUInt32(index);
             _writer.WriteByte(mark.Fill);
-            _writer.WriteByte(mark.Ring);
+            _writer.WriteByte((byte)(mark.Ring | mark.Belief << 4));
             _writer.WriteByte(mark.Badges);
             _writer.WriteByte(mark.RingAux);
         }
@@ -221,7 +221,10 @@ public sealed class FrameBuilder
             _writer.WriteInt64(mark.Value);
             _writer.WriteUInt32(mark.Generation);
             _writer.WriteUInt32(mark.Incarnation);
-            _writer.WriteUInt32(0);
+            _writer.WriteByte(mark.InformedBy);
+            _writer.WriteByte(mark.Round);
+            _writer.WriteByte(mark.ToldBy);
+            _writer.WriteByte(0);
         }
     }
 
@@ -229,7 +232,7 @@ public sealed class FrameBuilder
     {
         var place = _writer.ReserveCount();
         var count = 0;
-        foreach (var (subject, start, end) in source.SuspicionArcs())
+        foreach (var (subject, observer, start, end) in source.SuspicionArcs())
         {
             if (count++ == MaxLabelled)
             {
@@ -237,7 +240,8 @@ public sealed class FrameBuilder
                 break;
             }
 
-            _writer.WriteUInt32(subject.Index);
+            _writer.WriteUInt16(subject.Index);
+            _writer.WriteUInt16(observer.Index);
             _writer.WriteDouble(start.Milliseconds);
             _writer.WriteDouble(end.Milliseconds);
         }
@@ -280,8 +284,8 @@ public sealed class FrameBuilder
         _writer.WriteByte(mark.Pips);
         _writer.WriteByte((byte)mark.Fate);
         _writer.WriteByte(mark.FateAt);
-        _writer.WriteByte(0);
-        _writer.WriteUInt16(0);
+        _writer.WriteByte(mark.Traits);
+        _writer.WriteUInt16(mark.Member);
     }
 
     private readonly record struct PastFrame(FrameSpan Span, IReadOnlyList<FlightMark> Departed, int DepartedCount);

@@ -29,9 +29,16 @@ public interface IStageSource
     /// <summary>Returns the messages that are in flight now.</summary>
     IReadOnlyList<FlightMark> MessagesInFlight();
 
-    /// <summary>Returns the running suspicions: the suspected node, the start and the deadline.</summary>
-    IEnumerable<(NodeId Subject, Instant Start, Instant End)> SuspicionArcs();
+    /// <summary>Returns the running suspicions, at most one for each member.</summary>
+    IEnumerable<SuspicionArc> SuspicionArcs();
 }
+
+/// <summary>The timer of a suspicion.</summary>
+/// <param name="Subject">The suspected member.</param>
+/// <param name="Observer">The node whose timer it is.</param>
+/// <param name="Start">The start of the suspicion.</param>
+/// <param name="End">The deadline.</param>
+public readonly record struct SuspicionArc(NodeId Subject, NodeId Observer, Instant Start, Instant End);
 
 /// <summary>A span of virtual time and how it is played.</summary>
 /// <param name="From">The start of the span.</param>

@@ -1,6 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 
@@ -11,9 +12,22 @@ public readonly record struct NodeMark(
     byte Fill, byte Ring, byte Badges, byte RingAux, long Value, uint Generation,
     uint Incarnation)
 {
-    internal const byte Stale = 4, Hot = 8, Quiet = 16, Tie = 32;
+    internal const byte Stale = 4, Hot = 8, Quiet = 16, Tie = 32, NoValue = 64;
     internal const byte Alive = 1, Suspect = 2, Dead = 3, Left = 4, Unknown = 6;
     internal const byte Down = 1, Paused = 2, Slow = 4, Crown = 8, Lossy = 16, HasLeft = 32, Cue = 64;
+    internal const byte NotStarted = 128;
+
+    /// <summary>What the node believes about the subject of the stage, as a ring; 0 for nothing.</summary>
+    public byte Belief { get; init; }
+
+    /// <summary>The index plus 1 of the node that sent it its value; 0 for none.</summary>
+    public byte InformedBy { get; init; }
+
+    /// <summary>The round in which it learned its value; 0 if that is unknown.</summary>
+    public byte Round { get; init; }
+
+    /// <summary>The index plus 1 of the node that sent it its <see cref="Belief"/>; 0 for none.</summary>
+    public byte ToldBy { get; init; }
 
     /// <summary>Returns the mark of a node.</summary>
     /// <param name="run">The run.</param>
@@ -30,7 +44,21 @@ public readonly record struct NodeMark(
         return new NodeMark(
             FillOf(run, node, condition), ring, BadgesOf(run, id, condition, lens, cue), aux, value.Value,
             (uint)Math.Clamp(value.Generation.Number, 0, uint.MaxValue),
-            node.Detector?.Incarnation.Number ?? 0);
+            node.Detector?.Incarnation.Number ?? 0).WithSubject(id, run.Narrator, run.Narration, lens);
+    }
+
+    /// <summary>Returns the mark with what the node knows about the subject, and from whom.</summary>
+    internal NodeMark WithSubject(NodeId id, Narrator narrator, IClusterFacts facts, NodeId? lens)
+    {
+        var (sender, round) = narrator.Trees.OfValue(id);
+        return narrator.Subject.Member is { } member && member != id && lens is null && facts.DetectsFailures
+            ? this with
+            {
+                Belief = facts.BeliefOf(id, member) is { } belief and not ObservedBelief.Unknown
+                    ? RingOf(belief) : (byte)0,
+                ToldBy = narrator.Trees.OfBelief(id, member),
+            }
+            : this with { InformedBy = sender, Round = round };
     }
 
     /// <summary>Returns the state in which an observer lists a member; null if it does not list the member.</summary>

@@ -3,7 +3,9 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Services.Labs.Frames;
 
@@ -41,11 +43,17 @@ public static class SceneText
         marks = (scene.Protocol?.Messages ?? []).Select(type => new
         {
             kind = (int)type.Kind,
+            name = type.Name,
             points = type.Mark.Points.Select(point => new[] { point.X, point.Y }),
             letter = type.Mark.Letter,
             isHollow = type.Mark.IsHollow,
             isUpright = type.Mark.IsUpright,
         }),
+        generation = scene.Generation,
+        member = scene.Subject.Member?.Index,
+        words = Enum.GetValues<MemberState>()
+            .Select(state => (scene.Protocol?.Words ?? MemberWords.Default).Of(state).Label),
+        pastMessages = scene.PastMessages.Select(message => message with { Text = scene.Names.In(message.Text) }),
         cue = scene.Cue,
         epoch = scene.Epoch,
     }, Json);

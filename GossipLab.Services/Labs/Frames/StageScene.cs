@@ -2,6 +2,7 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Topology;
@@ -49,6 +50,15 @@ public sealed record StageScene(int Nodes, int Epoch)
     /// <summary>The index of a node to highlight.</summary>
     public int? Cue { get; init; }
 
+    /// <summary>What the stage is about.</summary>
+    public StageSubject Subject { get; init; }
+
+    /// <summary>The generation of <see cref="Values"/>.</summary>
+    public long Generation { get; init; }
+
+    /// <summary>The messages that stay as arrows besides the infection tree.</summary>
+    public IReadOnlyList<PastMessage> PastMessages { get; init; } = [];
+
     /// <summary>Returns the scene of a run.</summary>
     /// <param name="run">The run.</param>
     /// <param name="epoch">Number of the run on this stage, counted from 1.</param>
@@ -82,6 +92,9 @@ public sealed record StageScene(int Nodes, int Epoch)
             Values = [.. run.Cluster.Census.Values.Select(held => (held.Slot, held.Value))],
             Protocol = run.Options.Protocol,
             Cue = run.Cue,
+            Subject = run.Narrator.Subject,
+            Generation = run.Cluster.Census.Newest.Number,
+            PastMessages = [.. run.Narrator.PastMessages],
         };
     }
 
@@ -94,7 +107,8 @@ public sealed record StageScene(int Nodes, int Epoch)
         && (Nodes, Epoch, Lens, Cue) == (other.Nodes, other.Epoch, other.Lens, other.Cue)
         && ReferenceEquals(Names, other.Names) && ReferenceEquals(Overlay, other.Overlay)
         && Layout == other.Layout && Network == other.Network && Protocol == other.Protocol
-        && Links.SequenceEqual(other.Links)
+        && Links.SequenceEqual(other.Links) && PastMessages.SequenceEqual(other.PastMessages)
+        && (Subject, Generation) == (other.Subject, other.Generation)
         && (Zones ?? []).SequenceEqual(other.Zones ?? [])
         && Cuts.SequenceEqual(other.Cuts) && Values.SequenceEqual(other.Values)
         && Partitions.Count == other.Partitions.Count

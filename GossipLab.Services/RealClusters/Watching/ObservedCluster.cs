@@ -34,6 +34,7 @@ public sealed partial class ObservedCluster : IStageSource
         _nodes = [.. Enumerable.Range(0, nodes).Select(index => new ClusterNode(new NodeId(index)))];
         _log = new Trace(LogCapacity, LogRetentionFilter.For(nodes));
         Beliefs = new BeliefTable(nodes);
+        Narration = new ObservedNarration(this);
     }
 
     /// <inheritdoc/>
@@ -66,8 +67,8 @@ public sealed partial class ObservedCluster : IStageSource
     /// <summary>Number of older events that were removed from the log.</summary>
     public long LogForgotten => _log.DroppedCount;
 
-    /// <summary>The latest events, for captions.</summary>
-    public LatestEvents LatestEvents { get; } = new();
+    /// <summary>The narrator, and the messages and timers that the nodes reported.</summary>
+    public ObservedNarration Narration { get; }
 
     /// <summary>The last failed node and the number of nodes that believe it dead; null if none failed.</summary>
     public DeathCurve? Death { get; private set; }
@@ -79,10 +80,10 @@ public sealed partial class ObservedCluster : IStageSource
     public int InformedShown => Census.Informed;
 
     /// <inheritdoc/>
-    public IReadOnlyList<FlightMark> SentMessages => [];
+    public IReadOnlyList<FlightMark> SentMessages => Narration.Messages;
 
     /// <inheritdoc/>
-    public int SentMessageCount => 0;
+    public int SentMessageCount => Narration.Messages.Count;
 
     /// <summary>Returns the known state of a node.</summary>
     public ClusterNode Node(NodeId id) => _nodes[id.Index];
@@ -94,7 +95,7 @@ public sealed partial class ObservedCluster : IStageSource
     public IReadOnlyList<FlightMark> MessagesInFlight() => [];
 
     /// <inheritdoc/>
-    public IEnumerable<(NodeId Subject, Instant Start, Instant End)> SuspicionArcs() => [];
+    public IEnumerable<SuspicionArc> SuspicionArcs() => Narration.ArcsOf(Lens);
 
     /// <summary>Advances the present moment.</summary>
     public void AdvanceTo(Instant now) => Now = now > Now ? now : Now;
@@ -183,7 +184,6 @@ public sealed partial class ObservedCluster : IStageSource
     {
         var stamp = new TraceStamp(++_events, at, id, CauseKind.Start, 0, default);
         _log.OnReported(stamp, what);
-        LatestEvents.OnReported(stamp, what);
         var node = Node(id) with { LastObservedAt = Now };
         if (what.Kind == NodeEventKind.ValueChanged)
         {
@@ -207,6 +207,7 @@ public sealed partial class ObservedCluster : IStageSource
         }
 
         Change(node, at);
+        Narration.OnReported(stamp, what);
     }
 
     /// <summary>Records a command that a visitor applied to the cluster.</summary>
@@ -214,7 +215,7 @@ public sealed partial class ObservedCluster : IStageSource
     {
         var stamp = new TraceStamp(++_events, Now, CommandValidator.NodeOf(command), CauseKind.Command, 0, default);
         _log.OnCommand(stamp, command);
-        LatestEvents.OnCommand(stamp, command);
+        Narration.Narrator.OnCommand(Now, command);
     }
 
     /// <summary>

@@ -19,7 +19,8 @@ public static class ObservedMarks
         var value = node.Value ?? default;
         return new NodeMark(
             FillOf(cluster, node), ring, BadgesOf(cluster, node), aux, value.Value,
-            (uint)Math.Clamp(value.Generation.Number, 0, uint.MaxValue), node.Incarnation ?? 0);
+            (uint)Math.Clamp(value.Generation.Number, 0, uint.MaxValue), node.Incarnation ?? 0)
+            .WithSubject(id, cluster.Narration.Narrator, cluster.Narration, cluster.Lens);
     }
 
     private static byte FillOf(ObservedCluster cluster, ClusterNode node)
@@ -27,7 +28,8 @@ public static class ObservedMarks
         var slot = node.IsUp ? cluster.Census.SlotOf(node.Value) : 0;
         if (slot == 0)
         {
-            return node.Value is { } value && value.Generation > Generation.Zero ? NodeMark.Stale : (byte)0;
+            return node.Value is not { } value ? NodeMark.NoValue
+                : value.Generation > Generation.Zero ? NodeMark.Stale : (byte)0;
         }
 
         return cluster.Census.Values.Count > 1 ? (byte)(slot | NodeMark.Tie) : (byte)slot;
@@ -37,6 +39,7 @@ public static class ObservedMarks
     {
         var badges = 0;
         badges |= node.Process is ProcessState.Ended or ProcessState.NotStarted ? NodeMark.Down : 0;
+        badges |= node.Process == ProcessState.NotStarted ? NodeMark.NotStarted : 0;
         badges |= node.Process == ProcessState.Left ? NodeMark.HasLeft : 0;
         badges |= node.Process == ProcessState.Paused ? NodeMark.Paused : 0;
         badges |= cluster.Lens == node.Id ? NodeMark.Crown : 0;

@@ -14,6 +14,16 @@ public static class HeartbeatProtocol
         (0.55, -0.8), (0.9, -0.55), (0.95, -0.12), (0.62, 0.35),
     ]);
 
+    private static readonly string[] Lines =
+    [
+        "at each interval:",
+        "  send a heartbeat to all members",
+        "  if one was silent for too long:",
+        "    mark it as dead",
+        "on a heartbeat:",
+        "  mark its sender as alive",
+    ];
+
     /// <summary>Tells a member that the sender is alive. The sequence number counts the rounds.</summary>
     public static MessageType Heartbeat { get; } =
         new(0, "heartbeat") { Mark = Heart with { IsUpright = true }, IsPeriodic = true };
@@ -30,6 +40,7 @@ public static class HeartbeatProtocol
             Source = "SWIM paper, section 1",
             Importance = 8,
             Awaits = Heartbeat,
+            Code = new(Lines, [2, 3]) { Section = "heartbeats" },
         };
 
     /// <summary>A heartbeat arrived from a member that was believed dead.</summary>
@@ -38,6 +49,7 @@ public static class HeartbeatProtocol
         {
             Id = (Rule)37,
             PastSentence = "{node} received a heartbeat from {subject} again at {time}",
+            Code = new(Lines, [5]) { Section = "heartbeats" },
         };
 
     /// <summary>The timeout; 1 ms to 24 h. Its default depends on the profile, like that of the interval.</summary>

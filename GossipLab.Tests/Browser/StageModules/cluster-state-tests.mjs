@@ -1,7 +1,8 @@
 import { ClusterState, shortValue } from '/js/stage/cluster-state.mjs';
 import { decode } from '/js/stage/frame-decoder.mjs';
 import { Flights } from '/js/stage/flights.mjs';
-import { Badge, Ring } from '/js/stage/frame-format.mjs';
+import { Badge, Fill, Ring } from '/js/stage/frame-format.mjs';
+import { treeOf } from '/js/stage/tree-painter.mjs';
 import { equal, isTrue } from './check.mjs';
 import { frame } from './frames.mjs';
 
@@ -56,7 +57,7 @@ export function A_node_changes_when_the_message_with_its_value_arrives() {
   equal([before, landed, [state.slotOf(2), state.slotOf(3)]], [[0, 0], [1, 0], [1, 1]]);
 }
 
-export function A_label_arrives_with_its_node_and_a_node_without_a_value_has_none() {
+export function A_label_arrives_with_its_node_and_the_initial_value_has_one_too() {
   const state = cluster();
   state.ingest(read({
     nodes: [{ index: 1, fill: 1 }],
@@ -67,8 +68,27 @@ export function A_label_arrives_with_its_node_and_a_node_without_a_value_has_non
   }), null);
   state.advance(100, 0);
 
-  equal(state.labels[1], { text: '42', generation: 3, incarnation: 2 });
-  equal(state.labels[0], { text: '', generation: 0, incarnation: 0 });
+  equal([1, 0].map(index => [state.labels[index].text, state.labels[index].generation]), [['42', 3], ['0', 0]]);
+}
+
+export function The_infection_tree_has_an_arrow_to_each_node_that_was_told_the_newest_value() {
+  const state = cluster();
+  const label = (index, informedBy) => ({ index, value: 7, generation: 1, incarnation: 1, informedBy, round: 1 });
+  state.ingest(read({
+    nodes: [{ index: 0, fill: 1 }, { index: 1, fill: 1 }, { index: 2, fill: 4 }],
+    labels: [label(0, 0), label(1, 1), label(2, 1)],
+  }), null);
+  state.advance(100, 0);
+
+  equal(treeOf(state).map(({ from, to, text }) => [from, to, text]), [[0, 1, 'round 1']]);
+}
+
+export function In_a_large_cluster_the_belief_about_the_subject_is_the_fill() {
+  const state = cluster(100);
+  state.ingest(read({ count: 100, nodes: [{ index: 1, fill: 1, ring: Ring.Suspect << 4 }] }), null);
+  state.advance(100, 0);
+
+  equal([state.slotOf(1), state.ring[1]], [Fill.Suspect, Ring.None]);
 }
 
 export function Only_what_changed_is_drawn_again() {

@@ -1,6 +1,7 @@
 import { decode } from '/js/stage/frame-decoder.mjs';
 import { Flights, isSampled, shareAt } from '/js/stage/flights.mjs';
-import { maxTimed } from '/js/stage/flight-painter.mjs';
+import { labelOf } from '/js/stage/message-marks.mjs';
+import { toScene } from '/js/stage/scene.mjs';
 import { Backoff } from '/js/stage/backoff.mjs';
 import { equal, isTrue, near } from './check.mjs';
 import { frame } from './frames.mjs';
@@ -20,8 +21,15 @@ export function The_position_of_a_flight_follows_simulated_time() {
   equal([-5, 0, 25, 50, 70].map(ms => shareAt(mark, ms)), [0, 0, 0.5, 1, 1]);
 }
 
-export function A_small_drawing_shows_fewer_due_times() {
-  equal([24, 11, 7].map(maxTimed), [12, 5, 3]);
+export function A_message_says_what_it_carries() {
+  const cluster = { scene: toScene({ n: 8, values: [{ slot: 1, text: '7' }], generation: 1 }), labels: [] };
+  const messages = [
+    { kind: 0, color: 1 }, { kind: 6 }, { kind: 8, member: 3 }, { kind: 10, color: 5, member: 3, traits: 4 },
+    { kind: 11, traits: 2 }, { kind: 7, pips: 1 },
+  ];
+
+  equal(messages.map(message => labelOf(cluster, message)),
+    ['7 · gen 1', 'ping', 'ping n3 for me', 'n3: suspect', 'join', 'ack + 1 update']);
 }
 
 export function A_flight_ends_when_its_message_arrives() {

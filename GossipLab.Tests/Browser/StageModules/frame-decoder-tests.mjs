@@ -6,8 +6,8 @@ export function A_frame_is_read_back_as_it_was_written() {
   const bytes = frame({
     kind: 0, flags: 7, sequence: 9, fromMs: 1000.5, toMs: 1100.25, rate: 0.02, count: 5, informed: 2,
     nodes: [{ index: 3, fill: 9, ring: 2, badges: 65, aux: 4 }],
-    labels: [{ index: 3, value: -42, generation: 7, incarnation: 1 }],
-    arcs: [{ subject: 4, startMs: 900, endMs: 2000 }], flightsTotal: 12,
+    labels: [{ index: 3, value: -42, generation: 7, incarnation: 1, informedBy: 3, round: 2 }],
+    arcs: [{ subject: 4, observer: 1, startMs: 900, endMs: 2000 }], flightsTotal: 12,
   });
 
   const read = decode(bytes).frame;
@@ -17,8 +17,8 @@ export function A_frame_is_read_back_as_it_was_written() {
   equal([read.nodes, read.informed], [5, 2]);
   equal(read.nodeIndex, [3]);
   equal(read.nodeState, [9, 2, 65, 4]);
-  equal(read.labels, [{ index: 3, value: -42n, generation: 7, incarnation: 1 }]);
-  equal(read.arcs, [{ subject: 4, startMs: 900, endMs: 2000 }]);
+  equal(read.labels, [{ index: 3, value: -42n, generation: 7, incarnation: 1, informedBy: 2, round: 2, toldBy: -1 }]);
+  equal(read.arcs, [{ subject: 4, observer: 1, startMs: 900, endMs: 2000 }]);
   equal(read.flightsTotal, 12);
 }
 

@@ -19,8 +19,9 @@ export function frame(parts = {}) {
   writer.list(nodes, node =>
     writer.u32(node.index).u8(node.fill ?? 0, node.ring ?? 0, node.badges ?? 0, node.aux ?? 0));
   writer.list(labels, label =>
-    writer.u32(label.index).i64(label.value).u32(label.generation).u32(label.incarnation).u32(0));
-  writer.list(arcs, arc => writer.u32(arc.subject).f64(arc.startMs).f64(arc.endMs));
+    writer.u32(label.index).i64(label.value).u32(label.generation).u32(label.incarnation)
+      .u8(label.informedBy ?? 0, label.round ?? 0, label.toldBy ?? 0, 0));
+  writer.list(arcs, arc => writer.u8(arc.subject, 0, arc.observer ?? 0, 0).f64(arc.startMs).f64(arc.endMs));
   writer.list(flights, flight => writeFlight(writer, flight));
   writer.u32(frameParts.flightsTotal);
   return writer.bytes;
@@ -33,7 +34,7 @@ export function scene(scene) {
 }
 
 function writeHeader(writer, { kind, flags, missed, sequence, fromMs, toMs, rate, count, informed }) {
-  writer.u8(kind, 1, flags, missed).u32(sequence).f64(fromMs).f64(toMs).f64(rate).u32(count).u32(informed);
+  writer.u8(kind, 2, flags, missed).u32(sequence).f64(fromMs).f64(toMs).f64(rate).u32(count).u32(informed);
 }
 
 function writeFlight(writer, flight) {

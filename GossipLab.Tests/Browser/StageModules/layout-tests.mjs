@@ -21,7 +21,7 @@ function assertFits(layout, size) {
 }
 
 export function Nodes_never_overlap_and_never_leave_the_stage() {
-  for (const size of [Stage, Phone]) {
+  for (const size of [Stage, Phone, { width: 320, height: 220 }]) {
     for (const n of [2, 3, 4, 16, 24, 25, 40, 41, 64, 65, 300, 1000]) {
       const layout = layOut('auto', n, size);
       assertFits(layout, size);
@@ -31,9 +31,8 @@ export function Nodes_never_overlap_and_never_leave_the_stage() {
 }
 
 export function The_arrangement_follows_the_number_of_nodes() {
-  const names = [24, 25, 40, 41, 64, 65].map(n => layOut('auto', n, Stage).name);
-
-  equal(names, ['ring', 'two-rings', 'two-rings', 'rings', 'rings', 'cloud']);
+  equal([4, 40, 65].map(n => layOut('auto', n, Stage).name), ['ring', 'ring', 'cloud']);
+  equal([16, 64].map(n => layOut('auto', n, Phone).name), ['ring', 'squares']);
 }
 
 export function A_ring_begins_at_the_top_and_runs_clockwise() {

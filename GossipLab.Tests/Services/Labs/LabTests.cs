@@ -160,7 +160,7 @@ public sealed class LabTests
 
         await lab.RestartAsync(LabRig.Rumour(), LabRig.Manual);
 
-        Assert.Equal(("", null), (lab.View.Caption, lab.View.CaptionNode));
+        Assert.Equal(("All 16 nodes have 42.", null), (lab.View.Caption, lab.View.Sentence.Node));
     }
 
     [Fact]
@@ -192,6 +192,6 @@ public sealed class LabTests
 
         await lab.StepAsync(StepKind.Round);
 
-        Assert.Equal("2 nodes learn 7.", lab.View.Caption);
+        Assert.StartsWith("3 of 16 nodes have 7. n0 told n", lab.View.Caption, StringComparison.Ordinal);
     }
 }

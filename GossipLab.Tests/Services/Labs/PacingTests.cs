@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Narration;
 
 namespace GossipLab.Tests.Services.Labs;
 
@@ -7,42 +8,34 @@ namespace GossipLab.Tests.Services.Labs;
 public sealed class PacingTests
 {
     [Fact]
-    public void At_the_watchable_speed_a_message_takes_900_ms_on_the_screen()
-    {
-        var pacing = new Pacing();
+    public void At_the_watchable_speed_a_message_takes_900_ms_on_the_screen() =>
+        Assert.Equal(18.0 / 900, Pacing.SpeedFor(default, [Ms(10), Ms(18), Ms(27)]), 6);
 
-        var speed = pacing.SpeedFor(Pace.Watchable, [Ms(10), Ms(18), Ms(27)]);
-
-        Assert.Equal(18.0 / 900, speed, 6);
-    }
-
-    [Fact]
-    public void Idle_periods_are_played_faster_until_a_message_is_in_flight()
-    {
-        var pacing = new Pacing();
-
-        double[] quiet = [.. Enumerable.Range(0, 7).Select(_ => pacing.SpeedFor(Pace.Watchable, []))];
-        pacing.SpeedFor(Pace.Watchable, [Ms(25)]);
-        var afterAFlight = pacing.SpeedFor(Pace.Watchable, []);
-
-        Assert.Equal([4, 8, 16, 32, 64, 64, 64], quiet);
-        Assert.Equal(4, afterAFlight);
-    }
+    [Theory]
+    [InlineData(false, 0, 1)]
+    [InlineData(false, 100, 1)]
+    [InlineData(true, 1, 4)]
+    [InlineData(true, 100, 64)]
+    [InlineData(true, 1_000, 1)]
+    public void Time_is_fast_only_while_an_ending_is_expected(bool isOpen, int silentSeconds, double speed) =>
+        Assert.Equal(speed, Pacing.SpeedFor(new() { IsOpen = isOpen, Silence = Ms(1_000 * silentSeconds) }, []));
 
     [Fact]
-    public void A_two_second_gap_takes_less_than_three_tenths_of_a_second()
-    {
-        var pacing = new Pacing();
-        var crossed = TimeSpan.Zero;
-        var ticks = 0;
+    public void Time_is_slow_while_a_remark_is_read() =>
+        Assert.Equal(0.4, Pacing.SpeedFor(new() { HasPlan = true, Caption = CaptionState.Reading }, []));
 
-        while (crossed < TimeSpan.FromSeconds(2))
+    [Fact]
+    public void A_lab_in_which_nothing_has_happened_waits_at_normal_speed()
+    {
+        var run = new LabRun(new() { Node = GossipLab.Core.Nodes.GossipNodeOptions.Swim });
+        var player = new LabPlayer(run, new LabStart());
+
+        for (var tick = 0; tick < 100; tick++)
         {
-            crossed += Pacing.Advance(DrawingRate.MinFrameInterval, pacing.SpeedFor(Pace.Watchable, []));
-            ticks++;
+            player.Advance(Ms(50), TimeSpan.FromMinutes(1));
         }
 
-        Assert.InRange(ticks * DrawingRate.MinFrameInterval.TotalMilliseconds, 1, 300);
+        Assert.Equal(5, run.Cluster.Now.Seconds);
     }
 
     [Theory]

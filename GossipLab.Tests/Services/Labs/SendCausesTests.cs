@@ -16,7 +16,10 @@ public sealed class SendCausesTests
     {
         var run = new LabRun(LabRig.Rumour() with
         {
-            Node = GossipLab.Core.Nodes.GossipNodeOptions.Swim,
+            Node = GossipLab.Core.Nodes.GossipNodeOptions.Swim with
+            {
+                Dissemination = LabRig.Rumour().Node.Dissemination,
+            },
             Network = new NetworkOptions { Loss = Ratio.Percent(20) },
             Commands =
             [
@@ -26,20 +29,16 @@ public sealed class SendCausesTests
             ],
         });
 
-        for (var moment = 0; moment < 200; moment++)
-        {
-            run.RunWhile(run.Cluster.Now + TimeSpan.FromMilliseconds(47), static () => true);
-            AssertSame(run);
-        }
+        var back = new Instant(2_000_100);
+        run.RunWhile(back, static () => true);
+        TimeSpan[] watched = [.. run.WatchedFlights().Order()];
+        var values = run.Cluster.InFlight().Count(pair => pair.Message.CarriesValue);
 
-        run.History.Travel(run.History.Branch, Destination.To(new Instant(4_321_000)));
-        AssertSame(run);
-    }
+        run.RunWhile(new Instant(9_400_000), static () => true);
+        run.History.Travel(run.History.Branch, Destination.To(back));
 
-    private static void AssertSame(LabRun run)
-    {
-        var flying = run.Cluster.InFlight().Where(pair => Pacing.IsWatched(pair.Message.Kind))
-            .Select(pair => pair.Flight.DueAt - pair.Flight.SentAt).Order();
-        Assert.Equal(flying, run.WatchedFlights().Order());
+        Assert.Equal(watched, run.WatchedFlights().Order());
+        Assert.Equal(values, watched.Length);
+        Assert.NotEmpty(watched);
     }
 }

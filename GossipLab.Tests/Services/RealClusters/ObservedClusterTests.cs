@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs.Frames;
 using GossipLab.Services.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 
@@ -175,16 +176,58 @@ public sealed class ObservedClusterTests
     }
 
     [Fact]
-    public void The_caption_shows_a_declared_death_as_soon_as_the_matrix()
+    public void The_narrator_tells_the_death_of_a_real_node_from_its_reports()
     {
-        var (cluster, caption) = (Running(3), new ObservedCaption());
-        Believe(cluster, 0, 2, MemberState.Suspect, Rule.ProbeIndirect);
-        caption.Update(cluster, TimeSpan.FromSeconds(1));
+        var cluster = Running(3);
+        var narrator = cluster.Narration.Narrator;
+        cluster.OnCommand(new KillNode(N(2)));
+        cluster.SetProcessState(N(2), ProcessState.Ended);
+        cluster.AdvanceTo(Instant.FromMilliseconds(6_200));
 
-        Believe(cluster, 1, 2, MemberState.Dead, Rule.SuspicionTimeout);
-        caption.Update(cluster, TimeSpan.FromSeconds(1.25));
+        Believe(cluster, 0, 2, MemberState.Suspect, Rule.SuspectAccepted);
+        Believe(cluster, 0, 2, MemberState.Dead, Rule.SuspicionTimeout);
+        narrator.Settle(cluster.Now);
+        var beforeLastReport = narrator.Describe().Sentence.Text;
+        Believe(cluster, 1, 2, MemberState.Dead, Rule.DeadAccepted);
+        narrator.Settle(cluster.Now);
 
-        Assert.Equal("n1 declares n2 dead: the suspicion timed out.", caption.Text);
+        Assert.Equal("1 of 2 believes that n2 is dead. The others have not heard yet.", beforeLastReport);
+        Assert.Equal(
+            [
+                "n2 is killed. Nobody is told about a crash.",
+                "n0 suspects n2: a timer starts, and n0 tells the others.", "n0 declares n2 dead: its timer ran out.",
+                "Both others know that n2 is dead, 6.2 s after the crash.",
+            ],
+            narrator.Log.Remarks.Select(remark => remark.Sentence.Text));
+        Assert.Equal(0, cluster.MarkOf(N(1)).ToldBy); // Nodes do not report who forwarded an update.
+    }
+
+    [Fact]
+    public void A_reported_value_is_drawn_as_a_message_and_stays_as_an_arrow()
+    {
+        var cluster = Running(3);
+
+        cluster.OnEventReported(N(0), cluster.Now, Learned(Rule.ValueSet, 7, 1, writer: 0, from: 0));
+        cluster.OnEventReported(N(2), cluster.Now, Learned(Rule.ValueAccepted, 7, 1, writer: 0, from: 0));
+
+        var message = Assert.Single(cluster.SentMessages);
+        Assert.Equal((N(0), N(2), MessageKind.Push), (message.From, message.To, message.Kind));
+        Assert.Equal([0, 0, 1], Enumerable.Range(0, 3).Select(index => (int)cluster.MarkOf(N(index)).InformedBy));
+        Assert.Equal(NodeMark.NoValue, cluster.MarkOf(N(1)).Fill);
+    }
+
+    [Fact]
+    public void The_timer_of_a_real_suspicion_follows_the_reported_confirmations()
+    {
+        var cluster = Running(4);
+        var suspect = new NodeEvent(
+            NodeEventKind.BeliefChanged, Rule.SuspectAccepted, N(2), N(0), MemberState.Suspect, 1, 24_000_000);
+
+        cluster.OnEventReported(N(0), Instant.Zero, suspect);
+        cluster.OnEventReported(N(0), Instant.FromMilliseconds(1_000),
+            suspect with { Kind = NodeEventKind.Upkeep, Rule = Rule.SuspectConfirmed, Value = 3_000_000 });
+
+        Assert.Equal([new(N(2), N(0), Instant.Zero, Instant.FromMilliseconds(4_000))], cluster.SuspicionArcs());
     }
 
     private static NodeId N(int index) => new(index);

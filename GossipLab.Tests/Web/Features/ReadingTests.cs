@@ -2,6 +2,7 @@ using Bunit;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
@@ -29,7 +30,8 @@ public sealed class ReadingTests : MudContext
 
         var line = Render<CaptionLine>(parameters => parameters.Add(one => one.View, lab.View));
 
-        Assert.Contains(lab.View.Caption, Find(line, "caption").TextContent, StringComparison.Ordinal);
+        Assert.Equal("A client sets 7 at n0.", line.Find("b.word-value").TextContent);
+        Assert.Contains("The generation rises to 1.", Find(line, "caption").TextContent, StringComparison.Ordinal);
         Assert.Equal(lab.View.Caption, Find(line, "live-region").TextContent);
         Assert.Equal("polite", Find(line, "live-region").GetAttribute("aria-live"));
     }
@@ -40,8 +42,8 @@ public sealed class ReadingTests : MudContext
         await using var lab = LabRig.Open();
         var view = lab.View with
         {
-            Now = Instant.FromMilliseconds(130_000), Caption = "Partition p1 ends.",
-            CaptionAt = Instant.FromMilliseconds(70_000),
+            Now = Instant.FromMilliseconds(130_000),
+            Sentence = new StageSentence("Partition p1 ends.", Tone.Plain) { At = Instant.FromMilliseconds(70_000) },
         };
 
         var line = Render<CaptionLine>(parameters => parameters.Add(one => one.View, view));
@@ -123,9 +125,9 @@ public sealed class ReadingTests : MudContext
             Values = [new ValueCensus.HeldValue(5, new(0), 3, 1, 1), new ValueCensus.HeldValue(7, new(8), 2, 2, 2)],
         };
 
-        var entries = LegendEntries.Of(view).Select(entry => entry.Text);
+        var entries = LegendEntries.Of(view, ["b", "a", "kind-3", "down"]).Select(entry => entry.Text);
 
-        Assert.Equal(["not informed", "holds 5", "holds 7", "not running", "value"], entries);
+        Assert.Equal(["has 5", "has 7", "value", "not running"], entries);
     }
 
     [Fact]
@@ -136,7 +138,7 @@ public sealed class ReadingTests : MudContext
         var entries = LegendEntries.Of(view).Select(entry => entry.Text).ToArray();
         var seen = LegendEntries.Of(view with { Lens = new NodeId(1) }).Select(entry => entry.Text);
 
-        Assert.Contains("believed dead by this share", entries);
+        Assert.Contains("share of nodes that believe it dead", entries);
         Assert.DoesNotContain("believed dead", entries);
         Assert.Contains("believed dead", seen);
     }

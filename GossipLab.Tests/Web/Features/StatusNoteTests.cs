@@ -15,14 +15,6 @@ public sealed class StatusNoteTests
     private static readonly Instant Set = Instant.FromMilliseconds(400);
 
     [Fact]
-    public async Task Without_a_value_the_note_explains_how_to_set_one()
-    {
-        var view = await ViewAfter(new Scenario(), rounds: 1);
-
-        Assert.Equal("No value has been set. Press i to set one at n0, or open a scenario.", StatusNote.Of(view));
-    }
-
-    [Fact]
     public async Task With_a_membership_protocol_no_value_is_needed()
     {
         var view = await ViewAfter(new Scenario { Node = GossipNodeOptions.Swim }, rounds: 1);
@@ -40,16 +32,7 @@ public sealed class StatusNoteTests
 
         var view = await ViewAfter(script, rounds: 2);
 
-        Assert.StartsWith(
-            "n0 stopped before it sent the value (0 of 15 informed).", StatusNote.Of(view), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_permanent_tie_is_explained()
-    {
-        var view = await ViewAfter(ScenarioLibrary.Find("simultaneous-sets")!.Scenario, rounds: 12); // In the library.
-
-        Assert.Contains("both generation 1", StatusNote.Of(view), StringComparison.Ordinal);
+        Assert.StartsWith("n0 stopped before it sent the value.", StatusNote.Of(view), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -66,7 +49,7 @@ public sealed class StatusNoteTests
 
         var view = await ViewAfter(script, rounds: 60);
 
-        Assert.StartsWith("12 running nodes are behind partition w1", StatusNote.Of(view), StringComparison.Ordinal);
+        Assert.StartsWith("12 nodes are behind the partition", StatusNote.Of(view), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -82,7 +65,7 @@ public sealed class StatusNoteTests
 
         var view = await ViewAfter(script, rounds: 40);
 
-        Assert.Contains("the stop rule left a residue", StatusNote.Of(view), StringComparison.Ordinal);
+        Assert.Contains("All have stopped sending it", StatusNote.Of(view), StringComparison.Ordinal);
     }
 
     [Fact]

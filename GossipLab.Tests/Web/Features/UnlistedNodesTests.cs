@@ -2,6 +2,7 @@ using Bunit;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs;
+using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Causes;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Nodes;

@@ -61,6 +61,10 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <summary>Sets a value at the selected node if it can take one, or else at the first node that can.</summary>
     public Task SetValueAsync() => ExecuteAsync(NodeActionKind.SetValue, Chosen());
 
+    /// <summary>Returns the newest value plus one, so that the next value differs from the current ones.</summary>
+    public long ProposedValue() => !session.View.IsWritten || session.View.Values.Count == 0
+        ? 7 : unchecked(session.View.Values[0].Value + 1);
+
     /// <summary>Returns whether the process of a node exists; true if that is not known.</summary>
     public bool IsUp(NodeId node) => Find(node)?.IsUp ?? true;
 
@@ -114,10 +118,6 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     }
 
     private static NodeId? ReadNode(string text) => NodeNames.TryRead(text, out var node) ? node : null;
-
-    // The newest value plus one, so that the next value differs from the current ones.
-    private long ProposedValue() => !session.View.IsWritten || session.View.Values.Count == 0
-        ? 7 : unchecked(session.View.Values[0].Value + 1);
 
     // In large simulated clusters only the selected node is known.
     private ClusterNode? Find(NodeId node) => session.View.Selected is { } selected && selected.Id == node

@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using static System.FormattableString;
 
 namespace GossipLab.Web.Features.Home;
 
@@ -6,29 +7,38 @@ namespace GossipLab.Web.Features.Home;
 internal static class HomeText
 {
     public const string Heading = "How does a cluster agree without a leader?";
-    public const string Text =
-        "By gossip. These nodes run the real protocol: watch a value spread, then kill a node.";
-    public const string Learn = "Learn step by step";
-    public const string SetValue = "Set a new value";
-    public const string AllControls = "Show all controls";
+    public const string Text = "By gossip: each node tells a few others. The nodes on this page run the real protocol.";
+    public const string Story = "Start the story";
+    public const string StoryNote = "Five short chapters: build a database that holds one value, then break it.";
+    public const string Invitation = "Click any node to give it a value or kill it.";
+    public const string WhyTitle = "Ask \"Why?\"";
+    public const string WhyLine = "Every belief has a chain of causes, and you can replay it.";
+    public const string BranchTitle = "Branch a run";
+    public const string BranchLine = "Go back, change one thing, and compare both futures.";
+    public const string RealTitle = "Run real processes";
+    public const string RealLine = "The same code over HTTP, beside its simulation.";
+    public const string Learn = "Lessons";
+    public const string Design = "Design a cluster";
+    public const string SetValue = "Set a value";
+    public const string AllControls = "Open in the lab";
     public const string Tune = "Tune my cluster";
     public const string Diagnose = "Diagnose my logs";
+    public const string More = "More";
     public const string Play = "Play";
-    public const string Quiet = "16 nodes. One of them is about to receive a new value.";
-    public const string OneKnows = "n0 receives a new value.";
-    public const string Nobody = "No node coordinates the others.";
-    public const string Wasted = "Most messages are redundant now. The last node takes the longest.";
+    public const string StopWhy = "Back to the present";
+    public const string Searching = "The run is replayed to find the causes.";
 
     public static string Kill(NodeId node) => $"Kill {node}";
 
     public static string Restart(NodeId node) => $"Restart {node}";
 
-    public static string Tells(string count) => $"n0 sends the value to {count} random nodes.";
+    public static string Give(long value) => Invariant($"Set {value} here");
 
-    public static string EachTells(string count) => $"Each informed node sends the value to {count} more.";
+    public static string Actions(NodeId node) => $"Actions on {node}";
 
-    public static string Done(string rounds, string messages, string node) =>
-        $"All informed in {rounds} rounds with {messages} messages. Kill {node} and try again?";
+    public static string Why(NodeId node) => $"Why is {node} believed dead?";
+
+    public static string Cause(int number, int count, string text) => Invariant($"Cause {number} of {count}: {text}");
 }
 
 /// <summary>The test ids of the home page.</summary>
@@ -37,9 +47,13 @@ internal static class HomeTestIds
     public const string Design = "home-design";
     public const string Diagnose = "home-diagnose";
     public const string Hero = "hero";
+    public const string Story = "home-story";
     public const string Learn = "home-learn";
     public const string Kill = "home-kill";
     public const string Set = "home-set";
     public const string All = "home-all";
+    public const string Why = "home-why";
+    public const string NodeSet = "home-node-set";
+    public const string NodeKill = "home-node-kill";
     public const string HeroTune = "hero-tune";
 }

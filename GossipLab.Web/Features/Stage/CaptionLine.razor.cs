@@ -1,22 +1,23 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Stage;
 
 /// <summary>
-/// A sentence about the current state of the cluster, also read aloud, and a note that explains why a run does not
-/// progress.
+/// The narrator's sentence as a card, also read aloud, and a note that explains why a run does not progress.
 /// </summary>
 public sealed partial class CaptionLine(TimeProvider time)
 {
+    private const long OfferedValue = 7;
+
     // A caption of an older event begins with its time, because the state may have changed since.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
     private Announcer _announcer = null!; // Set before the first render.
-    private ClusterView? _noted;
     private string? _note;
 
     [Parameter, EditorRequired]
@@ -29,14 +30,17 @@ public sealed partial class CaptionLine(TimeProvider time)
     [Parameter]
     public EventCallback<NodeId> NodeChosen { get; set; }
 
+    /// <summary>Raised by the button that is offered while nothing has happened; without it there is none.</summary>
+    [Parameter]
+    public EventCallback<SetValue> ValueWanted { get; set; }
+
     private ClusterSummary Summary => ClusterSummary.Of(View);
 
-    private string Sentence => View switch
-    {
-        { Caption: "" } => Quiet,
-        { CaptionAt: { } at } when View.Now - at > MaxAge => CaptionText.Earlier(TimeText.Of(at), View.Caption),
-        _ => View.Caption,
-    };
+    private string Earlier =>
+        View.Sentence.At is { } at && View.Now - at > MaxAge ? CaptionText.Earlier(TimeText.Of(at)) : "";
+
+    private bool IsUntouched => View is { Capabilities: { CanControl: true, HasValues: true }, IsWritten: false }
+        && (View is LabView run ? run.Scenario.Commands.Count : View.Moments.Count) == 0;
 
     private string Quiet => View.Capabilities switch
     {
@@ -53,9 +57,6 @@ public sealed partial class CaptionLine(TimeProvider time)
     protected override void OnParametersSet()
     {
         _announcer.Offer(Override ?? View.Caption, View is LabView { Status: not LabStatus.Live });
-        if (!ReferenceEquals(_noted, View))
-        {
-            (_noted, _note) = (View, View is LabView run ? StatusNote.Of(run) : null);
-        }
+        _note = View is not LabView run ? null : Override is null ? StatusNote.Of(run) : run.MemoryError;
     }
 }

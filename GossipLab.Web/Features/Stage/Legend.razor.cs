@@ -6,13 +6,17 @@ namespace GossipLab.Web.Features.Stage;
 public sealed partial class Legend
 {
     // More entries need several rows on a phone, which shows the others when asked.
-    private const int MaxInRow = 4;
+    private const int MaxInRow = 2;
 
     private string? _isolated;
     private bool _isOpen;
 
     [Parameter, EditorRequired]
     public IReadOnlyList<LegendEntry> Entries { get; set; } = [];
+
+    /// <summary>Whether entries can be selected. Otherwise the legend has no buttons.</summary>
+    [Parameter]
+    public bool IsInteractive { get; set; } = true;
 
     /// <summary>Raised when an entry is selected, or with null when the selection is cleared.</summary>
     [Parameter]

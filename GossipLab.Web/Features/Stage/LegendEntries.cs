@@ -1,8 +1,6 @@
 using System.Globalization;
-using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs.Frames;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Web.Resources;
 
@@ -19,79 +17,85 @@ public sealed record LegendEntry(string Mark, string Text, StageFilter? Filter =
         point => string.Create(CultureInfo.InvariantCulture, $"{point.X},{point.Y}")));
 }
 
-/// <summary>The legend entries for the current state of a cluster.</summary>
+/// <summary>
+/// The entries of the legend. The stage reports which marks it draws (js/stage/legend-marks.mjs); marks that carry
+/// their own words need no entry.
+/// </summary>
 internal static class LegendEntries
 {
     private const int StaleFill = 4;
 
     private static readonly string[] SlotMarks = ["none", "a", "b", "c"];
 
-    private static readonly LegendEntry Suspect = new("suspect", StageText.Suspect, StageFilter.OfRing(2));
-
-    private static readonly LegendEntry Unknown = new("unknown", UiText.Belief.Unknown, StageFilter.OfRing(6));
-
-    private static readonly LegendEntry ValueMessages = new("push", StageText.Push, StageFilter.OfKinds(
-        (int)MessageKind.Push, (int)MessageKind.PushFeedback, (int)MessageKind.Pull, (int)MessageKind.PullReply,
-        (int)MessageKind.Exchange, (int)MessageKind.ExchangeReply));
-
-    private static readonly LegendEntry[] Probes =
+    private static readonly LegendEntry[] Messages =
     [
-        new("ping", StageText.Ping, StageFilter.OfKinds(
-            (int)MessageKind.Ping, (int)MessageKind.PingRequest, (int)MessageKind.StreamPing)),
-        new("ack", StageText.Ack, StageFilter.OfKinds(
-            (int)MessageKind.Ack, (int)MessageKind.Nack, (int)MessageKind.StreamAck)),
-        new("update", StageText.Update, StageFilter.OfKinds((int)MessageKind.Gossip)),
-        new("sync", StageText.Sync, StageFilter.OfKinds((int)MessageKind.SyncRequest, (int)MessageKind.SyncReply)),
+        Of("push", StageText.Push,
+            MessageKind.Push, MessageKind.PullReply, MessageKind.Exchange, MessageKind.ExchangeReply),
+        Of("pull", StageText.Pull, MessageKind.Pull, MessageKind.PushFeedback),
+        Of("ping", StageText.Ping, MessageKind.Ping, MessageKind.PingRequest, MessageKind.StreamPing),
+        Of("ack", StageText.Ack, MessageKind.Ack, MessageKind.Nack, MessageKind.StreamAck),
+        Of("update", StageText.Update, MessageKind.Gossip),
+        Of("sync", StageText.Sync, MessageKind.SyncRequest, MessageKind.SyncReply),
     ];
 
-    /// <summary>Returns the entries. Messages are drawn only if the source knows them.</summary>
-    public static IReadOnlyList<LegendEntry> Of(ClusterView view) =>
+    private static readonly LegendEntry[] Others =
     [
-        .. view.ExpectsValue ? Values(view) : [],
-        .. view.Lens is null ? [new("down", StageText.Down)] : Beliefs,
-        .. view.Lens is null && view.Membership.DetectsFailures ? Counts : NoEntries,
-        .. view.Beliefs.Forgotten > 0
-            ? [new("unknown", view.Lens is null ? StageText.Forgotten : UiText.Belief.Absent, StageFilter.OfRing(6))]
-            : NoEntries,
-        .. view.Capabilities.KnowsTruth ? Messages(view) : [Unknown],
-        .. view.HasNeighbors && view.Nodes <= FrameBuilder.MaxLabelled
-            ? [new("neighbors", StageText.Neighbors)] : NoEntries,
+        new("tree", StageText.Tree), new("redundant", StageText.Redundant), new("lost", StageText.LostMessage),
+        new("silent", StageText.Silent), new("down", StageText.Down), new("gone", StageText.Gone),
+        new("paused", StageText.Paused), new("slow", StageText.Slow), new("lossy", StageText.Lossy),
+        new("partition", StageText.Partition), new("cut", StageText.Cut), new("neighbors", StageText.Neighbors),
     ];
 
-    private static LegendEntry[] NoEntries => [];
+    /// <summary>Returns the entries for the marks that the stage draws.</summary>
+    public static IReadOnlyList<LegendEntry> Of(ClusterView view, IReadOnlyCollection<string> marks) =>
+    [
+        .. Of(view).Where(entry => marks.Contains(entry.Mark)
+            || (entry.Filter?.Kinds ?? []).Any(kind => marks.Contains(FormattableString.Invariant($"kind-{kind}")))),
+    ];
 
-    private static LegendEntry[] Beliefs { get; } =
+    /// <summary>Returns the entries for all marks that the stage of a cluster could draw now.</summary>
+    public static IReadOnlyList<LegendEntry> Of(ClusterView view)
+    {
+        var protocol = view.Membership as ProtocolDefinition;
+        return
+        [
+            .. Values(view), .. Beliefs(view, protocol?.Words ?? MemberWords.Default), .. Rings(view), .. Messages,
+            .. from type in protocol?.Messages ?? []
+               select Of($"own-{type.Number}", type.Name, type.Kind) with { Shape = type.Mark },
+            .. Others,
+        ];
+    }
+
+    private static LegendEntry Of(string mark, string text, params MessageKind[] kinds) =>
+        new(mark, text, StageFilter.OfKinds([.. kinds.Select(kind => (int)kind)]));
+
+    private static LegendEntry[] Rings(ClusterView view) =>
     [
         new("alive", StageText.Alive, StageFilter.OfRing(1)),
-        Suspect,
-        new("dead", StageText.Dead, StageFilter.OfRing(3)),
+        new("suspect", StageText.Suspect, StageFilter.OfRing(2)),
+        new("timer", StageText.Timer),
+        view.Lens is null
+            ? new("dead-to-some", StageText.DeadToSome, StageFilter.OfRing(3))
+            : new("dead", StageText.Dead, StageFilter.OfRing(3)),
+        new("left", StageText.Left, StageFilter.OfRing(4)),
+        new("unknown", !view.Capabilities.KnowsTruth ? UiText.Belief.Unknown
+            : view.Lens is null ? StageText.Forgotten : UiText.Belief.Absent, StageFilter.OfRing(6)),
     ];
 
-    // Without a selected observer, the rings show how many other nodes hold the belief.
-    private static LegendEntry[] Counts { get; } =
-        [Suspect, new("dead-to-some", StageText.DeadToSome, StageFilter.OfRing(3))];
-
-    private static IEnumerable<LegendEntry> Messages(ClusterView view) =>
-    [
-        .. view.ExpectsValue ? [ValueMessages] : NoEntries,
-        .. view.Membership == MembershipKind.Swim ? Probes : NoEntries,
-        .. from type in (view.Membership as ProtocolDefinition)?.Messages ?? []
-           select new LegendEntry($"own-{type.Number}", type.Name, StageFilter.OfKinds((int)type.Kind))
-           {
-               Shape = type.Mark,
-           },
-    ];
+    private static IEnumerable<LegendEntry> Beliefs(ClusterView view, MemberWords words) =>
+        view.Subject.Member is not { } member ? []
+        : Enum.GetValues<MemberState>().Select(state => new LegendEntry(
+                $"believes-{(int)state}", words.Of(state).Verb(1, view.Names.Of(member))))
+            .Append(new LegendEntry("believes-nothing", StageText.DoesNotList(view.Names.Of(member))));
 
     private static IEnumerable<LegendEntry> Values(ClusterView view) =>
     [
-        new("none", StageText.DoesNotKnow, StageFilter.OfSlot(0)),
+        new("none", view.Capabilities.HasValues ? StageText.Initial : StageText.Member, StageFilter.OfSlot(0)),
         .. from held in view.IsWritten ? view.Values.DistinctBy(held => held.Slot) : []
            orderby held.Slot
-           let value = held.Value.ToString(CultureInfo.InvariantCulture)
            let slot = Math.Clamp(held.Slot, 1, 3)
-           select new LegendEntry(SlotMarks[slot], StageText.Holds(value), StageFilter.OfSlot(slot)),
-        .. view.Newest.Number > 1
-            ? [new LegendEntry("stale", StageText.Stale, StageFilter.OfSlot(StaleFill))] : NoEntries,
+           select new LegendEntry(SlotMarks[slot], StageText.Holds(held.Value), StageFilter.OfSlot(slot)),
+        new("stale", StageText.Stale, StageFilter.OfSlot(StaleFill)),
     ];
 }
 

@@ -3,14 +3,12 @@ using System.Globalization;
 namespace GossipLab.Web.Features.Stage;
 
 /// <summary>
-/// The positions of the nodes in the placeholder. They match the later positions on the stage to about a pixel.
+/// The positions of the nodes in the placeholder: a ring as large as the later one on the stage.
 /// </summary>
 internal static class PosterRing
 {
-    public const int Width = 816;
-    public const int Height = 500;
-    private const double RadiusX = 217;
-    private const double RadiusY = 167;
+    public const int Size = 600;
+    private const double Ring = 230;
 
     /// <summary>The position of a node, formatted for SVG.</summary>
     public readonly record struct Place(int Index, string X, string Y);
@@ -23,11 +21,14 @@ internal static class PosterRing
         {
             var angle = 2 * Math.PI * index / count;
             places[index] = new Place(
-                index, Text(Width / 2.0 + RadiusX * Math.Sin(angle)), Text(Height / 2.0 - RadiusY * Math.Cos(angle)));
+                index, Text(Size / 2.0 + Ring * Math.Sin(angle)), Text(Size / 2.0 - Ring * Math.Cos(angle)));
         }
 
         return places;
     }
+
+    /// <summary>Returns the radius of a disc, formatted for SVG.</summary>
+    public static string RadiusOf(int count) => Text(Math.Min(46, 2.2 * Ring / Math.Max(1, count)));
 
     private static string Text(double number) => number.ToString("0.#", CultureInfo.InvariantCulture);
 }

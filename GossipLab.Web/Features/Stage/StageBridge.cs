@@ -33,6 +33,9 @@ internal sealed class StageBridge(StageBridge.StageHandlers stageHandlers) : IAs
     /// <summary>Highlights the elements that match a filter and dims all others.</summary>
     public Task FilterAsync(StageFilter? filter) => _stage.CallAsync("setFilter", filter);
 
+    /// <summary>Reserves places for nodes that will be added.</summary>
+    public Task SetPlacesAsync(int count) => _stage.CallAsync("setPlaces", count);
+
     /// <summary>Resets the zoom so that everything is visible.</summary>
     public Task FitAsync() => _stage.CallAsync("fit");
 
@@ -55,6 +58,10 @@ internal sealed class StageBridge(StageBridge.StageHandlers stageHandlers) : IAs
     [JSInvokable]
     public Task StageShown() => stageHandlers.Shown?.Invoke() ?? Task.CompletedTask;
 
+    /// <summary>Takes the names of the marks that the stage draws now, for the legend.</summary>
+    [JSInvokable]
+    public Task MarksDrawn(string[]? marks) => stageHandlers.MarksChanged?.Invoke(marks ?? []) ?? Task.CompletedTask;
+
     /// <summary>Opens the context menu of a node or of the background, at a position in the window.</summary>
     [JSInvokable("MenuWanted")]
     public Task ForwardMenu(int? index, double x, double y) =>
@@ -73,6 +80,9 @@ internal sealed class StageBridge(StageBridge.StageHandlers stageHandlers) : IAs
     {
         /// <summary>Called when the first frame was drawn; null if not needed.</summary>
         public Func<Task>? Shown { get; init; }
+
+        /// <summary>Called when the stage draws other marks; null if not needed.</summary>
+        public Func<string[], Task>? MarksChanged { get; init; }
     }
 }
 

@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -21,6 +22,8 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
     private NodeId? _selected;
     private IReadOnlyList<NodeId>? _marked;
     private bool _isUnavailable;
+    private string[] _marks = [];
+    private int _places;
 
     [Parameter, EditorRequired]
     public IClusterSession Session { get; set; } = null!;
@@ -36,9 +39,19 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
     [Parameter]
     public bool IsBare { get; set; }
 
-    /// <summary>Whether the stage has controls for the point of view and the zoom.</summary>
+    /// <summary>Whether the stage has any controls besides its nodes.</summary>
     [Parameter]
     public bool HasTools { get; set; } = true;
+
+    /// <summary>Words that replace the sentence of the narrator; null for none.</summary>
+    [Parameter]
+    public string? Words { get; set; }
+
+    /// <summary>
+    /// Number of places in the ring, up to 64. Those of nodes that will be added are drawn as not started. Default 0.
+    /// </summary>
+    [Parameter]
+    public int Places { get; set; }
 
     /// <summary>The accessible name of the stage, for pages with two stages.</summary>
     [Parameter]
@@ -66,6 +79,13 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
     [Parameter]
     public RenderFragment? ChildContent { get; set; }
 
+    private bool ShowsTools => HasTools && !IsBare;
+
+    private EventCallback<NodeId> Inspected => ShowsTools ? NodeChosen : default;
+
+    private EventCallback<SetValue> ValueWanted => ShowsTools
+        ? EventCallback.Factory.Create<SetValue>(this, set => Session.PostAsync(set).AsTask()) : default;
+
     private string SummaryId => $"stage-summary-{Session.WatchId}";
 
     public ValueTask DisposeAsync() => _bridge?.DisposeAsync() ?? default;
@@ -80,6 +100,12 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
         if (_bridge is null || !_isDrawn)
         {
             return;
+        }
+
+        if (_places != Places)
+        {
+            _places = Places;
+            await _bridge.SetPlacesAsync(Places);
         }
 
         if (_selected != View.Selected?.Id || !ReferenceEquals(_marked, Marked))
@@ -97,14 +123,20 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
             () => GroundChosen.InvokeAsync(), wish => MenuWanted.InvokeAsync(wish))
         {
             Shown = () => Session.BeginAsync().AsTask(),
+            MarksChanged = marks => InvokeAsync(() =>
+            {
+                _marks = marks;
+                StateHasChanged();
+            }),
         });
         _isDrawn = await _bridge.BeginAsync(js, _root, _frame, new StageFeed(Session.WatchId, StageHub.Route, IsStill));
         if (!_isDrawn)
         {
             _isUnavailable = true;
             await Session.BeginAsync(); // The stage is not available, so lists and panels show the run.
-            StateHasChanged();
         }
+
+        StateHasChanged(); // The selection and the places can be sent now.
     }
 
     private Task FilterAsync(StageFilter? filter) => _bridge?.FilterAsync(filter) ?? Task.CompletedTask;

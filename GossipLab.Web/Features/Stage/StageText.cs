@@ -34,15 +34,35 @@ internal static class StageText
     public const string Alive = "believed alive";
     public const string Suspect = "suspected";
     public const string Dead = "believed dead";
-    public const string DeadToSome = "believed dead by this share";
+    public const string DeadToSome = "share of nodes that believe it dead";
     public const string Forgotten = "forgotten by others";
     public const string Push = "value";
+    public const string Pull = "request or feedback";
     public const string Ping = "ping";
-    public const string Ack = "ack";
+    public const string Ack = "ack or nack";
     public const string Update = "membership update";
     public const string Sync = "full sync";
     public const string Neighbors = "neighbors in the overlay";
 
+    public const string Initial = "initial value";
+    public const string Member = "member";
+    public const string Left = "believed to have left";
+    public const string Timer = "time left to refute";
+    public const string Tree = "who told whom first";
+    public const string Redundant = "redundant message";
+    public const string LostMessage = "lost message";
+    public const string Silent = "stopped sending";
+    public const string Gone = "has left";
+    public const string Paused = "paused";
+    public const string Slow = "slow";
+    public const string Lossy = "loses messages";
+    public const string Partition = "partition";
+    public const string Cut = "cut link";
+    public const string Subject = "Subject of the stage";
+    public const string SubjectValue = "Value";
+    public const string SubjectNone = "Members";
+    public const string SubjectAll = "All messages";
+    public const string SubjectAllHint = "Show all messages, also those that are not about the subject";
     public const string SummaryTitle = "Screen summary";
     public const string SummaryHint =
         "Tab reaches the nodes; arrows move between them, Enter inspects, i sets a value, k kills or restarts, "
@@ -61,7 +81,11 @@ internal static class StageText
 
     public static string BelievedByObserver(string belief) => $"believed {belief} by the selected observer";
 
-    public static string Holds(string value) => $"holds {value}";
+    public static string Holds(long value) => string.Create(CultureInfo.InvariantCulture, $"has {value}");
+
+    public static string DoesNotList(string node) => $"does not list {node}";
+
+    public static string SubjectMemberHint(string node) => $"Show what each node believes about {node}";
 
     public static string Poster(int nodes) => $"{nodes} nodes in a ring";
 }
@@ -78,6 +102,9 @@ internal static class StageTestIds
     public const string LegendAll = "legend-all";
     public const string LensTruth = "lens-truth";
     public const string LensNode = "lens-node";
+    public const string SubjectValue = "subject-value";
+    public const string SubjectAll = "subject-all";
+    public const string SubjectPrefix = "subject-";
     public const string Fit = "fit";
     public const string ZoomIn = "zoom-in";
     public const string ZoomOut = "zoom-out";

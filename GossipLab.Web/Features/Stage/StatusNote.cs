@@ -1,14 +1,9 @@
-using System.Globalization;
 using GossipLab.Core.Dissemination;
-using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Values;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
-using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Stage;
 
@@ -20,18 +15,11 @@ internal static class StatusNote
     {
         return view.MemoryError is { } full ? full
             : view.Newest == Generation.Zero ? OfUnset(view)
-            : view.Values.Count > 1 ? OfSplit(view)
-            : view.Informed < view.Running ? OfHidden(view) : null;
+            : view is { Values.Count: 1, Subject.Member: null } && view.Informed < view.Running ? OfHidden(view) : null;
     }
 
     private static string? OfUnset(LabView view)
     {
-        if (view.Scenario.Commands.Count == 0)
-        {
-            // With a membership protocol the nodes are active even without a value.
-            return view.Scenario.Node.MembershipKind == MembershipKind.Static ? CaptionText.NoRunYet : null;
-        }
-
         SetValue? lastSet = null;
         foreach (var timed in view.Scenario.Commands)
         {
@@ -43,19 +31,8 @@ internal static class StatusNote
         }
 
         var origin = view.NodeRows.FirstOrDefault(row => row.Id == lastSet?.Node);
-        return origin is { IsUp: false }
-            ? CaptionText.ValueLost(origin.Id.ToString(), Numbers.Of(view.Running)) : null;
+        return origin is { IsUp: false } ? CaptionText.ValueLost(view.Names.Of(origin.Id)) : null;
     }
-
-    private static string? OfSplit(LabView view)
-    {
-        var isForEver = view.Informed == view.Running && view.Scenario.Node.Value.TieBreak == TieBreak.KeepMine;
-        return isForEver
-            ? CaptionText.Split(Holders(view.Values[0]), Holders(view.Values[1]), view.Newest.ToString()) : null;
-    }
-
-    private static string Holders(ValueCensus.HeldValue held) => CaptionText.Holders(
-        held.Value.ToString(CultureInfo.InvariantCulture), Numbers.Of(held.Holders));
 
     private static string? OfHidden(LabView view)
     {
@@ -64,13 +41,13 @@ internal static class StatusNote
             var missing = MissingBehind(partition, view);
             if (missing > 0)
             {
-                return CaptionText.Partitioned(Numbers.Of(missing), partition.Name);
+                return CaptionText.Partitioned(missing);
             }
         }
 
         var isOver = view.Scenario.Node.Dissemination is { Stop: not StopRule.Never, Mode: DisseminationMode.Push }
             && view.Counters.InFlight == 0 && HasBeenQuiet(view);
-        return isOver ? CaptionText.Stopped(Numbers.Of(view.Running - view.Informed)) : null;
+        return isOver ? CaptionText.Stopped(view.Running - view.Informed) : null;
     }
 
     // Returns the number of uninformed nodes on one side if all nodes on the other side are informed; otherwise 0.

@@ -7,8 +7,8 @@ import { connect } from "../stage/connection.mjs";
  * @param {HTMLElement} root     the element in which the stage draws
  * @param {HTMLElement} frame    the element around it that also contains the list of nodes
  * @param {{watchId: string, hub: string, isStill: boolean}} options
- * @param {object} component implements NodePressed, FlightPressed, GroundPressed, MenuWanted, FlightMenuWanted and
- * StageShown
+ * @param {object} component implements NodePressed, FlightPressed, GroundPressed, MenuWanted, FlightMenuWanted,
+ * MarksDrawn and StageShown
  */
 export function create(root, frame, options, component) {
   const tell = (method, ...values) => component.invokeMethodAsync(method, ...values).catch(() => {});
@@ -16,6 +16,7 @@ export function create(root, frame, options, component) {
   const stage = createStage(root, motion, {
     onSelect: (index) => (index === null ? tell("GroundPressed") : tell("NodePressed", index)),
     onFlight: (id) => tell("FlightPressed", id),
+    onMarks: (marks) => tell("MarksDrawn", marks),
     onShown: () => {
       frame.dataset.shown = ""; // Hides the placeholder without waiting for the server.
       tell("StageShown");
@@ -36,8 +37,16 @@ export function create(root, frame, options, component) {
 
   themes.observe(document.documentElement, { attributes: true, attributeFilter: ["data-theme"] });
   dark.addEventListener("change", onTheme);
+  const onFont = () => stage.redraw();
+  document.fonts.addEventListener("loadingdone", onFont);
+  root.textBoxes = () => stage.textBoxes();
+  const showActions = followActions(root, frame, stage);
   return {
-    select: (indexes) => stage.select(indexes),
+    select(indexes) {
+      stage.select(indexes);
+      showActions(indexes[0]);
+    },
+    setPlaces: (count) => stage.setPlaces(count),
     setMotion: (isStill) => stage.setMotion(isStill),
     setFilter: (filter) => stage.setFilter(filter),
     fit: () => stage.fit(),
@@ -45,10 +54,35 @@ export function create(root, frame, options, component) {
     dispose() {
       themes.disconnect();
       dark.removeEventListener("change", onTheme);
+      document.fonts.removeEventListener("loadingdone", onFont);
       list.dispose();
       connection.dispose();
       stage.dispose();
     },
+  };
+}
+
+/**
+ * Returns a function that moves the actions of the selected node, if the page has any, beside its disc and gives them
+ * the focus. When they are closed, the focus returns to the node.
+ */
+function followActions(root, frame, stage) {
+  const distance = 44;
+  let shownFor;
+  return (index) => {
+    const actions = frame.querySelector("[data-node-actions]");
+    const place = index === undefined ? null : stage.placeOf(index);
+    if (actions && place) {
+      const top = root.getBoundingClientRect().top - frame.getBoundingClientRect().top;
+      const side = place.y < root.clientHeight / 2 ? 1 : -1;
+      frame.style.setProperty("--node-x", `${place.x}px`);
+      frame.style.setProperty("--node-y", `${top + place.y + side * (place.r + distance)}px`);
+      actions.dataset.placed = "";
+      actions.querySelector("button")?.focus({ preventScroll: true });
+    } else if (document.activeElement === document.body) {
+      frame.querySelector(`[data-node="${shownFor}"]`)?.focus({ preventScroll: true });
+    }
+    shownFor = actions ? index : undefined;
   };
 }
 
@@ -62,7 +96,7 @@ function followNodes(frame, stage, wantMenu) {
     const button = event.target.closest("[data-node]");
     if (!button) return;
     for (const other of buttons()) other.tabIndex = other === button ? 0 : -1;
-    stage.focus(Number(button.dataset.node));
+    stage.focus(button.matches(":focus-visible") ? Number(button.dataset.node) : null);
   }
 
   function onBlur() {

@@ -155,7 +155,7 @@ function drawDot(ctx, palette, { ring }, r) {
 /** Draws two bars for a paused node and one for a slow node. */
 function drawBars(ctx, palette, { fill, badges }, r) {
   const slot = fill & FillMask;
-  const isSolid = slot !== Fill.None && slot !== Fill.Stale;
+  const isSolid = slot !== Fill.None && slot !== Fill.Stale && slot !== Fill.Alive;
   const at = badges & Badge.Paused ? [-0.3, 0.3] : [0];
   ctx.beginPath();
   for (const x of at) {

@@ -2,7 +2,7 @@
  * The state of every node at the playhead. Frames arrive ahead of the playhead. Each change is applied when the message
  * that caused it arrives, if the frame contains that message; otherwise at the end of the frame.
  */
-import { Badge, Fill, FillMask } from './frame-format.mjs';
+import { Badge, Fill, FillMask, Ring } from './frame-format.mjs';
 import { EmptyScene, toScene } from './scene.mjs';
 
 /** Maximum number of frames that wait to be applied; above it the oldest ones are applied at once. */
@@ -13,6 +13,12 @@ const MaxTimed = 400;
 
 /** A node with one of these badges holds no beliefs. */
 const Gone = Badge.Down | Badge.Left;
+/** Above this number of nodes there are no labels, and a belief about the subject replaces the fill. */
+const MaxLabeled = 64;
+
+/** Returns the fill that shows a belief about the subject. @param {number} belief a ring */
+export const fillOfBelief = belief =>
+  ({ [Ring.Alive]: Fill.Alive, [Ring.Suspect]: Fill.Suspect, [Ring.Dead]: Fill.Dead })[belief] ?? Fill.None;
 
 /**
  * @typedef {object} Batch
@@ -33,16 +39,18 @@ export class ClusterState {
   flightsSent = 0;
   /** @type {import('./frame-decoder.mjs').Arc[]} */
   arcs = [];
-  /** @type {({ text: string, generation: number, incarnation: number } | undefined)[]} */
+  /** @type {(Omit<import('./frame-decoder.mjs').NodeLabel, 'index' | 'value'> & { text: string } | undefined)[]} */
   labels = [];
   fill = new Uint8Array(0);
   ring = new Uint8Array(0);
   badges = new Uint8Array(0);
   observers = new Uint8Array(0);
+  /** What each node believes about the subject, as a ring, and when that or its incarnation changed. */
+  belief = new Uint8Array(0);
+  beliefAt = new Float64Array(0);
   /** The fill before the newest change and the time of that change in wall-clock ms, for cross-fades. */
   fillBefore = new Uint8Array(0);
   fillAt = new Float64Array(0);
-  ringBefore = new Uint8Array(0);
   ringAt = new Float64Array(0);
   /** Indices changed since the last call of takeChanged; -1 stands for all nodes. @type {number[]} */
   changed = [];
@@ -128,7 +136,8 @@ export class ClusterState {
   #resize(count) {
     if (count === this.count) return;
     this.count = count;
-    for (const name of ['fill', 'ring', 'badges', 'observers', 'fillBefore', 'ringBefore', 'fillAt', 'ringAt']) {
+    const arrays = ['fill', 'ring', 'badges', 'observers', 'belief', 'fillBefore', 'fillAt', 'ringAt', 'beliefAt'];
+    for (const name of arrays) {
       const old = this[name];
       const next = new old.constructor(count);
       if (name.endsWith('At')) next.fill(-Infinity);
@@ -149,7 +158,7 @@ export class ClusterState {
   #finish(batch, wallMs) {
     const { frame, order } = batch;
     for (let k = batch.done; k < frame.nodeIndex.length; k++) this.#applyNode(frame, order ? order[k] : k, wallMs);
-    for (const label of frame.labels) this.#applyLabel(label);
+    for (const label of frame.labels) this.#applyLabel(label, wallMs);
     this.informed = frame.informed;
     this.arcs = frame.arcs;
     this.lensIsNode = frame.lensIsNode;
@@ -160,17 +169,20 @@ export class ClusterState {
 
   #applyNode(frame, k, wallMs) {
     const index = frame.nodeIndex[k];
-    const [fill, ring, badges, observers] = frame.nodeState.subarray(k * 4, k * 4 + 4);
+    const [sent, rings, badges, observers] = frame.nodeState.subarray(k * 4, k * 4 + 4);
+    const [ring, belief] = [rings & 15, rings >> 4];
+    const fill = belief !== Ring.None && frame.nodes > MaxLabeled ? fillOfBelief(belief) : sent;
     if (fill === this.fill[index] && ring === this.ring[index] && badges === this.badges[index]
-      && observers === this.observers[index]) return;
+      && observers === this.observers[index] && belief === this.belief[index]) return;
     if ((fill & FillMask) !== this.slotOf(index)) {
       this.fillBefore[index] = this.fill[index];
       this.fillAt[index] = wallMs;
     }
-    if (ring !== this.ring[index]) {
-      this.ringBefore[index] = this.ring[index];
-      this.ringAt[index] = wallMs;
-    }
+    if (ring !== this.ring[index]) this.ringAt[index] = wallMs;
+
+    // The first belief after a change of the subject is no event.
+    if (belief !== this.belief[index] && this.belief[index] !== Ring.None) this.beliefAt[index] = wallMs;
+    this.belief[index] = belief;
     this.fill[index] = fill;
     this.ring[index] = ring;
     this.badges[index] = badges;
@@ -178,14 +190,15 @@ export class ClusterState {
     this.changed.push(index);
     // A label sent together with the change is shown with it, not at the end of the frame.
     const label = frame.labels.find(candidate => candidate.index === index);
-    if (label) this.#applyLabel(label);
+    if (label) this.#applyLabel(label, wallMs);
   }
 
-  #applyLabel({ index, value, generation, incarnation }) {
+  #applyLabel({ index, value, ...parts }, wallMs) {
     const old = this.labels[index];
-    const text = generation > 0 ? shortValue(value) : '';
-    if (old?.text === text && old.generation === generation && old.incarnation === incarnation) return;
-    this.labels[index] = { text, generation, incarnation };
+    const label = { text: shortValue(value), ...parts };
+    if (old && Object.keys(label).every(part => old[part] === label[part])) return;
+    if (old?.incarnation > 0 && label.incarnation > old.incarnation) this.beliefAt[index] = wallMs;
+    this.labels[index] = label;
     this.changed.push(index);
   }
 }

@@ -1,9 +1,17 @@
 /**
- * Draws a node as a labeled disc. The fill shows the value; a letter, stripe or dots accompany each color. Health rings
- * are drawn by health-rings.mjs, faults by badges.mjs.
+ * Draws a node as a labeled disc. The fill shows the value, or the belief about the subject; a text, a stripe or dots
+ * accompany each color. Health rings are drawn by health-rings.mjs, faults by badges.mjs.
  */
+import { shortValue } from './cluster-state.mjs';
 import { Badge, Fill, FillBit, FillMask, Ring } from './frame-format.mjs';
-import { LightInk } from './palette.mjs';
+
+/** From this radius on, a disc has room for a word and for its generation. */
+export const MinRadiusWithWords = 21;
+const MinRadiusWithText = 10;
+/** Stand for beliefs on discs that have no room for words. */
+const Signs = {
+  [Ring.Alive]: '✓', [Ring.Suspect]: '?', [Ring.Dead]: '×', [Ring.Left]: '→', [Ring.Unknown]: '–',
+};
 
 /**
  * @typedef {object} Disc
@@ -17,6 +25,7 @@ import { LightInk } from './palette.mjs';
  * @property {number} badges
  * @property {string} text        the value, or ''
  * @property {number} generation
+ * @property {{ ring: number, word: string, about: string } | null} [belief] shown instead of the value
  */
 
 /**
@@ -25,17 +34,23 @@ import { LightInk } from './palette.mjs';
  * @param {Disc} disc
  */
 export function drawDisc(ctx, palette, disc) {
-  if (disc.ring === Ring.Unknown) {
+  const isOut = (disc.badges & (Badge.Down | Badge.Left)) !== 0;
+  if (disc.badges & Badge.NotStarted) {
     drawSilhouette(ctx, palette, disc);
-    return;
+    if (disc.r >= MinRadiusWithWords) drawLines(ctx, palette, disc, ['not', 'started']);
+  } else if (isOut) {
+    drawStopped(ctx, palette, disc);
+  } else if (disc.ring === Ring.Unknown) {
+    drawSilhouette(ctx, palette, disc);
+    if (disc.r >= MinRadiusWithText) drawTexts(ctx, palette, { ...disc, fill: disc.fill & FillBit.NoValue });
+  } else {
+    const base = ctx.globalAlpha;
+    if (disc.blend < 1) drawBody(ctx, palette, disc, disc.fillBefore);
+    ctx.globalAlpha = base * disc.blend;
+    drawBody(ctx, palette, disc, disc.fill);
+    ctx.globalAlpha = base;
+    if (disc.r >= MinRadiusWithText) drawTexts(ctx, palette, disc);
   }
-  const base = ctx.globalAlpha;
-  if (disc.blend < 1) drawBody(ctx, palette, disc, disc.fillBefore);
-  ctx.globalAlpha = base * disc.blend;
-  drawBody(ctx, palette, disc, disc.fill);
-  ctx.globalAlpha = base;
-  if (disc.badges & Badge.Down) drawHatch(ctx, palette, disc);
-  if (disc.r >= 10) drawTexts(ctx, palette, disc);
 }
 
 function circle(ctx, x, y, r) {
@@ -56,49 +71,32 @@ function drawSilhouette(ctx, palette, { x, y, r }) {
   ctx.lineCap = 'butt';
 }
 
-function drawBody(ctx, palette, disc, fill) {
-  const slot = fill & FillMask;
-  const isDown = (disc.badges & (Badge.Down | Badge.Left)) !== 0;
-  const name = palette.fills[slot] ?? 'none';
-  circle(ctx, disc.x, disc.y, disc.r - 1);
-  ctx.fillStyle = palette.css('canvas');
-  ctx.fill();
-  if (slot !== Fill.None) {
-    ctx.fillStyle = palette.css(name, slot === Fill.Stale ? 0.35 : isDown ? 0.45 : 1);
-    ctx.fill();
-    if (slot === Fill.B || slot === Fill.C || fill & FillBit.Tie) drawPattern(ctx, palette, disc, fill);
-    if (fill & FillBit.Hot && !isDown) drawRays(ctx, palette, disc, name);
-    if (fill & FillBit.Quiet) drawInnerRing(ctx, palette, disc, name);
-  }
-  circle(ctx, disc.x, disc.y, disc.r - 1);
-  const isHollow = slot === Fill.None || slot === Fill.Stale;
-  ctx.lineWidth = isHollow ? Math.max(1.5, disc.r * 0.07) : 1.5;
-  ctx.strokeStyle = isHollow ? palette.css('none') : palette.css('text', 0.6);
-  ctx.stroke();
-}
+const isSolid = slot => slot !== Fill.None && slot !== Fill.Stale && slot !== Fill.Alive;
 
-/** Draws one diagonal stripe for value B and dots for value C; a tie splits the disc. */
-function drawPattern(ctx, palette, { x, y, r }, fill) {
+function drawBody(ctx, palette, disc, fill) {
+  const { x, y, r } = disc;
   const slot = fill & FillMask;
-  const ink = palette.ink(palette.fills[slot]);
+  const name = palette.fills[slot];
+  circle(ctx, x, y, r - 0.75);
+  ctx.fillStyle = isSolid(slot) ? palette.css(solidOf(palette, disc, slot))
+    : slot === Fill.None ? palette.css('sunken') : `rgb(${palette.over(name, slot === Fill.Stale ? 0.3 : 0.1)})`;
+  ctx.fill();
+  ctx.lineWidth = r < 6 ? 1 : 1.5;
+  ctx.strokeStyle = isSolid(slot) ? ctx.fillStyle : palette.css(slot === Fill.Alive ? name : 'none');
+  ctx.stroke();
+  if (fill & FillBit.Quiet) drawInnerRing(ctx, palette, disc, name);
+  if (r >= MinRadiusWithText && disc.text !== '') return;
   ctx.save();
   circle(ctx, x, y, r - 1.5);
   ctx.clip();
-  if (fill & FillBit.Tie) {
-    // Shades the half away from the text color, so that the value stays readable on both halves.
-    ctx.fillStyle = ink === LightInk ? 'rgba(0,0,0,0.34)' : 'rgba(255,255,255,0.45)';
-    ctx.beginPath();
-    ctx.moveTo(x + r, y - r);
-    ctx.lineTo(x + r, y + r);
-    ctx.lineTo(x - r, y + r);
-    ctx.closePath();
-    ctx.fill();
-  }
-  ctx.globalAlpha *= 0.26;
-  if (slot === Fill.B) stripe(ctx, x, y, r, ink);
-  if (slot === Fill.C) dots(ctx, x, y, r, ink);
+  ctx.globalAlpha *= 0.5;
+  if (slot === Fill.B || slot === Fill.Dead) stripe(ctx, x, y, r, palette.ink(name));
+  if (slot === Fill.C) dots(ctx, x, y, r, palette.ink(name));
   ctx.restore();
 }
+
+/** A fill under a text needs more contrast than one without. */
+const solidOf = (palette, disc, slot) => (disc.belief ? palette.wordOf(palette.fills[slot]) : palette.fills[slot]);
 
 function stripe(ctx, x, y, r, ink) {
   ctx.strokeStyle = ink;
@@ -124,22 +122,6 @@ function dots(ctx, x, y, r, ink) {
   ctx.fill();
 }
 
-function drawRays(ctx, palette, { x, y, r, ring }, name) {
-  const inner = r + (ring === Ring.None ? 3.5 : 9);
-  const outer = inner + Math.max(2.5, r * 0.13);
-  ctx.beginPath();
-  for (let k = 0; k < 8; k++) {
-    const angle = (k + 0.5) * (Math.PI / 4);
-    ctx.moveTo(x + inner * Math.cos(angle), y + inner * Math.sin(angle));
-    ctx.lineTo(x + outer * Math.cos(angle), y + outer * Math.sin(angle));
-  }
-  ctx.lineCap = 'round';
-  ctx.lineWidth = Math.max(1.4, r * 0.065);
-  ctx.strokeStyle = palette.css(name, 0.75);
-  ctx.stroke();
-  ctx.lineCap = 'butt';
-}
-
 function drawInnerRing(ctx, palette, { x, y, r }, name) {
   circle(ctx, x, y, r - Math.max(3, r * 0.16));
   ctx.lineWidth = Math.max(1.2, r * 0.055);
@@ -148,6 +130,26 @@ function drawInnerRing(ctx, palette, { x, y, r }, name) {
   ctx.globalAlpha = base * 0.85;
   ctx.stroke();
   ctx.globalAlpha = base;
+}
+
+/** A process that does not run has no value. */
+function drawStopped(ctx, palette, disc) {
+  const hasLeft = (disc.badges & Badge.Left) !== 0;
+  const hasWord = disc.r >= MinRadiusWithWords;
+  circle(ctx, disc.x, disc.y, disc.r - 0.75);
+  ctx.fillStyle = palette.css(hasLeft && !hasWord ? 'left' : 'canvas');
+  ctx.fill();
+  ctx.lineWidth = 1.5;
+  ctx.strokeStyle = palette.css('none');
+  ctx.stroke();
+  if (!hasLeft) drawHatch(ctx, palette, disc);
+  if (!hasWord) return;
+  ctx.beginPath();
+  ctx.roundRect(disc.x - disc.r * 0.72, disc.y - disc.r * 0.27, disc.r * 1.44, disc.r * 0.54, 4);
+  ctx.fillStyle = palette.css('canvas');
+  ctx.fill();
+  ctx.fillStyle = palette.css('text');
+  write(ctx, palette, hasLeft ? 'left' : 'killed', { ...disc, size: Math.max(10.5, disc.r * 0.4), weight: 650 });
 }
 
 function drawHatch(ctx, palette, { x, y, r }) {
@@ -166,27 +168,43 @@ function drawHatch(ctx, palette, { x, y, r }) {
   ctx.restore();
 }
 
-/** Text height as a share of the radius, by the number of characters. */
-const TextShare = [0, 0.92, 0.86, 0.72, 0.56, 0.46, 0.4];
+/** Text height as a share of the radius, by the number of characters: with a second line, and without. */
+const TextShare = [[0, 0.74, 0.7, 0.62, 0.52, 0.44, 0.38], [0, 1, 0.92, 0.74, 0.58, 0.47, 0.4]];
 
-function drawTexts(ctx, palette, disc) {
-  const { x, y, r } = disc;
-  const slot = disc.fill & FillMask;
-  if (disc.text === '') return;
-  const isSolid = slot !== Fill.None && slot !== Fill.Stale;
-  const isDown = (disc.badges & (Badge.Down | Badge.Left)) !== 0;
-  const ink = isSolid && !isDown ? palette.ink(palette.fills[slot]) : palette.css('text');
-  const showsGeneration = r >= 16.5 && disc.generation > 0;
-  const height = r * (TextShare[disc.text.length] ?? 0.36);
+function write(ctx, palette, text, { x, y, size, weight }) {
+  ctx.font = `${weight} ${size.toFixed(1)}px ${palette.font}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
-  ctx.fillStyle = ink;
-  ctx.font = `650 ${height.toFixed(1)}px ${palette.font}`;
-  ctx.fillText(disc.text, x, y + height * 0.06 - (showsGeneration ? r * 0.16 : 0));
-  if (!showsGeneration) return;
-  ctx.font = `500 ${Math.max(8.5, r * 0.31).toFixed(1)}px ${palette.font}`;
-  const base = ctx.globalAlpha;
-  ctx.globalAlpha = base * 0.88;
-  ctx.fillText(r >= 25 ? `gen ${disc.generation}` : `g${disc.generation}`, x, y + r * 0.48);
-  ctx.globalAlpha = base;
+  ctx.fillText(text, x, y + size * 0.05);
+}
+
+function drawLines(ctx, palette, { x, y, r }, lines) {
+  const size = Math.max(9.5, r * 0.3);
+  ctx.fillStyle = palette.css('text2');
+  lines.forEach((text, line) => write(ctx, palette, text, { x, y: y + (line - 0.5) * size * 1.2, size, weight: 500 }));
+}
+
+function drawTexts(ctx, palette, disc) {
+  const { x, y, r, belief } = disc;
+  const slot = disc.fill & FillMask;
+  const hasWords = r >= MinRadiusWithWords;
+  ctx.fillStyle = isSolid(slot) ? palette.ink(solidOf(palette, disc, slot))
+    : palette.css(slot === Fill.Alive ? 'aliveWord' : slot === Fill.Stale ? 'text' : 'text2');
+  if (belief && hasWords) {
+    const size = Math.max(9.5, r * 0.38);
+    const about = belief.about.length <= 4 ? `${belief.about}:` : '';
+    if (about) write(ctx, palette, about, { x, y: y - size * 0.85, size, weight: 500 });
+    write(ctx, palette, belief.word, { x, y: y + (about ? size * 0.3 : 0), size, weight: 700 });
+  } else if (belief) {
+    write(ctx, palette, Signs[belief.ring], { x, y, size: r * 1.1, weight: 700 });
+  } else if (disc.fill & FillBit.NoValue) {
+    // The node has not reported a value. That it answers is known unless its ring says otherwise.
+    write(ctx, palette, disc.ring === Ring.Unknown ? '?' : 'up', { x, y, size: Math.max(9, r * 0.55), weight: 600 });
+  } else if (disc.text !== '') {
+    const size = r * (TextShare[hasWords ? 0 : 1][disc.text.length] ?? 0.36);
+    write(ctx, palette, disc.text, { x, y: y - (hasWords ? r * 0.16 : 0), size, weight: 700 });
+    if (!hasWords) return;
+    const below = disc.badges & Badge.Paused ? 'paused' : `gen ${shortValue(BigInt(disc.generation))}`;
+    write(ctx, palette, below, { x, y: y + r * 0.42, size: Math.max(9, r * 0.29), weight: 500 });
+  }
 }

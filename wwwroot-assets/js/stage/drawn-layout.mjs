@@ -116,7 +116,7 @@ function scaled(points, areas, size, r) {
   const toX = x => size.width / 2 + (x - frame.left - frame.width / 2) * scale;
   const toY = y => (size.height + names) / 2 + (y - frame.top - frame.height / 2) * scale;
   return {
-    name: 'drawn', r, guides: [], width: size.width, height: size.height,
+    name: 'drawn', r, width: size.width, height: size.height,
     x: Float64Array.from(points, point => toX(point.x)),
     y: Float64Array.from(points, point => toY(point.y)),
     lx: new Float64Array(points.length), ly: new Float64Array(points.length),

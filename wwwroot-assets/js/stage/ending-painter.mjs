@@ -2,8 +2,9 @@
  * Draws the marks that messages leave when they end: a cross for a lost message, a fading outline, and a line for a
  * message that was too fast to see.
  */
+import { Trait } from './frame-format.mjs';
 import { clamp01, easeOut, Lasts } from './motion.mjs';
-import { linkBetween, pointOn } from './links.mjs';
+import { drawLink, linkBetween, pointOn } from './links.mjs';
 import { markOf, traceMark } from './message-marks.mjs';
 
 const Margin = 5;
@@ -11,8 +12,9 @@ const Margin = 5;
 /**
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./picture.mjs').Picture} picture
+ * @param {Set<string>} legend receives the marks that need an entry in the legend
  */
-export function drawEndings(ctx, picture) {
+export function drawEndings(ctx, picture, legend) {
   const { flights, layout, wallMs } = picture;
   const size = Math.max(3.5, Math.min(9.5, layout.r * 0.27));
   // The more marks are drawn at once, the fainter each one is.
@@ -22,7 +24,11 @@ export function drawEndings(ctx, picture) {
     if (flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
     const at = pointOn(linkBetween(layout, flight.from, flight.to, Margin), ending.share);
     const age = wallMs - ending.since;
-    ctx.globalAlpha = picture.isFlightBright(flight) ? 1 : 0.15;
+    const isRedundant = (flight.traits & Trait.Redundant) !== 0;
+    if (isRedundant && ending.type !== 'trace' && ending.type !== 'dropped') continue;
+    if (ending.type === 'trace') legend.add(isRedundant ? 'redundant' : `kind-${flight.kind}`);
+    else if (ending.type !== 'landing') legend.add('lost');
+    ctx.globalAlpha = (picture.isFlightBright(flight) ? 1 : 0.15) * (isRedundant && ending.type === 'trace' ? 0.3 : 1);
     if (ending.type === 'trace') drawTrace(ctx, picture, ending, { age, faint });
     else if (ending.type === 'landing') drawLanding(ctx, picture, { flight, at, age, size });
     else drawLoss(ctx, picture, { type: ending.type, flight, at, age, size });
@@ -34,20 +40,10 @@ const colorOf = (palette, flight) => palette.messageColors[flight.color] ?? 'tex
 
 function drawTrace(ctx, { layout, palette }, { flight, share, lasts }, { age, faint }) {
   const link = linkBetween(layout, flight.from, flight.to, Margin);
-  const end = pointOn(link, share);
   ctx.globalAlpha *= 0.55 * faint * (1 - age / lasts);
   ctx.strokeStyle = ctx.fillStyle = palette.css(colorOf(palette, flight));
-  ctx.beginPath();
-  ctx.moveTo(link.x, link.y);
-  ctx.lineTo(end.x, end.y);
-  ctx.lineWidth = Math.max(1, Math.min(1.8, layout.r * 0.1));
-  ctx.stroke();
-  const head = Math.min(7, layout.r * 0.5);
-  ctx.beginPath();
-  ctx.moveTo(end.x + link.ux * 2, end.y + link.uy * 2);
-  ctx.lineTo(end.x - link.ux * head - link.uy * head * 0.5, end.y - link.uy * head + link.ux * head * 0.5);
-  ctx.lineTo(end.x - link.ux * head + link.uy * head * 0.5, end.y - link.uy * head - link.ux * head * 0.5);
-  ctx.fill();
+  const width = Math.max(1, Math.min(1.8, layout.r * 0.1));
+  drawLink(ctx, link, { width, head: Math.min(7, layout.r * 0.5), until: share });
 }
 
 function drawLanding(ctx, { palette, isReduced }, { flight, at, age, size }) {

@@ -1,138 +1,112 @@
 /**
- * Draws messages in flight for up to 64 nodes, each with its own symbol, a short trail and a faint line to its
- * destination.
+ * Draws messages in flight for up to 64 nodes. While few are in flight, each says what it carries; otherwise it is a
+ * symbol. Redundant messages are faint.
  */
-import { Fate } from './frame-format.mjs';
+import { Color, Fate, Trait } from './frame-format.mjs';
 import { shareAt } from './flights.mjs';
-import { linkBetween, pointOn } from './links.mjs';
-import { drawMark, markOf } from './message-marks.mjs';
+import { drawPill, measurePill } from './labels.mjs';
+import { drawLink, linkBetween, pointOn } from './links.mjs';
+import { drawMark, labelOf, markOf } from './message-marks.mjs';
 import { stopShare } from './partitions.mjs';
 
 const Margin = 5;
-const TrailPx = 52;
-
 /** Above this number of messages, letters and lines to the destination are omitted. */
 const MaxLettered = 90;
+/** A message that is on the screen for less time gets no label, because nobody could read it. Wall-clock ms. */
+const MinLabeledMs = 250;
+/** How far a label may move along its link to find room while the run is paused, in order of preference. */
+const Shifts = [0, 0.07, -0.07, 0.14, -0.14, 0.22, -0.22, 0.3, -0.3, 0.4, -0.4];
 
-/**
- * While the run is paused, up to this number of messages show when they are due. The discs of a small drawing are close
- * together, and more labels would hide them.
- * @param {number} radius the radius of a disc
- */
-export const maxTimed = radius => Math.floor(radius / 2);
+/** Returns the number of messages up to which they have labels. @param {number} radius the radius of a disc */
+export const maxLabeled = radius => Math.max(3, Math.min(10, Math.floor(radius / 3.5)));
 
-const sizeOf = ({ layout }) => Math.max(6.5, Math.min(10, layout.r * 0.29));
+const sizeOf = ({ layout }) => Math.max(5, Math.min(9, layout.r * 0.26));
+const isRedundant = flight => (flight.traits & Trait.Redundant) !== 0;
 
 /**
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./picture.mjs').Picture} picture
+ * @param {Set<string>} legend receives the marks that need an entry in the legend
  * @returns {{ id: number, x: number, y: number }[]} the positions of the drawn messages
  */
-export function drawFlights(ctx, picture) {
-  const { flights, playheadMs, layout } = picture;
-  const size = sizeOf(picture);
+export function drawFlights(ctx, picture, legend) {
+  const marks = collect(picture);
+  const useful = marks.filter(mark => !isRedundant(mark.flight));
+  if (useful.length <= maxLabeled(picture.layout.r)) {
+    const board = picture.board?.copy();
+    for (const mark of useful) if (mark.flight.isSlow) placeLabel(ctx, picture, mark, board);
+  }
+  if (marks.length <= MaxLettered) for (const mark of marks) drawWay(ctx, picture, mark);
+  for (const mark of marks.filter(one => !one.box)) {
+    legend.add(isRedundant(mark.flight) ? 'redundant' : `kind-${mark.flight.kind}`);
+    drawSymbol(ctx, picture, mark, marks.length <= MaxLettered);
+  }
+  for (const { flight, box, text } of marks.filter(one => one.box)) {
+    ctx.globalAlpha = brightness(picture, flight);
+    measurePill(ctx, picture, text);
+    const color = picture.palette.messageColors[flight.color] ?? 'text2';
+    drawPill(ctx, picture.palette, box, { text, color, isSolid: flight.color !== Color.Neutral });
+  }
+  ctx.globalAlpha = 1;
+  return marks;
+}
+
+function collect(picture) {
+  const { flights, playheadMs, layout, speed } = picture;
   const marks = [];
   for (const flight of flights.inFlight) {
     if (flight.departsMs > playheadMs || flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
     if (flight.fate === Fate.Stopped && flight.stop === null) flight.stop = stopShare(picture, flight, Margin);
     const link = linkBetween(layout, flight.from, flight.to, Margin);
-    const share = shareAt(flight, playheadMs);
-    const at = pointOn(link, picture.isReduced ? 0.5 : share);
+    const share = picture.isReduced ? 0.5 : shareAt(flight, playheadMs);
     flight.seen++;
-    marks.push({ id: flight.id, flight, link, share, ...at });
+    flight.isSlow ||= !picture.isPlaying || (speed > 0 && flight.arrivesMs - flight.departsMs > MinLabeledMs * speed);
+    marks.push({ id: flight.id, flight, link, share, ...pointOn(link, share) });
   }
-  for (const mark of marks) drawWay(ctx, picture, mark);
-  for (const mark of marks) drawFlight(ctx, picture, mark, { size, hasLetter: marks.length <= MaxLettered });
-  ctx.globalAlpha = 1;
   return marks;
 }
 
-/** A value sent to a node that already has it is drawn dim. */
-function isWasted(picture, flight) {
-  return flight.color >= 1 && flight.color <= 3 && picture.cluster.slotOf(flight.to) === flight.color;
+/** A moving label stays clear of both discs and passes over other texts. One that stands still avoids them. */
+function placeLabel(ctx, picture, mark, board) {
+  const { flight, link } = mark;
+  mark.text = labelOf(picture.cluster, flight) + (flight.fate === Fate.Held ? ' (held)' : '');
+  const size = measurePill(ctx, picture, mark.text);
+  const { ux, uy } = pointOn(link, 0.5);
+  const edge = Math.min(0.5, (Math.abs(ux) * size.width + Math.abs(uy) * size.height) / 2 / Math.max(1, link.length));
+  const share = edge + mark.share * (1 - 2 * edge);
+  const boxAt = shift => ({ ...pointOn(link, Math.max(edge, Math.min(1 - edge, share + shift))), ...size });
+  const middle = pointOn(link, 0.5);
+  const toCenter = [picture.layout.width / 2 - middle.x, picture.layout.height / 2 - middle.y];
+  const aside = [0.08, 0.16, 0.24].map(part =>
+    ({ x: middle.x + toCenter[0] * part, y: middle.y + toCenter[1] * part, ...size }));
+
+  // Between neighbors there is no room for a label to move.
+  mark.box = picture.isPlaying && edge < 0.5 ? boxAt(0) : board?.place([...Shifts.map(boxAt), ...aside]);
+  if (mark.box) Object.assign(mark, { x: mark.box.x, y: mark.box.y });
 }
 
 function brightness(picture, flight) {
   const dim = picture.isFlightBright(flight) ? 1 : 0.12;
-  return picture.hoverFlight === flight.id ? 1 : dim * (isWasted(picture, flight) ? 0.42 : 1);
+  return picture.hoverFlight === flight.id ? 1 : dim * (isRedundant(flight) ? 0.3 : 1);
 }
 
-/** With reduced motion nothing moves; a line appears and disappears. */
-const still = share => Math.min(1, share * 6, (1 - share) * 4 + 0.15);
-
-function drawWay(ctx, picture, { flight, link, share }) {
-  const { palette } = picture;
-  const name = palette.messageColors[flight.color] ?? 'text2';
-  const isHovered = picture.hoverFlight === flight.id;
-  const shown = picture.isReduced ? 3.2 * still(share) : Math.min(1, share * 5);
-  ctx.globalAlpha = Math.min(1, brightness(picture, flight) * (isHovered ? 0.6 : 0.15 * shown));
-  ctx.beginPath();
-  ctx.moveTo(link.x, link.y);
-  ctx.lineTo(link.x + link.ux * link.length, link.y + link.uy * link.length);
-  ctx.lineWidth = picture.isReduced ? 1.8 : 1;
-  ctx.strokeStyle = palette.css(name);
-  ctx.stroke();
+function drawWay(ctx, picture, { flight, link, box }) {
+  const { palette, layout } = picture;
+  const isStrong = box || picture.hoverFlight === flight.id;
+  ctx.globalAlpha = brightness(picture, flight) * (isStrong ? 0.9 : 0.3);
+  ctx.strokeStyle = ctx.fillStyle = palette.css(palette.messageColors[flight.color] ?? 'text2');
+  const head = Math.max(6, Math.min(10, layout.r * 0.28));
+  drawLink(ctx, link, isStrong ? { width: layout.r >= 24 ? 2 : 1.4, dash: [3, 5], head } : { width: 1 });
 }
 
-function drawFlight(ctx, picture, mark, { size, hasLetter }) {
-  const { flight, link, share } = mark;
+function drawSymbol(ctx, picture, { flight, x, y, ux, uy }, hasLetter) {
   const { palette } = picture;
-  const isDim = isWasted(picture, flight) && picture.hoverFlight !== flight.id;
-  const alpha = brightness(picture, flight) * (picture.isReduced ? still(share) : 1);
-  ctx.globalAlpha = alpha;
-  if (!picture.isReduced) drawTrail(ctx, palette, mark, size);
-  const grown = picture.isReduced ? 1 : Math.min(1, 0.35 + share * 6);
+  const size = sizeOf(picture);
+  ctx.globalAlpha = brightness(picture, flight);
   drawMark(ctx, palette, {
-    kind: flight.kind, color: flight.color, x: mark.x, y: mark.y, ux: link.ux, uy: link.uy,
-    shape: markOf(picture.cluster.scene, flight.kind), size: size * grown, hasLetter: hasLetter && !isDim,
+    color: flight.color, x, y, ux, uy, shape: markOf(picture.cluster.scene, flight.kind), size, hasLetter,
   });
-  drawPips(ctx, palette, mark, size);
-  if (flight.fate === Fate.Held) drawHeld(ctx, palette, mark, size);
-  else if (!picture.isPlaying) drawHeading(ctx, palette, mark, size);
-}
-
-function drawTrail(ctx, palette, { flight, link, share: done, x, y }, size) {
-  const length = Math.min(TrailPx, link.length * done);
-  if (length < 4) return;
-  const name = palette.messageColors[flight.color] ?? 'text2';
-  const tailX = x - link.ux * length;
-  const tailY = y - link.uy * length;
-  const wide = size * 0.5;
-  // Two tapered shapes look like a fading trail and take half the time of a gradient.
-  ctx.fillStyle = palette.css(name, 0.2);
-  for (const share of [1, 0.55]) {
-    ctx.beginPath();
-    ctx.moveTo(x - link.uy * wide, y + link.ux * wide);
-    ctx.lineTo(x + (tailX - x) * share, y + (tailY - y) * share);
-    ctx.lineTo(x + link.uy * wide, y - link.ux * wide);
-    ctx.fill();
-  }
-}
-
-/** Draws the membership updates that a message carries: up to three dots behind the symbol, then a plus. */
-function drawPips(ctx, palette, { flight, link, x, y }, size) {
-  if (flight.pips === 0) return;
-  ctx.fillStyle = ctx.strokeStyle = palette.css('text');
-  for (let k = 0; k < Math.min(3, flight.pips); k++) {
-    const back = size + 4 + k * 4.6;
-    ctx.beginPath();
-    ctx.arc(x - link.ux * back, y - link.uy * back, 1.7, 0, 2 * Math.PI);
-    ctx.fill();
-  }
-  if (flight.pips <= 3) return;
-  const back = size + 4 + 3 * 4.6 + 1;
-  const px = x - link.ux * back;
-  const py = y - link.uy * back;
-  ctx.beginPath();
-  ctx.moveTo(px - 2.2, py);
-  ctx.lineTo(px + 2.2, py);
-  ctx.moveTo(px, py - 2.2);
-  ctx.lineTo(px, py + 2.2);
-  ctx.lineWidth = 1.2;
-  ctx.stroke();
-}
-
-function drawHeld(ctx, palette, { x, y }, size) {
+  if (flight.fate !== Fate.Held) return;
   ctx.beginPath();
   ctx.arc(x, y, size + 5, 0, 2 * Math.PI);
   ctx.setLineDash([3, 3]);
@@ -143,55 +117,24 @@ function drawHeld(ctx, palette, { x, y }, size) {
 }
 
 /**
- * While the run is paused, shows when messages are due: all of them if there are few, otherwise the one under the
- * pointer.
+ * Says what the message under the pointer carries, and when it is due.
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./picture.mjs').Picture} picture
  * @param {object[]} marks as returned by drawFlights
  */
-export function drawDueTimes(ctx, picture, marks) {
-  const size = sizeOf(picture);
-  const max = maxTimed(picture.layout.r);
-  for (const mark of marks) {
-    const isAsked = picture.hoverFlight === mark.flight.id;
-    if (mark.flight.fate === Fate.Held || (marks.length > max && !isAsked)) continue;
-    drawDue(ctx, picture, mark, size);
-  }
-}
-
-/** Draws an arrowhead that shows the direction of a message while the run is paused. */
-function drawHeading(ctx, palette, { link, x, y }, size) {
-  const tip = size + 7;
-  ctx.beginPath();
-  ctx.moveTo(x + link.ux * tip - link.uy * 3, y + link.uy * tip + link.ux * 3);
-  ctx.lineTo(x + link.ux * (tip + 4), y + link.uy * (tip + 4));
-  ctx.lineTo(x + link.ux * tip + link.uy * 3, y + link.uy * tip - link.ux * 3);
-  ctx.lineWidth = 1.5;
-  ctx.lineCap = 'round';
-  ctx.strokeStyle = palette.css('text2');
-  ctx.stroke();
-  ctx.lineCap = 'butt';
-}
-
-function drawDue(ctx, { palette, playheadMs }, { flight, link, share }, size) {
-  // Near its ends a link passes close to discs, where a label would hide their text.
-  const { x, y } = pointOn(link, Math.min(0.75, Math.max(0.25, share)));
-  const text = `in ${duration(flight.arrivesMs - playheadMs)}`;
-  ctx.font = `500 10.5px ${palette.font}`;
-  ctx.textAlign = 'center';
-  ctx.textBaseline = 'middle';
-  const wide = ctx.measureText(text).width / 2 + 4;
-  const middle = y - size - 12;
-  ctx.fillStyle = palette.css('canvas', 0.86);
-  ctx.beginPath();
-  ctx.roundRect(x - wide, middle - 8, 2 * wide, 16, 4);
-  ctx.fill();
-  ctx.fillStyle = palette.css('text2');
-  ctx.fillText(text, x, middle + 0.5);
+export function drawHovered(ctx, picture, marks) {
+  const mark = marks.find(one => one.id === picture.hoverFlight);
+  if (!mark) return;
+  const { flight } = mark;
+  const due = flight.fate === Fate.Held ? 'held' : `due in ${duration(flight.arrivesMs - picture.playheadMs)}`;
+  const text = mark.box ? due : `${labelOf(picture.cluster, flight)}, ${due}`;
+  const size = measurePill(ctx, picture, text);
+  const x = Math.max(size.width / 2, Math.min(picture.layout.width - size.width / 2, mark.x));
+  drawPill(ctx, picture.palette, { ...size, x, y: mark.y - size.height - 3 }, { text, color: 'text2' });
 }
 
 /** @param {number} ms @returns {string} */
-export function duration(ms) {
+function duration(ms) {
   if (ms < 0) return '0 ms';
   if (ms < 10) return `${ms.toFixed(1)} ms`;
   return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;

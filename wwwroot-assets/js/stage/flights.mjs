@@ -14,6 +14,7 @@ const MinFramesSeen = 5;
  *   endMs: number,       simulated time at which it stops moving
  *   stop: number | null, share of the link at which it is drawn to stop, if known more precisely than from the frame
  *   seen: number,        number of times it was drawn
+ *   isSlow: boolean,     on the screen long enough for a label
  *   isTracer: boolean    leaves a line in any case
  * }} Flight
  * @typedef {object} Ending
@@ -48,7 +49,7 @@ export class Flights {
     for (const record of frame.flights) {
       const old = this.#inFlight.get(record.id);
       this.#inFlight.set(record.id, {
-        ...record, endMs: endOf(record), stop: null, seen: old?.seen ?? 0, isTracer: false,
+        ...record, endMs: endOf(record), stop: null, seen: old?.seen ?? 0, isTracer: false, isSlow: false,
       });
     }
     while (this.#inFlight.size > MaxFlights) this.#inFlight.delete(this.#inFlight.keys().next().value);

@@ -12,9 +12,13 @@ import {
  * @property {bigint} value
  * @property {number} generation
  * @property {number} incarnation
+ * @property {number} informedBy the node that sent it its value, or -1
+ * @property {number} round      the round in which it learned its value, or 0
+ * @property {number} toldBy     the node that sent it its belief about the subject, or -1
  *
- * @typedef {object} Arc  The countdown of a suspicion, for the selected observer.
+ * @typedef {object} Arc  The countdown of a suspicion.
  * @property {number} subject
+ * @property {number} observer
  * @property {number} startMs
  * @property {number} endMs
  *
@@ -27,6 +31,8 @@ import {
  * @property {number} kind
  * @property {number} color
  * @property {number} pips
+ * @property {number} traits
+ * @property {number} member     the node that its label names
  * @property {number} fate
  * @property {number} fateAt     share of the link at which it ends, 0..1
  * @typedef {object} Frame
@@ -161,6 +167,9 @@ function readLabels(view, cursor, frame) {
       value: view.getBigInt64(at + 4, true),
       generation: view.getUint32(at + 12, true),
       incarnation: view.getUint32(at + 16, true),
+      informedBy: view.getUint8(at + 20) - 1,
+      round: view.getUint8(at + 21),
+      toldBy: view.getUint8(at + 22) - 1,
     });
   }
   return null;
@@ -171,7 +180,8 @@ function readArcs(view, cursor, frame) {
   if (count < 0) return 'short-arcs';
   for (let i = 0; i < count; i++, cursor.at += ArcBytes) {
     const arc = {
-      subject: view.getUint32(cursor.at, true),
+      subject: view.getUint16(cursor.at, true),
+      observer: view.getUint16(cursor.at + 2, true),
       startMs: view.getFloat64(cursor.at + 4, true),
       endMs: view.getFloat64(cursor.at + 12, true),
     };
@@ -209,6 +219,8 @@ function readFlight(view, at, fromMs) {
     pips: view.getUint8(at + 22),
     fate: view.getUint8(at + 23),
     fateAt: view.getUint8(at + 24) / 255,
+    traits: view.getUint8(at + 25),
+    member: view.getUint16(at + 26, true),
   };
 }
 

@@ -1,9 +1,9 @@
 /**
- * The constants of frame format 1: one binary frame per lab and tick, little-endian. They must match the server's
+ * The constants of frame format 2: one binary frame per lab and tick, little-endian. They must match the server's
  * encoder.
  */
 
-export const FormatVersion = 1;
+export const FormatVersion = 2;
 
 export const FrameKind = Object.freeze({ Snapshot: 0, Delta: 1, Scene: 2 });
 
@@ -18,17 +18,18 @@ export const FlightBytes = 28;
 /** Maximum sizes in a frame. A frame that exceeds them is invalid. */
 export const Limits = Object.freeze({ nodes: 200_000, labels: 4_096, arcs: 1_024, flights: 20_000 });
 
-/** Low three bits of a node's fill byte. */
-export const Fill = Object.freeze({ None: 0, A: 1, B: 2, C: 3, Stale: 4 });
+/** Low three bits of a node's fill byte. The last three are not sent: they are beliefs that are drawn as a fill. */
+export const Fill = Object.freeze({ None: 0, A: 1, B: 2, C: 3, Stale: 4, Suspect: 5, Dead: 6, Alive: 7 });
 export const FillMask = 7;
 
 /** High bits of a node's fill byte. */
-export const FillBit = Object.freeze({ Hot: 8, Quiet: 16, Tie: 32 });
+export const FillBit = Object.freeze({ Hot: 8, Quiet: 16, Tie: 32, NoValue: 64 });
 
+/** The low half of a node's ring byte is its ring, and the high half its belief about the subject. */
 export const Ring = Object.freeze({ None: 0, Alive: 1, Suspect: 2, Dead: 3, Left: 4, Joining: 5, Unknown: 6 });
 
 export const Badge = Object.freeze({
-  Down: 1, Paused: 2, Slow: 4, Crown: 8, Lossy: 16, Left: 32, Cue: 64,
+  Down: 1, Paused: 2, Slow: 4, Crown: 8, Lossy: 16, Left: 32, Cue: 64, NotStarted: 128,
 });
 
 /** The named kinds of messages. Higher numbers belong to the protocol of the run; the scene has their symbols. */
@@ -37,13 +38,12 @@ export const Kind = Object.freeze({
   PingRequest: 8, Nack: 9, Gossip: 10, SyncRequest: 11, SyncReply: 12, StreamPing: 13, StreamAck: 14,
 });
 
-const Answers = new Set([Kind.PushFeedback, Kind.PullReply, Kind.ExchangeReply, Kind.Ack, Kind.Nack, Kind.SyncReply,
-  Kind.StreamAck]);
-
-/** @param {number} kind @returns {boolean} whether the message is a reply */
-export const isAnswer = kind => Answers.has(kind);
-
 /** The content of a message. 1 to 3 are the value slots. */
-export const Color = Object.freeze({ Neutral: 0, A: 1, B: 2, C: 3, Stale: 4, Suspect: 5, Dead: 6, Alive: 7 });
+export const Color = Object.freeze({
+  Neutral: 0, A: 1, B: 2, C: 3, Stale: 4, Suspect: 5, Dead: 6, Alive: 7, Left: 8,
+});
+
+/** Bits that say how a message is labeled. */
+export const Trait = Object.freeze({ Redundant: 1, Joins: 2, NamesUpdate: 4 });
 
 export const Fate = Object.freeze({ Arrives: 0, LostOnLink: 1, Stopped: 2, Dropped: 3, ReceiverDown: 4, Held: 5 });

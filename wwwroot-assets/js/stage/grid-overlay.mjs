@@ -16,6 +16,7 @@ export function drawGridOutlines(ctx, picture, view) {
   const breath = isBreathing ? 4 - 4 * Math.cos((age / Lasts.breath) * 2 * Math.PI) : 0;
   const cued = cluster.scene.cue ?? cluster.badges.findIndex(badges => (badges & Badge.Cue) !== 0);
   if (cued >= 0) frame(ctx, picture, view, { index: cued, gap: 4 + breath, dash: [] });
+  if (cluster.scene.member !== null) frame(ctx, picture, view, { index: cluster.scene.member, gap: 6, dash: [] });
   for (const index of selected) frame(ctx, picture, view, { index, gap: 3, dash: [] });
   if (focus >= 0 && !selected.includes(focus)) frame(ctx, picture, view, { index: focus, gap: 3, dash: [4, 3] });
   return cued >= 0 && isBreathing;

@@ -1,6 +1,6 @@
-/** Draws the background under the nodes, which rarely changes: guide rings, zones, cut links, partitions. */
+/** Draws the background under the nodes, which rarely changes: zones, cut links, partitions. */
 import { drawPartitions } from './partitions.mjs';
-import { zoneNameOf } from './scene.mjs';
+import { zoneNameOf } from './scene-names.mjs';
 
 /**
  * @param {CanvasRenderingContext2D} ctx
@@ -11,25 +11,14 @@ export function paintGround(ctx, picture) {
   ctx.setTransform(1, 0, 0, 1, 0, 0);
   ctx.clearRect(0, 0, size.width * dpr, size.height * dpr);
   camera.apply(ctx, dpr);
-  drawGuides(ctx, picture);
   drawZoneLinks(ctx, picture);
-  if (layout.guides.length === 0) drawZones(ctx, picture);
+  if (layout.name === 'cloud' || layout.name === 'drawn') drawZones(ctx, picture);
   else drawNodeZones(ctx, picture);
   drawEdges(ctx, picture);
   const placeOf = index => ({ x: layout.x[index], y: layout.y[index] });
   for (const link of cluster.scene.links) drawLink(ctx, palette, link, placeOf);
   drawCuts(ctx, picture);
   drawPartitions(ctx, picture);
-}
-
-function drawGuides(ctx, { layout, palette }) {
-  ctx.lineWidth = 1;
-  ctx.strokeStyle = palette.css('border', 0.7);
-  for (const guide of layout.guides) {
-    ctx.beginPath();
-    ctx.ellipse(layout.width / 2, layout.height / 2, guide.rx, guide.ry, 0, 0, 2 * Math.PI);
-    ctx.stroke();
-  }
 }
 
 /** A zone is an ellipse in a cloud, and a rectangle if a person drew it. */

@@ -11,7 +11,7 @@ const Top = -Math.PI / 2;
 const MinShare = 0.06;
 
 /** @param {number} r the radius of the disc @returns {number} the radius of the ring around it */
-export const ringRadius = r => r + Math.max(2.5, Math.min(5, r * 0.16));
+export const ringRadius = r => r + Math.max(2.5, Math.min(6, r * 0.16));
 
 /**
  * @param {CanvasRenderingContext2D} ctx
@@ -27,7 +27,7 @@ export function drawHealthRing(ctx, palette, disc) {
   const wide = Math.max(1.5, Math.min(2.5, disc.r * 0.09));
   if (disc.ring === Ring.Alive) line(ctx, disc, wide, []);
   if (disc.ring === Ring.Suspect && !disc.hasArc) line(ctx, disc, wide + 0.5, [5, 3.5]);
-  if (disc.ring === Ring.Dead) drawDead(ctx, disc, wide, palette.css('canvas', 0.85));
+  if (disc.ring === Ring.Dead) drawDead(ctx, disc, wide);
   if (disc.ring === Ring.Left) line(ctx, disc, wide, [0.1, wide * 2.2]);
   if (disc.ring === Ring.Joining) line(ctx, disc, wide, [0.1, wide * 2.2], disc.ringShown);
   ctx.globalAlpha = base;
@@ -44,8 +44,8 @@ function line(ctx, { x, y, r }, wide, dash, share = 1) {
   ctx.lineCap = 'butt';
 }
 
-// If only some nodes believe the node dead, the ring shows their share. The cross is drawn above one half.
-function drawDead(ctx, disc, wide, halo) {
+// If only some nodes believe the node dead, the ring shows their share.
+function drawDead(ctx, disc, wide) {
   const share = disc.share ?? 1;
   if (share < 1) {
     const full = ctx.globalAlpha;
@@ -53,35 +53,11 @@ function drawDead(ctx, disc, wide, halo) {
     line(ctx, disc, wide, []);
     ctx.globalAlpha = full;
   }
-  line(ctx, disc, wide + 1.5, [], Math.max(MinShare, share));
-  if (share > 0.5) drawCross(ctx, disc, wide, halo);
-}
-
-function drawCross(ctx, disc, wide, halo) {
-  const { x, y, r } = disc;
-  const reach = r * 0.62;
-  const first = Math.min(1, disc.ringShown * 2);
-  const second = Math.max(0, disc.ringShown * 2 - 1);
-  ctx.beginPath();
-  ctx.moveTo(x - reach, y - reach);
-  ctx.lineTo(x - reach + 2 * reach * first, y - reach + 2 * reach * first);
-  if (second > 0) {
-    ctx.moveTo(x + reach, y - reach);
-    ctx.lineTo(x + reach - 2 * reach * second, y - reach + 2 * reach * second);
-  }
-  ctx.lineCap = 'round';
-  const color = ctx.strokeStyle;
-  ctx.lineWidth = wide + 3.5;
-  ctx.strokeStyle = halo;
-  ctx.stroke();
-  ctx.lineWidth = wide + 1;
-  ctx.strokeStyle = color;
-  ctx.stroke();
-  ctx.lineCap = 'butt';
+  line(ctx, disc, wide * 1.8, [], Math.max(MinShare, share));
 }
 
 /**
- * Draws the countdown of a suspicion: a dashed ring that empties clockwise, computed from the simulated time.
+ * Draws the countdown of a suspicion: a ring that empties, computed from the simulated time.
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./palette.mjs').Palette} palette
  * @param {{ x: number, y: number, r: number }} disc
@@ -89,18 +65,17 @@ function drawCross(ctx, disc, wide, halo) {
  */
 export function drawCountdown(ctx, palette, { x, y, r }, gone) {
   const radius = ringRadius(r);
-  const wide = Math.max(2, Math.min(3.5, r * 0.12));
+  const wide = Math.max(2.5, Math.min(7, r * 0.16));
   ctx.beginPath();
   ctx.arc(x, y, radius, 0, Turn);
   ctx.lineWidth = wide;
-  ctx.strokeStyle = palette.css('suspect', 0.2);
+  ctx.strokeStyle = palette.css('suspect', 0.25);
   ctx.stroke();
   if (gone >= 1) return;
   ctx.beginPath();
-  // Drawn counterclockwise from the top, so that the dashes do not move while the ring empties.
-  ctx.arc(x, y, radius, Top, Top + Turn * Math.max(1e-4, gone), true);
-  ctx.setLineDash([5, 3]);
+  ctx.arc(x, y, radius, Top, Top + Turn * (1 - gone));
+  ctx.lineCap = 'round';
   ctx.strokeStyle = palette.css('suspect');
   ctx.stroke();
-  ctx.setLineDash([]);
+  ctx.lineCap = 'butt';
 }

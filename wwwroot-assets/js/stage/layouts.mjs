@@ -1,13 +1,12 @@
 /**
  * Computes the positions of the nodes for a stage of a given size in CSS px. Independent of the camera.
  * @typedef {object} Layout
- * @property {string} name      ring | two-rings | rings | squares | cloud
+ * @property {string} name      ring | squares | cloud | drawn
  * @property {Float64Array} x
  * @property {Float64Array} y
  * @property {number} r         radius of a disc
  * @property {Float64Array} lx  direction from a node to its name, a unit vector
  * @property {Float64Array} ly
- * @property {{ rx: number, ry: number }[]} guides  ellipses around the center on which nodes are placed
  * @property {{ zone: number, x: number, y: number, rx: number, ry: number }[]} zones
  * @property {number} width
  * @property {number} height
@@ -18,30 +17,27 @@
 const MaxStretch = 1.3;
 const GoldenAngle = Math.PI * (3 - Math.sqrt(5));
 
-/** Space for a node's health ring, badge and name outside its disc, CSS px. */
-const Surround = 33;
+const MaxLabeled = 64;
+const MaxRadius = 54;
+/** A ring with smaller discs could not show their values; rows have room for larger ones. */
+const MinRadiusOfRing = 12;
+/** A narrower stage has no room for beliefs beside the discs, CSS px. */
+const MinWidthWithPills = 620;
 
 /**
- * @param {string} name auto | ring | two-rings | rings | squares | cloud
+ * @param {string} name auto | ring | squares | cloud
  * @param {number} n
  * @param {Size} size
  * @param {number[] | null} zones
  * @returns {Layout}
  */
 export function layOut(name, n, size, zones = null) {
-  const chosen = name === 'auto' ? pick(n) : name;
-  if (chosen === 'cloud') return cloud(n, size, zones);
+  if (name === 'cloud' || (name === 'auto' && n > MaxLabeled)) return cloud(n, size, zones);
   const order = byZone(n, zones);
-  if (chosen === 'squares') return squares(n, size, order);
-  const shares = { ring: [1], 'two-rings': [1, 0.56], rings: [1, 0.66, 0.31] }[chosen] ?? [1];
-  return rings(chosen, n, size, { shares, order });
-}
-
-/** @param {number} n */
-function pick(n) {
-  if (n <= 24) return 'ring';
-  if (n <= 40) return 'two-rings';
-  return n <= 64 ? 'rings' : 'cloud';
+  if (name === 'squares') return squares(n, size, order);
+  const round = ring(n, size, order);
+  const rows = name === 'auto' && round.r < MinRadiusOfRing ? squares(n, size, order) : round;
+  return rows.r > round.r ? rows : round;
 }
 
 /** Returns the order of the nodes with those of one zone next to each other. */
@@ -53,60 +49,49 @@ function byZone(n, zones) {
 function empty(name, n, size) {
   return {
     name, x: new Float64Array(n), y: new Float64Array(n), r: 11, lx: new Float64Array(n), ly: new Float64Array(n),
-    guides: [], zones: [], width: size.width, height: size.height,
+    zones: [], width: size.width, height: size.height,
   };
 }
 
 /** @returns {Layout} */
-function rings(name, n, size, { shares, order }) {
-  const layout = empty(name, n, size);
-  const counts = share(n, shares);
-  let r = 44;
-  // The sizes of discs and ring depend on each other; three iterations are enough.
-  for (let round = 0; round < 3; round++) {
-    const outer = frame(size, r);
-    layout.guides = shares.map(part => ({ rx: outer.rx * part, ry: outer.ry * part }));
-    placeOnRings(layout, counts, order, size);
-    r = Math.max(9, Math.min(44, nearestGap(layout) * (shares.length > 1 ? 0.31 : 0.335)));
+function ring(n, size, order) {
+  const layout = empty('ring', n, size);
+  const share = n <= 10 ? 0.29 : n <= 20 ? 0.36 : 0.42;
+  let r = Math.min(MaxRadius, size.height / 9);
+
+  // The sizes of discs and ring depend on each other. The disc never grows beyond the room that the ring left for it.
+  for (let round = 0; round < 4; round++) {
+    const { rx, ry } = frame(n, size, r);
+    aroundEllipse(rx, ry, n).forEach((point, place) => {
+      const index = order[place];
+      const length = Math.hypot(point.x / rx / rx, point.y / ry / ry);
+      layout.x[index] = size.width / 2 + (n > 1 ? point.x : 0);
+      layout.y[index] = size.height / 2 + (n > 1 ? point.y : 0);
+      layout.lx[index] = point.x / rx / rx / length;
+      layout.ly[index] = point.y / ry / ry / length;
+    });
+    const most = Math.min(MaxRadius * (1 + (size.surround ?? 0) / 60), size.width / 10, size.height / 9);
+    r = Math.max(2, Math.min(round === 3 ? r : most, nearestGap(layout) * share));
   }
   layout.r = r;
   return layout;
 }
 
-/** Returns the largest ellipse that leaves room for discs and names, with a limited aspect ratio. */
-function frame(size, r) {
-  const surround = Surround + (size.surround ?? 0);
-  const rx = Math.max(20, size.width / 2 - r - surround);
-  const ry = Math.max(20, size.height / 2 - r - surround);
-  return { rx: Math.min(rx, ry * MaxStretch), ry: Math.min(ry, rx * MaxStretch) };
-}
-
-function share(n, shares) {
-  const total = shares.reduce((sum, part) => sum + part, 0);
-  const counts = shares.map(part => Math.floor((n * part) / total));
-  counts[0] += n - counts.reduce((sum, count) => sum + count, 0);
-  return counts;
-}
-
-function placeOnRings(layout, counts, order, size) {
-  let next = 0;
-  counts.forEach((count, ring) => {
-    const { rx, ry } = layout.guides[ring];
-    const points = aroundEllipse(rx, ry, count, ring % 2 === 0 ? 0 : 0.5);
-    for (const point of points) {
-      const index = order[next++];
-      layout.x[index] = size.width / 2 + point.x;
-      layout.y[index] = size.height / 2 + point.y;
-      const away = ring === 0 ? 1 : 0;
-      const length = Math.hypot(point.x / rx, point.y / ry) || 1;
-      layout.lx[index] = away ? point.x / rx / length : 0;
-      layout.ly[index] = away ? point.y / ry / length : 1;
-    }
-  });
+/** Returns the largest ellipse that leaves room for discs, names and beliefs, with a limited aspect ratio. */
+function frame(n, size, r) {
+  const more = size.surround ?? 0;
+  const hasPills = n <= 32 && size.width >= MinWidthWithPills;
+  const name = 16 + Math.min(16, r * 0.45) + more;
+  const side = hasPills ? 136 + 4 * more : n <= 10 ? 14 : name + 6;
+  const top = name + (hasPills && n > 10 && size.height > 440 ? 26 : 2);
+  const rx = Math.max(20, size.width / 2 - r - side);
+  const ry = Math.max(20, size.height / 2 - r - top);
+  const stretch = n <= 10 ? 1.4 : 1.7;
+  return { rx: Math.min(rx, ry * stretch), ry: Math.min(ry, rx * stretch) };
 }
 
 /** Returns points at equal distances along an ellipse, clockwise from the top (two points are left and right). */
-function aroundEllipse(rx, ry, count, shift) {
+function aroundEllipse(rx, ry, count) {
   const steps = 1440;
   const start = count === 2 ? Math.PI : -Math.PI / 2;
   const lengths = new Float64Array(steps + 1);
@@ -118,7 +103,7 @@ function aroundEllipse(rx, ry, count, shift) {
   }
   const points = [];
   for (let k = 0, i = 0; k < count; k++) {
-    const wanted = ((k + shift) / count) * lengths[steps];
+    const wanted = (k / count) * lengths[steps];
     while (i < steps && lengths[i + 1] <= wanted) i++;
     const inside = i < steps ? (wanted - lengths[i]) / (lengths[i + 1] - lengths[i]) : 0;
     points.push({ x: rx * Math.cos(at(i + inside)), y: ry * Math.sin(at(i + inside)) });
@@ -127,7 +112,7 @@ function aroundEllipse(rx, ry, count, shift) {
 }
 
 function nearestGap(layout) {
-  let gap = Math.min(layout.width, layout.height) / 2.6;
+  let gap = Infinity;
   for (let i = 0; i < layout.x.length; i++) {
     for (let j = i + 1; j < layout.x.length; j++) {
       gap = Math.min(gap, Math.hypot(layout.x[i] - layout.x[j], layout.y[i] - layout.y[j]));
@@ -139,15 +124,16 @@ function nearestGap(layout) {
 /** @returns {Layout} */
 function squares(n, size, order) {
   const layout = empty('squares', n, size);
-  const columns = Math.max(1, Math.round(Math.sqrt((n * size.width) / size.height)));
+  const name = 12;
+  const columns = Math.max(1, Math.round(Math.sqrt((n * size.width * 1.25) / size.height)));
   const rows = Math.max(1, Math.ceil(n / columns));
-  const gap = Math.min((size.width - 2 * Surround) / columns, (size.height - 2 * Surround) / rows);
+  const [across, down] = [Math.max(4, size.width - 12) / columns, Math.max(4, size.height - 8) / rows];
   order.forEach((index, k) => {
-    layout.x[index] = size.width / 2 + ((k % columns) - (columns - 1) / 2) * gap;
-    layout.y[index] = size.height / 2 + (Math.floor(k / columns) - (rows - 1) / 2) * gap;
+    layout.x[index] = size.width / 2 + ((k % columns) - (columns - 1) / 2) * across;
+    layout.y[index] = (size.height - name) / 2 + (Math.floor(k / columns) - (rows - 1) / 2) * down;
     layout.ly[index] = 1;
   });
-  layout.r = Math.max(9, Math.min(40, gap * 0.29));
+  layout.r = Math.max(2, Math.min(40, across * 0.38, (down - name - 6) / 2));
   return layout;
 }
 
@@ -173,7 +159,7 @@ function cloud(n, size, zones) {
     pitch = Math.min(pitch, Math.sqrt((rx * ry) / Math.max(1, members.length)));
     if (zones) layout.zones.push({ zone, x, y, rx: rx + 14, ry: ry + 14 });
   });
-  layout.r = Math.max(3.5, Math.min(9, pitch * 0.6));
+  layout.r = Math.max(2, Math.min(11, pitch * 0.62));
   return layout;
 }
 

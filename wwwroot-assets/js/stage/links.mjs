@@ -1,43 +1,79 @@
 /**
- * The path of a message on the stage: from rim to rim, slightly left of the center line, so that replies do not overlap
- * it.
+ * The path of a message on the stage: a curve from rim to rim. It bends toward the center of the stage, more in one
+ * direction than in the other, so that it passes the discs in between and a reply does not overlap it.
  */
 
-const SideOffset = 4;
+const MaxBend = 120;
 
 /**
  * @typedef {object} Link
- * @property {number} x  start point
+ * @property {number} x    start point
  * @property {number} y
- * @property {number} ux unit direction
- * @property {number} uy
- * @property {number} length
+ * @property {number} viaX control point
+ * @property {number} viaY
+ * @property {number} endX
+ * @property {number} endY
+ * @property {number} length distance between both ends
  */
 
 /**
  * @param {import('./layouts.mjs').Layout} layout
  * @param {number} from
  * @param {number} to
- * @property {number} margin  distance between the rim of a disc and the link
+ * @param {number} margin distance between the rim of a disc and the link
  * @returns {Link}
  */
 export function linkBetween(layout, from, to, margin) {
-  const dx = layout.x[to] - layout.x[from];
-  const dy = layout.y[to] - layout.y[from];
-  const distance = Math.hypot(dx, dy) || 1;
-  const ux = dx / distance;
-  const uy = dy / distance;
-  const trim = Math.min(layout.r + margin, distance * 0.45);
-  const offset = Math.min(SideOffset, layout.r * 0.5);
-  return {
-    x: layout.x[from] + ux * trim + uy * offset,
-    y: layout.y[from] + uy * trim - ux * offset,
-    ux, uy, length: distance - 2 * trim,
-  };
+  const [x1, y1, x2, y2] = [layout.x[from], layout.y[from], layout.x[to], layout.y[to]];
+  const distance = Math.hypot(x2 - x1, y2 - y1) || 1;
+  const [leftX, leftY] = [(y2 - y1) / distance, (x1 - x2) / distance];
+  const inward = leftX * (layout.width - x1 - x2) / 2 + leftY * (layout.height - y1 - y2) / 2;
+  const bend = layout.name === 'cloud' ? 0 : bendOf(layout, distance, inward);
+  const [viaX, viaY] = [(x1 + x2) / 2 + leftX * bend, (y1 + y2) / 2 + leftY * bend];
+  const trim = Math.min(0.85, (layout.r + margin) / Math.hypot(distance / 2, bend));
+  const [x, y] = [x1 + (viaX - x1) * trim, y1 + (viaY - y1) * trim];
+  const [endX, endY] = [x2 + (viaX - x2) * trim, y2 + (viaY - y2) * trim];
+  return { x, y, viaX, viaY, endX, endY, length: Math.hypot(endX - x, endY - y) };
+}
+
+/** Returns how far the control point is to the left. @param {number} inward how far the center is to the left */
+function bendOf(layout, distance, inward) {
+  if (layout.name !== 'ring' || Math.abs(inward) < distance * 0.2) return Math.min(MaxBend / 2, distance * 0.12);
+  const least = Math.min(distance * 0.6, layout.r * 2.2);
+  const bend = Math.max(least, Math.min(MaxBend, distance * 0.2));
+  return inward > 0 ? bend * 1.35 : -bend;
 }
 
 /** @param {Link} link @param {number} share @returns {{ x: number, y: number, ux: number, uy: number }} */
-export function pointOn(link, share) {
-  const along = link.length * share;
-  return { x: link.x + link.ux * along, y: link.y + link.uy * along, ux: link.ux, uy: link.uy };
+export function pointOn({ x, y, viaX, viaY, endX, endY }, share) {
+  const [ax, ay] = [x + (viaX - x) * share, y + (viaY - y) * share];
+  const [dx, dy] = [viaX + (endX - viaX) * share - ax, viaY + (endY - viaY) * share - ay];
+  const length = Math.hypot(dx, dy) || 1;
+  return { x: ax + dx * share, y: ay + dy * share, ux: dx / length, uy: dy / length };
+}
+
+/**
+ * Draws a link with the current stroke and fill colors.
+ * @param {CanvasRenderingContext2D} ctx
+ * @param {Link} link
+ * @param {{ width: number, head?: number, dash?: number[], until?: number }} look head: length of the arrowhead;
+ *   until: share of the link that is drawn
+ */
+export function drawLink(ctx, link, { width, head = 0, dash = [], until = 1 }) {
+  const share = Math.max(0, until - (0.6 * head) / Math.max(head, link.length, 1));
+  const [end, tip] = [pointOn(link, share), pointOn(link, until)];
+  ctx.beginPath();
+  ctx.moveTo(link.x, link.y);
+  ctx.quadraticCurveTo(link.x + (link.viaX - link.x) * share, link.y + (link.viaY - link.y) * share, end.x, end.y);
+  ctx.lineWidth = width;
+  ctx.setLineDash(dash);
+  ctx.stroke();
+  ctx.setLineDash([]);
+  if (head === 0) return;
+  const { ux, uy } = end;
+  ctx.beginPath();
+  ctx.moveTo(tip.x, tip.y);
+  ctx.lineTo(tip.x - ux * head - uy * head * 0.45, tip.y - uy * head + ux * head * 0.45);
+  ctx.lineTo(tip.x - ux * head + uy * head * 0.45, tip.y - uy * head - ux * head * 0.45);
+  ctx.fill();
 }

@@ -4,7 +4,7 @@ import { cellAt, cornerOf, nodesIn } from './heat-grid.mjs';
 import { drawHealthRing } from './health-rings.mjs';
 import { drawTag } from './overlay.mjs';
 import { discOf } from './ring-painter.mjs';
-import { nameOf } from './scene.mjs';
+import { nameOf } from './scene-names.mjs';
 
 const Side = 9;
 const Pitch = 25;

@@ -1,69 +1,80 @@
-/**
- * The symbols of messages. Each kind has its own shape, so that it can be recognized without color; most have a letter.
- */
-import { Kind } from './frame-format.mjs';
-
-const Dart = [[1.3, 0], [-0.95, 1], [-0.72, 0], [-0.95, -1]];
-const Chevron = [[1, 0], [-0.2, 0.9], [-0.75, 0.9], [0.25, 0], [-0.75, -0.9], [-0.2, -0.9]];
-const Diamond = [[1.1, 0], [0, 0.9], [-1.1, 0], [0, -0.9]];
-const DoubleDart = [[1.25, 0], [0.3, 0.85], [0.3, 0.4], [-0.3, 0.4], [-0.3, 0.85], [-1.25, 0], [-0.3, -0.85],
-  [-0.3, -0.4], [0.3, -0.4], [0.3, -0.85]];
-const Hexagon = [0, 1, 2, 3, 4, 5].map(k => [Math.cos((k * Math.PI) / 3), Math.sin((k * Math.PI) / 3)]);
-const Triangle = [[1, 0], [-0.7, 0.95], [-0.7, -0.95]];
-const Square = [[0.82, 0.82], [-0.82, 0.82], [-0.82, -0.82], [0.82, -0.82]];
+/** The symbols and the labels of messages. Each family of kinds has its own shape, which the legend repeats. */
+import { Color, Kind, Trait } from './frame-format.mjs';
+import { nameOf } from './scene-names.mjs';
 
 /**
  * @typedef {object} Mark
  * @property {[number, number][] | null} points  in units of the symbol's size, pointing right; null for a circle
  * @property {boolean} isHollow
  * @property {boolean} isUpright  not rotated into the direction of flight
- * @property {boolean} hasTick
- * @property {boolean} hasHalo    a second thin outline for messages over a stream connection
  * @property {string} letter
+ * @property {string} name
  */
+const mark = (points, traits = {}) =>
+  Object.freeze({ points, letter: '', name: 'message', isHollow: false, isUpright: false, ...traits });
 
-const mark = (points, letter, traits = {}) => Object.freeze({
-  points, letter, isHollow: false, isUpright: false, hasTick: false, hasHalo: false, ...traits,
-});
+const Dart = [[1.3, 0], [-0.95, 1], [-0.72, 0], [-0.95, -1]];
+const Diamond = [[1.1, 0], [0, 0.9], [-1.1, 0], [0, -0.9]];
+const Triangle = [[1, 0], [-0.7, 0.95], [-0.7, -0.95]];
+const Square = [[0.82, 0.82], [-0.82, 0.82], [-0.82, -0.82], [0.82, -0.82]];
 
-/** @type {readonly Mark[]} */
-export const Marks = Object.freeze([
-  [Kind.Push, mark(Dart, 'P')],
-  [Kind.PushFeedback, mark(Chevron, '')],
-  [Kind.Pull, mark(Dart, '?', { isHollow: true })],
-  [Kind.PullReply, mark(Diamond, '=')],
-  [Kind.Exchange, mark(DoubleDart, '')],
-  [Kind.ExchangeReply, mark(Diamond, '', { isHollow: true })],
-  [Kind.Ping, mark(null, 'p')],
-  [Kind.Ack, mark(null, '', { hasTick: true })],
-  [Kind.PingRequest, mark(Hexagon, 'r')],
-  [Kind.Nack, mark(Hexagon, 'n', { isHollow: true })],
-  [Kind.Gossip, mark(Triangle, '')],
-  [Kind.SyncRequest, mark(Square, 'S', { isUpright: true })],
-  [Kind.SyncReply, mark(Square, 's', { isUpright: true, isHollow: true })],
-  [Kind.StreamPing, mark(null, 'p', { hasHalo: true })],
-  [Kind.StreamAck, mark(null, '', { hasTick: true, hasHalo: true })],
-].map(([, shape]) => shape));
+const Marks = new Map([
+  [Kind.Push, mark(Dart)],
+  [Kind.PushFeedback, mark(Diamond, { name: 'feedback' })],
+  [Kind.Pull, mark(Diamond, { name: 'what is your value?' })],
+  [Kind.PullReply, mark(Dart)],
+  [Kind.Exchange, mark(Dart)],
+  [Kind.ExchangeReply, mark(Dart)],
+  [Kind.Ping, mark(null, { name: 'ping' })],
+  [Kind.Ack, mark(null, { name: 'ack', isHollow: true })],
+  [Kind.PingRequest, mark(null)],
+  [Kind.Nack, mark(null, { name: 'no answer', isHollow: true })],
+  [Kind.Gossip, mark(Triangle, { name: 'updates' })],
+  [Kind.SyncRequest, mark(Square, { name: 'member list', isUpright: true })],
+  [Kind.SyncReply, mark(Square, { name: 'member list', isUpright: true })],
+  [Kind.StreamPing, mark(null, { name: 'ping over TCP' })],
+  [Kind.StreamAck, mark(null, { name: 'ack over TCP', isHollow: true })],
+]);
 
-const Unknown = mark(Square, '', { isHollow: true });
+const Unknown = mark(Square, { isHollow: true });
 
 /** @param {import('./scene.mjs').Scene} scene @param {number} kind @returns {Mark} */
-export const markOf = (scene, kind) => Marks[kind] ?? scene.marks.get(kind) ?? Unknown;
+export const markOf = (scene, kind) => Marks.get(kind) ?? scene.marks.get(kind) ?? Unknown;
 
 /** Returns the symbol of a protocol's own message from its entry in the scene. @returns {Mark} */
-export const toMark = ({ points, letter, isHollow, isUpright }) =>
-  mark(points, String(letter ?? ''), { isHollow: isHollow === true, isUpright: isUpright === true });
+export const toMark = ({ points, letter, name, isHollow, isUpright }) => mark(points, {
+  letter: String(letter ?? ''), name: String(name ?? 'message'), isHollow: isHollow === true,
+  isUpright: isUpright === true,
+});
+
+/** The place in the scene's words of the state that a color stands for. */
+const StateOfColor = { [Color.Alive]: 0, [Color.Suspect]: 1, [Color.Dead]: 2, [Color.Left]: 3 };
+
+/**
+ * Returns what a message carries, in a few words.
+ * @param {import('./cluster-state.mjs').ClusterState} cluster
+ * @param {import('./frame-decoder.mjs').FlightRecord} flight
+ */
+export function labelOf({ scene, labels }, { kind, color, traits, member, from, pips }) {
+  const shape = markOf(scene, kind);
+  if (traits & Trait.NamesUpdate) {
+    const update = `${nameOf(scene, member)}: ${scene.words[StateOfColor[color] ?? 0]}`;
+    return kind === Kind.Gossip ? update : `${kind === Kind.PingRequest ? 'ping request' : shape.name} + ${update}`;
+  }
+  if (kind === Kind.PingRequest) return `ping ${nameOf(scene, member)} for me`;
+  if (kind === Kind.SyncRequest && traits & Trait.Joins) return 'join';
+  if (shape.points === null && pips > 0) return `${shape.name} + ${pips} ${pips === 1 ? 'update' : 'updates'}`;
+  if (shape.points !== Dart) return shape.name;
+
+  // All values from the third on share a color, so the color does not tell which one it is.
+  const values = scene.values.filter(value => value.slot === color);
+  if (values.length === 1) return `${values[0].text} · gen ${scene.generation}`;
+  const isInitial = color === Color.Neutral && labels[from]?.generation === 0;
+  return isInitial ? `${labels[from].text} · gen 0` : values.length > 1 ? `gen ${scene.generation}` : 'older value';
+}
 
 /** Width of the clear rim around a symbol, CSS px. */
 const HaloPx = 2;
-
-/** Letters for membership updates: suspect, dead, alive. */
-const UpdateLetters = ['', '', '', '', '', 's', '×', 'o'];
-
-/** @returns {string} at most one character */
-function letterOf({ kind, color, shape }) {
-  return kind === Kind.Gossip ? UpdateLetters[color] ?? '' : shape.letter;
-}
 
 /**
  * Adds the outline of a symbol to the current path.
@@ -105,10 +116,12 @@ export function drawMark(ctx, palette, drawn) {
   fillMark(ctx, shape, drawn, { size: size + HaloPx, color: palette.css('canvas') });
   fillMark(ctx, shape, drawn, { size, color: palette.css(name) });
   if (shape.isHollow) fillMark(ctx, shape, drawn, { size: size - rim(shape, size), color: palette.css('canvas') });
-  if (shape.hasHalo) drawHalo(ctx, palette, drawn, name);
-  const ink = shape.isHollow ? palette.css(name) : palette.ink(name);
-  if (shape.hasTick) drawTick(ctx, drawn, ink);
-  else if (drawn.hasLetter) drawLetter(ctx, palette, drawn, ink);
+  if (shape.letter === '' || !drawn.hasLetter || size < 6) return;
+  ctx.font = `700 ${(size * 1.12).toFixed(1)}px ${palette.font}`;
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  ctx.fillStyle = shape.isHollow ? palette.css(name) : palette.ink(name);
+  ctx.fillText(shape.letter, drawn.x, drawn.y + size * 0.08);
 }
 
 /** Returns how much smaller the inside of a hollow symbol is. Pointed shapes need more for a rim of 2 px. */
@@ -119,33 +132,4 @@ function fillMark(ctx, shape, at, { size, color }) {
   traceMark(ctx, shape, at, size);
   ctx.fillStyle = color;
   ctx.fill();
-}
-
-function drawHalo(ctx, palette, { x, y, size }, name) {
-  ctx.beginPath();
-  ctx.arc(x, y, size + 2.5, 0, 2 * Math.PI);
-  ctx.lineWidth = 1.2;
-  ctx.strokeStyle = palette.css(name);
-  ctx.stroke();
-}
-
-function drawTick(ctx, { x, y, size }, ink) {
-  ctx.beginPath();
-  ctx.moveTo(x - size * 0.42, y + size * 0.02);
-  ctx.lineTo(x - size * 0.1, y + size * 0.36);
-  ctx.lineTo(x + size * 0.45, y - size * 0.34);
-  ctx.lineWidth = Math.max(1.2, size * 0.24);
-  ctx.strokeStyle = ink;
-  ctx.stroke();
-}
-
-function drawLetter(ctx, palette, drawn, ink) {
-  const letter = letterOf(drawn);
-  if (letter === '' || drawn.size < 6) return;
-  ctx.font = `700 ${(drawn.size * 1.12).toFixed(1)}px ${palette.font}`;
-  ctx.textAlign = 'center';
-  ctx.textBaseline = 'middle';
-  ctx.fillStyle = ink;
-  const back = drawn.shape.points === Dart ? drawn.size * 0.22 : 0;
-  ctx.fillText(letter, drawn.x - drawn.ux * back, drawn.y - drawn.uy * back + drawn.size * 0.08);
 }

@@ -5,7 +5,7 @@
 import { Badge, Ring } from './frame-format.mjs';
 import { drawCountdown, ringRadius } from './health-rings.mjs';
 import { clamp01, Lasts } from './motion.mjs';
-import { fullNameOf, nameOf } from './scene.mjs';
+import { fullNameOf, nameOf } from './scene-names.mjs';
 
 const MaxLabels = 28;
 
@@ -35,7 +35,7 @@ function placeOf(picture, index) {
 
 function rimOf(picture, index) {
   const { r } = picture.layout;
-  return picture.cluster.ring[index] === Ring.None ? r : ringRadius(r) + 1.5;
+  return picture.cluster.ring[index] === Ring.None ? r : ringRadius(r) + Math.min(2.5, r * 0.08);
 }
 
 function outline(ctx, picture, index, { width, gap, alpha, dash }) {
@@ -73,8 +73,8 @@ function drawCues(ctx, picture) {
     if (index !== cluster.scene.cue && !(cluster.badges[index] & Badge.Cue)) continue;
     any = true;
     const breath = isMoving ? 0.5 - 0.5 * Math.cos((age / Lasts.breath) * 2 * Math.PI) : 0;
-    outline(ctx, picture, index, { width: 2.5, gap: 5 + 6 * breath, alpha: 0.95 - 0.45 * breath, dash: [] });
-    outline(ctx, picture, index, { width: 6, gap: 3 + 6 * breath, alpha: 0.16, dash: [] });
+    outline(ctx, picture, index, { width: 2.5, gap: 4 + 4 * breath, alpha: 0.95 - 0.45 * breath, dash: [] });
+    outline(ctx, picture, index, { width: 6, gap: 2 + 4 * breath, alpha: 0.16, dash: [] });
   }
   return any && isMoving;
 }
@@ -101,6 +101,7 @@ export function drawFullName(ctx, picture) {
 export function drawCloudLabels(ctx, picture) {
   const { cluster, layout, camera, size } = picture;
   const named = new Set([picture.hover, ...picture.selected, picture.focus, cluster.scene.cue ?? -1]);
+  named.add(cluster.scene.member ?? -1);
   named.delete(-1);
   for (let index = 0; index < cluster.count && named.size < MaxLabels; index++) {
     const ring = cluster.ring[index];
@@ -109,7 +110,7 @@ export function drawCloudLabels(ctx, picture) {
   }
   const taken = [];
   for (const index of named) {
-    const isAsked = index === picture.hover || index === picture.focus || picture.selected.includes(index);
+    const isAsked = [picture.hover, picture.focus, cluster.scene.member, ...picture.selected].includes(index);
     const x = layout.x[index] * camera.scale + camera.x;
     const y = layout.y[index] * camera.scale + camera.y - (layout.r + 3) * camera.scale - (isAsked ? 13 : 7);
     if (x < -20 || y < -30 || x > size.width + 20 || y > size.height + 20) continue;

@@ -8,12 +8,14 @@ const Light = {
   none: '#858F9B', a: '#095DAD', b: '#964761', c: '#938B47',
   alive: '#059E98', suspect: '#AC731D', dead: '#8D0601', left: '#4E4E4E', paused: '#3D6298',
   accent: '#005A9C', text: '#1B232C', text2: '#4A5561', canvas: '#FFFFFF', page: '#F6F8FA', border: '#D5DBE2',
+  sunken: '#EEF2F5', cWord: '#6C6526', aliveWord: '#03736F', suspectWord: '#8F5C0E', deadWord: '#8D0601',
 };
 
 const Dark = {
   none: '#7B8794', a: '#2FAAEF', b: '#FAB7C7', c: '#C3E879',
   alive: '#A1DCD1', suspect: '#E7C75B', dead: '#BF5D3C', left: '#74777A', paused: '#BAA1FD',
   accent: '#7CC4FF', text: '#E6EBF0', text2: '#A9B4BF', canvas: '#141A22', page: '#0E1319', border: '#2B343F',
+  sunken: '#1B232D', cWord: '#C3E879', aliveWord: '#A1DCD1', suspectWord: '#E7C75B', deadWord: '#EC8563',
 };
 
 /** The names of the custom properties in css/tokens.css. */
@@ -21,7 +23,8 @@ const Properties = {
   none: '--data-none', a: '--data-a', b: '--data-b', c: '--data-c',
   alive: '--health-alive', suspect: '--health-suspect', dead: '--health-dead', left: '--health-left',
   paused: '--fault-paused', accent: '--accent', text: '--text', text2: '--text-secondary',
-  canvas: '--surface', page: '--page', border: '--line',
+  canvas: '--surface', page: '--page', border: '--line', sunken: '--surface-sunken',
+  cWord: '--word-third-value', aliveWord: '--word-alive', suspectWord: '--word-suspect', deadWord: '--word-dead',
 };
 
 const DarkInk = '#111820';
@@ -32,7 +35,7 @@ export const LightInk = '#FFFFFF';
  * @typedef {Record<keyof typeof Light, Rgb> & { isDark: boolean, font: string }} Colors
  */
 
-export const UsualNameSize = 13;
+export const UsualNameSize = 15;
 
 export class Palette {
   /** @type {Map<string, string>} */
@@ -45,10 +48,10 @@ export class Palette {
     this.font = font;
     /** Maximum font size of a node's name; larger in the presentation view. */
     this.nameSize = nameSize;
-    /** Colors by the low bits of a node's fill byte; an outdated value is gray. */
-    this.fills = ['none', 'a', 'b', 'c', 'none'];
+    /** Colors by the low bits of a node's fill byte; an older value is a pale first one. */
+    this.fills = ['none', 'a', 'b', 'c', 'a', 'suspect', 'dead', 'alive'];
     /** Colors of a message's content, by its color number. */
-    this.messageColors = ['text2', 'a', 'b', 'c', 'none', 'suspect', 'dead', 'alive'];
+    this.messageColors = ['text2', 'a', 'b', 'c', 'text2', 'suspect', 'dead', 'alive', 'left'];
     this.rings = ['none', 'alive', 'suspect', 'dead', 'left', 'alive', 'left'];
     this.inks = Object.fromEntries(Object.keys(colors).map(name => [name, inkOn(colors[name])]));
   }
@@ -74,6 +77,11 @@ export class Palette {
   isSameAs(other) {
     return this.font === other.font && this.nameSize === other.nameSize
       && JSON.stringify(this.colors) === JSON.stringify(other.colors);
+  }
+
+  /** Returns the variant of a named color that has the contrast for text. @param {string} name */
+  wordOf(name) {
+    return `${name}Word` in this.colors ? `${name}Word` : name === 'left' ? 'text2' : name;
   }
 
   /** Returns the text color with the best contrast on a named fill. @param {string} name */
@@ -111,9 +119,10 @@ export function readPalette(element) {
 
 /** Used in forced-colors mode. Letters, stripes and lines distinguish the states. */
 const System = {
-  none: 'GrayText', a: 'Highlight', b: 'CanvasText', c: 'LinkText', alive: 'CanvasText', suspect: 'CanvasText',
+  none: 'GrayText', a: 'Highlight', b: 'CanvasText', c: 'LinkText', alive: 'CanvasText', suspect: 'Highlight',
   dead: 'CanvasText', left: 'GrayText', paused: 'CanvasText', accent: 'Highlight', text: 'CanvasText',
-  text2: 'CanvasText', canvas: 'Canvas', page: 'Canvas', border: 'GrayText',
+  text2: 'CanvasText', canvas: 'Canvas', page: 'Canvas', border: 'GrayText', sunken: 'Canvas',
+  cWord: 'LinkText', aliveWord: 'CanvasText', suspectWord: 'Highlight', deadWord: 'CanvasText',
 };
 
 function systemColors(element) {

@@ -17,15 +17,16 @@ export class Picker {
 
   /** @param {number} x CSS px @param {number} y @returns {{ node: number, flight: number | null }} */
   at(x, y) {
-    const { camera, layout } = this.#picture;
+    const { camera, layout, cluster } = this.#picture;
     if (this.#renderer.mode === 'grid') return { node: this.#gridNode(x, y), flight: null };
     const point = camera.toPlan(x, y);
     const reach = ReachPx / camera.scale;
     const inside = nearestNode(layout, point.x, point.y, layout.r + 2);
-    if (inside >= 0) return { node: inside, flight: null };
+    const existing = node => (node < cluster.count ? node : -1);
+    if (inside >= 0) return { node: existing(inside), flight: null };
     const flight = nearestMark(this.#renderer.marks, point.x, point.y, reach);
     if (flight !== null) return { node: -1, flight };
-    return { node: nearestNode(layout, point.x, point.y, layout.r + reach * 0.75), flight: null };
+    return { node: existing(nearestNode(layout, point.x, point.y, layout.r + reach * 0.75)), flight: null };
   }
 
   /** @param {number} index @returns {{ x: number, y: number, r: number } | null} */

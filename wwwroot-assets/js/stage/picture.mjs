@@ -11,8 +11,15 @@ import { Lasts, progress } from './motion.mjs';
 export class Picture {
   wallMs = 0;
   playheadMs = 0;
-  /** Whether the run is playing. While it is paused, messages show when they are due. */
   isPlaying = false;
+  /** Simulated ms per wall-clock ms. */
+  speed = 0;
+  /** Number of places in the layout, if more nodes are expected than exist. */
+  places = 0;
+  /** The texts around labeled discs. @type {import('./node-labels.mjs').NodeLabels | null} */
+  labels = null;
+  /** The room that is left beside these and the labels of arrows. @type {import('./labels.mjs').LabelBoard | null} */
+  board = null;
   isReduced = false;
   dpr = 1;
   size = { width: 1, height: 1 };
@@ -80,7 +87,7 @@ export class Picture {
 
   /** @param {number} index @returns {boolean} whether a transition of the node is running */
   isChanging(index) {
-    const since = Math.max(this.cluster.fillAt[index], this.cluster.ringAt[index]);
+    const since = Math.max(this.cluster.fillAt[index], this.cluster.ringAt[index], this.cluster.beliefAt[index]);
     return !this.isReduced && this.wallMs - since < Lasts.ripple;
   }
 }

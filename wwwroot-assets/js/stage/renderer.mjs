@@ -1,17 +1,19 @@
 /** Selects the painter for the size of the cluster, manages the layout, and redraws only the layers that changed. */
 import { CloudPainter } from './cloud-painter.mjs';
 import { drawEndings } from './ending-painter.mjs';
-import { drawDueTimes, drawFlights } from './flight-painter.mjs';
+import { drawFlights, drawHovered } from './flight-painter.mjs';
 import { GridPainter } from './grid-painter.mjs';
 import { paintGround } from './ground.mjs';
 import { easeInOut, Lasts, progress } from './motion.mjs';
 import { layOutDrawn } from './drawn-layout.mjs';
 import { layOut } from './layouts.mjs';
 import { drawMagnifier } from './magnifier.mjs';
+import { drawNote } from './node-labels.mjs';
 import { drawCloudLabels, drawFullName, drawOverlay, drawSampleChip } from './overlay.mjs';
 import { RingPainter } from './ring-painter.mjs';
 import { drawRulers } from './rulers.mjs';
 import { drawStreaks } from './streak-painter.mjs';
+import { drawTree } from './tree-painter.mjs';
 import { arePartitionsMoving, buildPartitions } from './partitions.mjs';
 import { drawGridOutlines } from './grid-overlay.mjs';
 
@@ -29,6 +31,7 @@ export class Renderer {
   mode = 'ring';
   #surface;
   #picture;
+  #legend;
   #layoutName = 'auto';
   #layoutFor = '';
   #target = null;
@@ -40,8 +43,13 @@ export class Renderer {
   #isOverlayMoving = false;
   #wasPlaying = false;
 
-  /** @param {import('./surface.mjs').Surface} surface @param {import('./picture.mjs').Picture} picture */
-  constructor(surface, picture) {
+  /**
+   * @param {import('./surface.mjs').Surface} surface
+   * @param {import('./picture.mjs').Picture} picture
+   * @param {import('./legend-marks.mjs').LegendMarks} legend
+   */
+  constructor(surface, picture, legend) {
+    this.#legend = legend;
     this.#surface = surface;
     this.#picture = picture;
     picture.layout = layOut('ring', 0, { width: 1, height: 1 });
@@ -89,8 +97,13 @@ export class Renderer {
     const isLensOpen = this.mode !== 'grid' || picture.pointer !== null;
     if (picture.isPlaying !== this.#wasPlaying || (changed.length > 0 && isLensOpen)) this.#dirty.front = true;
     this.#wasPlaying = picture.isPlaying;
+    const hasChanges = this.#dirty.nodes || changed.length > 0;
+    if (hasChanges || this.#isNodesChanging) this.#drawNodes(changed);
+
+    // Arrows and messages place their labels in the room that the nodes leave.
+    if (hasChanges && this.mode === 'ring') this.invalidate('ground', 'front');
     if (this.#dirty.ground) this.#drawGround();
-    if (this.#dirty.nodes || changed.length > 0 || this.#isNodesChanging) this.#drawNodes(changed);
+    if (hasChanges) this.#legend.takeState(picture, this.mode);
     if (this.#dirty.front || this.#isFrontMoving || (isMoving && this.#hasMovers())) this.#drawFront();
     this.#dirty = { ground: false, nodes: false, front: false };
   }
@@ -117,9 +130,9 @@ export class Renderer {
   #settleLayout() {
     const picture = this.#picture;
     const { cluster, size } = picture;
-    const key = `${this.#layoutName} ${this.mode} ${cluster.count} ${size.width}x${size.height} ${cluster.scene.epoch}`;
+    const count = this.mode === 'ring' ? Math.max(cluster.count, picture.places) : cluster.count;
+    const key = `${this.#layoutName} ${this.mode} ${count} ${size.width}x${size.height} ${cluster.scene.epoch}`;
     if (key === this.#layoutFor) return;
-    const wasSized = this.#layoutFor !== '' && this.#layoutFor.includes(` ${size.width}x${size.height} `);
     this.#layoutFor = key;
     this.invalidate();
     if (this.mode === 'grid') {
@@ -129,13 +142,14 @@ export class Renderer {
     }
     const name = this.mode === 'cloud' ? 'cloud'
       : this.#layoutName === 'auto' && isRing(cluster.scene) ? 'ring' : this.#layoutName;
-    const zones = cluster.scene.zones?.length === cluster.count ? cluster.scene.zones : null;
+    const zones = cluster.scene.zones?.length === count ? cluster.scene.zones : null;
     const old = picture.layout;
     const room = { width: size.width, height: size.height, surround: picture.palette.surround };
     const { drawing } = cluster.scene;
     this.#target = drawing && this.#layoutName === 'auto'
-      ? layOutDrawn(cluster.count, room, drawing, zones) : layOut(name, cluster.count, room, zones);
-    const mayMove = wasSized && !picture.isReduced && old.x.length > 0 && old.name !== '' && this.mode === 'ring';
+      ? layOutDrawn(count, room, drawing, zones) : layOut(name, count, room, zones);
+    const isGrown = old.width === size.width && old.height === size.height && old.x.length !== count;
+    const mayMove = isGrown && !picture.isReduced && old.x.length > 0 && this.mode === 'ring';
     this.#move = mayMove ? { old, since: picture.wallMs } : null;
     picture.layout = this.#target;
     picture.partitions = buildPartitions(picture.partitions, cluster.scene, this.#target, picture.wallMs);
@@ -171,6 +185,9 @@ export class Renderer {
     const ctx = this.#surface.layers.ground;
     if (this.mode === 'grid') drawRulers(ctx, this.#picture, this.gridView);
     else paintGround(ctx, this.#picture);
+    if (this.mode !== 'ring' || !this.#picture.labels) return;
+    this.#picture.board = this.#picture.labels.board.copy();
+    drawTree(ctx, this.#picture, this.#picture.board);
   }
 
   #drawNodes(changed) {
@@ -199,14 +216,18 @@ export class Renderer {
     // In a cloud, messages are drawn above the discs, which are small and numerous.
     const ctx = this.#cleared(isCloud ? 'overlay' : 'messages');
     camera.apply(ctx, dpr);
-    drawEndings(ctx, picture);
-    const { marks, share } = isCloud ? drawStreaks(ctx, picture) : { marks: drawFlights(ctx, picture), share: 1 };
+    const legend = new Set();
+    drawEndings(ctx, picture, legend);
+    const { marks, share } = isCloud
+      ? drawStreaks(ctx, picture, legend) : { marks: drawFlights(ctx, picture, legend), share: 1 };
     this.marks = marks;
+    this.#legend.takeMessages(legend);
     if (!isCloud && !this.#isOverlayDue()) return false;
     const top = isCloud ? ctx : this.#cleared('overlay');
     camera.apply(top, dpr);
-    if (!isCloud && !picture.isPlaying) drawDueTimes(top, picture, marks);
     const isMoving = drawOverlay(top, picture);
+    if (!isCloud) drawNote(top, picture);
+    if (!isCloud && !picture.isPlaying) drawHovered(top, picture, marks);
     top.setTransform(dpr, 0, 0, dpr, 0, 0);
     if (isCloud) drawCloudLabels(top, picture);
     else drawFullName(top, picture);

@@ -2,11 +2,13 @@
  * Draws up to 64 nodes as labeled discs. All are redrawn when one changes, because that is fast and rings may overlap.
  */
 import { drawBadges } from './badges.mjs';
+import { fillOfBelief } from './cluster-state.mjs';
 import { drawDisc } from './disc.mjs';
-import { Fill, FillMask } from './frame-format.mjs';
+import { Badge, Fill, FillMask, Ring } from './frame-format.mjs';
 import { drawHealthRing } from './health-rings.mjs';
 import { clamp01, easeOut, Lasts, swell } from './motion.mjs';
-import { drawNames } from './ring-names.mjs';
+import { drawNodeLabels, planLabels } from './node-labels.mjs';
+import { nameOf, wordOf } from './scene-names.mjs';
 
 /**
  * Returns the appearance of a node's disc. Also used by the magnifier.
@@ -25,11 +27,9 @@ export function discOf(picture, index, place) {
     ring: cluster.ring[index],
     ringShown: picture.ringShown(index),
     badges: cluster.badges[index],
-    observers: cluster.observers[index],
     share: cluster.shareOfBelievers(index),
     text: label?.text ?? '',
     generation: label?.generation ?? 0,
-    incarnation: label?.incarnation ?? 0,
     hasArc: false,
   };
 }
@@ -45,13 +45,18 @@ export class RingPainter {
     ctx.setTransform(1, 0, 0, 1, 0, 0);
     ctx.clearRect(0, 0, size.width * dpr, size.height * dpr);
     camera.apply(ctx, dpr);
+    picture.labels = planLabels(ctx, picture);
     const timed = new Set(cluster.arcs.map(arc => arc.subject));
     let isChanging = false;
     for (let index = 0; index < Math.min(cluster.count, layout.x.length); index++) {
       isChanging = picture.isChanging(index) || isChanging;
       this.#paintNode(ctx, picture, index, timed.has(index));
     }
-    drawNames(ctx, picture);
+    ctx.globalAlpha = 1;
+    for (let index = cluster.count; index < layout.x.length; index++) {
+      drawDisc(ctx, picture.palette, { x: layout.x[index], y: layout.y[index], r: layout.r, badges: Badge.NotStarted });
+    }
+    drawNodeLabels(ctx, picture);
     ctx.globalAlpha = 1;
     return isChanging;
   }
@@ -63,7 +68,19 @@ export class RingPainter {
     const disc = discOf(picture, index, { x: layout.x[index], y: layout.y[index], r: layout.r });
     disc.hasArc = hasArc;
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
-    if (isAnimated && age < Lasts.ripple) drawRipple(ctx, palette, disc, age / Lasts.ripple);
+    if (isAnimated && age < Lasts.ripple) drawRipple(ctx, palette, disc, palette.fills[disc.fill & FillMask], age);
+    const belief = cluster.belief[index];
+    const beliefAge = picture.wallMs - cluster.beliefAt[index];
+    if (!picture.isReduced && beliefAge < Lasts.ripple) {
+      drawRipple(ctx, palette, disc, palette.rings[belief || Ring.Alive], beliefAge);
+    }
+    const { scene } = cluster;
+    if (belief !== Ring.None && scene.member !== null && !picture.labels.pills) {
+      const about = nameOf(scene, scene.member);
+      Object.assign(disc, {
+        fill: fillOfBelief(belief), blend: 1, belief: { ring: belief, word: wordOf(scene, belief), about },
+      });
+    }
     const grown = isAnimated ? swell(age / Lasts.pulse) : 1;
     const small = layout.r;
     disc.r = small * grown;
@@ -74,14 +91,15 @@ export class RingPainter {
   }
 }
 
-/** Draws a ripple around a disc when its node learns a value. */
-function drawRipple(ctx, palette, { x, y, r, fill }, p) {
+/** Draws a ripple around a disc when its node learns something or raises its incarnation. */
+function drawRipple(ctx, palette, { x, y, r }, color, age) {
+  const p = clamp01(age / Lasts.ripple);
   const base = ctx.globalAlpha;
-  ctx.globalAlpha = base * 0.5 * (1 - clamp01(p)) ** 1.5;
+  ctx.globalAlpha = base * 0.5 * (1 - p) ** 1.5;
   ctx.beginPath();
   ctx.arc(x, y, r + r * 0.75 * easeOut(p), 0, 2 * Math.PI);
   ctx.lineWidth = 1 + 2.5 * (1 - p);
-  ctx.strokeStyle = palette.css(palette.fills[fill & FillMask] ?? 'none');
+  ctx.strokeStyle = palette.css(color);
   ctx.stroke();
   ctx.globalAlpha = base;
 }

@@ -1,5 +1,5 @@
 /** Draws the rulers and zone names of the heat grid: the first node of each row, and the column numbers. */
-import { zoneNameOf } from './scene.mjs';
+import { zoneNameOf } from './scene-names.mjs';
 
 /**
  * @param {CanvasRenderingContext2D} ctx

@@ -17,6 +17,10 @@
  * @property {number | null} lens
  * @property {{ slot: number, text: string }[]} values
  * @property {Map<number, import('./message-marks.mjs').Mark>} marks the symbols of a protocol's own messages, by kind
+ * @property {number} generation     of the values
+ * @property {number | null} member  the member that is the subject
+ * @property {string[]} words        the protocol's words for alive, suspect, dead and left
+ * @property {{ from: number, to: number, text: string, isDirect: boolean }[]} pastMessages  stay as arrows
  * @property {number | null} cue
  * @property {number} epoch
  *
@@ -26,10 +30,13 @@ import { toMark } from './message-marks.mjs';
 
 const Modes = new Set(['ring', 'cloud', 'grid']);
 
+const Words = ['alive', 'suspect', 'dead', 'left'];
+
 /** @type {Readonly<Scene>} */
 export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
   zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
+  generation: 0, member: null, words: Words, pastMessages: [],
 });
 
 /**
@@ -60,6 +67,11 @@ export function toScene(raw) {
     marks: new Map(list(raw.marks)
       .filter(mark => list(mark?.points).length > 2 && mark.points.every(point => areNumbers(point, 2)))
       .map(mark => [mark.kind, toMark(mark)])),
+    generation: Number(raw.generation) || 0,
+    member: isNode(raw.member) ? raw.member : null,
+    words: list(raw.words).length === Words.length ? raw.words.map(String) : Words,
+    pastMessages: list(raw.pastMessages).filter(message => isNode(message?.from) && isNode(message.to))
+      .map(({ from, to, text, isDirect }) => ({ from, to, text: String(text ?? ''), isDirect: isDirect === true })),
     cue: isNode(raw.cue) ? raw.cue : null,
     epoch: Number.isInteger(raw.epoch) ? raw.epoch : 0,
   };
@@ -87,12 +99,3 @@ export function modeFor(n) {
   if (n <= 64) return 'ring';
   return n <= 1000 ? 'cloud' : 'grid';
 }
-
-/** @param {Scene} scene @param {number} zone @returns {string} */
-export const zoneNameOf = (scene, zone) => scene.zoneNames[zone] ?? `zone ${zone}`;
-
-/** @param {Scene} scene @param {number} index @returns {string} */
-export const nameOf = (scene, index) => scene.names?.[index] ?? `n${index}`;
-
-/** @param {Scene} scene @param {number} index @returns {string} */
-export const fullNameOf = (scene, index) => scene.fullNames?.[index] ?? nameOf(scene, index);

@@ -7,6 +7,8 @@ import { Flights } from './flights.mjs';
 import { FrameReader } from './frame-decoder.mjs';
 import { neighborOf } from './hit-test.mjs';
 import { Interaction } from './interaction.mjs';
+import { recordTexts } from './labels.mjs';
+import { LegendMarks } from './legend-marks.mjs';
 import { readPalette } from './palette.mjs';
 import { Picker } from './picker.mjs';
 import { Picture } from './picture.mjs';
@@ -19,11 +21,12 @@ const ThemeSettlesMs = 300;
 /**
  * @typedef {object} StageOptions
  * @property {boolean} [reducedMotion]  default: the system setting
- * @property {string} [layout]          auto | ring | two-rings | rings | squares | cloud | heat
+ * @property {string} [layout]          auto | ring | squares | cloud | heat
  * @typedef {object} StageCallbacks
  * @property {(index: number | null, additive: boolean) => void} [onSelect]
  * @property {(index: number | null, clientX: number, clientY: number, flight: number | null) => void} [onContext]
  * @property {(id: number) => void} [onFlight]
+ * @property {(marks: string[]) => void} [onMarks]  called when other marks are drawn, for the legend
  * @property {() => void} [onShown]  called once, when the first frame is drawn
  */
 
@@ -47,6 +50,7 @@ class Stage {
   #picture;
   #surface;
   #renderer;
+  #legend;
   #picker;
   #interaction;
   #request = 0;
@@ -65,7 +69,8 @@ class Stage {
     });
     this.#picture.isReduced = options.reducedMotion ?? matchMedia('(prefers-reduced-motion: reduce)').matches;
     this.#surface = new Surface(root, { onResize: () => this.#resize(), onVisible: seen => this.#wake(seen) });
-    this.#renderer = new Renderer(this.#surface, this.#picture);
+    this.#legend = new LegendMarks(marks => callbacks.onMarks?.(marks));
+    this.#renderer = new Renderer(this.#surface, this.#picture, this.#legend);
     this.#picker = new Picker(this.#picture, this.#renderer);
     this.#interaction = new Interaction({
       element: this.#surface.top, picture: this.#picture, renderer: this.#renderer, picker: this.#picker,
@@ -113,6 +118,28 @@ class Stage {
     this.#redraw('front');
   }
 
+  /** Reserves places for nodes that will be added. @param {number} count */
+  setPlaces(count) {
+    this.#picture.places = Math.min(64, count);
+    this.#redraw();
+  }
+
+  /** Draws everything again, for example with a font that has just been loaded. */
+  redraw() {
+    this.#redraw();
+  }
+
+  /** Draws the stage and returns all its texts with their edges in the window, CSS px. For tests. */
+  textBoxes() {
+    const [origin, { dpr }] = [this.#root.getBoundingClientRect(), this.#picture];
+    this.#renderer.invalidate();
+    const boxes = recordTexts(Object.values(this.#surface.layers), () => this.#renderer.draw({ isMoving: false }));
+    return boxes.map(box => ({
+      text: box.text, left: origin.left + box.left / dpr, right: origin.left + box.right / dpr,
+      top: origin.top + box.top / dpr, bottom: origin.top + box.bottom / dpr,
+    }));
+  }
+
   setLayout(name) {
     this.#renderer.setLayout(name);
     this.#redraw();
@@ -157,6 +184,7 @@ class Stage {
   dispose() {
     cancelAnimationFrame(this.#request);
     clearTimeout(this.#themeTimer);
+    this.#legend.dispose();
     this.#interaction.dispose();
     this.#surface.dispose();
   }
@@ -226,7 +254,8 @@ class Stage {
     this.#lastPlayheadMs = playheadMs;
     this.#cluster.advance(playheadMs, wallMs);
     this.#flights.advance(playheadMs, wallMs);
-    Object.assign(this.#picture, { wallMs, playheadMs, isPlaying: this.#timeline.isPlaying });
+    const { isPlaying, speed } = this.#timeline;
+    Object.assign(this.#picture, { wallMs, playheadMs, isPlaying, speed });
     if (this.#camera.advance(wallMs)) this.#renderer.invalidate();
     this.#interaction.allowScroll(this.#camera.isFit);
     this.#renderer.draw({ isMoving });

@@ -1,4 +1,5 @@
 /** Draws messages in a cloud: up to 600 small symbols, each with a trail, grouped by color and shape. */
+import { Trait } from './frame-format.mjs';
 import { isSampled, shareAt } from './flights.mjs';
 import { linkBetween, pointOn } from './links.mjs';
 import { markOf, traceMark } from './message-marks.mjs';
@@ -11,9 +12,10 @@ const Margin = 2;
 /**
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./picture.mjs').Picture} picture
+ * @param {Set<string>} legend receives the marks that need an entry in the legend
  * @returns {{ marks: { id: number, x: number, y: number }[], share: number }}
  */
-export function drawStreaks(ctx, picture) {
+export function drawStreaks(ctx, picture, legend) {
   const { flights, palette, size } = picture;
   const most = size.width < 480 ? PhoneDrawn : MaxDrawn;
   const share = flights.count > most ? most / flights.count : 1;
@@ -22,6 +24,7 @@ export function drawStreaks(ctx, picture) {
   for (const [key, group] of groups) {
     const color = palette.css(palette.messageColors[key >> 8] ?? 'text2');
     const isDim = (key & 0x80) !== 0;
+    legend.add(isDim && picture.filter === null ? 'redundant' : `kind-${key & 0x7f}`);
     drawGroup(ctx, picture, group, { color, isDim, shape: markOf(picture.cluster.scene, key & 0x7f) });
     marks.push(...group);
   }
@@ -31,15 +34,14 @@ export function drawStreaks(ctx, picture) {
 
 /** Groups the messages by color, brightness and kind, so that each group needs only two paths. */
 function collect(picture, share) {
-  const { flights, layout, playheadMs, cluster } = picture;
+  const { flights, layout, playheadMs } = picture;
   const groups = new Map();
   for (const flight of flights.inFlight) {
     if (flight.departsMs > playheadMs || !isSampled(flight.id, share)) continue;
     if (flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
     const link = linkBetween(layout, flight.from, flight.to, Margin);
     const done = shareAt(flight, playheadMs);
-    const isValue = flight.color >= 1 && flight.color <= 3;
-    const isDim = !picture.isFlightBright(flight) || (isValue && cluster.slotOf(flight.to) === flight.color);
+    const isDim = !picture.isFlightBright(flight) || (flight.traits & Trait.Redundant) !== 0;
     const key = (flight.color << 8) | (isDim ? 0x80 : 0) | (flight.kind & 0x7f);
     if (!groups.has(key)) groups.set(key, []);
     flight.seen++;
@@ -52,7 +54,7 @@ function drawGroup(ctx, picture, group, { color, isDim, shape }) {
   const size = Math.max(2.6, Math.min(4.6, picture.layout.r * 0.62));
   ctx.strokeStyle = ctx.fillStyle = color;
   if (!picture.isReduced) {
-    ctx.globalAlpha = isDim ? 0.12 : 0.32;
+    ctx.globalAlpha = isDim ? 0.07 : 0.32;
     ctx.lineWidth = 1.4;
     ctx.beginPath();
     for (const { x, y, ux, uy, tail } of group) {
@@ -61,7 +63,7 @@ function drawGroup(ctx, picture, group, { color, isDim, shape }) {
     }
     ctx.stroke();
   }
-  ctx.globalAlpha = isDim ? 0.4 : 1;
+  ctx.globalAlpha = isDim ? 0.25 : 1;
   ctx.beginPath();
   for (const at of group) traceMark(ctx, shape, at, size);
   if (shape.isHollow) {

@@ -81,7 +81,7 @@ function drawCell(ctx, palette, cell, { slot, ring, isOut, isPaused }) {
     square(ctx, palette.css('left', 0.35), edge, Math.max(1, Math.round(edge * 0.25)));
     return;
   }
-  const isHollow = slot === Fill.None;
+  const isHollow = slot === Fill.None || slot === Fill.Alive;
   const inner = isHollow ? Math.max(1, Math.round(edge * 0.42)) : edge;
   square(ctx, palette.css(palette.fills[slot] ?? 'none', alphaOf(slot, isOut)), edge, inner);
   if (cell >= 7 && (slot === Fill.B || slot === Fill.C)) mark(ctx, palette, slot, edge);
@@ -93,7 +93,7 @@ function drawCell(ctx, palette, cell, { slot, ring, isOut, isPaused }) {
 }
 
 function alphaOf(slot, isOut) {
-  const alpha = slot === Fill.Stale ? 0.45 : slot === Fill.None ? 0.7 : 1;
+  const alpha = slot === Fill.Stale ? 0.3 : slot === Fill.None ? 0.7 : 1;
   return isOut ? alpha * 0.4 : alpha;
 }
 

@@ -1,0 +1,81 @@
+using GossipLab.Tests.TestKit;
+using static Microsoft.Playwright.Assertions;
+
+namespace GossipLab.Tests.Browser;
+
+/// <summary>What the stage draws, and what a first visitor does with it.</summary>
+[RealTime]
+public sealed class StageJourneys(BrowserFixture browser)
+{
+    // Returns the texts of the canvas that are cut by its edge or overlap another one.
+    private const string FindBadTexts = """
+        stage => {
+          const boxes = stage.textBoxes();
+          const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+          const edge = stage.getBoundingClientRect();
+          return boxes.flatMap((box, place) => [
+            ...box.left < edge.left || box.top < edge.top || box.right > edge.right || box.bottom > edge.bottom
+              ? [`"${box.text}" is cut`] : [],
+            ...boxes.slice(0, place).filter(other => overlap(box, other))
+              .map(other => `"${box.text}" overlaps "${other.text}"`),
+          ]);
+        }
+        """;
+
+    [Theory]
+    [InlineData("s=hello&t=4010", "7 · gen 1")]
+    [InlineData("s=false-suspicion&t=6400", "n3")]
+    [InlineData("s=crash-detection&t=6000", "n3")]
+    [InlineData("s=push-pull-64&t=7000", "42")]
+    public async Task No_text_is_cut_or_overlaps_at_three_sizes(string query, string expected)
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync($"/embed?{query}");
+        await visit.Page.WaitForSelectorAsync("[data-shown]");
+
+        foreach (var (width, height) in new[] { (1440, 900), (820, 700), (390, 640) })
+        {
+            await visit.Page.SetViewportSizeAsync(width, height);
+            await visit.Page.WaitForFunctionAsync("""
+                ([width, text]) => document.querySelector("[data-layer]").width === width
+                  && document.querySelector("[data-testid=stage]").textBoxes().some(box => box.text === text)
+                """, new object[] { width, expected });
+
+            Faults.AssertNone(await visit.Find("stage").EvaluateAsync<string[]>(FindBadTexts));
+        }
+    }
+
+    [Fact]
+    public async Task The_legend_lists_only_the_marks_on_the_stage()
+    {
+        await using var visit = await browser.VisitAsync();
+
+        await visit.GoAsync("/embed?s=hello&t=3000");
+
+        await Expect(visit.Find("legend").Locator("li"))
+            .ToHaveTextAsync(["initial value", "has 7", "who told whom first"]);
+        await Expect(visit.Find("legend").Locator("button")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task A_first_visitor_kills_a_node_by_keyboard_and_asks_why_it_is_believed_dead()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/");
+        await visit.Page.WaitForSelectorAsync("[data-shown]");
+
+        await visit.Find("node-n2").PressAsync("Enter");
+        await Expect(visit.Find("home-node-set")).ToBeFocusedAsync();
+        await visit.Page.Keyboard.PressAsync("Tab");
+        await visit.Page.Keyboard.PressAsync("Enter");
+        await Expect(visit.Find("node-n2")).ToHaveAttributeAsync("data-up", "false");
+        await Expect(visit.Find("node-n2")).ToBeFocusedAsync();
+        await visit.Find("home-why").ClickAsync();
+        await Expect(visit.Find("caption")).ToContainTextAsync("Cause 1 of");
+        await visit.Find("home-why").ClickAsync();
+
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-status", "live");
+        await Expect(visit.Find("caption")).Not.ToContainTextAsync("Cause");
+        Faults.AssertNone(visit.Errors);
+    }
+}

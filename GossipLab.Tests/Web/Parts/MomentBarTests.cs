@@ -1,0 +1,67 @@
+using Bunit;
+using GossipLab.Core.Primitives;
+using GossipLab.Services.Clusters;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.Services.Labs;
+using GossipLab.Tests.TestKit;
+using GossipLab.Web.Pages;
+using GossipLab.Web.Parts;
+
+namespace GossipLab.Tests.Web.Parts;
+
+/// <summary>The bar of moments and the running rule, which accompany the stage.</summary>
+public sealed class MomentBarTests : MudContext
+{
+    private static readonly Scenario Crash = ScenarioLibrary.Find("crash-detection")!.Scenario; // In the library.
+
+    [Fact]
+    public async Task The_slider_stops_exactly_at_a_moment_and_not_after_the_end()
+    {
+        await using var lab = await LabRig.OpenAtAsync(Crash, Instant.FromMilliseconds(20_000));
+        var bar = Render<MomentBar>(parameters => parameters
+            .Add(one => one.Lab, lab).Add(one => one.View, lab.View)
+            .Add(one => one.End, Instant.FromMilliseconds(7_000)));
+
+        await bar.InvokeAsync(() => Find(bar, "moment-slider").InputAsync(new() { Value = "43" }));
+        var atKill = lab.View;
+        await bar.InvokeAsync(() => Find(bar, "moment-slider").InputAsync(new() { Value = "250" }));
+
+        Assert.Equal((3.0, "n3 is killed. Nobody is told about a crash."), (atKill.Now.Seconds, atKill.Caption));
+        Assert.Equal(7, lab.View.Now.Seconds);
+        Assert.Equal(2, bar.FindAll("button, input, a").Count);
+    }
+
+    [Fact]
+    public void Labels_never_overlap_and_rounds_give_way()
+    {
+        var moments = Enumerable.Range(0, 40).Select(
+            count => new Moment(Instant.FromMilliseconds(250 * count), $"label {count}", Tone.Plain, count != 1));
+
+        var places = MomentLabels.Place(moments, 0, 10);
+
+        Assert.Equal((null, 0), (places[0].Fits, places[1].Fits));
+        Assert.All(Enumerable.Range(14, 120), bar =>
+        {
+            var shown = places.Where(place => place.Fits is { } size && MomentLabels.Widths[size] <= bar).ToList();
+            Assert.All(shown.Zip(shown.Skip(1)), pair => Assert.True(
+                pair.Second.CenterOn(bar) - pair.First.CenterOn(bar) >= (pair.First.Width + pair.Second.Width) / 2));
+        });
+    }
+
+    [Fact]
+    public async Task The_rule_box_marks_the_running_lines_and_links_to_their_section()
+    {
+        await using var before = LabRig.Open();
+        await using var after = await LabRig.OpenAtAsync(LabRig.Rumour(), Instant.FromMilliseconds(3_000));
+
+        var empty = Render<RuleBox>(parameters => parameters.Add(one => one.View, before.View));
+        var box = Render<RuleBox>(parameters => parameters.Add(one => one.View, after.View));
+
+        Assert.Equal("", empty.Markup.Trim());
+        Assert.Equal(
+            ["  if generation > mine:", "    take v and generation"],
+            box.FindAll("mark").Select(one => one.TextContent));
+        Assert.Equal("/about/protocol#the-value", box.Find("a").GetAttribute("href"));
+        Assert.Contains("<h2 id=\"the-value\">", ProtocolDocument.Html, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,49 @@
+using GossipLab.Services.Clusters;
+
+namespace GossipLab.Web.Parts;
+
+/// <summary>A moment on the bar.</summary>
+/// <param name="Moment">The moment.</param>
+/// <param name="Share">Its position, 0 to 1.</param>
+/// <param name="Fits">The index of the narrowest of <see cref="MomentLabels.Widths"/> with its label, or null.</param>
+internal sealed record MomentPlace(Moment Moment, double Share, int? Fits)
+{
+    /// <summary>The room for the label, in em.</summary>
+    public double Width => 0.58 * Moment.Label.Length + 0.9;
+
+    /// <summary>Returns the center of the label on a bar of a width, both in em. Labels stay inside.</summary>
+    public double CenterOn(double bar) => Math.Max(Width / 2, Math.Min(bar - Width / 2, Share * bar));
+}
+
+/// <summary>
+/// Chooses the labels of a bar of moments that do not overlap. The server does not know the width of the bar, so it
+/// chooses for several widths, and the style sheet picks one.
+/// </summary>
+internal static class MomentLabels
+{
+    /// <summary>The widths in em from which MomentBar.razor.css shows more labels.</summary>
+    public static readonly double[] Widths = [14, 22, 40, 60, 78];
+
+    /// <summary>Places the moments between two times. Major moments get their labels first.</summary>
+    public static IReadOnlyList<MomentPlace> Place(IEnumerable<Moment> moments, double fromSeconds, double toSeconds)
+    {
+        var places = moments.Where(moment => moment.At.Seconds >= fromSeconds && moment.At.Seconds <= toSeconds)
+            .Select(moment => new MomentPlace(
+                moment, (moment.At.Seconds - fromSeconds) / (toSeconds - fromSeconds), Fits: null))
+            .ToArray();
+        for (var size = 0; size < Widths.Length; size++)
+        {
+            foreach (var index in Enumerable.Range(0, places.Length).OrderBy(index => places[index].Moment.IsMinor))
+            {
+                var (place, bar) = (places[index], Widths[size]);
+                if (place.Fits is null && place.Width <= bar && !places.Any(other => other.Fits is not null
+                    && Math.Abs(other.CenterOn(bar) - place.CenterOn(bar)) < (other.Width + place.Width) / 2))
+                {
+                    places[index] = place with { Fits = size };
+                }
+            }
+        }
+
+        return places;
+    }
+}

@@ -1,0 +1,91 @@
+/** Knows which marks the stage draws, so that the legend lists exactly those. The names are in LegendEntries.cs. */
+import { Badge, FillBit, FillMask, Ring } from './frame-format.mjs';
+import { MinRadiusWithWords } from './disc.mjs';
+import { treeOf } from './tree-painter.mjs';
+
+/** A message stays in the legend for this time after it was drawn, so that the legend does not flicker. */
+const LingerMs = 4_000;
+const ReportMs = 200;
+
+const FillMarks = ['none', 'a', 'b', 'c', 'stale', 'believes-1', 'believes-2', 'believes-0'];
+const BeliefMarks = ['', 'believes-0', 'believes-1', 'believes-2', 'believes-3', '', 'believes-nothing'];
+const RingMarks = ['', 'alive', 'suspect', 'dead', 'left', '', 'unknown'];
+
+export class LegendMarks {
+  #onChange;
+  #state = new Set();
+  #messages = new Set();
+  /** When each message mark was last drawn, wall-clock ms. */
+  #seen = new Map();
+  #reported = null;
+  #timer = 0;
+  #dueMs = Infinity;
+
+  /** @param {(marks: string[]) => void} onChange */
+  constructor(onChange) {
+    this.#onChange = onChange;
+  }
+
+  /** Takes the nodes and the ground. @param {import('./picture.mjs').Picture} picture @param {string} mode */
+  takeState(picture, mode) {
+    this.#state = marksOf(picture, mode);
+    this.#reportIn(ReportMs);
+  }
+
+  /** Takes the marks of the messages that were just drawn. @param {Set<string>} marks */
+  takeMessages(marks) {
+    if (marks.size === 0 && this.#messages.size === 0) return;
+    for (const mark of [...this.#messages, ...marks]) this.#seen.set(mark, performance.now());
+    this.#messages = marks;
+    this.#reportIn(ReportMs);
+  }
+
+  dispose() {
+    clearTimeout(this.#timer);
+  }
+
+  #reportIn(delayMs) {
+    if (this.#dueMs <= performance.now() + delayMs) return;
+    clearTimeout(this.#timer);
+    this.#dueMs = performance.now() + delayMs;
+    this.#timer = setTimeout(() => this.#report(), delayMs);
+  }
+
+  #report() {
+    this.#dueMs = Infinity;
+    for (const [mark, at] of this.#seen) {
+      if (!this.#messages.has(mark) && performance.now() - at > LingerMs) this.#seen.delete(mark);
+    }
+    if (this.#seen.size > this.#messages.size) this.#reportIn(LingerMs / 4);
+    const marks = [...this.#state, ...this.#seen.keys()].filter(Boolean).sort();
+    if (marks.join() === this.#reported) return;
+    this.#reported = marks.join();
+    this.#onChange(marks);
+  }
+}
+
+function marksOf({ cluster, layout, labels, partitions }, mode) {
+  const marks = new Set();
+  const { scene } = cluster;
+  const isRing = mode === 'ring';
+  const hasWords = isRing && layout.r >= MinRadiusWithWords;
+  const timed = new Set(cluster.arcs.map(arc => arc.subject));
+  for (let index = 0; index < cluster.count; index++) {
+    const [fill, ring, badges] = [cluster.fill[index], cluster.ring[index], cluster.badges[index]];
+    const isBelief = cluster.belief[index] !== Ring.None && !(isRing && labels?.pills);
+    if (badges & (Badge.Down | Badge.Left)) marks.add(hasWords ? '' : badges & Badge.Left ? 'gone' : 'down');
+    else if (isBelief) marks.add(BeliefMarks[cluster.belief[index]]);
+    else if (ring !== Ring.Unknown) marks.add(FillMarks[fill & FillMask]).add(fill & FillBit.Quiet ? 'silent' : '');
+    if (ring === Ring.None && badges === 0) continue;
+    marks.add(ring === Ring.Suspect && timed.has(index) ? 'timer' : RingMarks[ring]);
+    if (ring === Ring.Dead) marks.add('dead-to-some');
+    if (badges & Badge.Paused) marks.add('paused');
+    if (badges & Badge.Slow) marks.add('slow');
+    if (badges & Badge.Lossy && isRing) marks.add('lossy');
+  }
+  if (isRing && treeOf(cluster).length > 0) marks.add('tree');
+  if (partitions.some(partition => partition.endedAt === null)) marks.add('partition');
+  if (scene.cuts.length > 0 && mode !== 'grid') marks.add('cut');
+  if (scene.edges.length > 0) marks.add('neighbors');
+  return marks;
+}

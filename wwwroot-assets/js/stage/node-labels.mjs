@@ -1,0 +1,166 @@
+/** The texts around labeled discs: names, what each node believes about the subject, and the state of the subject. */
+import { Ring } from './frame-format.mjs';
+import { beside, drawPill, LabelBoard, measurePill, pillFontOf } from './labels.mjs';
+import { nameOf, wordOf } from './scene-names.mjs';
+
+/** Above this number of nodes, beliefs are the colors of the discs. */
+const MaxWithPills = 32;
+/** Up to this number of nodes, names stand above or below the discs and leave the sides to the pills. */
+const MaxRoomy = 10;
+const FirstIncarnation = 1;
+
+/**
+ * @typedef {object} NodeLabels
+ * @property {LabelBoard} board
+ * @property {(import('./labels.mjs').Box | undefined)[]} names
+ * @property {{ boxes: import('./labels.mjs').Box[], prefix: string } | null} pills null if they do not fit
+ * @property {import('./labels.mjs').Box | undefined} note the place for the timer and incarnation of the subject
+ */
+
+/** @param {CanvasRenderingContext2D} ctx @param {import('./picture.mjs').Picture} picture @returns {NodeLabels} */
+export function planLabels(ctx, picture) {
+  const { cluster, layout } = picture;
+  const board = new LabelBoard(layout);
+  const names = placeNames(ctx, picture, board);
+  const { member } = cluster.scene;
+  if (member === null || member >= layout.x.length) return { board, names, pills: null, note: undefined };
+  const hasPills = cluster.count <= MaxWithPills && cluster.scene.lens === null;
+  for (const prefix of hasPills ? [`${nameOf(cluster.scene, member)}: `, ''] : []) {
+    const attempt = board.copy();
+    const boxes = placePills(ctx, picture, attempt, prefix);
+    if (boxes) return { board: attempt, names, pills: { boxes, prefix }, note: placeNote(ctx, picture, attempt) };
+  }
+  return { board, names, pills: null, note: placeNote(ctx, picture, board) };
+}
+
+const centerOf = ({ x, y }, index) => ({ x: x[index], y: y[index] });
+
+/** The distance from the center of a disc at which its rings and the mark of a selection end. */
+const clearOf = ({ r }) => r + Math.max(3, Math.min(12, r * 0.34));
+
+function setNameFont(ctx, { layout, palette }) {
+  const size = Math.max(10, Math.min(1, layout.r / 36) * palette.nameSize);
+  ctx.font = `600 ${size.toFixed(1)}px ${palette.font}`;
+  return size;
+}
+
+/** Where names do not fit, those of members with problems come first. */
+function placeNames(ctx, picture, board) {
+  const { cluster, layout } = picture;
+  const height = setNameFont(ctx, picture) * 0.9;
+  const rank = index => (index === cluster.scene.member ? 2 : 0)
+    + Number(cluster.scene.names !== null && [Ring.Suspect, Ring.Dead].includes(cluster.ring[index]));
+  const names = [];
+  for (const index of [...layout.x.keys()].sort((a, b) => rank(b) - rank(a) || a - b)) {
+    const size = { width: ctx.measureText(nameOf(cluster.scene, index)).width, height };
+    const [lx, ly] = [layout.lx[index], layout.ly[index]];
+    const upright = [0, ly < -0.05 ? -1 : 1];
+    const directions = layout.name === 'ring' && layout.x.length <= MaxRoomy
+      ? [upright, [lx, ly]] : [[lx, ly], upright, [-lx, -ly]];
+    const radius = layout.name === 'squares' ? layout.r + 3 : clearOf(layout);
+    const boxes = directions.map(direction => beside(centerOf(layout, index), direction, radius, size));
+    names[index] = board.place(layout.name === 'squares' ? boxes.slice(0, 1) : boxes);
+  }
+  return names;
+}
+
+/** Returns the boxes outside the ring that a text of a node may have, the nearest first. */
+function outside(layout, index, size) {
+  const [lx, ly] = [layout.lx[index], layout.ly[index]];
+  const sides = Math.abs(lx) > 0.05 ? [[Math.sign(lx), 0]] : [[1, 0], [-1, 0]];
+  const isRoomy = layout.x.length <= MaxRoomy || layout.name !== 'ring';
+  const directions = isRoomy ? [...sides, [lx, ly]] : Math.abs(lx) > 0.6 ? [sides[0], [lx, ly]] : [[lx, ly]];
+  return [0, 10, 18, 26, 34, 44].flatMap(more =>
+    directions.map(direction => beside(centerOf(layout, index), direction, clearOf(layout) + more, size)));
+}
+
+/** Every pill gets the room of the longest word, so that none moves when a belief changes. */
+function placePills(ctx, picture, board, prefix) {
+  const { cluster, layout } = picture;
+  const [size] = cluster.scene.words.map(word => measurePill(ctx, picture, prefix + word))
+    .sort((a, b) => b.width - a.width);
+  const boxes = [];
+  for (let index = 0; index < Math.min(cluster.count, layout.x.length); index++) {
+    if (index === cluster.scene.member) continue;
+    boxes[index] = board.place(outside(layout, index, size));
+    if (!boxes[index]) return null;
+  }
+  return boxes;
+}
+
+function placeNote(ctx, picture, board) {
+  const { cluster, layout } = picture;
+  const { member } = cluster.scene;
+  const lines = noteLines(picture, '00.0 s', (cluster.scene.names ?? ['n00']).reduce(longer));
+  if (lines.length === 0) return undefined;
+  const width = Math.max(...lines.map(line => measurePill(ctx, picture, line.text).width));
+  const size = { width, height: (lines.length * 1.35 + 0.5) * pillFontOf(picture) };
+  const center = centerOf(layout, member);
+  const toCenter = Math.atan2(layout.height / 2 - center.y, layout.width / 2 - center.x);
+  const inside = [4, 24, 48].flatMap(more => [0, 0.6, -0.6].map(turn =>
+    beside(center, [Math.cos(toCenter + turn), Math.sin(toCenter + turn)], clearOf(layout) + more, size)));
+  return board.place([...outside(layout, member, size), ...inside]);
+}
+
+const longer = (a, b) => (b.length > a.length ? b : a);
+
+function noteLines({ cluster }, left, observer) {
+  const { member } = cluster.scene;
+  const incarnation = cluster.labels[member]?.incarnation ?? 0;
+  return [
+    ...incarnation > FirstIncarnation ? [{ text: `incarnation ${incarnation}`, color: 'alive' }] : [],
+    ...cluster.ring[member] === Ring.Suspect && left !== null
+      ? [{ text: `${left} to refute`, color: 'suspect' }, { text: `on the clock of ${observer}`, color: 'text2' }] : [],
+  ];
+}
+
+/** Draws names and beliefs. @param {import('./picture.mjs').Picture} picture */
+export function drawNodeLabels(ctx, picture) {
+  const { cluster, palette, labels } = picture;
+  setNameFont(ctx, picture);
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  labels.names.forEach((box, index) => {
+    if (!box) return;
+    ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
+    ctx.fillStyle = palette.css(picture.layout.r >= 24 && index < cluster.count ? 'text' : 'text2');
+    ctx.fillText(nameOf(cluster.scene, index), box.x, box.y);
+  });
+  labels.pills?.boxes.forEach((box, index) => {
+    const belief = cluster.belief[index];
+    if (belief === Ring.None) return;
+    const text = labels.pills.prefix + wordOf(cluster.scene, belief);
+    ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
+    const size = measurePill(ctx, picture, text);
+
+    // A shorter word keeps the side of its box that is near the disc.
+    const side = Math.max(-1, Math.min(1, (picture.layout.x[index] - box.x) / (box.width / 2)));
+    const isSolid = belief === Ring.Suspect || belief === Ring.Dead;
+    drawPill(ctx, palette, { ...size, x: box.x + (side * (box.width - size.width)) / 2, y: box.y },
+      { text, color: palette.rings[belief], isSolid });
+  });
+}
+
+/** Draws the time left to refute, whose clock it is, and a raised incarnation. */
+export function drawNote(ctx, picture) {
+  const { cluster, palette, playheadMs } = picture;
+  const box = picture.labels?.note;
+  if (!box || cluster.scene.member === null) return;
+  const arc = cluster.arcs.find(one => one.subject === cluster.scene.member);
+  const left = arc ? `${(Math.max(0, arc.endMs - playheadMs) / 1000).toFixed(1)} s` : null;
+  const lines = noteLines(picture, left, arc && nameOf(cluster.scene, arc.observer));
+  if (lines.length === 0) return;
+  const size = pillFontOf(picture);
+  ctx.beginPath();
+  ctx.roundRect(box.x - box.width / 2, box.y - box.height / 2, box.width, box.height, 8);
+  ctx.fillStyle = palette.css('canvas', 0.92);
+  ctx.fill();
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  lines.forEach(({ text, color }, line) => {
+    const isMain = color !== 'text2';
+    ctx.font = `${isMain ? 700 : 400} ${(size * (isMain ? 1.12 : 1)).toFixed(1)}px ${palette.font}`;
+    ctx.fillStyle = palette.css(palette.wordOf(color));
+    ctx.fillText(text, box.x, box.y + (line - (lines.length - 1) / 2) * size * 1.35);
+  });
+}

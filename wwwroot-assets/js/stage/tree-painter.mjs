@@ -1,0 +1,75 @@
+/**
+ * Draws the past of the subject as arrows: the message that first told each node the value or its belief, and the probe
+ * that got no answer.
+ */
+import { Badge, Fill, Ring } from './frame-format.mjs';
+import { drawPill, measurePill } from './labels.mjs';
+import { drawLink, linkBetween, pointOn } from './links.mjs';
+
+/** With more arrows than this, only those of the latest round have labels, and with more of these none has. */
+const MaxLabeled = 8;
+/** Positions of a label on its arrow, in order of preference. */
+export const LabelShares = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
+
+/**
+ * @typedef {{ from: number, to: number, color: string, alpha: number, text: string, isDashed?: boolean }} Arrow
+ * @param {import('./cluster-state.mjs').ClusterState} cluster
+ * @returns {Arrow[]} the infection tree of the subject
+ */
+export function treeOf(cluster) {
+  const { member, generation } = cluster.scene;
+  const arrows = [];
+  cluster.labels.forEach((label, to) => {
+    if (!label || cluster.badges[to] & (Badge.Down | Badge.Left)) return;
+    const slot = cluster.slotOf(to);
+    if (member !== null && to !== member) {
+      const color = { [Ring.Alive]: 'alive', [Ring.Suspect]: 'suspect', [Ring.Dead]: 'dead' }[cluster.belief[to]];
+      if (label.toldBy >= 0) arrows.push({ from: label.toldBy, to, color: color ?? 'left', round: 0, text: '' });
+    } else if (label.informedBy >= 0 && slot >= Fill.A && slot <= Fill.C) {
+      const round = member === null ? label.round : 0;
+      const text = round > 0 ? `round ${round}` : `${label.text} · gen ${generation}`;
+      arrows.push({ from: label.informedBy, to, color: 'abc'[slot - Fill.A], round, text });
+    }
+  });
+  const latest = Math.max(0, ...arrows.map(arrow => arrow.round));
+  const newest = arrows.filter(arrow => arrow.round === latest).length;
+  return arrows.filter(arrow => arrow.from < cluster.count).map(arrow => ({
+    ...arrow,
+    alpha: arrow.text === '' ? 0.55 : arrow.round === latest ? 0.85 : 0.45,
+    text: arrows.length <= MaxLabeled || member !== null || (arrow.round === latest && newest <= MaxLabeled / 2)
+      ? arrow.text : '',
+  }));
+}
+
+/**
+ * @param {CanvasRenderingContext2D} ctx
+ * @param {import('./picture.mjs').Picture} picture
+ * @param {import('./labels.mjs').LabelBoard} board
+ */
+export function drawTree(ctx, picture, board) {
+  const { cluster, layout, palette } = picture;
+  const past = cluster.scene.pastMessages.map(({ from, to, text, isDirect }) =>
+    ({ from, to, text, color: 'text2', alpha: isDirect ? 1 : 0.6, isDashed: !isDirect }));
+  const arrows = [...past, ...treeOf(cluster)].filter(({ from, to }) => Math.max(from, to) < layout.x.length)
+    .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, Math.min(9, layout.r * 0.25)) }));
+  const width = Math.max(1.2, Math.min(2.8, layout.r * 0.068));
+  const head = Math.max(6, Math.min(14, layout.r * 0.36));
+  for (const { link, color, alpha, isDashed, to } of arrows.toReversed()) {
+    // An opaque blend, because a translucent line would show through its arrowhead.
+    ctx.globalAlpha = picture.isBright(to) ? 1 : 0.16;
+    ctx.strokeStyle = ctx.fillStyle = `rgb(${palette.over(color, alpha)})`;
+    drawLink(ctx, link, isDashed ? { width: width * 0.75, head: head * 0.8, dash: [7, 6] } : { width, head });
+  }
+  const said = new Set();
+  for (const { link, color, text, to, isDashed } of arrows) {
+    if (text === '' || (isDashed && layout.r < 24 && said.has(text))) continue;
+    const size = measurePill(ctx, picture, text);
+    const box = link.length > size.width * 0.6 + 2 * head
+      && board.place(LabelShares.map(share => ({ ...pointOn(link, share), ...size })));
+    if (!box) continue;
+    said.add(text);
+    ctx.globalAlpha = picture.isBright(to) ? 1 : 0.16;
+    drawPill(ctx, palette, box, { text, color });
+  }
+  ctx.globalAlpha = 1;
+}
