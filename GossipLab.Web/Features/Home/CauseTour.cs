@@ -44,8 +44,12 @@ internal sealed class CauseTour(Lab lab, VisitorRuns runs, TimeProvider time)
             await (index > 0 && gap > TimeSpan.Zero
                 ? lab.PlayToAsync(step.At, Pace.At(gap / TravelTime)) : lab.ScrubAsync(step.At));
             await lab.SelectAsync(step.Node.IsValid ? step.Node : null);
-            say(HomeText.Cause(index + 1, steps.Count, UiSentence.Of(step.Text)));
+            say(HomeText.Cause(index + 1, steps.Count, Shorten(step.Text)));
             await Task.Delay(StepTime, time, cancel);
         }
     }
+
+    // A cause can have a chain of reasons. The caption has room for the cause and the last reason.
+    private static string Shorten(string text) =>
+        UiSentence.Of(text.Split(": ") is [var first, _, .., var last] ? $"{first}: {last}" : text);
 }

@@ -38,7 +38,7 @@ internal static class HomeText
 
     public static string Why(NodeId node) => $"Why is {node} believed dead?";
 
-    public static string Cause(int number, int count, string text) => Invariant($"Cause {number} of {count}: {text}");
+    public static string Cause(int number, int count, string text) => Invariant($"Cause {number} of {count}. {text}");
 }
 
 /// <summary>The test ids of the home page.</summary>

@@ -67,16 +67,18 @@ export function create(root, frame, options, component) {
  * the focus. When they are closed, the focus returns to the node.
  */
 function followActions(root, frame, stage) {
-  const distance = 44;
+  const gap = 14;
   let shownFor;
   return (index) => {
     const actions = frame.querySelector("[data-node-actions]");
     const place = index === undefined ? null : stage.placeOf(index);
     if (actions && place) {
       const top = root.getBoundingClientRect().top - frame.getBoundingClientRect().top;
-      const side = place.y < root.clientHeight / 2 ? 1 : -1;
-      frame.style.setProperty("--node-x", `${place.x}px`);
-      frame.style.setProperty("--node-y", `${top + place.y + side * (place.r + distance)}px`);
+      // Toward the center of the stage, where no other node is.
+      const angle = Math.atan2(root.clientHeight / 2 - place.y, root.clientWidth / 2 - place.x);
+      const away = (part, size) => part * (place.r + gap) + (Math.max(-1, Math.min(1, 2 * part)) * size) / 2;
+      frame.style.setProperty("--node-x", `${place.x + away(Math.cos(angle), actions.offsetWidth)}px`);
+      frame.style.setProperty("--node-y", `${top + place.y + away(Math.sin(angle), actions.offsetHeight)}px`);
       actions.dataset.placed = "";
       actions.querySelector("button")?.focus({ preventScroll: true });
     } else if (document.activeElement === document.body) {

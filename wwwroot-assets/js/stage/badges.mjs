@@ -8,7 +8,7 @@ import { Badge, Ring } from './frame-format.mjs';
  */
 export function drawBadges(ctx, palette, disc) {
   const { badges } = disc;
-  const spots = [[0.74, 0.74], [-0.74, 0.74]];
+  const spots = [[0.74, -0.74], [-0.74, -0.74]];
   for (const [bit, color, icon] of Faults) {
     if (!(badges & bit) || spots.length === 0) continue;
     const [dx, dy] = spots.shift();

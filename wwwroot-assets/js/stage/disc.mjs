@@ -6,7 +6,7 @@ import { shortValue } from './cluster-state.mjs';
 import { Badge, Fill, FillBit, FillMask, Ring } from './frame-format.mjs';
 
 /** From this radius on, a disc has room for a word and for its generation. */
-export const MinRadiusWithWords = 21;
+export const MinRadiusWithWords = 19;
 const MinRadiusWithText = 10;
 /** Stand for beliefs on discs that have no room for words. */
 const Signs = {
@@ -149,7 +149,8 @@ function drawStopped(ctx, palette, disc) {
   ctx.fillStyle = palette.css('canvas');
   ctx.fill();
   ctx.fillStyle = palette.css('text');
-  write(ctx, palette, hasLeft ? 'left' : 'killed', { ...disc, size: Math.max(10.5, disc.r * 0.4), weight: 650 });
+  write(ctx, palette, hasLeft ? 'left' : 'killed',
+    { ...disc, size: Math.max(10.5, disc.r * 0.4), weight: 650, maxWidth: disc.r * 1.6 });
 }
 
 function drawHatch(ctx, palette, { x, y, r }) {
@@ -171,11 +172,11 @@ function drawHatch(ctx, palette, { x, y, r }) {
 /** Text height as a share of the radius, by the number of characters: with a second line, and without. */
 const TextShare = [[0, 0.74, 0.7, 0.62, 0.52, 0.44, 0.38], [0, 1, 0.92, 0.74, 0.58, 0.47, 0.4]];
 
-function write(ctx, palette, text, { x, y, size, weight }) {
+function write(ctx, palette, text, { x, y, size, weight, maxWidth }) {
   ctx.font = `${weight} ${size.toFixed(1)}px ${palette.font}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
-  ctx.fillText(text, x, y + size * 0.05);
+  ctx.fillText(text, x, y + size * 0.05, maxWidth);
 }
 
 function drawLines(ctx, palette, { x, y, r }, lines) {
@@ -194,7 +195,7 @@ function drawTexts(ctx, palette, disc) {
     const size = Math.max(9.5, r * 0.38);
     const about = belief.about.length <= 4 ? `${belief.about}:` : '';
     if (about) write(ctx, palette, about, { x, y: y - size * 0.85, size, weight: 500 });
-    write(ctx, palette, belief.word, { x, y: y + (about ? size * 0.3 : 0), size, weight: 700 });
+    write(ctx, palette, belief.word, { x, y: y + (about ? size * 0.3 : 0), size, weight: 700, maxWidth: r * 1.75 });
   } else if (belief) {
     write(ctx, palette, Signs[belief.ring], { x, y, size: r * 1.1, weight: 700 });
   } else if (disc.fill & FillBit.NoValue) {
@@ -205,6 +206,6 @@ function drawTexts(ctx, palette, disc) {
     write(ctx, palette, disc.text, { x, y: y - (hasWords ? r * 0.16 : 0), size, weight: 700 });
     if (!hasWords) return;
     const below = disc.badges & Badge.Paused ? 'paused' : `gen ${shortValue(BigInt(disc.generation))}`;
-    write(ctx, palette, below, { x, y: y + r * 0.42, size: Math.max(9, r * 0.29), weight: 500 });
+    write(ctx, palette, below, { x, y: y + r * 0.42, size: Math.max(9, r * 0.29), weight: 500, maxWidth: r * 1.5 });
   }
 }

@@ -36,11 +36,15 @@ export function drawFlights(ctx, picture, legend) {
     const board = picture.board?.copy();
     for (const mark of useful) if (mark.flight.isSlow) placeLabel(ctx, picture, mark, board);
   }
-  if (marks.length <= MaxLettered) for (const mark of marks) drawWay(ctx, picture, mark);
+  if (marks.length <= MaxLettered) for (const mark of useful) drawWay(ctx, picture, mark);
   for (const mark of marks.filter(one => !one.box)) {
-    legend.add(isRedundant(mark.flight) ? 'redundant' : `kind-${mark.flight.kind}`);
+    const { flight } = mark;
+
+    // In its first frames a message may still get a label.
+    if (flight.seen > 3 || !picture.isPlaying) legend.add(isRedundant(flight) ? 'redundant' : `kind-${flight.kind}`);
     drawSymbol(ctx, picture, mark, marks.length <= MaxLettered);
   }
+  if (marks.length > 0) picture.board?.erase(ctx);
   for (const { flight, box, text } of marks.filter(one => one.box)) {
     ctx.globalAlpha = brightness(picture, flight);
     measurePill(ctx, picture, text);
@@ -61,7 +65,10 @@ function collect(picture) {
     const share = picture.isReduced ? 0.5 : shareAt(flight, playheadMs);
     flight.seen++;
     flight.isSlow ||= !picture.isPlaying || (speed > 0 && flight.arrivesMs - flight.departsMs > MinLabeledMs * speed);
-    marks.push({ id: flight.id, flight, link, share, ...pointOn(link, share) });
+
+    // A symbol that touched its disc would look like a part of it.
+    const inset = flight.stop === null ? Math.min(0.3, (1.5 * sizeOf(picture)) / Math.max(1, link.length)) : 0;
+    marks.push({ id: flight.id, flight, link, share, ...pointOn(link, inset + share * (1 - 2 * inset)) });
   }
   return marks;
 }

@@ -4,6 +4,7 @@
  */
 
 const Gap = 2;
+const MinFont = 11;
 
 export class LabelBoard {
   #layout;
@@ -19,6 +20,11 @@ export class LabelBoard {
   /** Returns a board with the same texts, to which others can be added. */
   copy() {
     return new LabelBoard(this.#layout, [...this.#taken]);
+  }
+
+  /** Erases what was drawn over the texts of the board. @param {CanvasRenderingContext2D} ctx */
+  erase(ctx) {
+    for (const { x, y, width, height } of this.#taken) ctx.clearRect(x - width / 2, y - height / 2, width, height);
   }
 
   /** Takes the first free one of some boxes. @param {Box[]} boxes @returns {Box | undefined} */
@@ -60,12 +66,12 @@ export function beside(center, [ux, uy], radius, { width, height }) {
 
 /** Returns the font size of pills, which follows that of the discs. @param {import('./picture.mjs').Picture} picture */
 export function pillFontOf({ layout, palette }) {
-  return Math.max(11, Math.min(1, layout.r / 34) * (palette.nameSize - 1.5));
+  return Math.max(MinFont, Math.min(1, layout.r / 34) * (palette.nameSize - 1.5));
 }
 
 /** Sets the font of pills and returns the size of one. */
-export function measurePill(ctx, picture, text) {
-  const size = pillFontOf(picture);
+export function measurePill(ctx, picture, text, scale = 1) {
+  const size = Math.max(MinFont, pillFontOf(picture) * scale);
   ctx.font = `600 ${size.toFixed(1)}px ${picture.palette.font}`;
   return { width: ctx.measureText(text).width + size * 1.4, height: size * 1.85 };
 }
@@ -101,13 +107,15 @@ export function drawPill(ctx, palette, { x, y, width, height }, { text, color, i
 export function recordTexts(contexts, draw) {
   const boxes = [];
   for (const ctx of contexts) {
-    ctx.fillText = (text, x, y) => {
+    ctx.fillText = (text, x, y, maxWidth) => {
       const [size, { a, d, e, f }] = [ctx.measureText(text), ctx.getTransform()];
+      const squeeze = Math.min(1, (maxWidth ?? Infinity) / size.width);
       boxes.push({
-        text, left: (x - size.actualBoundingBoxLeft) * a + e, right: (x + size.actualBoundingBoxRight) * a + e,
+        text, left: (x - size.actualBoundingBoxLeft * squeeze) * a + e,
+        right: (x + size.actualBoundingBoxRight * squeeze) * a + e,
         top: (y - size.actualBoundingBoxAscent) * d + f, bottom: (y + size.actualBoundingBoxDescent) * d + f,
       });
-      Object.getPrototypeOf(ctx).fillText.call(ctx, text, x, y);
+      Object.getPrototypeOf(ctx).fillText.call(ctx, text, x, y, maxWidth);
     };
   }
   draw();

@@ -18,7 +18,7 @@ const MaxStretch = 1.3;
 const GoldenAngle = Math.PI * (3 - Math.sqrt(5));
 
 const MaxLabeled = 64;
-const MaxRadius = 54;
+const MaxRadius = 50;
 /** A ring with smaller discs could not show their values; rows have room for larger ones. */
 const MinRadiusOfRing = 12;
 /** A narrower stage has no room for beliefs beside the discs, CSS px. */
@@ -56,7 +56,7 @@ function empty(name, n, size) {
 /** @returns {Layout} */
 function ring(n, size, order) {
   const layout = empty('ring', n, size);
-  const share = n <= 10 ? 0.29 : n <= 20 ? 0.36 : 0.42;
+  const share = n <= 10 ? 0.25 : n <= 20 ? 0.35 : n <= 40 ? 0.39 : 0.42;
   let r = Math.min(MaxRadius, size.height / 9);
 
   // The sizes of discs and ring depend on each other. The disc never grows beyond the room that the ring left for it.
@@ -80,13 +80,13 @@ function ring(n, size, order) {
 /** Returns the largest ellipse that leaves room for discs, names and beliefs, with a limited aspect ratio. */
 function frame(n, size, r) {
   const more = size.surround ?? 0;
-  const hasPills = n <= 32 && size.width >= MinWidthWithPills;
+  const hasPills = n <= 20 && size.width >= MinWidthWithPills;
   const name = 16 + Math.min(16, r * 0.45) + more;
-  const side = hasPills ? 136 + 4 * more : n <= 10 ? 14 : name + 6;
-  const top = name + (hasPills && n > 10 && size.height > 440 ? 26 : 2);
+  const side = hasPills ? (n > 10 ? 156 : 136) + 4 * more : n <= 10 ? 14 : name + 6;
+  const top = name + (hasPills && size.height > 440 ? 30 : 2);
   const rx = Math.max(20, size.width / 2 - r - side);
   const ry = Math.max(20, size.height / 2 - r - top);
-  const stretch = n <= 10 ? 1.4 : 1.7;
+  const stretch = n <= 10 ? 1.4 : 1.6;
   return { rx: Math.min(rx, ry * stretch), ry: Math.min(ry, rx * stretch) };
 }
 

@@ -4,6 +4,8 @@
  */
 
 const MaxBend = 120;
+/** In a ring of up to this number of nodes, even a straight line passes the discs. */
+const MaxSparse = 6;
 
 /**
  * @typedef {object} Link
@@ -38,8 +40,9 @@ export function linkBetween(layout, from, to, margin) {
 
 /** Returns how far the control point is to the left. @param {number} inward how far the center is to the left */
 function bendOf(layout, distance, inward) {
-  if (layout.name !== 'ring' || Math.abs(inward) < distance * 0.2) return Math.min(MaxBend / 2, distance * 0.12);
-  const least = Math.min(distance * 0.6, layout.r * 2.2);
+  const passesDiscs = layout.name === 'ring' && layout.x.length > MaxSparse && Math.abs(inward) >= distance * 0.2;
+  if (!passesDiscs) return Math.min(MaxBend / 2, distance * 0.12);
+  const least = Math.min(distance * 0.6, layout.r * (layout.x.length > 10 ? 2.2 : 1.2));
   const bend = Math.max(least, Math.min(MaxBend, distance * 0.2));
   return inward > 0 ? bend * 1.35 : -bend;
 }

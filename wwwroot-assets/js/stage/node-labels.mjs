@@ -3,17 +3,20 @@ import { Ring } from './frame-format.mjs';
 import { beside, drawPill, LabelBoard, measurePill, pillFontOf } from './labels.mjs';
 import { nameOf, wordOf } from './scene-names.mjs';
 
-/** Above this number of nodes, beliefs are the colors of the discs. */
+/** Above this number of nodes, and where pills have no room, beliefs are drawn in the discs. */
 const MaxWithPills = 32;
 /** Up to this number of nodes, names stand above or below the discs and leave the sides to the pills. */
 const MaxRoomy = 10;
 const FirstIncarnation = 1;
+/** Sizes of the pills with beliefs, in order of preference. */
+const PillScales = [1, 0.9, 0.8];
 
 /**
  * @typedef {object} NodeLabels
  * @property {LabelBoard} board
  * @property {(import('./labels.mjs').Box | undefined)[]} names
- * @property {{ boxes: import('./labels.mjs').Box[], prefix: string } | null} pills null if they do not fit
+ * @property {{ boxes: import('./labels.mjs').Box[], prefix: string, scale: number } | null} pills
+ *   null if they do not fit
  * @property {import('./labels.mjs').Box | undefined} note the place for the timer and incarnation of the subject
  */
 
@@ -24,11 +27,12 @@ export function planLabels(ctx, picture) {
   const names = placeNames(ctx, picture, board);
   const { member } = cluster.scene;
   if (member === null || member >= layout.x.length) return { board, names, pills: null, note: undefined };
-  const hasPills = cluster.count <= MaxWithPills && cluster.scene.lens === null;
-  for (const prefix of hasPills ? [`${nameOf(cluster.scene, member)}: `, ''] : []) {
+  const prefix = `${nameOf(cluster.scene, member)}: `;
+  for (const scale of cluster.count <= MaxWithPills && cluster.scene.lens === null ? PillScales : []) {
     const attempt = board.copy();
-    const boxes = placePills(ctx, picture, attempt, prefix);
-    if (boxes) return { board: attempt, names, pills: { boxes, prefix }, note: placeNote(ctx, picture, attempt) };
+    const boxes = placePills(ctx, picture, attempt, { prefix, scale });
+    if (!boxes) continue;
+    return { board: attempt, names, pills: { boxes, prefix, scale }, note: placeNote(ctx, picture, attempt) };
   }
   return { board, names, pills: null, note: placeNote(ctx, picture, board) };
 }
@@ -36,7 +40,7 @@ export function planLabels(ctx, picture) {
 const centerOf = ({ x, y }, index) => ({ x: x[index], y: y[index] });
 
 /** The distance from the center of a disc at which its rings and the mark of a selection end. */
-const clearOf = ({ r }) => r + Math.max(3, Math.min(12, r * 0.34));
+const clearOf = ({ r }) => r + Math.max(3, Math.min(13, r * 0.42));
 
 function setNameFont(ctx, { layout, palette }) {
   const size = Math.max(10, Math.min(1, layout.r / 36) * palette.nameSize);
@@ -67,17 +71,20 @@ function placeNames(ctx, picture, board) {
 /** Returns the boxes outside the ring that a text of a node may have, the nearest first. */
 function outside(layout, index, size) {
   const [lx, ly] = [layout.lx[index], layout.ly[index]];
-  const sides = Math.abs(lx) > 0.05 ? [[Math.sign(lx), 0]] : [[1, 0], [-1, 0]];
-  const isRoomy = layout.x.length <= MaxRoomy || layout.name !== 'ring';
-  const directions = isRoomy ? [...sides, [lx, ly]] : Math.abs(lx) > 0.6 ? [sides[0], [lx, ly]] : [[lx, ly]];
-  return [0, 10, 18, 26, 34, 44].flatMap(more =>
+  const side = [Math.sign(lx) || 1, 0];
+  const upright = [0, Math.sign(ly) || 1];
+  const around = directions => [0, 10, 18, 26, 34, 44].flatMap(more =>
     directions.map(direction => beside(centerOf(layout, index), direction, clearOf(layout) + more, size)));
+
+  // Beside a disc at the top or the bottom, a text would be as near to the next disc.
+  const isSide = Math.abs(lx) > (layout.x.length <= MaxRoomy ? 0.3 : 0.6);
+  return isSide ? around([side, [lx, ly]]) : [...around([upright, [lx, ly]]), ...around([side, [-side[0], 0]])];
 }
 
 /** Every pill gets the room of the longest word, so that none moves when a belief changes. */
-function placePills(ctx, picture, board, prefix) {
+function placePills(ctx, picture, board, { prefix, scale }) {
   const { cluster, layout } = picture;
-  const [size] = cluster.scene.words.map(word => measurePill(ctx, picture, prefix + word))
+  const [size] = cluster.scene.words.map(word => measurePill(ctx, picture, prefix + word, scale))
     .sort((a, b) => b.width - a.width);
   const boxes = [];
   for (let index = 0; index < Math.min(cluster.count, layout.x.length); index++) {
@@ -120,10 +127,14 @@ export function drawNodeLabels(ctx, picture) {
   setNameFont(ctx, picture);
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
+  ctx.strokeStyle = palette.css('canvas', 0.85);
+  ctx.lineWidth = 3;
+  ctx.lineJoin = 'round';
   labels.names.forEach((box, index) => {
     if (!box) return;
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
     ctx.fillStyle = palette.css(picture.layout.r >= 24 && index < cluster.count ? 'text' : 'text2');
+    if (picture.layout.name !== 'ring') ctx.strokeText(nameOf(cluster.scene, index), box.x, box.y); // hides arrows
     ctx.fillText(nameOf(cluster.scene, index), box.x, box.y);
   });
   labels.pills?.boxes.forEach((box, index) => {
@@ -131,7 +142,7 @@ export function drawNodeLabels(ctx, picture) {
     if (belief === Ring.None) return;
     const text = labels.pills.prefix + wordOf(cluster.scene, belief);
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
-    const size = measurePill(ctx, picture, text);
+    const size = measurePill(ctx, picture, text, labels.pills.scale);
 
     // A shorter word keeps the side of its box that is near the disc.
     const side = Math.max(-1, Math.min(1, (picture.layout.x[index] - box.x) / (box.width / 2)));

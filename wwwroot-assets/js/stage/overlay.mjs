@@ -43,8 +43,9 @@ function outline(ctx, picture, index, { width, gap, alpha, dash }) {
   if (!place) return;
   // The marks keep their line width when the view is zoomed.
   const px = 1 / Math.max(1, picture.camera.scale);
+  const near = picture.layout.name === 'cloud' ? 1 : Math.min(1, place.r / 36); // stays clear of the name
   ctx.beginPath();
-  ctx.arc(place.x, place.y, rimOf(picture, index) + (gap + width / 2) * px, 0, 2 * Math.PI);
+  ctx.arc(place.x, place.y, rimOf(picture, index) + (gap * near + width / 2) * px, 0, 2 * Math.PI);
   ctx.lineWidth = width * px;
   ctx.setLineDash(dash.map(length => length * px));
   ctx.strokeStyle = picture.palette.css('accent', alpha);

@@ -8,11 +8,12 @@ import { drawLink, linkBetween, pointOn } from './links.mjs';
 
 /** With more arrows than this, only those of the latest round have labels, and with more of these none has. */
 const MaxLabeled = 8;
+const MaxWithHelpers = 3;
 /** Positions of a label on its arrow, in order of preference. */
 export const LabelShares = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
 /**
- * @typedef {{ from: number, to: number, color: string, alpha: number, text: string, isDashed?: boolean }} Arrow
+ * @typedef {{ from: number, to: number, color: string, alpha: number, text: string, isThin?: boolean }} Arrow
  * @param {import('./cluster-state.mjs').ClusterState} cluster
  * @returns {Arrow[]} the infection tree of the subject
  */
@@ -24,7 +25,7 @@ export function treeOf(cluster) {
     const slot = cluster.slotOf(to);
     if (member !== null && to !== member) {
       const color = { [Ring.Alive]: 'alive', [Ring.Suspect]: 'suspect', [Ring.Dead]: 'dead' }[cluster.belief[to]];
-      if (label.toldBy >= 0) arrows.push({ from: label.toldBy, to, color: color ?? 'left', round: 0, text: '' });
+      if (label.toldBy >= 0) arrows.push({ from: label.toldBy, to, color: color ?? 'left', round: 0, isThin: true });
     } else if (label.informedBy >= 0 && slot >= Fill.A && slot <= Fill.C) {
       const round = member === null ? label.round : 0;
       const text = round > 0 ? `round ${round}` : `${label.text} · gen ${generation}`;
@@ -35,9 +36,9 @@ export function treeOf(cluster) {
   const newest = arrows.filter(arrow => arrow.round === latest).length;
   return arrows.filter(arrow => arrow.from < cluster.count).map(arrow => ({
     ...arrow,
-    alpha: arrow.text === '' ? 0.55 : arrow.round === latest ? 0.85 : 0.45,
+    alpha: arrow.isThin ? 0.55 : arrow.round === latest ? 0.85 : 0.45,
     text: arrows.length <= MaxLabeled || member !== null || (arrow.round === latest && newest <= MaxLabeled / 2)
-      ? arrow.text : '',
+      ? arrow.text ?? '' : '',
   }));
 }
 
@@ -48,17 +49,22 @@ export function treeOf(cluster) {
  */
 export function drawTree(ctx, picture, board) {
   const { cluster, layout, palette } = picture;
-  const past = cluster.scene.pastMessages.map(({ from, to, text, isDirect }) =>
+  const tree = treeOf(cluster);
+
+  // When the suspicion has spread, the helpers of the first probe would only add to the lines.
+  const shown = cluster.scene.pastMessages.filter(message => message.isDirect || tree.length <= MaxWithHelpers);
+  const past = shown.map(({ from, to, text, isDirect }) =>
     ({ from, to, text, color: 'text2', alpha: isDirect ? 1 : 0.6, isDashed: !isDirect }));
-  const arrows = [...past, ...treeOf(cluster)].filter(({ from, to }) => Math.max(from, to) < layout.x.length)
+  const arrows = [...past, ...tree].filter(({ from, to }) => Math.max(from, to) < layout.x.length)
     .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, Math.min(9, layout.r * 0.25)) }));
   const width = Math.max(1.2, Math.min(2.8, layout.r * 0.068));
   const head = Math.max(6, Math.min(14, layout.r * 0.36));
-  for (const { link, color, alpha, isDashed, to } of arrows.toReversed()) {
+  for (const { link, color, alpha, isDashed, isThin, to } of arrows.toReversed()) {
     // An opaque blend, because a translucent line would show through its arrowhead.
     ctx.globalAlpha = picture.isBright(to) ? 1 : 0.16;
     ctx.strokeStyle = ctx.fillStyle = `rgb(${palette.over(color, alpha)})`;
-    drawLink(ctx, link, isDashed ? { width: width * 0.75, head: head * 0.8, dash: [7, 6] } : { width, head });
+    const light = { width: Math.max(1, width * 0.65), head: head * 0.8, dash: isDashed ? [7, 6] : [] };
+    drawLink(ctx, link, isDashed || isThin ? light : { width, head });
   }
   const said = new Set();
   for (const { link, color, text, to, isDashed } of arrows) {
