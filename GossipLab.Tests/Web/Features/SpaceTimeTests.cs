@@ -120,7 +120,7 @@ public sealed class SpaceTimeTests : MudContext
         run.Follow(lab.View, static () => true);
         DiagramEvent? chosen = null;
 
-        var table = Render<DiagramEventTable>(parameters => parameters.Add(one => one.Run, run)
+        var table = Render<DiagramEventTable>(parameters => parameters.Add(one => one.Events, [.. run.Recorder.Events])
             .Add(one => one.Describe, entry => $"{entry.Kind} {entry.Flight.Id}")
             .Add(one => one.EventChosen, one => chosen = one));
 

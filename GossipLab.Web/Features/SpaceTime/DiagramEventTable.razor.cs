@@ -13,12 +13,9 @@ public sealed partial class DiagramEventTable
     private IReadOnlyList<DiagramEvent> _rows = [];
     private Dictionary<long, DiagramEvent> _byId = [];
 
+    /// <summary>The events, oldest first.</summary>
     [Parameter, EditorRequired]
-    public SpaceTimeRun Run { get; set; } = null!;
-
-    /// <summary>A number that changes whenever the events change.</summary>
-    [Parameter]
-    public int Version { get; set; }
+    public IReadOnlyList<DiagramEvent> Events { get; set; } = [];
 
     [Parameter, EditorRequired]
     public Func<TraceEntry, string> Describe { get; set; } = null!;
@@ -32,8 +29,8 @@ public sealed partial class DiagramEventTable
 
     protected override void OnParametersSet()
     {
-        _rows = [.. Run.Recorder.Events.TakeLast(MaxRows).Reverse()];
-        _byId = Run.Recorder.Events.ToDictionary(one => one.Id);
+        _rows = [.. Events.TakeLast(MaxRows).Reverse()];
+        _byId = Events.ToDictionary(one => one.Id);
     }
 
     private string CauseOf(DiagramEvent one) => one.Entry.Stamp.CauseKind switch

@@ -18,7 +18,8 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
     private SpaceTimeFeed? _feed;
     private ElementReference _canvas;
     private DiagramEvent? _chosen;
-    private int _count;
+    private IReadOnlyList<DiagramEvent> _events = []; // A copy: another thread plays the run during a render.
+    private long _discarded;
     private bool _isTable;
     private bool _isHelp;
     private bool _isLarge;
@@ -40,14 +41,14 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
     [Parameter]
     public EventCallback<Instant> MomentChosen { get; set; }
 
-    private string Hint => _run.Recorder.DiscardedCount > 0
-        ? SpaceTimeText.Latest(Numbers.Of(_count), Numbers.Of(_run.Recorder.DiscardedCount)) : SpaceTimeText.Hint;
+    private string Hint => _discarded > 0
+        ? SpaceTimeText.Latest(Numbers.Of(_events.Count), Numbers.Of(_discarded)) : SpaceTimeText.Hint;
 
     /// <summary>Handles the selection of an event in the browser.</summary>
     [JSInvokable]
     public void Chosen(long id)
     {
-        _chosen = _run.Recorder.Events.FirstOrDefault(one => one.Id == id);
+        _chosen = _events.FirstOrDefault(one => one.Id == id);
         StateHasChanged();
     }
 
@@ -95,6 +96,7 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
                 followed = View;
                 await runs.PlayAsync(
                     goesOn => !feed.IsOpen || _run.Follow(followed, goesOn), () => followed = View);
+                (_events, _discarded) = ([.. _run.Recorder.Events], _run.Recorder.DiscardedCount);
                 await feed.SendAsync(_run, followed);
             }
             while (followed.Event != View.Event && feed.IsOpen);
@@ -104,11 +106,10 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
             _isPlaying = false;
         }
 
-        _count = _run.Recorder.Events.Count;
         _isReady = true;
-        if (_chosen is { } chosen && !_run.Recorder.Events.Contains(chosen))
+        if (_chosen is { } chosen && !_events.Contains(chosen))
         {
-            _chosen = _run.Recorder.Events.FirstOrDefault(one => one.Id == chosen.Id);
+            _chosen = _events.FirstOrDefault(one => one.Id == chosen.Id);
         }
 
         StateHasChanged();
