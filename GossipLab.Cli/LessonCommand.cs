@@ -44,7 +44,7 @@ internal static class LessonCommand
             Print(terminal, file, errors);
             if (lesson is not null)
             {
-                terminal.Out.WriteLine(FormattableString.Invariant($"{file}: valid, {lesson.Steps.Count} steps"));
+                terminal.Out.WriteLine(FormattableString.Invariant($"{file}: valid, {lesson.StepCount} steps"));
             }
         }
 

@@ -211,6 +211,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         run.Rules.Inherit(_run.Rules);
         _run = run;
         _player = new LabPlayer(run, start with { WaitsForStage = _player.WaitsForStage });
+        _player.ContinueSeek(_maxIntentTime); // Otherwise the panels would show time zero for a moment.
         _resumes = false;
         _views = new LabViewBuilder { Selected = _run.FindNode(_views.Selected) };
         _captionWriter.Reset(run);

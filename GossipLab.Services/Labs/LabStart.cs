@@ -77,6 +77,9 @@ public sealed record LabStart
     /// <summary>Whether the run plays on from <see cref="PauseAt"/> instead of pausing there.</summary>
     public bool PlaysOn { get; init; }
 
+    /// <summary>The moment at which a playing run pauses; null to play without end.</summary>
+    public Instant? PlaysTo { get; init; }
+
     /// <summary>
     /// The number of the last event that has happened at <see cref="PauseAt"/>; null for all events of that moment.
     /// Many events can share a microsecond.

@@ -1,13 +1,14 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Expressions;
 using GossipLab.Services.Lessons.Questions;
+using GossipLab.Services.Lessons.Stories;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Services.Lessons;
 
 /// <summary>
 /// A lesson. In each step, the learner makes a prediction, watches the run, compares the result, reads the explanation
-/// and tries variations.
+/// and tries variations. A lesson without questions is a <see cref="Stories.Story"/>.
 /// </summary>
 public sealed record Lesson
 {
@@ -29,6 +30,12 @@ public sealed record Lesson
     /// <summary>The learning goal, in one sentence.</summary>
     public required string Goal { get; init; }
 
+    /// <summary>Why the subject matters; shown before the first step. Empty if the file does not say it.</summary>
+    public string Motivation { get; init; } = "";
+
+    /// <summary>The heading under which the lesson is listed; empty for none.</summary>
+    public string Chapter { get; init; } = "";
+
     /// <summary>Duration of the lesson in minutes.</summary>
     public required int Minutes { get; init; }
 
@@ -38,8 +45,14 @@ public sealed record Lesson
     /// <summary>A built-in scenario that the lesson links to; null for none.</summary>
     public LibraryScenario? RelatedScenario { get; init; }
 
-    /// <summary>The steps of the lesson.</summary>
+    /// <summary>The steps with questions; empty for a story.</summary>
     public required IReadOnlyList<LessonStep> Steps { get; init; }
+
+    /// <summary>The chapters of a story; null for a lesson with questions.</summary>
+    public Story? Story { get; init; }
+
+    /// <summary>Number of steps of the lesson or its story.</summary>
+    public int StepCount => Story?.Steps.Count ?? Steps.Count;
 }
 
 /// <summary>One step of a lesson.</summary>
@@ -118,9 +131,23 @@ public sealed record LessonView
     /// <summary>The node that is selected for the inspector.</summary>
     public NodeId? Node { get; init; }
 
-    /// <summary>The panel that is open, by its name in links.</summary>
+    /// <summary>The panel that is open in the lab, by its name in links. The matrix is also shown in the step.</summary>
     public string? Panel { get; init; }
+
+    /// <summary>The member that the stage is about; null if the subject follows the commands.</summary>
+    public NodeId? Member { get; init; }
+
+    /// <summary>Whether the stage shows all messages instead of those about one subject.</summary>
+    public bool ShowsAllMessages { get; init; }
+
+    /// <summary>The numbers above the stage, which change while the run plays.</summary>
+    public IReadOnlyList<LessonCounter> Counters { get; init; } = [];
 }
+
+/// <summary>A number above the stage.</summary>
+/// <param name="Label">The name of the number, with its unit.</param>
+/// <param name="Number">The expression that measures it.</param>
+public sealed record LessonCounter(string Label, Expression Number);
 
 /// <summary>A variation of a step that the learner can try.</summary>
 /// <param name="Text">The name of the variation.</param>

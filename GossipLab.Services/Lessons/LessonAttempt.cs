@@ -24,8 +24,10 @@ public enum LessonPhase
 public sealed class LessonAttempt
 {
     private const double SecondsToWatch = 9;
+    private const double SecondsPerScene = 3;
 
     private readonly Evaluator _evaluator = new();
+    private readonly LessonScene?[] _scenes;
 
     /// <summary>Creates the step before its question is answered.</summary>
     /// <param name="step">The step.</param>
@@ -35,6 +37,10 @@ public sealed class LessonAttempt
         Step = step;
         Scenario = scenario;
         Start = LessonRun.AtStart(step, scenario, _evaluator);
+        var options = step.Question.Options;
+        SceneNames = options.Any(option => option.Change is not null)
+            ? [.. options.Select(option => option.Label ?? Start.FormatOrDash(option.Text))] : [""];
+        _scenes = new LessonScene?[SceneNames.Count];
     }
 
     /// <summary>The step of the lesson.</summary>
@@ -64,19 +70,14 @@ public sealed class LessonAttempt
     /// <summary>The answers of runs with other seeds so far.</summary>
     public LessonBand Band { get; set; } = LessonBand.Empty;
 
-    /// <summary>The simulated time at which the run ends; zero before it was played.</summary>
-    public Instant EndsAt => Run?.EndedAt ?? Instant.Zero;
+    /// <summary>
+    /// The names of the runs that the stage shows in turn: one for each option if the question compares several runs,
+    /// otherwise one empty name.
+    /// </summary>
+    public IReadOnlyList<string> SceneNames { get; }
 
-    /// <summary>Playback speed: a few rounds are shown slowly enough to follow; a long run takes 9 seconds.</summary>
-    public Pace Pace => EndsAt - Start.EndedAt is var span && span <= 4 * Scenario.Node.Dissemination.Interval
-        ? Pace.Watchable : Pace.At(span.TotalSeconds / SecondsToWatch);
-
-    /// <summary>The state of the stage while the question is open: paused where the step begins.</summary>
-    public LabStart LabStart => new()
-    {
-        IsPlaying = false,
-        PauseAt = Start.EndedAt == Instant.Zero ? null : Start.EndedAt,
-    };
+    /// <summary>The run of the step's own scenario, for a stage that shows only one.</summary>
+    public LessonScene OwnScene => field ??= SceneOf(Scenario, isOneOfSeveral: false);
 
     /// <summary>The introduction before the question.</summary>
     public string Text => Start.FormatOrDash(Step.Text);
@@ -130,6 +131,13 @@ public sealed class LessonAttempt
         }
     }
 
+    private LessonRun OwnRun => field ??= LessonRun.Play(Step, Scenario, _evaluator);
+
+    /// <summary>Returns a run that the stage shows. It is played outside of any lab at the first call.</summary>
+    /// <param name="index">The index of the run in <see cref="SceneNames"/>.</param>
+    public LessonScene SceneAt(int index) => _scenes[index] ??= _scenes.Length == 1
+        ? OwnScene : SceneOf(Question.Options[index].Change?.ApplyTo(Scenario) ?? Scenario, isOneOfSeveral: true);
+
     /// <summary>Returns the text of an option.</summary>
     public string OptionText(int index) => (Run ?? Start).FormatOrDash(Question.Options[index].Text);
 
@@ -138,7 +146,7 @@ public sealed class LessonAttempt
     public void Play(LessonAnswer? prediction)
     {
         Prediction = prediction;
-        Run = LessonRun.Play(Step, Scenario, _evaluator);
+        Run = OwnRun;
         Answer = Question.FindAnswer(Run);
         Explanation = Step.FindVariation(Scenario) switch
         {
@@ -167,11 +175,23 @@ public sealed class LessonAttempt
     /// <summary>Switches to the comparison after the run was shown.</summary>
     public void Compare() => Phase = LessonPhase.Compare;
 
-    /// <summary>Sets the lens and the selected node of the lab as the step requires.</summary>
-    public async Task ApplyViewAsync(Lab lab)
+    private LessonScene SceneOf(Scenario scenario, bool isOneOfSeveral)
     {
-        ArgumentNullException.ThrowIfNull(lab);
-        await lab.SetLensAsync(Step.View.Lens);
-        await lab.SelectAsync(Step.View.Node);
+        var isOwn = ReferenceEquals(scenario, Scenario);
+        var start = (isOwn ? Start : LessonRun.AtStart(Step, scenario, _evaluator)).EndedAt;
+        var end = (isOwn ? OwnRun : LessonRun.Play(Step, scenario, _evaluator)).EndedAt;
+
+        // A few rounds are shown slowly enough to follow each message.
+        var isShort = !isOneOfSeveral && end - start <= 4 * scenario.Node.Dissemination.Interval;
+        var seconds = isOneOfSeveral ? SecondsPerScene : SecondsToWatch;
+        return new LessonScene(
+            scenario, start, end, isShort ? Pace.Watchable : Pace.At((end - start).TotalSeconds / seconds));
     }
 }
+
+/// <summary>A run that the stage shows in a lesson step.</summary>
+/// <param name="Scenario">The run.</param>
+/// <param name="Start">The moment at which the step begins.</param>
+/// <param name="End">The moment at which the question is answered.</param>
+/// <param name="Pace">The playback speed: a long run takes 9 seconds, or 3 seconds if it is one of several.</param>
+public sealed record LessonScene(Scenario Scenario, Instant Start, Instant End, Pace Pace);

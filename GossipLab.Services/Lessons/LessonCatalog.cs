@@ -33,11 +33,15 @@ public sealed class LessonCatalog
             AddFolder(lessons, folder);
         }
 
-        All = [.. lessons.OrderBy(lesson => lesson.Number)];
+        All = [.. lessons.Where(lesson => lesson.Story is null).OrderBy(lesson => lesson.Number)];
+        Stories = [.. lessons.Where(lesson => lesson.Story is not null)];
     }
 
-    /// <summary>The valid built-in lessons and those from the folder, in order.</summary>
+    /// <summary>The valid lessons with questions, built in or from the folder, in order.</summary>
     public IReadOnlyList<Lesson> All { get; }
+
+    /// <summary>The valid stories: the built-in one, then those from the folder.</summary>
+    public IReadOnlyList<Lesson> Stories { get; }
 
     /// <summary>The errors of the files that could not be used.</summary>
     public IReadOnlyList<(string File, LessonError Error)> Errors => _errors;
@@ -51,8 +55,9 @@ public sealed class LessonCatalog
     /// <summary>The lessons that visitors imported.</summary>
     public ImportedLessons Imported { get; } = new(TimeProvider.System);
 
-    /// <summary>Returns the lesson with a slug; null if there is none.</summary>
-    public Lesson? Find(string slug) => All.FirstOrDefault(lesson => lesson.Slug == slug) ?? Imported.Find(slug);
+    /// <summary>Returns the lesson or story with a slug; null if there is none.</summary>
+    public Lesson? Find(string slug) =>
+        All.Concat(Stories).FirstOrDefault(lesson => lesson.Slug == slug) ?? Imported.Find(slug);
 
     /// <summary>Returns the next lesson; null after the last one and after an imported one.</summary>
     public Lesson? After(Lesson lesson) => All.SkipWhile(other => other.Slug != lesson.Slug).Skip(1).FirstOrDefault();

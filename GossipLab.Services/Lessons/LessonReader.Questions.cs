@@ -8,11 +8,13 @@ namespace GossipLab.Services.Lessons;
 /// <content>Reads the initial view of a step and the options of its question.</content>
 internal sealed partial class LessonReader
 {
+    private const int MaxCounters = 3;
+
     private static readonly string[] Panels = ["node", "log", "messages", "matrix", "rules", "traffic", "space-time"];
 
     private LessonView ReadView(YamlPart show, int nodes)
     {
-        if (!HasOnlyKeys(show, "lens", "node", "panel"))
+        if (!HasOnlyKeys(show, "lens", "node", "panel", "subject", "count"))
         {
             return new LessonView();
         }
@@ -23,7 +25,33 @@ internal sealed partial class LessonReader
         }
 
         NodeId? NodeOf(string key) => show[key] is null ? null : new NodeId((int)ReadInteger(show, key, 0, nodes - 1));
-        return new LessonView { Lens = NodeOf("lens"), Node = NodeOf("node"), Panel = show["panel"]?.Text };
+        var showsAll = show["subject"]?.Text == "all";
+        return new LessonView
+        {
+            Lens = NodeOf("lens"),
+            Node = NodeOf("node"),
+            Panel = show["panel"]?.Text,
+            Member = showsAll ? null : NodeOf("subject"),
+            ShowsAllMessages = showsAll,
+            Counters = show["count"] is { } counters ? ReadCounters(counters) : [],
+        };
+    }
+
+    private List<LessonCounter> ReadCounters(YamlPart part)
+    {
+        if (part.Map is not { Count: > 0 and <= MaxCounters } members)
+        {
+            AddError(part, $"count must be a map of 1 to {MaxCounters} labels with their expressions");
+            return [];
+        }
+
+        return
+        [
+            .. from member in members
+               let number = ReadExpression(part, member.Key, ExpressionType.Number)
+               where number is not null
+               select new LessonCounter(member.Key, number),
+        ];
     }
 
     /// <summary>Reads the options of a question.</summary>
@@ -48,10 +76,14 @@ internal sealed partial class LessonReader
         var options = new List<LessonOption>();
         foreach (var item in ask[key] is null ? [] : ReadList(ask, key))
         {
-            string[] known = key == "options" ? ["text", "when", "change"] : ["text", "when"];
+            string[] known = key == "options" ? ["text", "when", "change", "label"] : ["text", "when"];
             if (HasOnlyKeys(item, known) && ReadExpression(item, "when", type) is { } when)
             {
-                options.Add(new LessonOption(ReadPhrase(item, "text"), when) { Change = ReadChange(item) });
+                options.Add(new LessonOption(ReadPhrase(item, "text"), when)
+                {
+                    Change = ReadChange(item),
+                    Label = item["label"] is null ? null : ReadText(item, "label"),
+                });
             }
         }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Expressions;
 using GossipLab.Services.Lessons.Questions;
+using GossipLab.Services.Lessons.Stories;
 using GossipLab.Simulation.Checks;
 using GossipLab.Simulation.Scenarios;
 
@@ -47,7 +48,7 @@ internal sealed partial class LessonReader
     private Lesson? ReadLesson(YamlPart root)
     {
         if (!HasOnlyKeys(root, "slug", "number", "title", "goal", "minutes", "scenario", "from", "steps", "takeaway",
-            "see"))
+            "see", "why", "chapter", "chapters", "source"))
         {
             return null;
         }
@@ -59,6 +60,31 @@ internal sealed partial class LessonReader
         }
 
         var scenario = root["scenario"] ?? new YamlPart(root.Line) { Map = [] };
+        var isStory = root["chapters"] is not null;
+        if (isStory && root["steps"] is { } both)
+        {
+            AddError(both, "a file has either steps (a lesson) or chapters (a story)");
+        }
+
+        _takeaway = ReadText(root, "takeaway");
+        return new Lesson
+        {
+            Slug = slug,
+            Number = (int)ReadInteger(root, "number", 0, 99),
+            Title = ReadText(root, "title"),
+            Goal = ReadText(root, "goal"),
+            Minutes = (int)ReadInteger(root, "minutes", 1, 60),
+            Takeaway = _takeaway,
+            RelatedScenario = root["see"] is { } see ? ReadLibraryScenario(see) : null,
+            Motivation = root["why"] is null ? "" : ReadText(root, "why"),
+            Chapter = root["chapter"] is null ? "" : ReadText(root, "chapter"),
+            Steps = isStory ? [] : ReadSteps(root, scenario),
+            Story = isStory ? new StoryReader(this, scenario).Read(root) : null,
+        };
+    }
+
+    private List<LessonStep> ReadSteps(YamlPart root, YamlPart scenario)
+    {
         var steps = new List<LessonStep>();
         var items = ReadList(root, "steps");
         if (items.Count is < 1 or > MaxSteps)
@@ -66,7 +92,6 @@ internal sealed partial class LessonReader
             AddError(root["steps"] ?? root, $"steps: a lesson must have 1 to {MaxSteps}");
         }
 
-        _takeaway = ReadText(root, "takeaway");
         var from = root["from"] is null ? null : ReadExpression(root, "from", ExpressionType.Truth);
         foreach (var item in items.Take(MaxSteps))
         {
@@ -77,17 +102,7 @@ internal sealed partial class LessonReader
             }
         }
 
-        return new Lesson
-        {
-            Slug = slug,
-            Number = (int)ReadInteger(root, "number", 0, 99),
-            Title = ReadText(root, "title"),
-            Goal = ReadText(root, "goal"),
-            Minutes = (int)ReadInteger(root, "minutes", 1, 60),
-            Takeaway = _takeaway,
-            RelatedScenario = root["see"] is { } see ? ReadLibraryScenario(see) : null,
-            Steps = steps,
-        };
+        return steps;
     }
 
     private LibraryScenario? ReadLibraryScenario(YamlPart name)
@@ -167,7 +182,8 @@ internal sealed partial class LessonReader
         return tries;
     }
 
-    private Scenario? ReadScenario(YamlPart part, YamlPart place)
+    /// <summary>Reads a scenario; null if it is invalid. Errors without a line get that of the place.</summary>
+    public Scenario? ReadScenario(YamlPart part, YamlPart place)
     {
         if (ScenarioJson.TryRead(ScenarioPatch.ToJson(part), out var scenario, out var errors))
         {
@@ -242,7 +258,8 @@ internal sealed partial class LessonReader
         return text.Trim();
     }
 
-    private double ReadInteger(YamlPart part, string key, double least, double most)
+    /// <summary>Reads a whole number within a range; the lower limit if it is missing or invalid.</summary>
+    public double ReadInteger(YamlPart part, string key, double least, double most)
     {
         if (double.TryParse(part[key]?.Text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             && number >= least && number <= most)
@@ -255,7 +272,8 @@ internal sealed partial class LessonReader
         return least;
     }
 
-    private List<YamlPart> ReadList(YamlPart part, string key)
+    /// <summary>Reads a list; empty if it is missing.</summary>
+    public List<YamlPart> ReadList(YamlPart part, string key)
     {
         if (part[key]?.List is { } items)
         {

@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Expressions;
+using GossipLab.Services.Lessons.Stories;
 
 namespace GossipLab.Services.Lessons;
 
@@ -21,6 +22,11 @@ public static class LessonTestRun
     {
         ArgumentNullException.ThrowIfNull(lesson);
         ArgumentNullException.ThrowIfNull(time);
+        if (lesson.Story is { } story)
+        {
+            return StoryRun.FindErrors(story);
+        }
+
         var (start, pieces) = (time.GetTimestamp(), 0);
         return Play(lesson, () => ++pieces < MaxEvents / LessonRun.EventsPerPiece
             && time.GetElapsedTime(start) < MaxTime);

@@ -5,11 +5,18 @@ internal static class LessonText
 {
     public const string Name = "Learn";
     public const string All = "All lessons";
-    public const string Title = "Learn gossip by prediction";
+    public const string Title = "Learn gossip";
     public const string Intro =
-        "Each lesson asks a question, simulates a cluster, and explains the result. A wrong guess costs nothing, "
-        + "and every answer is measured.";
+        "Begin with the story. Then predict what a cluster does, and watch it run. Every answer is measured.";
     public const string Begin = "Start lesson 1";
+    public const string OtherLessons = "More lessons";
+    public const string Back = "Back";
+    public const string More = "More";
+    public const string InLab = "Open in the lab";
+    public const string Present = "Present";
+    public const string Runs = "Run on the stage";
+    public const string AnswerFirst = "Answer the question, and the run plays.";
+    public const string Beliefs = "Each row is what one node believes about the others.";
     public const string AllAnswered = "You have answered all questions. To try your own,";
     public const string ToLab = "open the lab";
     public const string Steps = "Lesson steps";
@@ -17,24 +24,19 @@ internal static class LessonText
     public const string ChooseNode = "node…";
     public const string Check = "Check";
     public const string NoIdea = "I don't know";
-    public const string Running = "The cluster is running…";
     public const string Skip = "Skip to end";
-    public const string Next = "Next step";
+    public const string Next = "Next";
     public const string NextLesson = "Next lesson";
-    public const string Then = "Next:";
-    public const string InLab = "In the lab:";
     public const string KeyPoint = "Key point:";
     public const string Outcome = "Your answer and the result";
     public const string You = "You";
     public const string Same = "the same";
     public const string ThisRun = "This run";
-    public const string Band = "90 % of other seeds";
+    public const string Band = "90 % of other runs";
     public const string Counting = "counting…";
-    public const string Why = "Why?";
     public const string Try = "Try it yourself";
     public const string AsBefore = "original run";
-    public const string Changed =
-        "You changed the run on the stage. These figures are from the original run of the lesson.";
+    public const string SameInAll = "always the same";
     public const string NumberWanted = "Enter a number, for example 8, or choose \"I don't know\".";
     public const string CurveWanted = "Draw your curve, or choose \"I don't know\".";
     public const string AnswerWanted = "Choose an answer, or choose \"I don't know\".";
@@ -42,13 +44,12 @@ internal static class LessonText
     public const string Exact = "Correct.";
     public const string Within = "Correct: close enough to this run.";
     public const string Surprised = "Not this time. Look at what happened.";
-    public const string Waiting = "Not in this run. Other seeds are being simulated.";
+    public const string Waiting = "Not in this run. Other runs are being simulated.";
     public const string Progress = "Steps answered";
     public const string DeleteProgress = "Delete my progress";
     public const string NotFound = "Lesson not found";
     public const string NotFoundText = "The link may be old or mistyped.";
     public const string InvalidFiles = "These files could not be used";
-    public const string Sheet = "Lesson";
     public const string Shaded = "shaded area";
     public const string CurveRight =
         "Correct: each of your points is close to this run or in the range of other runs.";
@@ -58,7 +59,7 @@ internal static class LessonText
     public const string PresenterAnswer = "Answer of this run";
     public const string PresenterWhy = "Reason";
     public const string PresenterThen = "Next";
-    public const string PresenterOthers = "Other seeds:";
+    public const string PresenterOthers = "Other random runs:";
     public const string PresenterRunIt = "Run";
     public const string PresenterSkip = "Skip to end";
     public const string PresenterNextStep = "Next step";
@@ -99,23 +100,65 @@ internal static class LessonText
     public static string Down(string option) => $"Move down: {option}";
 
     public static string OtherSeeds(int count, int wanted) =>
-        count < wanted ? $"{count} of {wanted} seeds" : $"{count} other seeds";
+        count < wanted ? $"{count} of {wanted} other random runs" : $"{count} other random runs";
 
     public static string BandOf(string low, string high) =>
         $"{Between(low, high)} in at least 90 % of runs";
 
-    public static string InAll(string answer, int runs) => $"{answer} in all {runs} runs";
+    public static string InAll(string low, string high) => low == high ? $"always {low}" : Between(low, high);
 
-    public static string SameInAll(int runs) => $"the same in all {runs} runs";
+    public static string Either(string one, string other) => $"{one} or {other}";
+
+    public static string Place(int number, int step, int steps) => $"Lesson {number} · step {step} of {steps}";
+
+    public static string ChapterName(int number) => $"Chapter {number}";
+
+    public static string Given(string answer) => $"Your answer: {answer}";
+
+    public static string SeeInLab(string scenario) => $"In the lab: {scenario}";
+
+    public static string PresenterNextRun(string name) => $"Run: {name}";
 
     public static string SameIn(double percent) =>
         FormattableString.Invariant($"the same in {percent:0.#} % of runs");
 
     public static string Meta(int minutes, int steps, int done) =>
-        done >= steps ? $"{minutes} min · all {StepsOf(steps)} answered"
+        done >= steps ? $"{minutes} min · all {StepsOf(steps)} done"
             : $"{minutes} min · {done} of {StepsOf(steps)}";
 
     private static string StepsOf(int count) => count == 1 ? "1 step" : $"{count} steps";
+
+    /// <summary>The texts around a story.</summary>
+    public static class Stories
+    {
+        public const string Kind = "Story";
+        public const string Start = "Start the story";
+        public const string Chapters = "Chapters";
+        public const string Nodes = "Kind of nodes";
+        public const string Simulated = "Simulated";
+        public const string Real = "Real processes";
+        public const string RealHint = "Runs the same steps on processes of this machine, which talk over HTTP";
+        public const string Choose = "Or select another node on the stage.";
+        public const string Optional = "Optional. \"Next\" leaves it out.";
+        public const string Terminal = "The same in a terminal";
+        public const string NoNode = "No node runs yet.";
+        public const string Running = "Watch the stage…";
+        public const string Again = "Start again from here";
+        public const string Ahead = "Real processes cannot go back in time. The stage shows them as they are now.";
+        public const string Skipped = "This step was left out.";
+        public const string RealTime = "Real time: these processes cannot be paused or rewound.";
+        public const string ToLessons = "On to the lessons";
+
+        public static string Place(int chapter, int step, int steps) => $"Chapter {chapter} · step {step} of {steps}";
+
+        public static string Preparing(int step, int steps, string title) =>
+            $"The processes go through the earlier steps first. {step} of {steps}: {title}";
+
+        public static string Failed(string problem) => $"This run went differently: {problem.TrimEnd('.')}.";
+
+        public static string Meta(int minutes, int chapters) =>
+            $"{minutes} min · {chapters} {(chapters == 1 ? "chapter" : "chapters")}";
+    }
 
     /// <summary>The texts of the printed handout.</summary>
     public static class Handout
@@ -138,11 +181,11 @@ internal static class LessonText
     /// <summary>The texts for lessons that visitors import.</summary>
     public static class Own
     {
-        public const string Title = "Your lessons";
+        public const string Title = "Your lessons and stories";
         public const string Text =
-            "A lesson is a YAML file with questions and expressions that read the answers from the run. It is tested "
-            + "before it is used, and it is stored only in this browser.";
-        public const string Example = "Start from a built-in lesson:";
+            "A lesson or a story is one YAML file. It is tested before it is used, and it is stored only in this "
+            + "browser.";
+        public const string Example = "Start from a built-in file:";
         public const string Open = "Open lesson file";
         public const string Drop = "or drop it here (.yaml)";
         public const string Busy = "Reading and testing the lesson…";
@@ -181,6 +224,27 @@ internal static class LessonTestIds
     public const string CardPrefix = "lesson-card-";
     public const string LearnGoOn = "learn-go-on";
     public const string Forget = "lesson-forget";
+    public const string Back = "lesson-back";
+    public const string More = "lesson-more";
+    public const string InLab = "lesson-in-lab";
+    public const string Present = "present-open";
+    public const string Counters = "lesson-counters";
+    public const string ScenePrefix = "lesson-run-";
+    public const string Matrix = "lesson-matrix";
+    public const string Story = "story";
+    public const string StoryAction = "story-action";
+    public const string StoryResult = "story-result";
+    public const string StoryProblem = "story-problem";
+    public const string StorySkip = "story-skip";
+    public const string StoryAgain = "story-again";
+    public const string StoryTerminal = "story-terminal";
+    public const string StoryWhy = "story-why";
+    public const string StoryNext = "story-next";
+    public const string StoryBack = "story-back";
+    public const string StoryChapterPrefix = "story-chapter-";
+    public const string StorySimulated = "story-simulated";
+    public const string StoryReal = "story-real";
+    public const string OwnStoryExample = "own-story-example";
     public const string Sheet = "lesson-sheet";
     public const string Print = "lesson-print";
     public const string File = "lesson-file";

@@ -1,5 +1,6 @@
 using GossipLab.Services.Expressions;
 using GossipLab.Services.Lessons.Questions;
+using GossipLab.Services.Lessons.Stories;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Services.Lessons;
@@ -20,6 +21,11 @@ public static class LessonVerifier
     public static IReadOnlyList<LessonError> FindErrors(Lesson lesson, int seeds)
     {
         ArgumentNullException.ThrowIfNull(lesson);
+        if (lesson.Story is { } story)
+        {
+            return StoryRun.FindErrors(story); // A story shows a result only if its goal was reached.
+        }
+
         var tallies = lesson.Steps.Select(step => new StepTally(step)).ToList();
         for (var index = 0; index < seeds; index++)
         {

@@ -93,6 +93,9 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
     /// <inheritdoc/>
     public long RemovedLogEntries => _views.Log.Removed;
 
+    /// <summary>The file with the token that clients need for a set; null for nodes started elsewhere.</summary>
+    public string? TokenFile => (_reader as INodeFleet)?.TokenFile;
+
     /// <summary>Time since the cluster was last watched; zero while it is watched.</summary>
     public TimeSpan Unwatched => IsWatched ? TimeSpan.Zero : Wall - _seenAt;
 
@@ -131,6 +134,15 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
         return error ?? (_reader is INodeFleet fleet
             ? await ExecuteAsync(fleet, command, life).ConfigureAwait(false) : null);
     }
+
+    /// <summary>Returns the host and port of a node, also of a spare one; null if there is no such node.</summary>
+    public string? AddressOf(NodeId node) =>
+        node.Index >= 0 && node.Index < Options.MaxNodes ? _reader.AddressOf(node) : null;
+
+    /// <summary>Asks a node that this server started for its value, as any client would.</summary>
+    /// <returns>The value; null if the node does not answer with one.</returns>
+    public Task<long?> ReadValueAsync(NodeId node) => _reader is INodeFleet fleet && AddressOf(node) is not null
+        ? fleet.ReadValueAsync(node) : Task.FromResult<long?>(null);
 
     /// <inheritdoc/>
     public async ValueTask<BeliefSnapshot> ReadBeliefsAsync() =>
@@ -185,6 +197,13 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
         {
             _observed.SetProcessState(restart.Node, ProcessState.Starting);
         }
+        else if (command is AddNode add && _reader is INodeFleet fleet)
+        {
+            // Started here, so that two commands at the same time cannot take the same spare node.
+            var added = _observed.AddNode();
+            _observed.SetAddress(added, _reader.AddressOf(added), null);
+            fleet.Add(added, add.Contact);
+        }
 
         ShowView();
         return (null, CommandValidator.NodeOf(command) is { IsValid: true } id ? _observed.Node(id).Starts : 0);
@@ -208,6 +227,8 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
             case ResumeNode resume:
                 fleet.Resume(resume.Node);
                 return await NoteAsync(resume.Node, life, ProcessState.Running).ConfigureAwait(false);
+            case AddNode:
+                return null;
             case LeaveNode leave:
                 fleet.Leave(leave.Node);
                 return null;

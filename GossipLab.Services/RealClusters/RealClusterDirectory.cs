@@ -152,15 +152,15 @@ public sealed class RealClusterDirectory : IAsyncDisposable
         }
 
         var most = options.Kind == NodeKind.Processes ? _limits.MaxProcessesInAll : _limits.MaxInProcessInAll;
-        var there = _clusters.Values.Where(one => one.Options.Kind == options.Kind).Sum(one => one.Options.Nodes);
-        if (there + options.Nodes > most)
+        var there = _clusters.Values.Where(one => one.Options.Kind == options.Kind).Sum(one => one.Options.MaxNodes);
+        if (there + options.MaxNodes > most)
         {
             return string.Create(CultureInfo.InvariantCulture,
-                $"This server runs {there:N0} of {most:N0} allowed nodes; {options.Nodes:N0} more exceed the limit. "
-                + $"Enter at most {most - there:N0}, or stop a cluster.");
+                $"This server runs {there:N0} of {most:N0} allowed nodes; {options.MaxNodes:N0} more exceed the "
+                + $"limit. Enter at most {most - there:N0}, or stop a cluster.");
         }
 
-        return options.Kind == NodeKind.Processes ? FindNoMemory(options.Nodes) : null;
+        return options.Kind == NodeKind.Processes ? FindNoMemory(options.MaxNodes) : null;
     }
 
     private string? FindNoMemory(int processes)

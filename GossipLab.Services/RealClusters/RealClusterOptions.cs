@@ -54,6 +54,12 @@ public sealed record RealClusterOptions
     /// <summary>Number of nodes. Default 5.</summary>
     public int Nodes { get; init; } = 5;
 
+    /// <summary>Number of nodes that can be added later. Their ports are reserved at the start. Default 0.</summary>
+    public int SpareNodes { get; init; }
+
+    /// <summary>Number of nodes after all spare ones were added.</summary>
+    public int MaxNodes => Nodes + SpareNodes;
+
     /// <summary>Time between two rounds. Default 1 s.</summary>
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(1);
 
@@ -108,10 +114,10 @@ public sealed record RealClusterOptions
         }
 
         var most = limits.MaxNodesOf(Kind);
-        if (Nodes < 1 || Nodes > most)
+        if (Nodes < 1 || SpareNodes < 0 || MaxNodes > most)
         {
             return string.Create(CultureInfo.InvariantCulture,
-                $"Nodes: {Nodes:N0} is out of range. This server allows 1 to {most:N0} nodes {WhereOf(Kind)}.");
+                $"Nodes: {MaxNodes:N0} is out of range. This server allows 1 to {most:N0} nodes {WhereOf(Kind)}.");
         }
 
         return FindProtocolError();

@@ -17,6 +17,12 @@ internal static class RealNodeActions
             return "these nodes were started elsewhere and can only be watched";
         }
 
+        if (command is AddNode add && options.SpareNodes > 0)
+        {
+            return cluster.NodeCount >= options.MaxNodes ? $"this cluster has at most {options.MaxNodes} nodes"
+                : add.Contact.Index < 0 || add.Contact.Index >= cluster.NodeCount ? $"there is no {add.Contact}" : null;
+        }
+
         if (CommandValidator.NodeOf(command) is { IsValid: true } id)
         {
             return id.Index >= cluster.NodeCount

@@ -13,12 +13,12 @@ public sealed class GlossaryJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/learn/rumour/1");
         await visit.Find("lesson-number").FillAsync("5");
-        var word = visit.Find("lesson").Locator("a[href^='/glossary#']").First;
+        var word = visit.Find("lesson").Locator("a[href='/glossary#round']");
 
         await word.FocusAsync();
         var glossary = await visit.Page.RunAndWaitForPopupAsync(() => visit.Page.Keyboard.PressAsync("Enter"));
 
-        await Expect(glossary.Locator("#value")).ToBeInViewportAsync();
+        await Expect(glossary.Locator("#round")).ToBeInViewportAsync();
         await Expect(glossary.Locator("#coverage")).Not.ToBeInViewportAsync();
         await Expect(visit.Find("lesson-number")).ToHaveValueAsync("5");
     }

@@ -15,6 +15,7 @@ public sealed partial class HandoutJourneys(BrowserFixture browser)
     {
         await using var visit = await browser.VisitAsync(new() { IsDark = true });
         await visit.GoAsync("/learn/two-truths/1");
+        await visit.Find("lesson-more").GetByRole(AriaRole.Button).ClickAsync();
         await visit.Find("lesson-print").ClickAsync();
         await Expect(visit.Find("lesson-sheet")).Not.ToHaveAttributeAsync("data-answers", "0");
 

@@ -18,12 +18,12 @@ public sealed class LessonJourneys(BrowserFixture browser)
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/");
-        await visit.Find("home-learn").ClickAsync();
+        await visit.Page.Locator("main a[href='/learn']").First.ClickAsync();
         await visit.Find("lesson-card-rumour").ClickAsync();
 
         await WalkAsync(visit, steps: 7);
 
-        await Expect(visit.Find("lesson-card-rumour")).ToContainTextAsync("all 7 steps answered");
+        await Expect(visit.Find("lesson-card-rumour")).ToContainTextAsync("all 7 steps done");
         Faults.AssertNone(visit.Errors);
     }
 
@@ -37,7 +37,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
 
         await WalkAsync(visit, steps);
 
-        await Expect(visit.Find($"lesson-card-{slug}")).ToContainTextAsync($"all {steps} steps answered");
+        await Expect(visit.Find($"lesson-card-{slug}")).ToContainTextAsync($"all {steps} steps done");
         Faults.AssertNone(visit.Errors);
     }
 
@@ -48,7 +48,8 @@ public sealed class LessonJourneys(BrowserFixture browser)
         await visit.GoAsync("/learn/refutation/1");
         var menu = visit.Find("scenario-menu").GetByRole(AriaRole.Button);
 
-        await visit.Page.GetByRole(AriaRole.Link, new() { Name = "GC pause" }).ClickAsync();
+        await visit.Find("lesson-more").GetByRole(AriaRole.Button).ClickAsync();
+        await visit.Page.GetByText("GC pause").ClickAsync();
         await Expect(menu).ToHaveTextAsync("False death after a GC pause");
         await menu.ClickAsync();
 
@@ -68,9 +69,46 @@ public sealed class LessonJourneys(BrowserFixture browser)
 
         await Expect(visit.Find("lesson-given")).ToHaveTextAsync("1 value");
         await Expect(visit.Find("lesson-answer")).ToHaveTextAsync("2 values");
-        await Expect(visit.Find("lesson-band")).ToHaveTextAsync("2 in all 200 runs");
-        await Expect(visit.Find("lesson-outcome")).ToContainTextAsync("Value.Tie.Lost");
-        await Expect(visit.Find("lesson-outcome")).ToContainTextAsync("broken at 0.1 s");
+        await Expect(visit.Find("lesson-band")).ToHaveTextAsync("always 2");
+        await Expect(visit.Find("lesson-outcome")).ToContainTextAsync("200 other random runs");
+        await Expect(visit.Find("lesson-outcome")).Not.ToContainTextAsync("Value.Tie.Lost");
+        await Expect(visit.Find("lesson-counters")).ToContainTextAsync("Nodes with 5");
+        await Expect(visit.Page.GetByLabel("Lesson steps")).Not.ToContainTextAsync("✓");
+    }
+
+    [Theory]
+    [InlineData("/learn/rumour/1")]
+    [InlineData("/learn/the-wall/1")]
+    [InlineData("/story/one-value/5")]
+    public async Task The_first_screen_has_a_large_stage_and_few_controls(string address)
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync(address);
+        await visit.Page.Locator("[data-shown]").WaitForAsync();
+
+        var stage = (await visit.Find("stage").BoundingBoxAsync())!;
+        var controls = await visit.Page.Locator("main :is(a, button, input, select):not([data-node], nav *):visible")
+            .CountAsync();
+
+        Assert.InRange(stage.Width * stage.Height / (1440 * 900), 0.55, 1);
+        Assert.InRange(controls, 4, 14);
+    }
+
+    [Fact]
+    public async Task No_control_plays_the_run_before_the_answer_and_the_lab_continues_it_afterwards()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/learn/rumour/1");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-informed", "1");
+        await Expect(visit.Find("moment-bar")).ToHaveCountAsync(0);
+
+        await visit.Find("lesson-no-idea").ClickAsync();
+        await visit.Find("lesson-verdict").WaitForAsync();
+        await visit.Find("lesson-in-lab").ClickAsync();
+
+        await Expect(visit.Find("lesson")).ToHaveCountAsync(0);
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-informed", "3");
+        Faults.AssertNone(visit.Errors);
     }
 
     [Fact]
@@ -121,7 +159,8 @@ public sealed class LessonJourneys(BrowserFixture browser)
         await visit.Find("lesson-check").ClickAsync();
         await visit.SkipAsync();
 
-        await Expect(visit.Find("lesson-answer")).ToHaveTextAsync("the same");
+        await Expect(visit.Find("lesson-answer")).ToContainTextAsync("accept only a greater generation");
+        await Expect(visit.Find("lesson-given")).ToHaveTextAsync("the same");
         Assert.Equal(0, await visit.OverflowAsync());
     }
 
@@ -137,17 +176,13 @@ public sealed class LessonJourneys(BrowserFixture browser)
             await Expect(visit.Page.Locator("#lesson-skip:focus, #lesson-outcome:focus")).ToBeVisibleAsync();
             await visit.Page.Keyboard.PressAsync("Enter");
             await Expect(visit.Find("lesson-verdict")).ToBeVisibleAsync();
-            await Expect(visit.Find("lesson-outcome")).ToBeFocusedAsync();
+            await Expect(visit.Find("lesson-verdict")).ToBeFocusedAsync();
             Assert.Equal(0, await visit.OverflowAsync());
-            await TabToAsync(visit.Page, step < steps ? "lesson-next" : "lesson-all");
-            if (step < steps)
-            {
-                await visit.Page.Keyboard.PressAsync("Enter");
-            }
+            await (step < steps ? visit.PressAsync("lesson-next") : Task.CompletedTask);
         }
 
-        await Expect(visit.Find("lesson-takeaway")).ToBeVisibleAsync();
-        await visit.Page.Keyboard.PressAsync("Enter");
+        await Expect(visit.Find("lesson-takeaway")).ToBeInViewportAsync();
+        await visit.PressAsync("lesson-all");
     }
 
     // Draws from the lower left to the upper right corner with the mouse button held down.
@@ -170,29 +205,10 @@ public sealed class LessonJourneys(BrowserFixture browser)
         {
             if (await visit.Find(field).CountAsync() > 0)
             {
-                await TabToAsync(visit.Page, field);
-                await visit.Page.Keyboard.PressAsync(key);
+                await visit.PressAsync(field, key);
             }
         }
 
-        await TabToAsync(visit.Page, "lesson-check");
-        await visit.Page.Keyboard.PressAsync("Enter");
-    }
-
-    // The next element must be near: a visitor must not need to press Tab through the whole lab.
-    private static async Task TabToAsync(IPage page, string testId)
-    {
-        await page.GetByTestId(testId).WaitForAsync();
-        for (var press = 0; press < 25; press++)
-        {
-            if (await page.EvaluateAsync<string?>("document.activeElement?.dataset.testid") == testId)
-            {
-                return;
-            }
-
-            await page.Keyboard.PressAsync("Tab");
-        }
-
-        Assert.Fail($"Tab does not lead to {testId}");
+        await visit.PressAsync("lesson-check");
     }
 }

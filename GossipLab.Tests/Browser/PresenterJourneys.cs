@@ -64,6 +64,26 @@ public sealed class PresenterJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task The_presenter_of_a_lab_kills_sets_and_jumps_to_a_chapter_and_to_the_start()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/present?s=hello");
+        var screen = visit.Find("present");
+        await Expect(screen).ToHaveAttributeAsync("data-ready", "");
+
+        await visit.Find("present-chapter-2").ClickAsync();
+        await Expect(visit.Find("node-n0")).ToHaveAttributeAsync("data-value", "7");
+        await visit.Find("present-kill").ClickAsync();
+        await Expect(visit.Find("present-kill")).ToHaveTextAsync("Restart n15");
+        await visit.Find("present-set").ClickAsync();
+        await Expect(visit.Find("node-n0")).ToHaveAttributeAsync("data-value", "8");
+        await visit.Find("present-start").ClickAsync();
+
+        await Expect(screen).ToHaveAttributeAsync("data-t", "0");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task The_period_key_of_a_presentation_remote_plays_and_pauses()
     {
         await using var visit = await browser.VisitAsync();

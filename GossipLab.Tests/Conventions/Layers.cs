@@ -36,7 +36,8 @@ internal sealed class Layers
         ["Expressions", "Visitors", "Files"],
         ["Scheduling", "Clusters"],
         ["Labs"],
-        ["RealClusters", "Lessons", "Sweeps", "Tuning"]);
+        ["RealClusters", "Lessons", "Sweeps", "Tuning"],
+        ["Storytelling"]);
 
     public static Layers OfWeb { get; } = new("GossipLab.Web",
         ["Resources"],

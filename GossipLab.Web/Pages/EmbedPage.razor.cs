@@ -1,6 +1,7 @@
 using GossipLab.Services.Labs;
 using GossipLab.Services.Lessons;
 using GossipLab.Services.Visitors;
+using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
@@ -36,14 +37,14 @@ public sealed partial class EmbedPage(
         var lesson = LessonLink.Read(address, catalog);
         var plays = QueryHelpers.ParseQuery(address.Query).TryGetValue(LinkKeys.Play, out var play) && play == "1";
         _link = LabLinkReader.Read(address) with { Plays = plays };
-        if (lesson is not null)
+        if (lesson is { Lesson.Story: null })
         {
             _play = new LessonAttempt(lesson.Step, lesson.Step.Scenario);
-            _link = _link with { Scenario = _play.Scenario, StandAt = plays ? null : _play.LabStart.PauseAt };
+            _link = _link with { Scenario = _play.Scenario, StandAt = plays ? null : lesson.BeginsAt };
         }
 
         _fullAddress = lesson is null ? LabLinkWriter.Share(_link) ?? PageRoutes.Lab
-            : PageRoutes.Step(lesson.Lesson.Slug, lesson.Index);
+            : LessonPath.AddressOf(lesson.Lesson, lesson.Index);
         if (RendererInfo.IsInteractive)
         {
             Open();
@@ -71,13 +72,8 @@ public sealed partial class EmbedPage(
             return;
         }
 
-        if (_play is { Phase: LessonPhase.Predict } play)
-        {
-            play.Play(null);
-        }
-
         await (IsLive ? lab.PauseAsync()
-            : _play is { } step && lab.View.Now < step.EndsAt ? lab.PlayToAsync(step.EndsAt, step.Pace)
+            : _play?.OwnScene is { } scene && lab.View.Now < scene.End ? lab.PlayToAsync(scene.End, scene.Pace)
             : lab.PlayAsync());
     }
 

@@ -14,7 +14,7 @@ public sealed partial class HandoutPage(LessonCatalog catalog, VisitorRuns runs)
     [Parameter]
     public string Slug { get; set; } = "";
 
-    protected override void OnParametersSet() => _lesson = catalog.Find(Slug);
+    protected override void OnParametersSet() => _lesson = catalog.Find(Slug) is { Story: null } found ? found : null;
 
     // The runs are played after the questions are rendered.
     protected override async Task OnAfterRenderAsync(bool firstRender)

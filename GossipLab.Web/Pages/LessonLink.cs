@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Lessons;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Scenarios;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -11,11 +12,15 @@ namespace GossipLab.Web.Pages;
 /// <param name="Index">The index of the step, from 0.</param>
 internal sealed record LessonLink(Lesson Lesson, int Index)
 {
-    /// <summary>The step of the lesson.</summary>
+    /// <summary>The step of a lesson that is not a story.</summary>
     public LessonStep Step => Lesson.Steps[Index];
 
     /// <summary>The simulated time at which the step begins; null for the start of the run.</summary>
-    public Instant? BeginsAt => new LessonAttempt(Step, Step.Scenario).LabStart.PauseAt;
+    public Instant? BeginsAt =>
+        new LessonAttempt(Step, Step.Scenario).Start.EndedAt is var at && at > Instant.Zero ? at : null;
+
+    /// <summary>The run with which a lab for the lesson is opened.</summary>
+    public Scenario Scenario => Lesson.Story?.Steps[0].NewCluster ?? Step.Scenario;
 
     /// <summary>Reads the lesson step from an address.</summary>
     /// <returns>The step, clamped to the existing steps; null without a known lesson.</returns>
@@ -29,6 +34,6 @@ internal sealed record LessonLink(Lesson Lesson, int Index)
 
         var isNumber = int.TryParse(values.GetValueOrDefault(LinkKeys.Step), NumberStyles.None,
             CultureInfo.InvariantCulture, out var step);
-        return new LessonLink(lesson, isNumber ? Math.Clamp(step, 1, lesson.Steps.Count) - 1 : 0);
+        return new LessonLink(lesson, isNumber ? Math.Clamp(step, 1, lesson.StepCount) - 1 : 0);
     }
 }

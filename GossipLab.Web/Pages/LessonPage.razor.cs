@@ -3,24 +3,23 @@ using GossipLab.Services.Lessons;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Lessons;
-using GossipLab.Web.Features.Scenarios;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages;
 
-/// <summary>A lesson beside a lab.</summary>
+/// <summary>Finds the lesson or story of an address, and opens a lab for it.</summary>
 public sealed partial class LessonPage
 {
     private Lesson? _lesson;
-    private LabLink? _link;
     private Lab? _lab;
     private string? _problem;
     private string? _read;
     private HashSet<int> _done = [];
     private int _index;
 
+    /// <summary>The slug of the lesson; null for the built-in story.</summary>
     [Parameter]
-    public string Slug { get; set; } = "";
+    public string? Slug { get; set; }
 
     /// <summary>The number of the step, from 1.</summary>
     [Parameter]
@@ -44,21 +43,23 @@ public sealed partial class LessonPage
     [Inject]
     private Visitor Visitor { get; set; } = null!;
 
-    private bool IsOwn => Slug.StartsWith(ImportedLessons.Prefix, StringComparison.Ordinal);
+    private string Name => Slug ?? Catalog.Stories[0].Slug;
+
+    private bool IsOwn => Name.StartsWith(ImportedLessons.Prefix, StringComparison.Ordinal);
 
     protected override void OnParametersSet() => FindLesson();
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (_read != Slug)
+        if (_read != Name)
         {
-            _read = Slug;
+            _read = Name;
             if (_lesson is null && IsOwn)
             {
                 await ImportAsync();
             }
 
-            _done = [.. (await Progress.ReadAsync()).GetValueOrDefault(Slug, [])];
+            _done = [.. (await Progress.ReadAsync()).GetValueOrDefault(Name, [])];
             StateHasChanged();
         }
     }
@@ -66,15 +67,13 @@ public sealed partial class LessonPage
     private void FindLesson()
     {
         var before = _lesson;
-        _lesson = Catalog.Find(Slug);
+        _lesson = Catalog.Find(Name);
         if (_lesson is null)
         {
             return;
         }
 
-        _index = Math.Clamp((Step ?? 1) - 1, 0, _lesson.Steps.Count - 1);
-        var step = _lesson.Steps[_index];
-        _link = _link is null ? null : _link with { Scenario = step.Scenario, Tab = TabOf(step) };
+        _index = Math.Clamp((Step ?? 1) - 1, 0, _lesson.StepCount - 1);
 
         // Prerendered components are discarded after the response, so they must not open a lab.
         if (RendererInfo.IsInteractive && (_lab is null or { IsShared: true } || before != _lesson))
@@ -98,37 +97,27 @@ public sealed partial class LessonPage
     {
         try
         {
-            _link = new LabLink
-            {
-                Scenario = lesson.Steps[_index].Scenario,
-                Plays = false,
-                Tab = TabOf(lesson.Steps[_index]),
-            };
-            _lab = OpenLab(lesson.Steps[_index], _link);
+            _lab = OpenLab(new LessonLink(lesson, _index));
         }
         catch (LabLimitException limit)
         {
-            _problem = limit.Message;
+            (_lab, _problem) = (null, limit.Message);
         }
     }
 
-    // A selected node is shown in its panel.
-    private static string? TabOf(LessonStep step) => step.View.Panel ?? (step.View.Node is null ? null : "node");
-
     // On a full server all learners of a step share one run. It ends where the question is answered, and repeats.
-    private Lab OpenLab(LessonStep step, LabLink link)
+    private Lab OpenLab(LessonLink link)
     {
         try
         {
-            return Labs.Open(link.Scenario, link.Start, Visitor);
+            return Labs.Open(link.Scenario, new LabStart { IsPlaying = false }, Visitor);
         }
-        catch (LabLimitException)
+        catch (LabLimitException) when (link.Lesson.Story is null)
         {
             return Labs.Share(link.Scenario, () =>
             {
-                var play = new LessonAttempt(step, step.Scenario);
-                play.Play(null);
-                return new LabStart { Pace = play.Pace, RepeatsAfter = play.EndsAt };
+                var scene = new LessonAttempt(link.Step, link.Scenario).OwnScene;
+                return new LabStart { Pace = scene.Pace, RepeatsAfter = scene.End };
             });
         }
     }
@@ -136,6 +125,6 @@ public sealed partial class LessonPage
     private Task NoteAsync(int index)
     {
         _done.Add(index);
-        return Progress.SaveAsync(Slug, index);
+        return Progress.SaveAsync(Name, index);
     }
 }

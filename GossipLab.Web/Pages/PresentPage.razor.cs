@@ -1,7 +1,10 @@
+using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Lessons;
+using GossipLab.Services.RealClusters;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Visitors;
+using GossipLab.Web.Features.Launch;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Presenter;
 using GossipLab.Web.Features.Scenarios;
@@ -12,7 +15,7 @@ using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Pages;
 
-/// <summary>A lab or a lesson shown to an audience: the stage, a caption, and large buttons.</summary>
+/// <summary>A lab, a lesson, a story or a real cluster shown to an audience, with large text and buttons.</summary>
 public sealed partial class PresentPage : IDisposable
 {
     private LabLink _link = null!; // Set before the first render.
@@ -21,6 +24,13 @@ public sealed partial class PresentPage : IDisposable
     private bool _hearsKeys;
     private string? _problem;
     private string? _address;
+
+    /// <summary>The id of the real cluster to present; null for a simulation.</summary>
+    [SupplyParameterFromQuery(Name = "c")]
+    public string? ClusterId { get; set; }
+
+    [Inject]
+    private RealClusterDirectory Clusters { get; set; } = null!;
 
     [Inject]
     private LabDirectory Labs { get; set; } = null!;
@@ -47,18 +57,31 @@ public sealed partial class PresentPage : IDisposable
         PageRoutes.Notes, LinkKeys.Lab, _presentation?.Lab.Id ?? "");
 
     // Leads to the step that is shown now, not to the first one.
-    private string LeaveAddress => _presentation?.Talk is PresentedLesson talk
-        ? PageRoutes.Step(talk.Slug, talk.Slide.Index) : LabLinkWriter.Open(_link, _presentation?.Lab.Id ?? "");
+    private string LeaveAddress => _presentation?.Talk switch
+    {
+        PresentedLesson talk => PageRoutes.Step(talk.Slug, talk.Slide.Index),
+        PresentedStory talk => PageRoutes.StoryStep(talk.Slug, talk.Player.Index),
+        _ => LabLinkWriter.Open(_link, _presentation?.Lab.Id ?? ""),
+    };
+
+    private RealCluster? Cluster =>
+        Clusters.Find(ClusterId) is { } found && found.CanBeControlledBy(Visitor) ? found : null;
 
     public void Dispose() => _subscription?.Dispose();
 
     protected override async Task OnInitializedAsync()
     {
+        if (ClusterId is not null)
+        {
+            _problem = LaunchText.Gone; // Shown only if there is no such cluster.
+            _subscription = Cluster?.Subscribe(() => InvokeAsync(StateHasChanged), Visitor);
+            return;
+        }
+
         var address = new Uri(Navigation.Uri);
         _link = LabLinkReader.Read(address);
         var lesson = LessonLink.Read(address, Catalog);
-        _link = lesson is null ? _link with { Plays = false }
-            : _link with { Scenario = lesson.Step.Scenario, StandAt = lesson.BeginsAt, Plays = false };
+        _link = _link with { Scenario = lesson?.Scenario ?? _link.Scenario, Plays = false };
         if (RendererInfo.IsInteractive)
         {
             await OpenAsync(lesson);
@@ -71,19 +94,21 @@ public sealed partial class PresentPage : IDisposable
         try
         {
             var found = await LabBackup.FindAsync(Js, Labs, Visitor, _link);
-            if (found is not null && lesson is not null && Presentations.Find(found) is null)
-            {
-                await found.RestartAsync(_link.Scenario, _link.Start); // A restored lesson begins with its question.
-            }
-
             if (Navigation.Uri != address)
             {
                 return; // The visitor has followed a link in the meantime.
             }
 
             var lab = found ?? Labs.Open(_link.Scenario, _link.Start, Visitor);
+            var isNew = Presentations.Find(lab) is null; // A restored lesson begins with its question, too.
             _presentation = Presentations.Begin(lab, () => lesson is null ? new PresentedLab(lab)
-                : new PresentedLesson(lesson.Lesson, lab, Catalog, Watch, lesson.Index));
+                : lesson.Lesson.Story is null ? new PresentedLesson(lesson.Lesson, lab, Catalog, Watch, lesson.Index)
+                : new PresentedStory(lesson.Lesson, lab));
+            if (isNew && lesson is not null)
+            {
+                await (_presentation.Talk is PresentedStory story
+                    ? story.Player.GoToAsync(lesson.Index) : _presentation.Talk.GoToAsync(lesson.Index));
+            }
         }
         catch (LabLimitException limit)
         {
@@ -99,14 +124,25 @@ public sealed partial class PresentPage : IDisposable
     private void UpdateAddress(Presentation presentation)
     {
         var id = presentation.Lab.Id;
-        var address = presentation.Talk is PresentedLesson talk
-            ? QueryHelpers.AddQueryString(PageRoutes.PresentLesson(talk.Slug, talk.Slide.Index), LinkKeys.Lab, id)
+        var step = presentation.Talk switch
+        {
+            PresentedLesson talk => PageRoutes.PresentLesson(talk.Slug, talk.Slide.Index),
+            PresentedStory talk => PageRoutes.PresentLesson(talk.Slug, talk.Player.Index),
+            _ => null,
+        };
+        var address = step is not null ? QueryHelpers.AddQueryString(step, LinkKeys.Lab, id)
             : _address ?? LabLinkWriter.Open(_link, id, PageRoutes.Present);
         if (address != _address)
         {
             _address = address;
             Navigation.NavigateFrom(PageRoutes.Present, address, replace: true);
         }
+    }
+
+    private Task SelectAsync(NodeId node)
+    {
+        (_presentation?.Talk as PresentedStory)?.Player.Choose(node);
+        return _presentation?.Lab.SelectAsync(node).AsTask() ?? Task.CompletedTask;
     }
 
     private Task RefreshAsync() => InvokeAsync(() =>

@@ -57,7 +57,7 @@ public sealed partial class RealPage(
         }
     }
 
-    private static string AddressOf(RealCluster cluster) => $"{PageRoutes.Real}?c={cluster.Id}";
+    private static string AddressOf(RealCluster cluster) => PageRoutes.RealOf(cluster.Id);
 
     private static string Describe(RealCluster cluster) =>
         LaunchText.Title(cluster.Options.Nodes, ProcessText.KindOf(cluster.Options.Kind));

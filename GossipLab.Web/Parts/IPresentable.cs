@@ -1,6 +1,6 @@
 namespace GossipLab.Web.Parts;
 
-/// <summary>Content that a presenter steps through: a lesson, or a lab in its current state.</summary>
+/// <summary>Content that a presenter steps through: a story, a lesson, or a lab in its current state.</summary>
 public interface IPresentable
 {
     /// <summary>Raised when the content on screen changes.</summary>
@@ -17,6 +17,19 @@ public interface IPresentable
 
     /// <summary>The speaker notes for the current position.</summary>
     IReadOnlyList<SpeakerNote> Notes { get; }
+
+    /// <summary>The titles of the parts to which the presenter can jump. The first one is the start.</summary>
+    IReadOnlyList<string> Chapters { get; }
+
+    /// <summary>The index of the current chapter, from 0.</summary>
+    int Chapter { get; }
+
+    /// <summary>Goes to the start of a chapter.</summary>
+    /// <param name="chapter">The index of the chapter; it is limited to the existing ones.</param>
+    Task GoToAsync(int chapter);
+
+    /// <summary>Plays or pauses the run. It never plays past the end of a step.</summary>
+    Task TogglePlayAsync();
 
     /// <summary>Goes to the next step.</summary>
     Task NextAsync();

@@ -6,6 +6,7 @@ internal static class PageRoutes
     public const string Home = "/";
     public const string Lab = "/lab";
     public const string Learn = "/learn";
+    public const string Story = "/story";
     public const string Design = "/design";
     public const string Compare = "/compare";
     public const string Sweep = "/sweep";
@@ -34,6 +35,12 @@ internal static class PageRoutes
 
     /// <summary>Returns the path that opens the members of a real cluster in the topology editor.</summary>
     public static string DesignOfReal(string clusterId) => $"{Design}?c={clusterId}";
+
+    /// <summary>Returns the path of a real cluster.</summary>
+    public static string RealOf(string clusterId) => $"{Real}?c={clusterId}";
+
+    /// <summary>Returns the path that presents a real cluster to an audience.</summary>
+    public static string PresentReal(string clusterId) => $"{Present}?c={clusterId}";
 
     /// <summary>Returns the path of the printable sheet of a lesson.</summary>
     public static string Sheet(string slug) => $"{Learn}/{slug}/sheet";
@@ -72,6 +79,12 @@ internal static class PageRoutes
 
     /// <summary>Returns the path of a term in the glossary.</summary>
     public static string Term(string anchor) => $"{Glossary}#{anchor}";
+
+    /// <summary>Returns the path of a step of a story.</summary>
+    /// <param name="slug">The slug of the story.</param>
+    /// <param name="index">The zero-based index of the step.</param>
+    public static string StoryStep(string slug, int index) =>
+        FormattableString.Invariant($"{Story}/{slug}/{index + 1}");
 
     /// <summary>Returns the path of a step of a lesson.</summary>
     /// <param name="slug">The slug of the lesson.</param>

@@ -2,6 +2,9 @@ slug: rumour
 number: 1
 title: A rumor with fan-out 2
 goal: A rumor grows exponentially at first, and takes long to reach the last few nodes.
+chapter: Spreading a value
+why: >-
+  Cassandra, Consul and Redis Cluster reach all their nodes this way, without a coordinator.
 minutes: 8
 takeaway: >-
   All nodes know the value after about log N rounds. Most of the messages are sent when most nodes know it already.
@@ -18,9 +21,12 @@ from: informed == 1
 steps:
   - title: The first round
     text: >-
-      n0 has a new value. Every {interval} seconds there is a round: each node that knows the value sends it to {fanout}
-      of the other {nodes - 1} nodes, selected at random. This number is called the fan-out. No node coordinates the
-      others, and no node knows which nodes are informed.
+      n0 has a new value. In every round, each informed node sends it to {fanout} others, selected at random. This
+      number is the fan-out.
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: now >= 1.5 * interval
     at_most: 60
     ask:
@@ -41,9 +47,14 @@ steps:
         when: useful == fanout && informed == useful + 1
   - title: Redundant messages
     text: >-
-      Now {informed} nodes know the value, and in the next round each of them tells {fanout} others. They select these
-      nodes independently.
+      Now {informed} nodes know the value. In the next round each of them tells {fanout} others, which it selects on its
+      own.
     from: now >= 1.5 * interval
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
+        Redundant messages: wasted
     until: now >= 2.5 * interval
     at_most: 60
     ask:
@@ -80,8 +91,13 @@ steps:
         when: informed < nodes && value_messages - fanout == (1 + fanout) * fanout
   - title: Until all nodes know
     text: >-
-      The same run from the start. Without redundant messages, three times as many nodes would know the value after
-      each round. But the more nodes are informed, the more messages are redundant.
+      The run goes on. Without redundant messages, three times as many nodes would know the value after each round. But
+      the more nodes are informed, the more messages are redundant.
+    from: now >= 2.5 * interval
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 120
     ask:
@@ -119,8 +135,15 @@ steps:
       - { text: fan-out 4, change: { dissemination: { fanOut: 4 } } }
   - title: The last node
     text: >-
-      The same run again, with the same seed. All nodes follow the same rule, but one of them is informed last.
-    hint: You can also select the node on the stage.
+      A new run with {nodes} nodes. After three rounds, {nodes - informed} of them still have the old value. All follow
+      the same rule, but one of them is informed last.
+    hint: Select the node on the stage or in the list.
+    change: { nodes: 32 }
+    from: now >= 3.5 * interval
+    show:
+      count:
+        Round: round
+        Uninformed nodes: nodes - informed
     until: share == 1
     at_most: 120
     ask:
@@ -128,9 +151,8 @@ steps:
       text: Which node is informed last?
       answer: last_informed
     explain: >-
-      {last_informed} was last in this run. No node is special: with another seed it would be another node, so the
-      answer cannot be predicted. It was informed in round {rounds_to(1)}; half of the nodes were informed after round
-      {rounds_to(0.5)}.
+      {last_informed} was last in this run. No node is special: in another run it would be another node. It was informed
+      in round {rounds_to(1)}; half of the nodes knew after round {rounds_to(0.5)}.
     claims:
       - says: No node is special
         when: last_informed != {last_informed}
@@ -142,8 +164,13 @@ steps:
         when: rounds_to(1) > rounds_to(0.5)
   - title: The cost of redundancy
     text: >-
-      The same run once more. Only {nodes - 1} nodes have to be informed, each once. But informed nodes continue to
-      send, because they cannot see which nodes are informed already.
+      Now each node tells {fanout} others. Only {nodes - 1} nodes have to be informed, each once. But informed nodes
+      keep sending, because they cannot see who is informed.
+    change: { nodes: 24, dissemination: { fanOut: 3 } }
+    show:
+      count:
+        Useful messages: useful
+        Redundant messages: wasted
     until: share == 1
     at_most: 120
     ask:
@@ -156,9 +183,8 @@ steps:
         - text: Senders do select the same node or informed nodes, and more often as more nodes are informed.
           when: wasted - wasted
     explain: >-
-      {wasted} of the {wasted + useful} messages that arrived were redundant, and {value_messages - wasted - useful} are
-      still on their way. That is the price of a cluster without coordination: no node keeps a list, and still every
-      node is informed.
+      {wasted} of the {wasted + useful} messages that arrived were redundant. That is the price of having no
+      coordinator: no node keeps a list, and still every node is informed.
     claims:
       - says: Only {nodes - 1} nodes have to be informed, each once
         when: useful == nodes - 1
@@ -173,9 +199,13 @@ steps:
       - { text: fan-out 4, change: { dissemination: { fanOut: 4 } } }
   - title: The shape of the curve
     text: >-
-      Now draw the whole curve for a cluster of {nodes} nodes; each informed node tells {fanout} others per round, as
-      before. How does the curve begin, where is it steepest, and how does it end?
+      {nodes} nodes, and each informed one tells {fanout} others per round. How does the curve begin, where is it
+      steepest, and how does it end?
     change: { nodes: 128 }
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 120
     ask:
@@ -208,10 +238,12 @@ steps:
       - { text: fan-out 4, change: { dissemination: { fanOut: 4 } } }
   - title: Larger clusters
     text: >-
-      Every node still tells {fanout} others per round, regardless of the size of the cluster. Each cluster is twice as
-      large as the previous one.
+      Seven clusters, each twice as large as the previous one. In all of them a node tells {fanout} others per round.
     change: { nodes: 128 }
-    hint: The stage shows {nodes} nodes; the other clusters run in the background.
+    show:
+      count:
+        Nodes: nodes
+        Round: round
     until: share == 1
     at_most: 120
     ask:

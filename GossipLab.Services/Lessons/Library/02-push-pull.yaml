@@ -2,6 +2,9 @@ slug: push-pull
 number: 2
 title: Push, pull and push-pull
 goal: The direction of transfer decides how fast the last nodes are informed, and what it costs.
+chapter: Spreading a value
+why: >-
+  Who starts an exchange decides how long the last nodes wait, and what an idle cluster costs.
 minutes: 9
 takeaway: >-
   Push is fast while few nodes are informed, pull is fast once many nodes are informed. Push-pull does both and costs
@@ -21,6 +24,11 @@ steps:
     text: >-
       {nodes} nodes, fan-out {fanout}. Push: in every round each informed node sends the value to one other node.
       Uninformed nodes send nothing.
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
+        Redundant messages: wasted
     until: share == 1
     at_most: 120
     ask:
@@ -55,6 +63,10 @@ steps:
       Now no node pushes. In every round each of the {nodes} nodes asks one other node for its value, and that node
       answers.
     change: { dissemination: { mode: pull } }
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 240
     ask:
@@ -67,9 +79,8 @@ steps:
         - text: Pull is slow only at first, while few nodes ask an informed node.
           when: nodes
     explain: >-
-      Half of the nodes knew after {rounds_to(0.5)} rounds, and only {rounds_to(1) - rounds_to(0.5)} more were needed.
-      When a tenth of the nodes is uninformed, each of them asks another uninformed node with a probability of one
-      tenth: the uninformed share is squared in each round.
+      Half of the nodes knew after {rounds_to(0.5)} rounds, and only {rounds_to(1) - rounds_to(0.5)} more were needed. A
+      node stays uninformed only if it asks another uninformed node, so the uninformed share is squared in each round.
     claims:
       - says: Half of the nodes knew after
         when: rounds_to(1) - rounds_to(0.5) <= rounds_to(0.5)
@@ -84,9 +95,12 @@ steps:
         when: rounds_to(1) - rounds_to(0.9) <= 3 && rounds_to(1) < nodes / 2
   - title: The curve of pull
     text: >-
-      The same run once more, as a curve. In a round of pull every uninformed node asks one other node. What happens
-      while few nodes are informed, and what happens when nearly all are?
-    change: { dissemination: { mode: pull } }
+      Pull again, with {nodes} nodes. What happens while few nodes are informed, and what happens when nearly all are?
+    change: { nodes: 128, dissemination: { mode: pull } }
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 240
     ask:
@@ -107,6 +121,8 @@ steps:
         - { text: "8", when: informed_after(8) }
         - { text: "9", when: informed_after(9) }
         - { text: "10", when: informed_after(10) }
+        - { text: "11", when: informed_after(11) }
+        - { text: "12", when: informed_after(12) }
     explain: >-
       Slow at first: the only informed node is asked about once per round. It took {rounds_to(0.5)} rounds to reach half
       of the nodes, and {rounds_to(1) - rounds_to(0.5)} more to reach the last.
@@ -138,6 +154,10 @@ steps:
       Push-pull: in every round each node exchanges values with one other node. The node with the older value takes the
       newer one.
     change: { dissemination: { mode: push-pull } }
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 120
     ask:
@@ -157,9 +177,13 @@ steps:
         when: value_messages > 1.5 * nodes * rounds_to(1) && value_messages <= 2 * nodes * rounds_to(1)
   - title: The cost in messages
     text: >-
-      Three clusters of {nodes} nodes start with the same seed, and each stops when all its nodes are informed. One uses
-      push, one uses pull, one uses push-pull. Requests and answers both count as messages.
+      Three clusters of {nodes} nodes, one for each mode. Each stops when all its nodes are informed. Requests and
+      answers both count as messages.
     change: { dissemination: { mode: push-pull } }
+    show:
+      count:
+        Round: round
+        Messages: value_messages
     until: share == 1
     at_most: 240
     ask:
@@ -174,9 +198,8 @@ steps:
         - { text: push-pull, when: value_messages }
         - { text: pull, when: value_messages, change: { dissemination: { mode: pull } } }
     explain: >-
-      Push is cheapest: only informed nodes send, and at first there are few of them. With pull every node asks in every
-      round: {2 * nodes} messages with the answers, even while few nodes have anything new. Push-pull costs as much per
-      round, but it ends after {rounds_to(1)} rounds.
+      Push is cheapest: only informed nodes send. With pull every node asks in every round, even while few have anything
+      new. Push-pull costs as much per round, but ends after {rounds_to(1)} rounds.
     claims:
       - says: Push is cheapest
         when: value_messages < {value_messages}
@@ -197,6 +220,11 @@ steps:
       Pull again, for ten rounds, but no value is set. All {nodes} nodes hold the same old value.
     change: { dissemination: { mode: pull }, commands: [] }
     from: now >= 0
+    show:
+      subject: all
+      count:
+        Round: round
+        Messages: value_messages
     until: now >= 10.5 * interval
     at_most: 120
     ask:

@@ -2,6 +2,9 @@ slug: loss-and-stopping
 number: 3
 title: Message loss and stop rules
 goal: Redundancy compensates for loss; a node that stops sending too early leaves others uninformed.
+chapter: Spreading a value
+why: >-
+  Real networks lose messages, and no node can send forever. Both can leave a node with an old value.
 minutes: 10
 takeaway: >-
   Sending without end compensates even for heavy loss, but the traffic never stops. A stop rule needs a margin that
@@ -19,8 +22,13 @@ from: informed == 1
 steps:
   - title: Half of all messages are lost
     text: >-
-      {nodes} nodes, fan-out {fanout}, and a network that loses half of all messages. Without loss it takes five or six
-      rounds until all nodes know the value. There are no acknowledgments and no retransmissions.
+      This network loses half of all messages, and no node notices. Without loss it takes five or six rounds until all
+      {nodes} nodes know the value.
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
+        Lost messages: lost
     until: share == 1
     at_most: 240
     ask:
@@ -55,7 +63,10 @@ steps:
     text: >-
       The same cluster on six networks, from one without loss to one that loses nine of ten messages.
     change: { network: { loss: 0.9 } }
-    hint: The stage shows the worst network.
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 1200
     ask:
@@ -74,8 +85,7 @@ steps:
         - { text: "90", when: rounds_to(1) }
     explain: >-
       The curve is flat for long, then steep: {rounds_to(1)} rounds with nine of ten messages lost. But all {informed}
-      nodes know the value in the end, in every run. As long as informed nodes never stop sending, every node is reached
-      sooner or later.
+      nodes know the value in the end. If informed nodes never stop sending, every node is reached sooner or later.
     claims:
       - says: flat for long, then steep
         when: 3 * rounds_to(1) < {rounds_to(1)}
@@ -94,7 +104,11 @@ steps:
       nodes: 64
       dissemination: { stop: after-rounds, stopAfter: 1 }
       network: { loss: 0 }
-    until: now >= 30.5 * interval
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
+    until: now >= 14.5 * interval
     at_most: 240
     ask:
       kind: number
@@ -106,9 +120,8 @@ steps:
         - text: All nodes would be reached only if informed nodes continued to send.
           when: nodes
     explain: >-
-      {informed} of {nodes}. A node that was not selected in time never receives the value, because all nodes have
-      stopped sending. For one round of sending the theory predicts about 80 % of a large cluster: the solution of z = 1
-      - e^(-2z).
+      {informed} of {nodes}. A node that nobody selected in time never gets the value, because all nodes have stopped
+      sending. Theory predicts about 80 % of a large cluster.
     claims:
       - says: "{informed} of {nodes}. ... have stopped sending"
         when: informed < nodes && value_messages == fanout * stop_after * informed
@@ -131,8 +144,11 @@ steps:
       nodes: 64
       dissemination: { stop: after-rounds, stopAfter: 2 }
       network: { loss: 0 }
-    hint: The stage shows two rounds of sending; the other clusters run in the background.
-    until: now >= 30.5 * interval
+    show:
+      count:
+        Round: round
+        Uninformed nodes: nodes - informed
+    until: now >= 14.5 * interval
     at_most: 240
     ask:
       kind: curve
@@ -170,14 +186,18 @@ steps:
         percent: 95
   - title: What memberlist does
     text: >-
-      memberlist, the library inside Consul and many other programs, sends each update a limited number of times: 4 ×
-      ⌈log10(N + 1)⌉ for N nodes. This rarely misses a node, regardless of the size of the cluster.
+      memberlist, the library inside Consul, sends each update 4 × ⌈log10(N + 1)⌉ times for N nodes. This rarely misses
+      a node.
     change:
       seed: 21
       nodes: 64
       dissemination: { stop: after-rounds, stopAfter: 4 }
       network: { loss: 0 }
-    until: now >= 30.5 * interval
+    show:
+      count:
+        Informed nodes: informed
+        Messages per informed node: value_messages / informed
+    until: now >= 14.5 * interval
     at_most: 240
     ask:
       kind: number

@@ -2,6 +2,9 @@ slug: two-truths
 number: 4
 title: One generation, two values
 goal: A counter on each node is not a version; equal generations can hide different values.
+chapter: Spreading a value
+why: >-
+  Two clients will write at the same moment, sooner or later. A database must not lose a write in silence.
 minutes: 12
 takeaway: >-
   Without a total order or a merge, "newest" is undefined. Last writer wins means that some writes are lost, by design.
@@ -20,14 +23,18 @@ from: generation > 0
 steps:
   - title: Two simultaneous writes
     text: >-
-      Each node stores a value and its generation. A set raises the generation at that node by one. A node accepts a
-      received value only if its generation is greater than the node's own. Now one client sets 5 at n0 while another
-      sets 7 at n8.
-    until: now >= 20.5 * interval
+      A set raises the generation at its node by one. A node accepts only a greater generation than its own. One client
+      sets 5 at n0 while another sets 7 at n8.
+    show:
+      count:
+        Round: round
+        Nodes with 5: holders(5)
+        Nodes with 7: holders(7)
+    until: now >= 10.5 * interval
     at_most: 120
     ask:
       kind: number
-      text: How many distinct values are there after 20 rounds?
+      text: How many distinct values are there after 10 rounds?
       answer: distinct_values
       unit: values
       models:
@@ -36,14 +43,11 @@ steps:
         - text: An uninformed node takes the first value that it receives, so there are no other values than those set.
           when: nodes
     explain: >-
-      {holders(5)} nodes hold 5 and {holders(7)} hold 7, all with generation {generation}, until a newer value is set.
-      {count('Value.Tie.Lost')} times a node received the other value and refused it by rule Value.Tie.Lost. The rule
-      "equal generation, equal value" was broken at {broken_at('equal-generation-equal-value')} s.
+      {holders(5)} nodes hold 5 and {holders(7)} hold 7, all with generation {generation}. The two camps stay until a
+      newer value is set.
     claims:
       - says: "{holders(5)} nodes hold 5 ... a newer value is set"
         when: holders(5) > 0 && holders(7) > 0 && holders(5) + holders(7) == nodes && generation == 1
-      - says: times a node received the other value ... was broken
-        when: count('Value.Tie.Lost') > 0 && !holds('equal-generation-equal-value')
       - says: Without a total order or a merge
         when: distinct_values == 2 && generation == 1
       - says: That would be ideal. But both ... replace the other
@@ -73,9 +77,12 @@ steps:
   - title: Which rule refused it?
     text: >-
       The cluster is split into two groups that exchange messages in every round, and nothing changes.
-    from: now >= 15 * interval
-    hint: Select a node on the stage and open its log to see why.
-    until: now >= 20.5 * interval
+    from: now >= 10.5 * interval
+    show:
+      count:
+        Values refused: count('Value.Tie.Lost')
+        Lost messages: lost
+    until: now >= 12.5 * interval
     at_most: 120
     ask:
       kind: choice
@@ -90,14 +97,13 @@ steps:
         - text: no rule, because the messages were lost
           when: lost > 0
     explain: >-
-      The log calls this rule Value.Tie.Lost. It refused a value {count('Value.Tie.Lost')} times. No message was lost and
-      every node worked as specified. The comparison requires a greater generation, and a counter that starts at 0 on
-      every node gives both values the same number.
+      Nodes refused the other value {count('Value.Tie.Lost')} times, and no message was lost. Every node works as
+      specified: two counters that start at 0 give both values the same number.
     claims:
       - says: The cluster is split into two groups
         when: holders(5) > 0 && holders(7) > 0 && holders(5) + holders(7) == nodes
         at: start
-      - says: The log calls this rule ... the same number
+      - says: Nodes refused the other value ... the same number
         when: >-
           lost == 0 && count('Value.Tie.Lost') > 0 && generation_of(n0) == generation_of(n8) && value(n0) != value(n8)
   - title: A third set
@@ -109,6 +115,11 @@ steps:
         - { atMs: 100, do: set-value, node: 8, value: 7 }
         - { atMs: 40100, do: set-value, node: 5, value: 9 }
     from: now >= 19.5 * interval
+    show:
+      count:
+        Nodes with 5: holders(5)
+        Nodes with 7: holders(7)
+        Nodes with 9: holders(9)
     until: now > 20.1 * interval && holders(9) == nodes
     at_most: 240
     ask:
@@ -122,9 +133,8 @@ steps:
         - text: Generation 2 is greater than 1 in both groups.
           when: 2 * distinct_values
     explain: >-
-      Generation {generation} wins everywhere after {rounds_to(1)} rounds, and the cluster looks healthy again. But 5
-      and 7 were both accepted from clients, and the client that set 9 could have read only one of them. The other value
-      is lost, and no client was informed.
+      Generation {generation} wins everywhere, and the cluster looks healthy again. But 5 and 7 were both accepted from
+      clients. One of them was overwritten unseen, and no client was informed.
     claims:
       - says: Generation {generation} wins everywhere
         when: generation == 2 && holders(9) == nodes
@@ -138,8 +148,8 @@ steps:
         when: generation == 2 && holders(5) + holders(7) == 0
   - title: An empty disk
     text: >-
-      All nodes agree on generation 2. Then n3 crashes and restarts with an empty disk, and a client immediately sets 1
-      there. n3 counts from 0, so it confirms the write with generation 1.
+      All nodes agree on generation 2. Then n3 restarts with an empty disk, and a client sets 1 there. n3 counts from 0,
+      so it confirms the write with generation 1.
     change:
       commands:
         - { atMs: 100, do: set-value, node: 0, value: 5 }
@@ -148,6 +158,10 @@ steps:
         - { atMs: 44200, do: restart-node, node: 3, keepDisk: false }
         - { atMs: 44300, do: set-value, node: 3, value: 1 }
     from: now >= 44
+    show:
+      count:
+        Nodes with 1: holders(1)
+        Generation of n3: generation_of(n3)
     until: now > 44.4 && holders(1) == 0
     at_most: 240
     ask:
@@ -172,33 +186,40 @@ steps:
         when: count('Value.Set') == 3 && holders(1) == 0
   - title: Which rule loses nothing?
     text: >-
-      Two simultaneous writes again: 5 at n0 and 7 at n8. Both clients received a confirmation. What should a node do
-      with two values of the same generation? The cluster runs once with each rule.
+      Two writes at once again: 5 at n0 and 7 at n8. What should a node do with two values of the same generation? The
+      cluster runs once with each rule.
     change: { value: { tieBreak: highest-value } }
-    until: now >= 20.5 * interval
+    show:
+      count:
+        Nodes with 5: holders(5)
+        Nodes with 7: holders(7)
+    until: now >= 12.5 * interval
     at_most: 120
     ask:
       kind: choice
       text: With which rule can every node still return both writes?
       options:
         - text: the higher value wins
+          label: value
           when: holders(5) == nodes && holders(7) == nodes
           change: { value: { tieBreak: highest-value } }
-        - text: the node with the higher number wins
+        - text: the highest writer wins
+          label: writer
           when: holders(5) == nodes && holders(7) == nodes
           change: { value: { tieBreak: highest-writer } }
         - text: every node keeps what it has
+          label: keep mine
           when: holders(5) == nodes && holders(7) == nodes
           change: { value: { tieBreak: keep-mine } }
         - text: every node keeps both, until a client that has seen both sets a new one
+          label: keep both
           when: holders(5) == nodes && holders(7) == nodes
           change: { value: { tieBreak: keep-both } }
     explain: >-
-      If the higher value wins, {holders(5)} nodes hold 5 and {holders(7)} hold 7 in the end. A rule that selects one, by
-      value or by node, makes all nodes agree and loses a write. Only a node that keeps both values can return both;
-      then a client has to choose.
+      A rule that selects one value makes all nodes agree, and loses a write. Only a node that keeps both values can
+      return both; then a client has to choose.
     claims:
-      - says: If the higher value wins ... loses a write
+      - says: loses a write
         when: distinct_values == 1 && (holders(5) == 0 || holders(7) == 0)
       - says: A rule that selects one
         when: distinct_values == 1 && (holders(5) == 0 || holders(7) == 0)
@@ -209,30 +230,18 @@ steps:
       - says: Last writer wins means
         when: count('Value.Set') == 2 && holders(5) == 0
         change: { value: { tieBreak: highest-writer } }
-    try:
-      - text: show keeping both
-        change: { value: { tieBreak: keep-both } }
-        explain: >-
-          {holders(5)} nodes hold 5 and {holders(7)} hold 7: every node has both values, and a client that reads them
-          can choose.
-        claims:
-          - says: "{holders(5)} nodes hold 5 ... can choose"
-            when: holders(5) == nodes && holders(7) == nodes
-      - text: show the higher node winning
-        change: { value: { tieBreak: highest-writer } }
-        explain: >-
-          {holders(5)} nodes hold 5 and {holders(7)} hold 7: all nodes agree on the value that was set at n8, and the
-          other write is lost.
-        claims:
-          - says: "{holders(5)} nodes hold 5 ... is lost"
-            when: holders(5) == 0 && holders(7) == nodes
-  - title: Bonus, the shared loop variable
+  - title: The shared loop variable
     text: >-
-      In the article's text a node tells two different peers per round. Its code starts two tasks that share the loop
-      variable, so both see its last value and send to the same node.
+      The article tells two different peers per round. But its code starts two tasks that share the loop variable, so
+      both send to the same node.
     change:
       dissemination: { peers: same-peer-twice }
       commands: [ { atMs: 100, do: set-value, node: 0, value: 5 } ]
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
+        Redundant messages: wasted
     until: share == 1
     at_most: 240
     ask:

@@ -2,6 +2,9 @@ slug: why-swim
 number: 5
 title: Why SWIM and not heartbeats
 goal: Nodes can share the work of failure detection, with the same number of pings per node in any cluster.
+chapter: Detecting failures
+why: >-
+  A crashed node tells nobody. Every cluster has to find its dead members by asking.
 minutes: 8
 takeaway: >-
   With heartbeats to all, traffic grows with the square of N. SWIM shares the work of detection, and spreads its results
@@ -18,7 +21,11 @@ steps:
     text: >-
       {nodes} nodes. Each sends a heartbeat to every other node, every {probe_interval} second. A node that is silent
       for too long is believed dead.
-    show: { panel: traffic }
+    show:
+      subject: all
+      panel: traffic
+      count:
+        Messages per second: rounded(messages / now)
     until: now >= 20.5
     at_most: 60
     ask:
@@ -40,10 +47,14 @@ steps:
         when: messages / now / nodes > 0.9 * (nodes - 1)
   - title: Larger clusters
     text: >-
-      The same heartbeats in clusters of other sizes, from 16 nodes to {nodes}.
+      The same heartbeats in four clusters, from 16 to 64 nodes.
     change: { nodes: 64 }
-    show: { panel: traffic }
-    hint: The stage shows {nodes} nodes; the other clusters run in the background.
+    show:
+      subject: all
+      panel: traffic
+      count:
+        Nodes: nodes
+        Messages per second: rounded(messages / now)
     until: now >= 4.5
     at_most: 60
     ask:
@@ -73,7 +84,11 @@ steps:
       Now SWIM: in every period of {probe_interval} second each node pings one other node, which answers. While all
       nodes are healthy, that is all, except for a rare exchange of the full state.
     change: { membership: { kind: swim, preset: lan } }
-    show: { panel: traffic }
+    show:
+      subject: all
+      panel: traffic
+      count:
+        Messages per second: rounded(messages / now)
     until: now >= 20.5
     at_most: 60
     ask:
@@ -108,10 +123,15 @@ steps:
       - { text: 128 nodes, change: { nodes: 128 } }
   - title: Detecting a crash
     text: >-
-      n3 crashes at 5 seconds. No node pings n3 in particular: each node pings the others in its own random order.
+      n3 has just crashed. No node watches n3 in particular: each node pings the others in its own random order.
     change:
       membership: { kind: swim, preset: lan }
       commands: [ { atMs: 5000, do: kill-node, node: 3 } ]
+    from: now >= 5
+    show:
+      count:
+        Seconds since the crash: now - 5
+        Nodes that suspect n3: suspecting(n3)
     until: suspecting(n3) > 0
     at_most: 120
     ask:
@@ -124,9 +144,8 @@ steps:
         - text: One given node may take that long. But {nodes - 1} nodes send pings.
           when: nodes - 1
     explain: >-
-      After {first_about('Swim.Suspect.Accepted', n3) - 5} seconds. Each node selects n3 in a period with a probability
-      of 1 in {nodes - 1}, and {nodes - 1} nodes send pings: in most runs one of them pings n3 within two periods,
-      regardless of N. One second later n3 is suspected.
+      After {first_about('Swim.Suspect.Accepted', n3) - 5} seconds. {nodes - 1} nodes send pings, so in most runs one of
+      them pings n3 within two periods, regardless of N. One second later n3 is suspected.
     claims:
       - says: After {first_about('Swim.Suspect.Accepted', n3) - 5} seconds
         when: first_about('Swim.Suspect.Accepted', n3) - 5 <= 6 * probe_interval
@@ -144,9 +163,8 @@ steps:
       - { text: 256 nodes, change: { nodes: 256 } }
   - title: A single observer
     text: >-
-      No node crashes now, but the link between n4 and n3 breaks at 5 seconds. Only these two nodes can notice, each
-      when it pings the other. A node pings one other node per second: all {nodes - 1} in a random order, then again in
-      a new order.
+      Now only the link from n4 to n3 breaks. n4 can notice that only when it pings n3. It pings one node per second:
+      all {nodes - 1} in a random order, then in a new order.
     change:
       membership:
         kind: swim
@@ -155,7 +173,12 @@ steps:
         useStreamPing: false
         healthAwareProbe: false
       commands: [ { atMs: 5000, do: cut-link, from: 4, to: 3, bothWays: false } ]
-    show: { node: 4 }
+    show:
+      subject: 3
+      node: 4
+      count:
+        Seconds since the link broke: now - 5
+    from: now >= 5
     until: count_about('Swim.Probe.Failed', n3) > 0
     at_most: 3600
     ask:
@@ -194,11 +217,16 @@ steps:
             when: first_about('Swim.Probe.Failed', n3) > 5
   - title: Piggybacked updates
     text: >-
-      The suspicion of n3 ends, and n3 is declared dead. No node sends this to all others: updates travel with pings and
-      acks, and in small packets to a few members while there are updates to send.
+      Back to the crash: n3 is suspected, and will be declared dead. No node sends this to all others. Updates travel
+      with pings and acks, and in small packets to a few members.
     change:
       membership: { kind: swim, preset: lan }
       commands: [ { atMs: 5000, do: kill-node, node: 3 } ]
+    from: suspecting(n3) > 0
+    show:
+      count:
+        Told by another node: count_about('Swim.Dead.Accepted', n3)
+        By their own timer: count_about('Swim.Suspicion.Timeout', n3)
     until: burying(n3) == running
     at_most: 240
     ask:
@@ -227,11 +255,17 @@ steps:
         when: count_about('Swim.Dead.Accepted', n3) > 0
   - title: The last node
     text: >-
-      The same crash. One node declares n3 dead first; then the update has to reach the other {nodes - 2} nodes, which
-      still wait.
+      In this larger cluster, one node has just declared n3 dead. The update has to reach the other {nodes - 2} nodes,
+      which still wait.
     change:
+      nodes: 48
       membership: { kind: swim, preset: lan }
       commands: [ { atMs: 5000, do: kill-node, node: 3 } ]
+    from: burying(n3) > 0
+    show:
+      count:
+        Nodes that believe n3 dead: burying(n3)
+        Seconds since the first: now - first_about('Swim.Suspicion.Timeout', n3)
     until: burying(n3) == running
     at_most: 240
     ask:
@@ -244,9 +278,8 @@ steps:
         - text: That is the time until the first node declared n3 dead. Updates spread faster.
           when: rounded(first_about('Swim.Suspicion.Timeout', n3) - 5)
     explain: >-
-      {now - first_about('Swim.Suspicion.Timeout', n3)} s, of {now - 5} s in total. Most of the time is needed to detect
-      the crash and to wait for a refutation; spreading the update takes hardly any, because every informed node tells
-      several others at once.
+      {now - first_about('Swim.Suspicion.Timeout', n3)} s, of {now - 5} s in total. Detecting the crash and waiting for
+      a refutation take most of the time. Spreading takes hardly any: every informed node tells several others at once.
     claims:
       - says: of {now - 5} s in total. ... at once
         when: now - first_about('Swim.Suspicion.Timeout', n3) < 0.2 * (now - 5)

@@ -2,6 +2,9 @@ slug: ask-a-friend
 number: 6
 title: Indirect probes
 goal: Distinguish a dead node from a bad link to it.
+chapter: Detecting failures
+why: >-
+  One lost packet must not remove a healthy server from the cluster.
 minutes: 9
 takeaway: >-
   Helpers make it unlikely that independent losses hide an answer. They help little against failures that occur
@@ -24,9 +27,13 @@ scenario:
 steps:
   - title: No helpers
     text: >-
-      {nodes} healthy nodes. Each pings one other node in every period of {probe_interval} second. The network loses
-      {rounded(100 * loss)} of 100 messages. Here a node that gets no answer declares the other node dead at once: no
-      helpers, no suspicion. A ping and its ack must both arrive.
+      {nodes} healthy nodes each ping one other per second. The network loses {rounded(100 * loss)} of 100 messages.
+      Here a node that gets no answer declares the other one dead at once.
+    show:
+      subject: all
+      count:
+        Seconds: floor(now)
+        False verdicts: count('Swim.Probe.Failed')
     until: now >= 60
     at_most: 120
     ask:
@@ -65,6 +72,12 @@ steps:
       Now a node that gets no answer asks {helpers} other nodes, called helpers, to ping for it. One answer through any
       of them is enough. The network still loses {rounded(100 * loss)} of 100 messages.
     change: { membership: { indirectChecks: 3 } }
+    show:
+      subject: all
+      count:
+        Seconds: floor(now)
+        Pings without an answer: count('Swim.Probe.Indirect')
+        False verdicts: count('Swim.Probe.Failed')
     until: now >= 60
     at_most: 120
     ask:
@@ -81,13 +94,13 @@ steps:
         - text: That is the number without helpers.
           when: nodes * now / probe_interval * (1 - pow(1 - loss, 2))
     explain: >-
-      {count('Swim.Probe.Failed')}. {count('Swim.Probe.Indirect')} pings had no direct answer, and
-      {count('Swim.Relay.Acked')} times a helper got one. The path through a helper has four messages that can be lost,
-      so it also fails often; but the more helpers there are, the less often all of them fail at once.
+      {count('Swim.Probe.Indirect')} pings had no direct answer, and {count('Swim.Probe.Failed')} of them ended in a
+      verdict. The path through a helper also fails often; but the more helpers there are, the less often all of them
+      fail at once.
     claims:
       - says: "{count('Swim.Probe.Indirect')} pings had no direct answer"
         when: count('Swim.Probe.Failed') < 0.1 * count('Swim.Probe.Indirect')
-      - says: "{count('Swim.Probe.Failed')}."
+      - says: ended in a verdict
         when: running == nodes
       - says: the less often all of them fail at once
         when: count('Swim.Probe.Failed') > {count('Swim.Probe.Failed')}
@@ -108,6 +121,12 @@ steps:
       The same {helpers} helpers, and a network that loses {rounded(100 * loss)} of 100 messages. That is four times as
       many.
     change: { membership: { indirectChecks: 3 }, network: { loss: 0.2 } }
+    show:
+      subject: all
+      count:
+        Seconds: floor(now)
+        Pings without an answer: count('Swim.Probe.Indirect')
+        False verdicts: count('Swim.Probe.Failed')
     until: now >= 60
     at_most: 120
     ask:
@@ -151,6 +170,12 @@ steps:
       network: { loss: 0 }
       commands: [ { atMs: 1000, do: cut-link, from: 4, to: 3, bothWays: true } ]
     from: now >= 1.5
+    show:
+      subject: 3
+      node: 4
+      count:
+        Pings of n3 without an answer: count_about('Swim.Probe.Indirect', n3)
+        Verdicts on n3: count_about('Swim.Probe.Failed', n3)
     until: now >= 100
     at_most: 200
     ask:
@@ -180,19 +205,25 @@ steps:
             when: count_about('Swim.Probe.Failed', n3) > 0 && refutations > 0
   - title: One proxy for all messages
     text: >-
-      No message is lost now. But all messages pass through one proxy, as in many data centers, and from 20 to 22
-      seconds it stalls: every message arrives one second late. That is longer than any node waits.
+      No message is lost now. But all of them pass through one proxy, and it stalls for two seconds: every message
+      arrives one second late. That is longer than any node waits.
     change:
       membership: { indirectChecks: 3 }
       network: { loss: 0 }
       commands:
         - { atMs: 20000, do: set-network, latency: { kind: uniform, baseMs: 1000, spreadMs: 10 } }
         - { atMs: 22000, do: set-network, latency: { kind: uniform, baseMs: 5, spreadMs: 10 } }
-    until: now >= 60
+    from: now >= 19
+    show:
+      subject: all
+      count:
+        False verdicts: count('Swim.Probe.Failed')
+        Lost messages: lost
+    until: now >= 28
     at_most: 120
     ask:
       kind: number
-      text: How many false verdicts are there in the minute, with {helpers} helpers?
+      text: How many false verdicts does the stall cause, with {helpers} helpers?
       answer: count('Swim.Probe.Failed')
       tolerance: 0.3 * count('Swim.Probe.Failed')
       unit: verdicts

@@ -2,6 +2,9 @@ slug: refutation
 number: 7
 title: Suspicion and refutation
 goal: A suspicion gives a node time to answer, and only the node itself can refute it.
+chapter: Detecting failures
+why: >-
+  A server that pauses for a few seconds looks exactly like one that has crashed.
 minutes: 10
 takeaway: >-
   Incarnations order the statements about a node. A healthy node can refute a suspicion because it can raise its own
@@ -17,12 +20,15 @@ scenario:
 steps:
   - title: The length of a suspicion
     text: >-
-      n3 has crashed. A node that pings it gets no answer and suspects it, but waits before it declares n3 dead: n3 may
-      only be slow. The wait is at least {suspicion_time(nodes) / log10(nodes)} seconds times log10 of the number of
-      nodes, and log10 of {nodes} is {log10(nodes)}.
+      n3 has crashed. A node that gets no answer suspects it, and waits: n3 may only be slow. The wait is at least
+      {suspicion_time(nodes) / log10(nodes)} seconds × log10(N), and log10({nodes}) is {log10(nodes)}.
     change:
       commands: [ { atMs: 2000, do: kill-node, node: 3 } ]
     from: "!up(n3)"
+    show:
+      count:
+        Seconds of suspicion: now - first_about('Swim.Suspect.Accepted', n3)
+        Believe n3 dead: burying(n3)
     until: burying(n3) == running
     at_most: 120
     ask:
@@ -37,11 +43,10 @@ steps:
         - text: That is the length if no other node confirms it.
           when: rounded(10 * suspicion_time(0)) / 10
     explain: >-
-      {suspicion_time(nodes)} s here; up to {suspicion_time(0)} s while no other node suspects n3. It was suspected at
-      {first_about('Swim.Suspect.Accepted', n3)} s and declared dead at {first_about('Swim.Suspicion.Timeout', n3)} s. A
-      refutation takes longer to spread in a larger cluster, so the wait grows with it.
+      {suspicion_time(nodes)} s here; up to {suspicion_time(0)} s while no other node confirms it. A refutation takes
+      longer to spread in a larger cluster, so the wait grows with it.
     claims:
-      - says: "{suspicion_time(nodes)} s here ... declared dead at"
+      - says: "{suspicion_time(nodes)} s here"
         when: >-
           first_about('Swim.Suspicion.Timeout', n3) - first_about('Swim.Suspect.Accepted', n3) >= suspicion_time(nodes)
           - 0.1 && first_about('Swim.Suspicion.Timeout', n3) - first_about('Swim.Suspect.Accepted', n3) <=
@@ -58,9 +63,14 @@ steps:
       - { text: "1,000 nodes", change: { nodes: 1000 } }
   - title: A short pause
     text: >-
-      At 4 seconds n3 pauses for 2.5 seconds, like a process in a long garbage collection. During the pause it answers
-      no pings. A node that gets no answer suspects n3, tells the others, and waits.
-    until: now >= 30
+      n3 pauses for 2.5 seconds, like a process in a long garbage collection. It answers no pings meanwhile.
+    from: now >= 4
+    show:
+      subject: 3
+      count:
+        Suspect n3: suspecting(n3)
+        Believe n3 dead: burying(n3)
+    until: now >= 12
     at_most: 60
     ask:
       kind: number
@@ -84,51 +94,72 @@ steps:
         percent: 80
   - title: Incarnations
     text: >-
-      Every statement about n3 carries n3's incarnation, a number that only n3 raises. Of two statements, the one with
-      the higher incarnation wins. Accusations carry the incarnation that the accuser knew.
-    until: now >= 30
+      Every statement about n3 carries its incarnation. It starts at 1, and only n3 raises it. The higher incarnation
+      wins. Now n3 pauses twice, and is suspected each time.
+    change:
+      commands:
+        - { atMs: 4000, do: pause-node, node: 3, durationMs: 3500 }
+        - { atMs: 11000, do: pause-node, node: 3, durationMs: 3500 }
+    from: now >= 4
+    show:
+      subject: 3
+      count:
+        Suspect n3: suspecting(n3)
+        Incarnation of n3: incarnation(n3)
+    until: now >= 18
     at_most: 60
     ask:
       kind: number
       text: What is n3's incarnation at the end?
       answer: incarnation(n3)
-      tolerance: "1"
     explain: >-
-      It is {incarnation(n3)}; that of n4, which no node accused, is {incarnation(n4)}. When n3 learned that it was
-      suspected, it announced "alive" with the next higher incarnation, and that overruled the accusation.
+      It rose from 1 to {incarnation(n3)}. Each time n3 learned that it was suspected, it announced "alive" with the
+      next higher incarnation, and that overruled the accusation.
     claims:
-      - says: It is {incarnation(n3)} ... overruled the accusation
-        when: incarnation(n3) > incarnation(n4) && suspecting(n3) == 0
+      - says: It rose from 1 ... overruled the accusation
+        when: incarnation(n3) > 1 && incarnation(n4) == 1 && suspecting(n3) == 0
         percent: 80
+      - says: is suspected each time
+        when: incarnation(n3) == 3
+        percent: 75
   - title: The strongest statement
     text: >-
-      Statements can arrive in any order. So it must not matter which one a node receives first: of any two statements,
-      the same one wins on every node.
+      n3 is cut off for 3 seconds, so old and new statements about it travel at the same time. Of any two, the same one
+      must win on every node.
+    change:
+      commands:
+        - { atMs: 4000, do: create-partition, name: p1, side: [3] }
+        - { atMs: 7000, do: remove-partition, name: p1 }
+    from: now >= 4
+    show:
+      subject: 3
+      count:
+        Suspect n3: suspecting(n3)
+        Incarnation of n3: incarnation(n3)
     until: now >= 12
     at_most: 20
     ask:
       kind: order
       text: Order the statements about n3 from the weakest to the strongest.
       options:
-        - text: n3 is dead, says another node, at incarnation 1
+        - text: dead, incarnation 1
           when: strength('dead', 1)
-        - text: n3 is alive, says n3, at incarnation 1
+        - text: alive, incarnation 1
           when: strength('alive', 1)
-        - text: n3 is alive, says n3, at incarnation 2
+        - text: alive, incarnation 2
           when: strength('alive', 2)
-        - text: n3 is suspected, says another node, at incarnation 1
+        - text: suspect, incarnation 1
           when: strength('suspect', 1)
     explain: >-
       At equal incarnations, the worse state wins: that is how an accusation spreads. A higher incarnation overrules
-      them all, and only n3 can announce one. n3 was also suspected here, and its refutation needed the next higher
-      incarnation.
+      them all, and only n3 can announce one. Here its refutation needed the next higher incarnation.
     claims:
       - says: At equal incarnations, the worse state wins ... only n3 can announce one
         when: >-
           strength('dead', 1) > strength('suspect', 1) && strength('suspect', 1) > strength('alive', 1) &&
           strength('alive', 2) > strength('dead', 1)
       - says: its refutation needed the next higher incarnation
-        when: incarnation(n3) > incarnation(n4)
+        when: incarnation(n3) > 1
         percent: 80
       - says: Incarnations order the statements ... its own incarnation
         when: strength('alive', 2) > strength('suspect', 1) && suspecting(n3) == 0 && false_deaths == 0
@@ -138,6 +169,11 @@ steps:
     change:
       commands: [ { atMs: 4000, do: pause-node, node: 3, durationMs: 20000 } ]
     from: now >= 4.2
+    show:
+      subject: 3
+      count:
+        Suspect n3: suspecting(n3)
+        Believe n3 dead: burying(n3)
     until: now >= 23
     at_most: 60
     ask:
@@ -166,10 +202,18 @@ steps:
         when: belief(n3, n3) != 'dead' && burying(n3) < nodes
   - title: Refuting a death
     text: >-
-      The same pause of 20 seconds, and then n3 resumes. Pings and accusations are waiting for it, all about its old
-      incarnation.
+      A pause of 20 seconds among {nodes} nodes, and this time n3 resumes. Pings and accusations are waiting for it, all
+      about its old incarnation.
     change:
+      nodes: 8
       commands: [ { atMs: 4000, do: pause-node, node: 3, durationMs: 20000 } ]
+    from: now >= 4
+    show:
+      subject: 3
+      count:
+        Suspect n3: suspecting(n3)
+        Believe n3 dead: burying(n3)
+        Incarnation of n3: incarnation(n3)
     until: now >= 24 && burying(n3) == 0
     at_most: 240
     ask:
@@ -195,14 +239,18 @@ steps:
         when: first_at('Swim.Self.Refuted', n3) > broken_at('a-live-node-is-not-believed-dead')
   - title: Incarnations raised by others
     text: >-
-      n3 is overloaded for 20 seconds: it answers, but late. Now there is a new rule that seems helpful. A node that
-      suspects n3 and then gets a late answer announces that n3 is alive, and raises n3's incarnation by one.
+      n3 is overloaded and answers late. A new rule seems helpful: a node that suspects n3 and then gets a late answer
+      announces that n3 is alive, and raises its incarnation.
     change:
       membership: { accusersRaiseIncarnation: true }
       commands:
         - { atMs: 4000, do: slow-node, node: 3, delayMs: 1000 }
         - { atMs: 24000, do: slow-node, node: 3, delayMs: 0 }
-    show: { node: 3 }
+    show:
+      subject: 3
+      count:
+        Suspect n3: suspecting(n3)
+        Incarnation of n3: incarnation(n3)
     from: now >= 4.2
     until: now >= 30
     at_most: 60
@@ -215,11 +263,10 @@ steps:
         - text: no, others now announce incarnations that n3 never had
           when: "!holds('only-owner-raises-incarnation')"
     explain: >-
-      From {broken_at('only-owner-raises-incarnation')} s on, nodes believed an incarnation that n3 had never announced.
-      The statements of n3 itself are then outdated: it must raise its incarnation again, is accused again, and so on,
-      up to {incarnation(n3)}. Only the owner knows what it has announced. That is why only the owner may raise it.
+      Nodes believed an incarnation that n3 had never announced. Its own statements are then outdated: it must raise its
+      incarnation again and again, up to {incarnation(n3)}. That is why only the owner may raise it.
     claims:
-      - says: nodes believed an incarnation that n3 had never announced
+      - says: Nodes believed an incarnation that n3 had never announced
         when: "!holds('only-owner-raises-incarnation')"
       - says: it must raise its incarnation again ... only the owner may raise it
         when: incarnation(n3) < {incarnation(n3)}

@@ -2,6 +2,9 @@ slug: the-slow-accuser
 number: 8
 title: The slow node that suspects all others
 goal: A node should check itself before it suspects others.
+chapter: Detecting failures
+why: >-
+  Under load, one overloaded server can declare many healthy ones dead.
 minutes: 10
 takeaway: >-
   A node that gets no answers should doubt itself first. With Lifeguard's health score and longer suspicions, an
@@ -18,10 +21,15 @@ scenario:
 steps:
   - title: An overloaded node
     text: >-
-      {nodes} healthy nodes, but from 5 to 25 seconds n7 is overloaded: it needs 700 ms for every message. It continues
-      to ping others on time, but their answers wait unread in its queue.
-    show: { lens: 7, panel: matrix }
-    hint: The stage shows the cluster as n7 sees it. Switch it to "Truth" to compare.
+      All {nodes} nodes run, but for 20 seconds n7 needs 700 ms for every message. It pings others on time, and their
+      answers wait unread in its queue.
+    show:
+      lens: 7
+      subject: all
+      count:
+        Unanswered pings of n7: count_at('Swim.Probe.Failed', n7)
+    hint: The stage shows the cluster as n7 sees it.
+    from: now >= 5
     until: now >= 24.5
     at_most: 60
     ask:
@@ -35,8 +43,7 @@ steps:
           when: nodes - running
     explain: >-
       n7 believes that {count_at('Swim.Probe.Failed', n7)} pings were not answered, about one per second. Each time n7
-      told the others that a healthy node may be dead. It believes that {nodes - live_members(n7)} of {nodes} nodes are
-      not alive now. In fact all nodes run, and only n7 is overloaded.
+      told the others that a healthy node may be dead. In fact all nodes run, and only n7 is overloaded.
     claims:
       - says: about one per second
         when: count_at('Swim.Probe.Failed', n7) >= 13 && count_at('Swim.Probe.Failed', n7) <= 20
@@ -46,9 +53,15 @@ steps:
         when: running == nodes && lost == 0 && count_at('Swim.Probe.Failed', n7) > 0
   - title: False deaths
     text: >-
-      The same run. n7 spreads its suspicions. The accused nodes refute them, but n7 also reads the refutations late. A
-      suspicion lasts {suspicion_time(0)} seconds here; then the accused node is declared dead.
-    show: { lens: 7, panel: matrix }
+      The same overload, seen from outside. The accused nodes refute, but n7 reads that late, too. After
+      {suspicion_time(0)} seconds of suspicion it declares a node dead.
+    show:
+      subject: 7
+      panel: matrix
+      count:
+        Deaths declared by n7: count_at('Swim.Suspicion.Timeout', n7)
+        Refutations: refutations
+    from: now >= 5
     until: now >= 24.5
     at_most: 60
     ask:
@@ -65,8 +78,8 @@ steps:
           when: count_at('Swim.Probe.Failed', n7)
     explain: >-
       n7 declared {count_at('Swim.Suspicion.Timeout', n7)} deaths, and every one is wrong. The accused nodes have to
-      refute it. n7 also answers others too late, so they suspect it again and again; now {burying(n7)} of them believe
-      that it is dead. One overloaded node disturbs the whole cluster.
+      refute it. n7 also answers others too late, so they suspect it again and again. One overloaded node disturbs the
+      whole cluster.
     claims:
       - says: and every one is wrong
         when: running == nodes && count_at('Swim.Suspicion.Timeout', n7) >= 5
@@ -80,11 +93,15 @@ steps:
         when: count_at('Swim.Suspicion.Timeout', n7) < count_at('Swim.Probe.Failed', n7) && suspicions > 0
   - title: The health score
     text: >-
-      Now with Lifeguard, which lets a node rate its own reliability. Each ping without an answer raises n7's health
-      score, from 0 (healthy) to 7; each answer lowers it. n7 waits score + 1 times as long for answers, so it also
-      pings less often.
-    show: { node: 7 }
+      With Lifeguard a node rates itself. Each unanswered ping raises its health score, from 0 (healthy) to 7; each
+      answer lowers it. It waits score + 1 times as long.
+    show:
+      subject: 7
+      count:
+        Health score of n7: health(n7)
+        Unanswered pings of n7: count_at('Swim.Probe.Failed', n7)
     change: { membership: { healthAwareProbe: true, dynamicSuspicion: true, buddySystem: true } }
+    from: now >= 5
     until: now >= 15
     at_most: 60
     ask:
@@ -110,8 +127,15 @@ steps:
     text: >-
       The same 20 seconds of overload, now with all parts of Lifeguard. Without Lifeguard n7 declared a dozen healthy
       nodes dead.
-    show: { lens: 7, panel: matrix }
+    show:
+      lens: 7
+      subject: all
+      count:
+        Unanswered pings of n7: count_at('Swim.Probe.Failed', n7)
+        Deaths declared by n7: count_at('Swim.Suspicion.Timeout', n7)
     change: { membership: { healthAwareProbe: true, dynamicSuspicion: true, buddySystem: true } }
+    from: now >= 5
+    hint: The stage shows the cluster as n7 sees it.
     until: now >= 40
     at_most: 60
     ask:
@@ -166,11 +190,16 @@ steps:
   - title: Confirmations
     text: >-
       A single accuser may be overloaded itself, so a suspicion is long at first. Each other node that also gets no
-      answer from the suspect confirms the suspicion and shortens it. Now n9 really crashes, at 5 seconds.
+      answer confirms it and shortens it. Now n9 really crashes.
     change:
+      nodes: 12
       membership: { healthAwareProbe: true, dynamicSuspicion: true, buddySystem: true }
       commands: [ { atMs: 5000, do: kill-node, node: 9 } ]
-    show: { panel: matrix }
+    show:
+      subject: 9
+      count:
+        Failed pings of n9: count_about('Swim.Probe.Failed', n9)
+    from: now >= 5
     until: burying(n9) == running
     at_most: 90
     ask:
@@ -187,8 +216,8 @@ steps:
         - { text: "3", when: suspicion_time(3) }
     explain: >-
       From {suspicion_time(0)} s without a confirmation to {suspicion_time(1)} s with one and {suspicion_time(2)} s with
-      two. More confirmations do not shorten it: the suspect needs time to refute. One overloaded node cannot shorten
-      its own suspicions, and a real crash is confirmed by many nodes.
+      two. More do not shorten it: the suspect needs time to refute. One slow node stays alone; a real crash is
+      confirmed by many nodes.
     claims:
       - says: From {suspicion_time(0)} s ... time to refute
         when: >-
@@ -198,12 +227,16 @@ steps:
         when: first_about('Swim.Suspicion.Timeout', n9) - first_about('Swim.Suspect.Accepted', n9) < suspicion_time(1)
   - title: The cost of longer suspicions
     text: >-
-      The same crash of n9 at 5 seconds; no node is slow. An unconfirmed suspicion lasts {suspicion_time(0)} s in this
-      cluster, one that many nodes confirm {suspicion_time(2)} s. Do longer suspicions delay the detection of a real
-      crash?
+      n9 crashes among {nodes} nodes. An unconfirmed suspicion lasts {suspicion_time(0)} s here, a confirmed one
+      {suspicion_time(2)} s. Does that delay the detection of a real crash?
     change:
       membership: { healthAwareProbe: true, dynamicSuspicion: true, buddySystem: true }
       commands: [ { atMs: 5000, do: kill-node, node: 9 } ]
+    from: now >= 5
+    show:
+      count:
+        Seconds since the crash: now - 5
+        Believe n9 dead: burying(n9)
     until: burying(n9) == running
     at_most: 90
     ask:
@@ -218,9 +251,8 @@ steps:
         - text: That is the length with one confirmation. Two confirmations shorten it to the minimum.
           when: suspicion_time(1)
     explain: >-
-      It took {detection_time(n9)} s, of which {suspicion_time(2)} s were the suspicion: many nodes got no answer from
-      n9, and two confirmations were enough to shorten it to the minimum. Lifeguard costs hardly any time when a node is
-      really dead.
+      It took {detection_time(n9)} s, of which {suspicion_time(2)} s were the suspicion: two confirmations soon
+      shortened it to the minimum. Lifeguard costs hardly any time when a node is really dead.
     claims:
       - says: s were the suspicion
         when: >-

@@ -2,6 +2,9 @@ slug: the-wall
 number: 9
 title: Network partitions and healing
 goal: Each side of a partition has a consistent view of its own, and healing needs a mechanism.
+chapter: Partitions and churn
+why: >-
+  When the link between two data centers fails, both halves keep running, and each believes the other dead.
 minutes: 12
 takeaway: >-
   Gossip forgets dead members by design. A split heals when nodes try to reconnect to members they declared dead. These
@@ -18,9 +21,15 @@ scenario:
 steps:
   - title: Two halves
     text: >-
-      {nodes} nodes, and a partition from 10 seconds on: n0 to n7 on one side, the rest on the other. No message crosses
-      it. All nodes run.
-    show: { panel: matrix }
+      A partition separates n0 to n7 from the other nodes. No message crosses it. All {nodes} nodes run.
+    show:
+      lens: 0
+      panel: matrix
+      count:
+        Members alive for n0: live_members(n0)
+        Running nodes: running
+    from: now >= 10
+    hint: The stage shows the cluster as n0 sees it.
     until: now >= 40
     at_most: 100
     ask:
@@ -43,8 +52,8 @@ steps:
         when: running == nodes && live_members(n0) < running
   - title: Two writes
     text: >-
-      The network is partitioned. Now one client writes 7 at n3 and another writes 9 at n12. At 40 seconds the partition
-      ends. Each node keeps its own value when it receives another one of the same generation.
+      During the partition one client writes 7 at n3, another 9 at n12. At 40 seconds it ends. Of two values with the
+      same generation, a node keeps its own.
     change:
       value: { tieBreak: keep-mine }
       commands:
@@ -53,6 +62,10 @@ steps:
         - { atMs: 12000, do: set-value, node: 12, value: 9 }
         - { atMs: 40000, do: remove-partition, name: p1 }
     from: now >= 11
+    show:
+      count:
+        Nodes with 7: holders(7)
+        Nodes with 9: holders(9)
     until: now >= 70
     at_most: 100
     ask:
@@ -72,7 +85,7 @@ steps:
       - says: Gossip brings every value to every ... refuses the other
         when: count('Value.Tie.Lost') > 0 && distinct_values == 2
     try:
-      - text: the node with the higher number wins
+      - text: the highest writer wins
         change: { value: { tieBreak: highest-writer } }
         explain: >-
           Now {holders(9)} nodes hold 9 and {holders(7)} hold 7. All nodes agree, because they use the same rule. The
@@ -82,14 +95,20 @@ steps:
             when: holders(9) == nodes && holders(7) == 0
   - title: A short partition
     text: >-
-      A partition of 20 seconds, from 10 to 30 seconds. By its end each side has declared all or most of the other side
-      dead. As in Serf, every node tries to reconnect to a member that it believes dead every {reconnect_interval}
-      seconds.
+      This partition ends after 20 seconds. By its end each side has declared most of the other side dead. As in Serf,
+      every node tries to reach a dead member every {reconnect_interval} seconds.
     change:
       commands:
         - { atMs: 10000, do: create-partition, name: p1, side: ["0-7"] }
         - { atMs: 30000, do: remove-partition, name: p1 }
-    show: { panel: matrix }
+    show:
+      lens: 0
+      panel: matrix
+      count:
+        Wrong beliefs (%): rounded(100 * false_beliefs)
+        Refutations: refutations
+    from: now >= 29.9
+    hint: The stage shows the cluster as n0 sees it.
     until: now > 30 && false_beliefs == 0
     at_most: 100
     ask:
@@ -104,9 +123,8 @@ steps:
             incarnation.
           when: nodes - running
     explain: >-
-      After {now - 30} s. Healing began when a node reached a member that it believed dead and exchanged its full state
-      with it. The accused nodes refuted, {refutations} times in total, and the refutations spread as gossip. Without
-      the reconnect attempts most runs stay split.
+      After {now - 30} s. Healing began when a node reached a member that it believed dead. The accused nodes refuted,
+      and that spread as gossip. Without the reconnect attempts most runs stay split.
     claims:
       - says: By its end each side has declared
         when: deaths > 0.75 * nodes * nodes / 2
@@ -123,14 +141,21 @@ steps:
         when: now > 30 && refutations >= nodes / 2
   - title: A long partition
     text: >-
-      Now the partition lasts for a minute, and two mechanisms are off: full state exchanges with other nodes, and
-      reconnect attempts to members believed dead. A node gossips to a dead member for only 30 more seconds.
+      Now the partition lasts for a minute, and there are no reconnect attempts and no full state exchanges. A node
+      gossips to a dead member for only 30 more seconds.
     change:
       membership: { syncIntervalMs: 0, reconnectIntervalMs: 0 }
       commands:
         - { atMs: 10000, do: create-partition, name: p1, side: ["0-7"] }
         - { atMs: 70000, do: remove-partition, name: p1 }
-    show: { panel: matrix }
+    show:
+      lens: 0
+      panel: matrix
+      count:
+        Members alive for n0: live_members(n0)
+        Running nodes: running
+    from: now >= 40
+    hint: The stage shows the cluster as n0 sees it.
     until: now >= 130
     at_most: 200
     ask:
@@ -162,14 +187,21 @@ steps:
             when: live_members(n0) == nodes / 2
   - title: Reconnect attempts
     text: >-
-      The same long partition, but now each node tries every {reconnect_interval} seconds to reconnect to a member that
-      it declared dead, even if it has removed that member from its list. Serf continues this for 24 hours.
+      The same long partition is about to end. But now each node tries every {reconnect_interval} seconds to reach a
+      member that it declared dead, even one that it has removed.
     change:
       membership: { syncIntervalMs: 0, reconnectIntervalMs: 30000 }
       commands:
         - { atMs: 10000, do: create-partition, name: p1, side: ["0-7"] }
         - { atMs: 70000, do: remove-partition, name: p1 }
-    show: { panel: matrix }
+    show:
+      lens: 0
+      panel: matrix
+      count:
+        Wrong beliefs (%): rounded(100 * false_beliefs)
+        Members alive for n0: live_members(n0)
+    from: now >= 69
+    hint: The stage shows the cluster as n0 sees it.
     until: now > 70 && false_beliefs < 0.1
     at_most: 150
     ask:
@@ -208,7 +240,14 @@ steps:
       commands:
         - { atMs: 10000, do: create-partition, name: p1, side: ["0-7"] }
         - { atMs: 85000, do: remove-partition, name: p1 }
-    show: { panel: matrix }
+    show:
+      lens: 0
+      panel: matrix
+      count:
+        Members alive for n0: live_members(n0)
+        Running nodes: running
+    from: now >= 40
+    hint: The stage shows the cluster as n0 sees it.
     until: now >= 145
     at_most: 200
     ask:
@@ -242,6 +281,9 @@ steps:
         - { atMs: 600, do: set-value, node: 3, value: 7 }
         - { atMs: 40500, do: remove-partition, name: p1 }
     from: now >= 40
+    show:
+      count:
+        Informed nodes: informed
     until: share == 1
     at_most: 100
     ask:

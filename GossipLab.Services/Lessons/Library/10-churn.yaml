@@ -2,6 +2,9 @@ slug: churn
 number: 10
 title: Churn and lost disks
 goal: Views of the members are never fully up to date.
+chapter: Partitions and churn
+why: >-
+  In a cloud, machines come and go all day. The list of members is never quite right.
 minutes: 10
 takeaway: >-
   While nodes come and go, views can differ, and most wrong beliefs are changes that no node has detected yet. A node
@@ -52,9 +55,14 @@ scenario:
 steps:
   - title: Constant churn
     text: >-
-      {nodes} nodes. Every 5 seconds one of them crashes, and 10 seconds later it restarts. The run stops at 86 seconds,
-      and the beliefs of every running node about every other node are counted.
-    show: { panel: matrix }
+      Every 5 seconds one of {nodes} nodes crashes, and 10 seconds later it restarts. At 86 seconds, the belief of every
+      running node about every other node is checked.
+    show:
+      panel: matrix
+      count:
+        Seconds: floor(now)
+        Wrong beliefs (%): 100 * false_beliefs
+    from: now >= 60
     until: now >= 86
     at_most: 150
     ask:
@@ -82,14 +90,20 @@ steps:
         when: "!up(n18) && burying(n18) == 0 && false_beliefs > 0"
   - title: A lost disk
     text: >-
-      n3 pauses for 14 seconds, is declared dead and refutes it: its incarnation rises. Later it crashes, its disk is
-      lost, and 30 seconds after that it restarts: a new node with an old name.
+      n3 pauses, is declared dead and refutes it. Later it crashes with incarnation {incarnation(n3)} and loses its
+      disk. Now it restarts: a new node with an old name.
     change:
       commands:
         - { atMs: 4000, do: pause-node, node: 3, durationMs: 14000 }
         - { atMs: 60000, do: kill-node, node: 3 }
         - { atMs: 90000, do: restart-node, node: 3, keepDisk: false }
-    until: now >= 110
+    from: now >= 89
+    show:
+      subject: 3
+      count:
+        Incarnation of n3: incarnation(n3)
+        Believe n3 dead: burying(n3)
+    until: now >= 96
     at_most: 200
     ask:
       kind: number
@@ -123,6 +137,12 @@ steps:
         - { atMs: 4000, do: pause-node, node: 3, durationMs: 14000 }
         - { atMs: 60000, do: kill-node, node: 3 }
         - { atMs: 90000, do: restart-node, node: 3, keepDisk: true }
+    from: now >= 89
+    show:
+      subject: 3
+      count:
+        Incarnation of n3: incarnation(n3)
+        Believe n3 dead: burying(n3)
     until: now > 90 && burying(n3) == 0
     at_most: 200
     ask:
@@ -198,6 +218,14 @@ steps:
         - { atMs: 31000, do: restart-node, node: 21, keepDisk: false }
         - { atMs: 31000, do: restart-node, node: 22, keepDisk: false }
         - { atMs: 31000, do: restart-node, node: 23, keepDisk: false }
+    from: now >= 29
+    hint: The stage shows the cluster as n1 sees it.
+    show:
+      lens: 1
+      panel: matrix
+      count:
+        Members alive for n1: live_members(n1)
+        Running nodes: running
     until: now >= 60
     at_most: 100
     ask:
@@ -219,9 +247,12 @@ steps:
         when: deaths == 0 && live_members(n1) == nodes
   - title: More frequent exchanges
     text: >-
-      The churn of the first step again. Besides gossip, each node exchanges its full state with another node from time
-      to time: every {sync_interval} seconds by default. Would more frequent exchanges make the beliefs more accurate?
-    show: { panel: matrix }
+      The churn of the first step again. Each node also exchanges its full state with another one, every {sync_interval}
+      seconds by default. Would more frequent exchanges make the beliefs more accurate?
+    show:
+      count:
+        Wrong beliefs (%): 100 * false_beliefs
+    from: now >= 74
     until: now >= 86
     at_most: 150
     ask:

@@ -2,6 +2,9 @@ slug: a-budget
 number: 11
 title: There is no best fan-out
 goal: Know the trade-off before you change a setting.
+chapter: Designing with gossip
+why: >-
+  Every setting buys speed with traffic or with false alarms. Operators have to choose.
 minutes: 12
 takeaway: >-
   There is no best setting, only a trade-off between time, messages and false alarms. Measure the slowest runs, not the
@@ -18,10 +21,13 @@ from: now >= 0.1
 steps:
   - title: A higher fan-out
     text: >-
-      {nodes} nodes push a value once per second, each to some others. The number of these others is called the fan-out.
-      Each of the five clusters has a different one.
+      {nodes} nodes push a value once per second. Five clusters differ only in the fan-out: the number of nodes that
+      each one tells.
     change: { dissemination: { fanOut: 4 } }
-    hint: The stage shows a fan-out of {fanout}; the other clusters run in the background.
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 60
     ask:
@@ -51,9 +57,13 @@ steps:
         percent: 90
   - title: The cost in messages
     text: >-
-      The same five clusters. In each round every informed node sends as many messages as its fan-out, until all nodes
-      know the value.
-    change: { dissemination: { fanOut: 4 } }
+      New runs with the same five fan-outs. In each round every informed node sends as many messages as its fan-out,
+      until all nodes know the value.
+    change: { seed: 49, dissemination: { fanOut: 4 } }
+    show:
+      count:
+        Round: round
+        Messages: value_messages
     until: share == 1
     at_most: 60
     ask:
@@ -70,9 +80,8 @@ steps:
         - { text: "4", when: value_messages, change: { dissemination: { fanOut: 4 } } }
         - { text: "6", when: value_messages, change: { dissemination: { fanOut: 6 } } }
     explain: >-
-      The curve is not a straight line. A higher fan-out sends more messages per round but needs fewer rounds, so the
-      total stays about the same for a while. Rounds are whole: if the last node needs one more round, all {nodes} nodes
-      send once more. That is why runs differ so much.
+      The curve is not a straight line. A higher fan-out sends more per round but needs fewer rounds, so the total stays
+      about the same for a while. Rounds are whole, which makes runs differ so much.
     claims:
       - says: The curve is not a straight line. ... for a while
         when: value_messages < 2 * {value_messages} && 2 * value_messages > {value_messages}
@@ -85,6 +94,10 @@ steps:
       There is another way to be faster than with a fan-out of {fanout} every second: not more peers per round, but the
       same {fanout} twice as often, every {interval} seconds.
     change: { dissemination: { fanOut: 2, intervalMs: 500 } }
+    show:
+      count:
+        Seconds: now - 0.1
+        Informed nodes: informed
     until: share == 1
     at_most: 60
     ask:
@@ -126,6 +139,10 @@ steps:
       Now the failure detector: memberlist's LAN settings, {nodes} nodes, no failures. Each node pings one other node
       per second and gets an answer.
     change: { membership: { kind: swim, preset: lan }, commands: [] }
+    show:
+      subject: all
+      count:
+        Bytes per node and second: rounded(bytes / nodes / now)
     until: now >= 45
     at_most: 60
     ask:
@@ -138,10 +155,9 @@ steps:
         - text: That is the total of all nodes.
           when: bytes / now
     explain: >-
-      Pings and answers take {bytes / nodes / now} bytes per node and second, in {messages / nodes / now} messages. This
-      part is about the same with 4,000 nodes. Full state exchanges come on top: from time to time a node sends its full
-      state to another node, and its size grows with the number of nodes. With them, a node's bandwidth is {bandwidth}
-      bytes per second here, and more than 2,000 with 4,000 nodes, without compression.
+      Pings and answers take {bytes / nodes / now} bytes per node and second. This part is about the same with 4,000
+      nodes. Full state exchanges come on top. With them, a node's bandwidth is {bandwidth} bytes per second here, and
+      more than 2,000 with 4,000 nodes.
     claims:
       - says: Pings and answers take
         when: messages == messages_of('ping') + messages_of('ack')
@@ -163,11 +179,16 @@ steps:
       - { text: 128 nodes, change: { nodes: 128 } }
   - title: Faster detection
     text: >-
-      The limit: a crash must be detected within 6 seconds. So each node pings every {probe_interval} s instead of every
-      second, and a suspicion that others confirm lasts only {suspicion_time(2)} s. n9 crashes at 5 seconds.
+      A crash must be detected within 6 seconds. So each node pings every {probe_interval} s instead of every second,
+      and a confirmed suspicion lasts only {suspicion_time(2)} s. n9 has just crashed.
     change:
       membership: { kind: swim, preset: lan, probeIntervalMs: 500, probeTimeoutMs: 250 }
       commands: [ { atMs: 5000, do: kill-node, node: 9 } ]
+    from: now >= 5
+    show:
+      count:
+        Seconds since the crash: now - 5
+        Believe n9 dead: burying(n9)
     until: burying(n9) == running
     at_most: 90
     ask:
@@ -208,16 +229,21 @@ steps:
         change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
   - title: Three limits
     text: >-
-      Three limits: a crash is detected within 6 seconds, the bandwidth per node is at most 500 bytes per second, and
-      no running node is declared dead. The network loses {rounded(100 * loss)} of 100 messages, and n9 crashes at 5
-      seconds. Four teams chose settings for it.
+      The limits: a crash is detected within 6 seconds, a node sends at most 500 bytes per second, and no running node
+      is declared dead. {rounded(100 * loss)} of 100 messages are lost.
     change:
       nodes: 32
       membership: { kind: swim, preset: lan, probeIntervalMs: 500, probeTimeoutMs: 250 }
       network: { loss: 0.05 }
       commands: [ { atMs: 5000, do: kill-node, node: 9 } ]
-    show: { panel: traffic }
-    hint: For your own cluster open "Tune" in the menu. It simulates hundreds of runs and writes a configuration.
+    show:
+      subject: 9
+      panel: traffic
+      count:
+        Detection (s): detection_time(n9)
+        Bytes per second: rounded(bandwidth)
+        False deaths: false_deaths
+    hint: For your own cluster, use Tune under Operate.
     until: now >= 25
     at_most: 90
     ask:
@@ -225,9 +251,11 @@ steps:
       text: Which settings stay within all limits?
       options:
         - text: one ping per second, with suspicion
+          label: 1 ping
           when: false_deaths == 0 && detection_time(n9) <= 6 && bandwidth <= 500
           change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
         - text: one ping per second, with one helper and without suspicion
+          label: no suspicion
           when: false_deaths == 0 && detection_time(n9) <= 6 && bandwidth <= 500
           change:
             membership:
@@ -237,9 +265,11 @@ steps:
               indirectChecks: 1
               useStreamPing: false
         - text: two pings per second, with suspicion
+          label: 2 pings
           when: false_deaths == 0 && detection_time(n9) <= 6 && bandwidth <= 500
           change: { membership: { probeIntervalMs: 500, probeTimeoutMs: 250 } }
         - text: five pings per second, with suspicion
+          label: 5 pings
           when: false_deaths == 0 && detection_time(n9) <= 6 && bandwidth <= 500
           change: { membership: { probeIntervalMs: 200, probeTimeoutMs: 100 } }
     explain: >-
@@ -266,19 +296,3 @@ steps:
       - says: There is no best setting
         when: detection_time(n9) < {detection_time(n9)} && bandwidth > {bandwidth}
         change: { membership: { probeIntervalMs: 200, probeTimeoutMs: 100 } }
-    try:
-      - text: show one ping
-        change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
-        explain: >-
-          {detection_time(n9)} s, {bandwidth} bytes per second, {false_deaths} false deaths: cheap, but slow.
-        claims:
-          - says: cheap, but slow
-            when: detection_time(n9) > {detection_time(n9)} && bandwidth < {bandwidth}
-      - text: show five pings
-        change: { membership: { probeIntervalMs: 200, probeTimeoutMs: 100 } }
-        explain: >-
-          {detection_time(n9)} s, {bandwidth} bytes per second, {false_deaths} false deaths: fast, but
-          expensive.
-        claims:
-          - says: fast, but expensive
-            when: detection_time(n9) < {detection_time(n9)} && bandwidth > {bandwidth}

@@ -2,6 +2,9 @@ slug: two-crowns
 number: 12
 title: What gossip cannot do
 goal: Know when you need consensus instead.
+chapter: Designing with gossip
+why: >-
+  Locks, leaders and account balances need more than gossip can give.
 minutes: 10
 takeaway: >-
   Gossip gives eventual, probable agreement about facts. Exclusivity, order and bounds need consensus, and consensus
@@ -20,8 +23,12 @@ from: now >= 3
 steps:
   - title: Read after write
     text: >-
-      {nodes} nodes, and a partition from 2 seconds on: n0 to n3 on one side, n4 to n8 on the other. At 5 seconds a
-      client writes 7 at n2, and n2 confirms the write. At 20 seconds one client reads at each node.
+      A partition separates n0 to n3 from n4 to n8. A client writes 7 at n2, and n2 confirms the write. Later one client
+      reads at each node.
+    show:
+      count:
+        Nodes with 7: holders(7)
+        Nodes with the old value: nodes - holders(7)
     until: now >= 20
     at_most: 60
     ask:
@@ -50,7 +57,11 @@ steps:
         - { atMs: 2000, do: create-partition, name: p1, side: ["0-3"] }
         - { atMs: 5000, do: set-value, node: 2, value: 7 }
         - { atMs: 5000, do: set-value, node: 6, value: 9 }
-    until: now >= 20
+    show:
+      count:
+        Writes accepted: count('Value.Set')
+        Writes refused: count('Value.Quorum.Missed')
+    until: now >= 12
     at_most: 60
     ask:
       kind: choice
@@ -83,10 +94,15 @@ steps:
             when: count('Value.Set') == 2 && count('Value.Quorum.Missed') == 0 && value(n0) != value(n8)
   - title: Two leaders
     text: >-
-      The nodes need one leader and use a common rule: the leader is the lowest-numbered node that a node believes
-      alive. The failure detector runs, and the network is partitioned from 2 seconds on.
+      The nodes need one leader, and all use the same rule: it is the lowest-numbered node that they believe alive. The
+      network is partitioned.
     change: { membership: { kind: swim, preset: lan } }
-    show: { panel: matrix }
+    show:
+      lens: 8
+      panel: matrix
+      count:
+        Leaders: leaders
+    hint: The stage shows the cluster as n8 sees it.
     until: now >= 60
     at_most: 100
     ask:
@@ -126,6 +142,11 @@ steps:
         - { atMs: 5000, do: set-value, node: 2, value: 0 }
         - { atMs: 5000, do: set-value, node: 6, value: 0 }
         - { atMs: 20000, do: remove-partition, name: p1 }
+    show:
+      count:
+        Stock at n0: value(n0)
+        Stock at n8: value(n8)
+        Items sold: count('Value.Set')
     until: now >= 40
     at_most: 60
     ask:
@@ -158,6 +179,11 @@ steps:
         - { atMs: 5000, do: set-value, node: 2, value: 0 }
         - { atMs: 5000, do: set-value, node: 6, value: 0 }
         - { atMs: 20000, do: remove-partition, name: p1 }
+    show:
+      count:
+        Stock at n0: value(n0)
+        Stock at n8: value(n8)
+        Items sold: count('Value.Set')
     until: now >= 40
     at_most: 60
     ask:

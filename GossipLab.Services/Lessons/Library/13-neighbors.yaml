@@ -2,6 +2,9 @@ slug: neighbors
 number: 13
 title: Who may talk to whom
 goal: The graph of neighbors decides how fast a value spreads, more than the number of neighbors.
+chapter: Designing with gossip
+why: >-
+  Firewalls and large networks do not let every node reach every other one.
 minutes: 9
 takeaway: >-
   Gossip is fast where paths are short. A few random links shorten all paths; the same number of links between near
@@ -22,6 +25,10 @@ steps:
     text: >-
       So far every node could contact every other. Now {nodes} nodes form a ring, and each knows only its two neighbors.
       In every round each informed node sends the value to one of them.
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 240
     ask:
@@ -57,10 +64,14 @@ steps:
             when: rounds_to(1) == nodes / 2
   - title: Four graphs
     text: >-
-      The same {nodes} nodes on a ring, on a grid with eight rows, on a graph where each node has four random neighbors,
-      and on a complete graph, where every node may contact every other.
+      The same {nodes} nodes on four graphs: a ring, a grid, four random neighbors each, and the complete graph, where
+      every node may contact every other.
     change: { overlay: { kind: grid } }
-    hint: The stage shows the grid.
+    hint: Switch between the graphs above the stage.
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 240
     ask:
@@ -91,9 +102,13 @@ steps:
         when: rounds_to(1) >= 14
   - title: A few shortcuts
     text: >-
-      Back to the ring, but each of {nodes} nodes now also knows the neighbors of its neighbors. Then one in five links
-      is moved to a random node, as in the networks of acquaintances that Watts and Strogatz described.
+      Back to the ring, but each node also knows the neighbors of its neighbors. Then one in five links is moved to a
+      random node, as in the small worlds of Watts and Strogatz.
     change: { overlay: { kind: small-world, degree: 4, rewire: 0.2 } }
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 240
     ask:
@@ -129,6 +144,10 @@ steps:
     text: >-
       {nodes} nodes with four random neighbors each. With 64 nodes, it took about 14 rounds.
     change: { nodes: 1024, overlay: { kind: random-regular, degree: 4 } }
+    show:
+      count:
+        Round: round
+        Informed nodes: informed
     until: share == 1
     at_most: 240
     ask:

@@ -107,7 +107,7 @@ public abstract class LessonQuestion
     {
         ArgumentNullException.ThrowIfNull(attempt);
         var share = attempt.Answer is { } answer ? attempt.Band.ShareOf(answer) : 0;
-        return share == 1 ? LessonText.SameInAll(attempt.Band.Answers.Count) : LessonText.SameIn(share * 100);
+        return share == 1 ? LessonText.SameInAll : LessonText.SameIn(share * 100);
     }
 
     /// <summary>Returns the curves of an attempt; null for a question that is not about a curve.</summary>
@@ -161,4 +161,7 @@ public sealed record LessonOption(Phrase Text, Expression Expression)
     /// The scenario change for the run in which the expression is evaluated; null for the step's own run.
     /// </summary>
     public ScenarioChange? Change { get; init; }
+
+    /// <summary>A short name for the run of the option; null to use its text.</summary>
+    public string? Label { get; init; }
 }

@@ -35,7 +35,8 @@ public sealed class NumberQuestion : LessonQuestion
         var (low, _, high) = band.Range;
         var (from, to) = (Phrase.FormatNumber(low), Phrase.FormatNumber(high));
         return band.Answers.All(answer => answer.Value >= low && answer.Value <= high)
-            ? LessonText.InAll(LessonText.Between(from, to), band.Answers.Count)
+            ? high - low == 1 && band.Answers.All(answer => double.IsInteger(answer.Value))
+                ? LessonText.Either(from, to) : LessonText.InAll(from, to)
             : LessonText.BandOf(from, to);
     }
 

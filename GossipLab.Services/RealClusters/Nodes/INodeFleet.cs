@@ -6,6 +6,16 @@ namespace GossipLab.Services.RealClusters.Nodes;
 /// <summary>Controls the nodes of a cluster that this server started.</summary>
 internal interface INodeFleet : IClusterReader
 {
+    /// <summary>The file with the token that clients need for a set.</summary>
+    string TokenFile { get; }
+
+    /// <summary>Starts the next spare node, which joins through a contact.</summary>
+    void Add(NodeId id, NodeId contact);
+
+    /// <summary>Asks a node for its value.</summary>
+    /// <returns>The value; null if the node does not answer with one.</returns>
+    Task<long?> ReadValueAsync(NodeId id);
+
     /// <summary>Starts a node again after its previous process has ended.</summary>
     void Start(NodeId id, int life, bool keepsData);
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
@@ -45,6 +46,23 @@ internal sealed class NodeClient : IDisposable
     /// <returns>Null, or the reason why the value was not set.</returns>
     public Task<string?> SetValueAsync(NodeEndpoint node, long value, CancellationToken cancel) =>
         PutAsync(node, "/v1/value", Bytes(new SetRequest(value), NodeJson.Default.SetRequest), cancel);
+
+    /// <summary>Reads the value of a node by the route of the article.</summary>
+    /// <returns>The value; null if the node does not answer with one.</returns>
+    public async Task<long?> ReadValueAsync(NodeEndpoint node, CancellationToken cancel)
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+        patience.CancelAfter(ListenTimeout);
+        try
+        {
+            var text = await _client.GetStringAsync(node.Of("/get"), patience.Token).ConfigureAwait(false);
+            return long.TryParse(text, CultureInfo.InvariantCulture, out var value) ? value : null;
+        }
+        catch (Exception error) when (error is HttpRequestException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Configures the faults that a node injects into its own messages.</summary>
     /// <returns>Null, or the reason why the faults were not configured.</returns>

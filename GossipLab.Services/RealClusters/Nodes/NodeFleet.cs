@@ -22,6 +22,7 @@ internal sealed class NodeFleet : INodeFleet
     private readonly string[] _addresses;
     private readonly (string Name, string Address)[] _founders;
     private readonly FleetSecret _secret;
+    private readonly FleetSecret _token;
     private readonly NodeSlot[] _slots;
     private readonly SemaphoreSlim _starting;
     private readonly ClusterFolder _folder;
@@ -29,6 +30,7 @@ internal sealed class NodeFleet : INodeFleet
     private readonly TaskCompletionSource _allStarted = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly bool _isInProcess;
     private volatile NetworkFaults _faults = new();
+    private volatile int _count; // The nodes that exist; the other slots are spare.
     private int _started;
 
     /// <summary>Creates a fleet with reserved ports; no node is started yet.</summary>
@@ -36,16 +38,21 @@ internal sealed class NodeFleet : INodeFleet
     public NodeFleet(FleetOptions order, NodeStarter starter, ChannelWriter<NodeObservation> heard)
     {
         (_options, _starter, _observations) = (order, starter, heard);
-        _ports = starter.Ports.Reserve(order.Options.Nodes);
+        _ports = starter.Ports.Reserve(order.Options.MaxNodes);
         _addresses = [.. _ports.Select(port => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}"))];
-        _founders = [.. _addresses.Select((address, index) => (new NodeId(index).ToString(), address))];
-        _slots = [.. Enumerable.Range(0, order.Options.Nodes).Select(index => new NodeSlot(new NodeId(index)))];
+        _count = order.Options.Nodes;
+        _founders = [.. _addresses.Take(_count).Select((address, index) => (new NodeId(index).ToString(), address))];
+        _slots = [.. Enumerable.Range(0, order.Options.MaxNodes).Select(index => new NodeSlot(new NodeId(index)))];
         _starting = new SemaphoreSlim(order.Options.Kind == NodeKind.Processes ? Environment.ProcessorCount : 16);
         _isInProcess = order.Options.Kind == NodeKind.InProcess;
         _folder = ClusterFolder.Create(order.ClusterId);
-        _secret = FleetSecret.Create(_folder.Path);
+        _secret = FleetSecret.Create(Path.Combine(_folder.Path, "secret"));
+        _token = FleetSecret.Create(Path.Combine(_folder.Path, "token"));
         _client = new NodeClient(_secret.Text, new NodeReportMapper(NumberOf), order.BornAt, NodeReach.ForOwnNodes());
     }
+
+    /// <inheritdoc/>
+    public string TokenFile => _token.File;
 
     /// <summary>Returns the address at which a node listens.</summary>
     public string AddressOf(NodeId id) => _addresses[id.Index];
@@ -53,11 +60,22 @@ internal sealed class NodeFleet : INodeFleet
     /// <summary>Starts all nodes for the first time.</summary>
     public void StartAll()
     {
-        foreach (var slot in _slots)
+        foreach (var slot in _slots.Take(_count))
         {
             Start(slot.Id, life: 1, keepsData: true);
         }
     }
+
+    /// <inheritdoc/>
+    public void Add(NodeId id, NodeId contact)
+    {
+        _count = id.Index + 1;
+        _slots[id.Index].Contact = contact;
+        Start(id, life: 1, keepsData: true);
+    }
+
+    /// <inheritdoc/>
+    public Task<long?> ReadValueAsync(NodeId id) => _client.ReadValueAsync(EndpointOf(id), _stop.Token);
 
     /// <summary>Starts a node again after its previous process has ended.</summary>
     public void Start(NodeId id, int life, bool keepsData)
@@ -144,11 +162,11 @@ internal sealed class NodeFleet : INodeFleet
             await _starting.WaitAsync(_stop.Token).ConfigureAwait(false);
             try
             {
-                var isFounder = _isInProcess && life == 1;
+                var isFounder = _isInProcess && life == 1 && slot.Contact is null;
                 var settings = SettingsOf(slot.Id, keepsData);
                 slot.Runner = await _starter.StartAsync(
                     isFounder ? settings with { Join = [], Founders = _founders } : settings,
-                    _isInProcess ? null : _secret.File,
+                    _isInProcess ? null : (_secret.File, _token.File),
                     isFounder ? _allStarted.Task : Task.CompletedTask, _stop.Token).ConfigureAwait(false);
                 listening = await ListenAsync(slot, slot.Runner, life, over.Token).ConfigureAwait(false);
             }
@@ -198,7 +216,7 @@ internal sealed class NodeFleet : INodeFleet
 
     private void NoteStarted()
     {
-        if (Interlocked.Increment(ref _started) == _slots.Length)
+        if (Interlocked.Increment(ref _started) == _founders.Length)
         {
             _allStarted.TrySetResult();
         }
@@ -243,7 +261,8 @@ internal sealed class NodeFleet : INodeFleet
             Name = id.ToString(),
             Port = _ports[id.Index],
             Secret = _secret.Text,
-            Join = [.. _addresses.Where((_, other) => other != id.Index).Take(MaxContacts)],
+            Join = _slots[id.Index].Contact is { } contact ? [AddressOf(contact)]
+                : [.. _addresses.Take(_count).Where((_, other) => other != id.Index).Take(MaxContacts)],
             DataFolder = _options.Options.KeepsData ? folder : null,
         };
     }
@@ -280,6 +299,9 @@ internal sealed class NodeFleet : INodeFleet
         public INodeRunner? Runner { get; set; }
 
         public Task Life { get; set; } = Task.CompletedTask;
+
+        /// <summary>The node through which a spare node joins; null for the first nodes.</summary>
+        public NodeId? Contact { get; set; }
 
         public bool IsLeaving { get; set; }
 

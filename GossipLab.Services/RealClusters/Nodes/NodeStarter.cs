@@ -24,8 +24,9 @@ public sealed class NodeStarter : IDisposable
     /// <exception cref="InvalidOperationException">The node could not be started; the message says why.</exception>
     /// <exception cref="IOException">The port is in use; the message names it.</exception>
     /// <param name="settings">The settings of the node.</param>
-    /// <param name="secretFile">
-    /// The file with the secret, for a node in its own process; null for a node inside the dashboard process.
+    /// <param name="files">
+    /// The files with the secret and the client token, for a node in its own process; null for a node inside the
+    /// dashboard process.
     /// </param>
     /// <param name="formed">
     /// Completes when a node inside the dashboard process should start the protocol. Other processes start it
@@ -33,17 +34,18 @@ public sealed class NodeStarter : IDisposable
     /// </param>
     /// <param name="cancel">Cancels the start.</param>
     internal async Task<INodeRunner> StartAsync(
-        NodeSettings settings, string? secretFile, Task formed, CancellationToken cancel) => secretFile is null
-        ? await NodeInProcess.StartAsync(
+        NodeSettings settings, (string Secret, string Token)? files, Task formed, CancellationToken cancel) =>
+        files is not var (secretFile, tokenFile) ? await NodeInProcess.StartAsync(
             settings,
             new NodeServerOptions { Connections = _connections, Receivers = _receivers, IsOneOfMany = true },
             formed, cancel).ConfigureAwait(false)
-        : NodeProcess.Start(Process(settings, secretFile));
+        : NodeProcess.Start(Process(settings, secretFile, tokenFile));
 
-    private static ProcessStartInfo Process(NodeSettings settings, string secretFile)
+    private static ProcessStartInfo Process(NodeSettings settings, string secretFile, string tokenFile)
     {
         var program = typeof(NodeSettings).Assembly.Location;
-        var start = new ProcessStartInfo(DotnetPath(), [program, .. FlagsOf(settings, secretFile)])
+        var start = new ProcessStartInfo(
+            DotnetPath(), [program, .. FlagsOf(settings, secretFile), $"--token-file={tokenFile}"])
         {
             WorkingDirectory = Path.GetDirectoryName(secretFile),
         };

@@ -34,6 +34,17 @@ public sealed partial class ObservedCluster
         }
     }
 
+    /// <summary>Adds a node that this server starts now.</summary>
+    /// <returns>The id of the node: the next free one.</returns>
+    public NodeId AddNode()
+    {
+        var id = new NodeId(_nodes.Count);
+        _nodes.Add(new ClusterNode(id));
+        Beliefs.AddNode();
+        SetProcessState(id, ProcessState.Starting);
+        return id;
+    }
+
     /// <summary>Records the name that the cluster gives a node; null if it has only a number.</summary>
     public void SetName(NodeId id, string? name)
     {

@@ -74,7 +74,7 @@ public sealed class LessonQuestionTests
 
         attempt.Band = new LessonBand([.. Enumerable.Range(0, 40).Select(run => new LessonAnswer(4 + run % 2))], 40);
 
-        Assert.Equal("4 to 5 in all 40 runs", attempt.BandText);
+        Assert.Equal("4 or 5", attempt.BandText);
     }
 
     [Fact]

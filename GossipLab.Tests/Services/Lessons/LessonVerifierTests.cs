@@ -1,4 +1,3 @@
-using GossipLab.Core.Primitives;
 using GossipLab.Services.Lessons;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Web.Features.Lessons;
@@ -66,7 +65,7 @@ public sealed class LessonVerifierTests
         var step = new LessonCatalog().Find("rumour")!.Steps[1];
         var play = new LessonAttempt(step, step.Scenario);
 
-        await using var lab = await LabRig.OpenAtAsync(play.Scenario, play.LabStart.PauseAt ?? Instant.Zero);
+        await using var lab = await LabRig.OpenAtAsync(play.Scenario, play.OwnScene.Start);
 
         Assert.StartsWith("Now 3 nodes know the value", play.Text, StringComparison.Ordinal);
         Assert.Equal(3, lab.View.Informed);

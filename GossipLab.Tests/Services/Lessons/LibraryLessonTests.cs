@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using GossipLab.Services.Expressions;
 using GossipLab.Services.Lessons;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Time.Testing;
@@ -51,6 +52,34 @@ public sealed partial class LibraryLessonTests
         Faults.AssertNone(LessonVerifier.FindErrors(Shelf.Find(slug)!, Seeds).Select(error => $"{slug}: {error}"));
 
     [Fact]
+    public void Every_lesson_has_a_chapter_and_says_why_it_matters() => Faults.AssertNone(
+        Shelf.All.Where(lesson => lesson.Chapter.Length == 0 || lesson.Motivation.Length == 0).Select(one => one.Slug));
+
+    [Fact]
+    public void Every_step_is_short_and_has_a_counter_and_no_text_names_a_rule_of_the_log() => Faults.AssertNone(
+        from lesson in Shelf.All
+        from step in lesson.Steps
+        where step.Text.WordCount > 40 || step.View.Counters.Count == 0
+            || RuleName().IsMatch(Braces().Replace($"{step.Text.Source} {step.Explanation.Source}", ""))
+        select $"{lesson.Slug}: {step.Title}");
+
+    [Theory]
+    [MemberData(nameof(Slugs))]
+    public void No_step_shows_a_part_of_a_run_that_an_earlier_step_has_shown_in_the_same_way(string slug)
+    {
+        var shown = Shelf.Find(slug)!.Steps.Select(step => new LessonAttempt(step, step.Scenario)).Select(attempt => (
+            attempt.Step.Title, attempt.OwnScene.Start, attempt.OwnScene.End,
+            Run: $"{ScenarioJson.Write(attempt.Scenario)} {attempt.Step.View.Lens} {string.Concat(attempt.SceneNames)}"))
+            .ToList();
+
+        Faults.AssertNone(
+            from later in shown.Index()
+            from earlier in shown.Take(later.Index)
+            where earlier.Run == later.Item.Run && later.Item.Start < earlier.End && earlier.Start < later.Item.End
+            select $"\"{later.Item.Title}\" repeats \"{earlier.Title}\"");
+    }
+
+    [Fact]
     public void Printed_texts_do_not_refer_to_the_screen() => Faults.AssertNone(
         from lesson in Shelf.All
         from step in lesson.Steps
@@ -85,6 +114,12 @@ public sealed partial class LibraryLessonTests
         Assert.Equal(4, band.Range.Low);
         Assert.InRange(band.Range.High, 5, 6);
     }
+
+    [GeneratedRegex(@"\b(Value|Swim|Spread)\.[A-Z]")]
+    private static partial Regex RuleName();
+
+    [GeneratedRegex("{[^}]*}")]
+    private static partial Regex Braces();
 
     [GeneratedRegex(@"\b(stage|screen|press|click|drag|switch (it|the))\b",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture)]

@@ -14,7 +14,7 @@ public sealed class ClusterFolderTests : IDisposable
     {
         using (var folder = ClusterFolder.Create("one", _parent))
         {
-            FleetSecret.Create(folder.Path);
+            FleetSecret.Create(Path.Combine(folder.Path, "secret"));
             Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(folder.Path)
                 == (UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute));
         }

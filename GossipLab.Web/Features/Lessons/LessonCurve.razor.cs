@@ -8,7 +8,7 @@ namespace GossipLab.Web.Features.Lessons;
 /// <summary>Draws several curves over the same points, with the learner's curve on top.</summary>
 public sealed partial class LessonCurve
 {
-    private static readonly IReadOnlyList<string> Grid = ["0", "25", "50", "75", "100"];
+    private static readonly IReadOnlyList<int> Grid = [0, 25, 50, 75, 100]; // In percent, from the top.
 
     [Parameter, EditorRequired]
     public LessonCurvePlot Plot { get; set; } = null!;
@@ -22,6 +22,10 @@ public sealed partial class LessonCurve
 
     private string Description => Plot.Run.Count == 0 ? LessonText.EmptyCurve
         : LessonText.CurveDescription(string.Join(", ", Plot.Run.Select(Phrase.FormatNumber)));
+
+    private static string Number(int percent) => percent.ToString(CultureInfo.InvariantCulture);
+
+    private string TickAt(int percent) => Phrase.FormatNumber(Plot.Max * (100 - percent) / 100);
 
     private string Points(IReadOnlyList<double> heights) =>
         string.Join(' ', heights.Select((height, point) => Place(point, height)));

@@ -1,8 +1,5 @@
-using GossipLab.Services.Labs;
 using GossipLab.Services.Lessons;
 using GossipLab.Services.Lessons.Questions;
-using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -10,21 +7,17 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Lessons;
 
 /// <summary>
-/// The lesson beside a live lab: the question, the run, the comparison of the answers, and the explanation.
+/// The text of a lesson step beside the stage. It shows one phase at a time: the question, the prediction during the
+/// run, or the result with its explanation.
 /// </summary>
-public sealed partial class LessonPanel(
-    Visitor visitor, LessonCatalog catalog, JobWatch watch, IJSRuntime js) : IDisposable
+public sealed partial class LessonPanel(IJSRuntime js)
 {
     private const string HeadingId = "lesson-step";
     private const string FormId = "lesson-answer";
 
-    private LessonAttempt _attempt = null!; // Set before the first render.
-    private IDisposable? _subscription;
     private DynamicComponent? _field;
     private string? _error;
-    private int? _tried;
-    private int _shown = -1;
-    private string? _focusTarget;
+    private (LessonAttempt?, LessonPhase) _shown;
 
     [Parameter, EditorRequired]
     public Lesson Lesson { get; set; } = null!;
@@ -34,108 +27,71 @@ public sealed partial class LessonPanel(
     public int Index { get; set; }
 
     [Parameter, EditorRequired]
-    public Lab Lab { get; set; } = null!;
-
-    /// <summary>Indexes of the steps that the learner has answered, from 0.</summary>
-    [Parameter]
-    public IReadOnlyCollection<int> Done { get; set; } = [];
+    public LessonPlayer Player { get; set; } = null!;
 
     /// <summary>The next lesson; null if this is the last one.</summary>
     [Parameter]
     public Lesson? Following { get; set; }
 
-    /// <summary>Raised when a step was answered.</summary>
+    /// <summary>The index of the variation that is shown; null for the step's own run.</summary>
     [Parameter]
-    public EventCallback<int> Answered { get; set; }
+    public int? Tried { get; set; }
+
+    /// <summary>A picture of the run that is shown once the question is answered.</summary>
+    [Parameter]
+    public RenderFragment? Figure { get; set; }
+
+    /// <summary>Content that is shown only while the run plays.</summary>
+    [Parameter]
+    public RenderFragment? WhileRunning { get; set; }
+
+    /// <summary>Raised with the learner's answer, or with null for "I don't know".</summary>
+    [Parameter]
+    public EventCallback<LessonAnswer?> Answered { get; set; }
+
+    [Parameter]
+    public EventCallback SkipWanted { get; set; }
+
+    /// <summary>Raised with the index of a variation, or with null for the step's own run.</summary>
+    [Parameter]
+    public EventCallback<int?> TryWanted { get; set; }
+
+    private LessonAttempt Attempt => Player.Attempt;
+
+    private string Title =>
+        Tried is { } index ? $"{Attempt.Step.Title}: {Attempt.Step.Variations[index].Text}" : Attempt.Step.Title;
 
     private Dictionary<string, object> FieldParameters =>
-        new() { [nameof(AnswerField.Attempt)] = _attempt, [nameof(AnswerField.Lab)] = Lab };
+        new() { [nameof(AnswerField.Attempt)] = Attempt, [nameof(AnswerField.Lab)] = Player.Lab };
 
-    private bool HasOtherRun => Lab.View.Scenario.Commands.Count != _attempt.Scenario.Commands.Count;
-
-    public void Dispose()
-    {
-        watch.Dispose(); // Each panel has its own.
-        _subscription?.Dispose();
-    }
-
-    protected override void OnInitialized() =>
-        _subscription = Lab.Subscribe(() => InvokeAsync(FollowAsync), visitor);
-
-    protected override async Task OnParametersSetAsync()
-    {
-        if (_shown == Index)
-        {
-            return;
-        }
-
-        _shown = Index;
-        _tried = null;
-        await BeginAsync(new LessonAttempt(Lesson.Steps[Index], Lesson.Steps[Index].Scenario));
-        await _attempt.ApplyViewAsync(Lab);
-    }
+    protected override void OnParametersSet() => _error = _shown.Item1 == Attempt ? _error : null;
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (_focusTarget is { } id)
+        if (_shown != (Attempt, Attempt.Phase))
         {
-            _focusTarget = null;
-            await js.MoveFocusAsync(id);
+            _shown = (Attempt, Attempt.Phase);
+            await js.MoveFocusAsync(Attempt.Phase switch
+            {
+                LessonPhase.Predict => HeadingId,
+                LessonPhase.Run => LessonActions.SkipId,
+                _ => LessonOutcome.Id,
+            });
         }
-    }
-
-    private async Task BeginAsync(LessonAttempt attempt)
-    {
-        _attempt = attempt;
-        _error = null;
-        _focusTarget = HeadingId;
-        attempt.FollowBand(catalog, watch, () => InvokeAsync(StateHasChanged));
-        await Lab.RestartAsync(attempt.Scenario, attempt.LabStart);
     }
 
     private Task CheckAsync()
     {
-        _error = null;
         if (_field?.Instance is AnswerField { Answer: { } answer })
         {
-            return RunAsync(answer);
+            return AnswerAsync(answer);
         }
 
-        _error = _attempt.Question.MissingAnswerText;
+        _error = Attempt.Question.MissingAnswerText;
         return Task.CompletedTask;
     }
 
-    private async Task RunAsync(LessonAnswer? prediction)
-    {
-        _attempt.Play(prediction);
-        _focusTarget = LessonActions.SkipId;
-        await Lab.PlayToAsync(_attempt.EndsAt, _attempt.Pace);
-    }
-
-    private async Task SkipAsync()
-    {
-        await Lab.PlayToAsync(_attempt.EndsAt, Pace.Max);
-        await FollowAsync(Lab.IsShared || Lab.View.Now >= _attempt.EndsAt); // A shared lab cannot be fast-forwarded.
-    }
-
-    private async Task TryAsync(int? index)
-    {
-        _tried = index;
-        await BeginAsync(new LessonAttempt(_attempt.Step, _attempt.Step.ScenarioOf(index)));
-        await _attempt.ApplyViewAsync(Lab);
-    }
-
-    private Task FollowAsync() => FollowAsync(Lab.View.Now >= _attempt.EndsAt);
-
-    private async Task FollowAsync(bool isAtEnd)
-    {
-        if (_attempt.Phase == LessonPhase.Run && isAtEnd)
-        {
-            _attempt.Compare();
-            _focusTarget = LessonOutcome.Id;
-            await Answered.InvokeAsync(Index);
-        }
-
-        StateHasChanged();
-    }
+    // A second click can arrive before the buttons have been replaced.
+    private Task AnswerAsync(LessonAnswer? answer) =>
+        Attempt.Phase == LessonPhase.Predict ? Answered.InvokeAsync(answer) : Task.CompletedTask;
 }

@@ -1,4 +1,5 @@
 using GossipLab.Services.Lessons;
+using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Lessons;
 
@@ -12,20 +13,29 @@ public sealed class LessonPath(IReadOnlyDictionary<string, int[]> done)
     /// <summary>Whether no step was answered yet.</summary>
     public bool IsNew => done.Count == 0;
 
+    /// <summary>Returns the address of a step of a lesson or a story.</summary>
+    /// <param name="lesson">The lesson or story.</param>
+    /// <param name="index">The index of the step, from 0.</param>
+    public static string AddressOf(Lesson lesson, int index)
+    {
+        ArgumentNullException.ThrowIfNull(lesson);
+        return lesson.Story is null ? PageRoutes.Step(lesson.Slug, index) : PageRoutes.StoryStep(lesson.Slug, index);
+    }
+
     /// <summary>Returns the number of answered steps of a lesson.</summary>
     public int CountOf(Lesson lesson)
     {
         ArgumentNullException.ThrowIfNull(lesson);
-        return done.GetValueOrDefault(lesson.Slug, []).Count(step => step < lesson.Steps.Count);
+        return done.GetValueOrDefault(lesson.Slug, []).Count(step => step < lesson.StepCount);
     }
 
     /// <summary>Returns whether all steps of a lesson were answered.</summary>
-    public bool IsOver(Lesson lesson) => CountOf(lesson) == lesson.Steps.Count;
+    public bool IsOver(Lesson lesson) => CountOf(lesson) == lesson.StepCount;
 
     /// <summary>Returns the index of the first unanswered step of a lesson; 0 if all were answered.</summary>
     public int StepOf(Lesson lesson) =>
         IsOver(lesson) ? 0
-            : Enumerable.Range(0, lesson.Steps.Count).Except(done.GetValueOrDefault(lesson.Slug, [])).First();
+            : Enumerable.Range(0, lesson.StepCount).Except(done.GetValueOrDefault(lesson.Slug, [])).First();
 
     /// <summary>Returns the next lesson, preferably one already begun; null if all are complete.</summary>
     public Lesson? Next(IReadOnlyList<Lesson> lessons)

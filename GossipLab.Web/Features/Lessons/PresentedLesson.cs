@@ -18,9 +18,9 @@ public sealed class PresentedLesson : IPresentable
     private readonly Lab _lab;
     private readonly LessonCatalog _catalog;
     private readonly JobWatch _watch;
-    private LessonAttempt _attempt = null!; // Set by Prepare.
+    private LessonPlayer _player = null!; // Set by Prepare.
 
-    /// <summary>Creates the presentation of a lesson.</summary>
+    /// <summary>Creates the presentation of a lesson; <see cref="GoToAsync"/> shows its run.</summary>
     /// <param name="lesson">The lesson.</param>
     /// <param name="lab">The lab that shows the runs.</param>
     /// <param name="catalog">Stores the results of runs with other seeds.</param>
@@ -40,11 +40,13 @@ public sealed class PresentedLesson : IPresentable
     public LessonSlide Slide { get; private set; } = null!; // Set by Prepare.
 
     /// <summary>The answers of runs with other seeds so far, in words.</summary>
-    public string BandText => _attempt.BandText;
+    public string BandText => _player.Attempt.BandText;
 
     /// <summary>The curves, for a question about a curve; the run's curve and the band only after the run.</summary>
-    public LessonCurvePlot? Plot => Slide.Phase == LessonPhase.Compare ? _attempt.Plot : _attempt.Plot is { } plot
-        ? plot with { Run = [], Band = [] } : null;
+    public LessonCurvePlot? Plot => _player.Plot;
+
+    /// <summary>The name of the run on the stage, if the step has several; otherwise empty.</summary>
+    public string SceneName => _player.Attempt.SceneNames[_player.SceneIndex];
 
     /// <summary>The slug of the lesson, used in addresses.</summary>
     public string Slug => _lesson.Slug;
@@ -59,6 +61,8 @@ public sealed class PresentedLesson : IPresentable
     public string NextLabel => Slide.Phase switch
     {
         LessonPhase.Predict => LessonText.PresenterRunIt,
+        LessonPhase.Run when _player is { IsAtEnd: true, HasNextScene: true } =>
+            LessonText.PresenterNextRun(_player.Attempt.SceneNames[_player.SceneIndex + 1]),
         LessonPhase.Run => LessonText.PresenterSkip,
         _ => Slide.Index + 1 < _lesson.Steps.Count ? LessonText.PresenterNextStep : LessonText.PresenterEnd,
     };
@@ -67,28 +71,47 @@ public sealed class PresentedLesson : IPresentable
     public IReadOnlyList<SpeakerNote> Notes { get; private set; } = [];
 
     /// <inheritdoc/>
+    public IReadOnlyList<string> Chapters => [.. _lesson.Steps.Select(step => step.Title)];
+
+    /// <inheritdoc/>
+    public int Chapter => Slide.Index;
+
+    /// <inheritdoc/>
+    public async Task GoToAsync(int chapter)
+    {
+        Prepare(Math.Clamp(chapter, 0, _lesson.Steps.Count - 1));
+        await _player.ShowAsync(0);
+        Show(Slide);
+    }
+
+    /// <inheritdoc/>
+    public Task TogglePlayAsync() => Slide.Phase == LessonPhase.Predict ? RunAsync() : _player.TogglePlayAsync();
+
+    /// <inheritdoc/>
     public Task NextAsync() => Slide.Phase switch
     {
         LessonPhase.Predict => RunAsync(),
-        LessonPhase.Run => _lab.PlayToAsync(_attempt.EndsAt, Pace.Max).AsTask(),
-        _ => Slide.Index + 1 < _lesson.Steps.Count ? GoAsync(Slide.Index + 1) : Task.CompletedTask,
+        LessonPhase.Run => _player is { IsAtEnd: true, HasNextScene: true }
+            ? _player.ShowAsync(_player.SceneIndex + 1) : _player.SkipSceneAsync(),
+        _ => Slide.Index + 1 < _lesson.Steps.Count ? GoToAsync(Slide.Index + 1) : Task.CompletedTask,
     };
 
     /// <inheritdoc/>
-    public Task BackAsync() =>
-        GoAsync(Slide.Phase == LessonPhase.Predict ? Math.Max(0, Slide.Index - 1) : Slide.Index);
+    public Task BackAsync() => GoToAsync(Slide.Phase == LessonPhase.Predict ? Slide.Index - 1 : Slide.Index);
 
     /// <inheritdoc/>
     public void Update()
     {
-        if (Slide.Phase == LessonPhase.Run && _lab.View.Now >= _attempt.EndsAt)
+        if (Slide.Phase == LessonPhase.Run && _player is { IsAtEnd: true, HasNextScene: false })
         {
+            _player.Attempt.Compare();
             Show(Slide with { Phase = LessonPhase.Compare });
         }
     }
 
     private async Task RunAsync()
     {
+        Task started;
         lock (_gate)
         {
             if (Slide.Phase != LessonPhase.Predict)
@@ -97,40 +120,38 @@ public sealed class PresentedLesson : IPresentable
             }
 
             Slide = Slide with { Phase = LessonPhase.Run };
+            started = _player.RunAsync(null);
         }
 
         Show(Slide);
-        await _lab.PlayToAsync(_attempt.EndsAt, _attempt.Pace);
+        await started;
     }
 
-    private async Task GoAsync(int index)
-    {
-        Prepare(index);
-        await _lab.RestartAsync(_attempt.Scenario, _attempt.LabStart);
-        Show(Slide);
-    }
-
-    // The run is played here at once, separately from the lab, so that the speaker notes contain the answer in advance.
+    // The step is also answered here at once, so that the speaker notes contain the answer in advance.
     private void Prepare(int index)
     {
         lock (_gate)
         {
             var step = _lesson.Steps[index];
-            var attempt = new LessonAttempt(step, step.Scenario);
+            var (attempt, answered) = (new LessonAttempt(step, step.Scenario), new LessonAttempt(step, step.Scenario));
             var options = attempt.Plot is not null ? []
                 : step.Question.Options.Select((_, option) => attempt.OptionText(option)).ToList();
-            var slide = new LessonSlide(index, step.Title, attempt.Text, attempt.QuestionText) { Options = options };
-            attempt.Play(null);
-            _attempt = attempt;
-            Slide = slide with { Answer = attempt.AnswerText, Explanation = attempt.Explanation };
-            Notes = NotesOf(attempt, Slide);
+            answered.Play(null);
+            _player = new LessonPlayer(_lab, attempt);
+            Slide = new LessonSlide(index, step.Title, attempt.Text, attempt.QuestionText)
+            {
+                Options = options,
+                Answer = answered.AnswerText,
+                Explanation = answered.Explanation,
+            };
+            Notes = NotesOf(answered, Slide);
             attempt.FollowBand(_catalog, _watch, NotifyChanged); // Runs while the audience thinks.
         }
     }
 
     private List<SpeakerNote> NotesOf(LessonAttempt attempt, LessonSlide slide)
     {
-        var run = attempt.Run!; // Set by Check.
+        var run = attempt.Run!; // The attempt was played.
         var models = attempt.Question.Misconceptions
             .Where(model => run.Find(model.Expression) is not null).Select(model =>
             new SpeakerNote(

@@ -57,8 +57,8 @@ public sealed class Presentation(Lab lab, IPresentable talk, TimeProvider time)
         {
             RemoteAction.Next => talk.NextAsync(),
             RemoteAction.Back => talk.BackAsync(),
-            _ => lab.View.Status is LabStatus.Live or LabStatus.Parked
-                ? lab.PauseAsync().AsTask() : lab.PlayAsync().AsTask(),
+            RemoteAction.Start => talk.GoToAsync(0),
+            _ => talk.TogglePlayAsync(),
         };
     }
 
@@ -94,6 +94,9 @@ public enum RemoteAction
 
     /// <summary>Goes to the previous step.</summary>
     Back,
+
+    /// <summary>Goes to the start.</summary>
+    Start,
 
     /// <summary>Plays or pauses the run.</summary>
     Play,

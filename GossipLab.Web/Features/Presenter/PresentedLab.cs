@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
@@ -10,6 +11,7 @@ namespace GossipLab.Web.Features.Presenter;
 public sealed class PresentedLab(Lab lab) : IPresentable
 {
     private const int MaxAhead = 4;
+    private const int MaxChapters = 9;
 
     /// <inheritdoc/>
     public event EventHandler? Changed;
@@ -50,6 +52,35 @@ public sealed class PresentedLab(Lab lab) : IPresentable
             ];
         }
     }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<string> Chapters =>
+        [PresenterText.Start, .. Commands.Select(timed => CommandText.Of(timed.Command))];
+
+    /// <inheritdoc/>
+    public int Chapter => Commands.Count(timed => timed.At <= lab.View.Now);
+
+    // Each command of the run begins a chapter, also one that the presenter gave.
+    private IEnumerable<TimedCommand> Commands => lab.View.Scenario.Commands
+        .Where(timed => timed.At > Instant.Zero).DistinctBy(timed => timed.At).Take(MaxChapters - 1);
+
+    /// <inheritdoc/>
+    public async Task GoToAsync(int chapter)
+    {
+        var at = Commands.Take(chapter).LastOrDefault()?.At ?? Instant.Zero;
+        if (at <= lab.View.Timeline.Branch.Edge)
+        {
+            await lab.ScrubAsync(at);
+        }
+        else
+        {
+            _ = await lab.RunUntilAsync(FormattableString.Invariant($"now >= {at.Seconds:0.######}"));
+        }
+    }
+
+    /// <inheritdoc/>
+    public Task TogglePlayAsync() =>
+        lab.View.Status is LabStatus.Live or LabStatus.Parked ? lab.PauseAsync().AsTask() : lab.PlayAsync().AsTask();
 
     /// <summary>Sets the step of one key press.</summary>
     public void SetStride(StepKind stride)

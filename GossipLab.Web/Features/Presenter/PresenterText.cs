@@ -7,6 +7,11 @@ internal static class PresenterText
     public const string Open = "Start presentation";
     public const string Controls = "Presentation controls";
     public const string Back = "Back";
+    public const string Start = "Start";
+    public const string ToStart = "Go to the start (Home)";
+    public const string Chapters = "Chapters";
+    public const string Actions = "Actions on nodes";
+    public const string RealTitle = "Real nodes";
     public const string Stride = "Step size";
     public const string Clock = "Time since the start of the talk";
     public const string RestartClock = "Restart clock";
@@ -21,8 +26,8 @@ internal static class PresenterText
     public const string Now = "Now";
     public const string OnScreen = "On screen";
     public const string Keys =
-        "A remote works in both windows: PageDown goes forward, PageUp goes back, \".\" plays or pauses, b turns "
-        + "the screen black.";
+        "A remote works in both windows: PageDown goes forward, PageUp goes back, Home goes to the start, \".\" plays "
+        + "or pauses, b turns the screen black.";
     public const string Gone = "This presentation has ended";
     public const string GoneText =
         "Its lab was closed, or its screen was never opened. Open the screen again; its notes then appear here.";
@@ -31,6 +36,12 @@ internal static class PresenterText
     public const string InLab = "Open in GossipLab";
 
     public static string Next(string stride) => $"Next {stride.ToLowerInvariant()}";
+
+    public static string Set(string value, string node) => $"Set {value} at {node}";
+
+    public static string Kill(string node) => $"Kill {node}";
+
+    public static string Restart(string node) => $"Restart {node}";
 
     public static string At(string moment) => $"At {moment}";
 }
@@ -41,6 +52,10 @@ internal static class PresenterTestIds
     public const string Present = "present";
     public const string Open = "present-open";
     public const string Back = "present-back";
+    public const string Start = "present-start";
+    public const string ChapterPrefix = "present-chapter-";
+    public const string Set = "present-set";
+    public const string Kill = "present-kill";
     public const string Play = "present-play";
     public const string Next = "present-next";
     public const string Black = "present-black";

@@ -11,6 +11,7 @@ public sealed class RemoteKeys(IJSRuntime js) : ComponentBase, IAsyncDisposable
     {
         ["PageDown"] = RemoteAction.Next,
         ["PageUp"] = RemoteAction.Back,
+        ["Home"] = RemoteAction.Start,
         ["."] = RemoteAction.Play,
         ["Space"] = RemoteAction.Play,
         ["b"] = RemoteAction.Black,

@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Settings;
+using GossipLab.Services.Labs;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.WebUtilities;
@@ -18,6 +19,19 @@ internal static class LabLinkWriter
     /// <param name="standAt">The moment to display; null for the start.</param>
     public static string? Share(Scenario scenario, Instant? standAt) =>
         Share(new LabLink { Scenario = scenario, StandAt = standAt });
+
+    /// <summary>Returns a path that continues a run where it stands; the empty lab if the run is too long.</summary>
+    /// <param name="view">The run.</param>
+    /// <param name="tab">The open panel, by its name in links; null for the default.</param>
+    public static string Share(LabView view, string? tab) => Share(new LabLink
+    {
+        Scenario = view.Scenario,
+        StandAt = view.Now,
+        StandAtEvent = view.Event,
+        Lens = view.Lens,
+        Selected = view.Selected?.Id,
+        Tab = tab,
+    }) ?? PageRoutes.Lab;
 
     /// <summary>Returns a path that also contains the event, the view, the selected node and the open panels.</summary>
     /// <param name="link">The content of the link.</param>
