@@ -1,0 +1,45 @@
+using GossipLab.Services.Clusters;
+
+namespace GossipLab.Web.Features.Stage;
+
+/// <summary>The texts of the caption below the stage.</summary>
+internal static class CaptionText
+{
+    public const string Quiet = "No change of values or beliefs right now.";
+
+
+    public const string AttachQuiet = "No changes yet. What the nodes report appears here.";
+
+    public const string RealQuiet = "Set a value or kill a node, and watch how the other nodes react.";
+    public const string RealNothingHeard = "No reports received yet.";
+
+    public static string Earlier(string time) => $"At {time}: ";
+
+    public static string SetValue(long value, string node) => FormattableString.Invariant($"Set {value} at {node}");
+
+    public static string Inspect(string node) => $"Inspect {node}";
+
+    public static string ValueLost(string node) =>
+        $"{node} stopped before it sent the value. Restart {node}, or set the value elsewhere.";
+
+    public static string Partitioned(int missing) =>
+        $"{Quantity.Of(missing, "node is", "nodes are")} behind the partition and cannot receive it.";
+
+    public static string Stopped(int missing) =>
+        $"All have stopped sending it, so {Quantity.Of(missing, "node")} will never receive it.";
+
+    public static string RealHeard(string heard, string running) => $"{heard} of {running} reporting";
+
+    public static string RealUnknown(string count) => $"{count} unknown";
+}
+
+/// <summary>The test ids of the caption below the stage.</summary>
+internal static class CaptionTestIds
+{
+    public const string LiveRegion = "live-region";
+    public const string Caption = "caption";
+    public const string Node = "caption-node";
+    public const string SetValue = "caption-set-value";
+    public const string StatusNote = "status-note";
+    public const string InformedCount = "informed-count";
+}
