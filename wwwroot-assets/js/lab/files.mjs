@@ -10,9 +10,12 @@ export async function copy(text) {
   }
 }
 
-/** Returns the text of a field as bytes, which .NET receives as a stream. */
+/**
+ * Returns the text of a field as bytes, which .NET receives as a stream. The field is null if a second click arrives
+ * after the first one has closed its dialog.
+ */
 export function read(field) {
-  return new TextEncoder().encode(field.value || "\n"); // A stream has at least one byte.
+  return new TextEncoder().encode(field?.value || "\n"); // A stream has at least one byte.
 }
 
 /** Saves a text as a file with the given name. */
