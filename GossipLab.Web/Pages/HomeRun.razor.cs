@@ -128,7 +128,8 @@ public sealed partial class HomeRun(
             return;
         }
 
-        (_tour, _pace) = (new CancellationTokenSource(), _view.Pace);
+        _tour = new CancellationTokenSource();
+        _pace = _view.Pace;
         try
         {
             await new CauseTour(Lab, runs, time).PlayAsync(death, Say, _tour.Token);
