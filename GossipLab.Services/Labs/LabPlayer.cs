@@ -32,6 +32,11 @@ public sealed class LabPlayer
         Pace = start.Pace;
         IsPlaying = start.IsPlaying && !start.IsManual && (start.PauseAt is null || start.PlaysOn);
         IsManual = start.IsManual;
+        if (start.Subject is { } subject)
+        {
+            run.Narrator.Choice = (subject, null);
+        }
+
         _playEnd = start.RepeatsAfter ?? start.PlaysTo ?? Instant.Max;
         WaitsForStage = start.WaitsForStage && start.RepeatsAfter is null; // A repeating run may have viewers.
         if (start.Saved?.Playback is { } saved)

@@ -1,4 +1,5 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Services.Clusters;
 
 namespace GossipLab.Services.Labs;
 
@@ -88,6 +89,9 @@ public sealed record LabStart
 
     /// <summary>The saved lab to continue; null for a new run. It replaces the other settings of the player.</summary>
     public SavedLab? Saved { get; init; }
+
+    /// <summary>The subject of the stage for the whole run; null to follow the commands.</summary>
+    public StageSubject? Subject { get; init; }
 
     /// <summary>The index of a node to highlight.</summary>
     public int? Cue { get; init; }

@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Services.Expressions;
 using GossipLab.Services.Lessons.Questions;
 using GossipLab.Services.Lessons.Stories;
@@ -134,11 +135,8 @@ public sealed record LessonView
     /// <summary>The panel that is open in the lab, by its name in links. The matrix is also shown in the step.</summary>
     public string? Panel { get; init; }
 
-    /// <summary>The member that the stage is about; null if the subject follows the commands.</summary>
-    public NodeId? Member { get; init; }
-
-    /// <summary>Whether the stage shows all messages instead of those about one subject.</summary>
-    public bool ShowsAllMessages { get; init; }
+    /// <summary>What the stage is about; null if the subject follows the commands.</summary>
+    public StageSubject? Subject { get; init; }
 
     /// <summary>The numbers above the stage, which change while the run plays.</summary>
     public IReadOnlyList<LessonCounter> Counters { get; init; } = [];

@@ -55,6 +55,7 @@ public sealed class LessonPlayer(Lab lab, LessonAttempt attempt)
             PlaysOn = plays,
             PlaysTo = shown.End,
             Pace = shown.Pace,
+            Subject = view.Subject,
         });
         _epoch = ReferenceEquals(Scene, shown) ? lab.View.Epoch : _epoch;
         await lab.SetLensAsync(view.Lens);

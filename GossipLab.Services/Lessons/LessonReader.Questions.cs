@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.Clusters;
 using GossipLab.Services.Expressions;
 using GossipLab.Services.Lessons.Questions;
 using GossipLab.Simulation.Scenarios;
@@ -25,14 +26,17 @@ internal sealed partial class LessonReader
         }
 
         NodeId? NodeOf(string key) => show[key] is null ? null : new NodeId((int)ReadInteger(show, key, 0, nodes - 1));
-        var showsAll = show["subject"]?.Text == "all";
         return new LessonView
         {
             Lens = NodeOf("lens"),
             Node = NodeOf("node"),
             Panel = show["panel"]?.Text,
-            Member = showsAll ? null : NodeOf("subject"),
-            ShowsAllMessages = showsAll,
+            Subject = show["subject"]?.Text switch
+            {
+                "all" => StageSubject.AllMessages,
+                "value" => StageSubject.Value,
+                _ => NodeOf("subject") is { } member ? StageSubject.Of(member) : null,
+            },
             Counters = show["count"] is { } counters ? ReadCounters(counters) : [],
         };
     }

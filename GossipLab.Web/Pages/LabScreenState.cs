@@ -19,8 +19,6 @@ public sealed class LabScreenState(
     Lab lab, LabLink link, IDialogService dialogs, ISnackbar snackbar, NavigationManager navigation)
     : ClusterScreenState(lab, ScreenLayout.Of(link.Tab ?? DefaultTab(link.Scenario)), dialogs, snackbar)
 {
-    private static readonly DialogOptions Answers = Wide with { MaxWidth = MaxWidth.ExtraLarge };
-
     private Scenario? _presented;
     private string _presentAddress = "";
 
@@ -154,13 +152,7 @@ public sealed class LabScreenState(
     public async Task WhyAsync(CauseQuestion question)
     {
         await lab.PauseAsync();
-        var parameters = new DialogParameters<WhyDialog>
-        {
-            { dialog => dialog.Lab, lab },
-            { dialog => dialog.Question, question },
-            { dialog => dialog.LinkTo, (scenario, at) => LabLinkWriter.Share(scenario, at) },
-        };
-        await Dialogs.ShowAsync<WhyDialog>(UiText.Why.Ask, parameters, Answers);
+        await WhyDialog.ShowAsync(Dialogs, lab, question, (scenario, at) => LabLinkWriter.Share(scenario, at));
     }
 
     /// <summary>Explains a cell of the matrix.</summary>

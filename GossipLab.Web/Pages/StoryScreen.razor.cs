@@ -147,7 +147,7 @@ public sealed partial class StoryScreen(
         if (_player is SimulatedStoryPlayer player && Question is { } question)
         {
             await player.SkipAsync();
-            await WhyDialog.ShowAsync(dialogs, Lab, question, LabLinkWriter.Share);
+            await WhyDialog.ShowAsync(dialogs, Lab, question, (scenario, at) => LabLinkWriter.Share(scenario, at));
         }
     }
 

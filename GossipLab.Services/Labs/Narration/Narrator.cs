@@ -50,13 +50,13 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     /// <summary>Number of commands so far.</summary>
     public int Commands { get; private set; }
 
-    /// <summary>What a visitor chose as the subject, and the number of commands at that time.</summary>
-    internal (StageSubject Subject, int Commands)? Choice { get; set; }
+    /// <summary>The chosen subject, and the number of commands until which it holds; null for the whole run.</summary>
+    internal (StageSubject Subject, int? Commands)? Choice { get; set; }
 
     /// <summary>The subject: a visitor's choice until the next command, or else that of the last command.</summary>
     public StageSubject Subject =>
-        Choice is var (chosen, commands) && commands == Commands && !(chosen.Member?.Index >= facts.NodeCount)
-            ? chosen : Followed;
+        Choice is var (chosen, commands) && (commands ?? Commands) == Commands
+        && !(chosen.Member?.Index >= facts.NodeCount) ? chosen : Followed;
 
     /// <summary>The subject of the last command, or a member that was accused since.</summary>
     public StageSubject Followed => _member is null ? StageSubject.Value : StageSubject.Of(_member.Member);

@@ -63,6 +63,7 @@ steps:
         - { atMs: 40000, do: remove-partition, name: p1 }
     from: now >= 11
     show:
+      subject: value
       count:
         Nodes with 7: holders(7)
         Nodes with 9: holders(9)

@@ -4,6 +4,7 @@ using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 
@@ -30,6 +31,25 @@ public sealed partial class WhyDialog(VisitorRuns runs) : IDisposable
 
     [CascadingParameter]
     private IMudDialogInstance Dialog { get; set; } = null!;
+
+    /// <summary>Opens the dialog for a question about the moment that a lab shows.</summary>
+    /// <param name="dialogs">Opens dialogs.</param>
+    /// <param name="lab">The lab, which should be paused.</param>
+    /// <param name="question">The question.</param>
+    /// <param name="linkTo">Returns the address of a run, or null if it is too long.</param>
+    public static Task ShowAsync(
+        IDialogService dialogs, Lab lab, CauseQuestion question, Func<Scenario, Instant, string?> linkTo)
+    {
+        ArgumentNullException.ThrowIfNull(dialogs);
+        var parameters = new DialogParameters<WhyDialog>
+        {
+            { dialog => dialog.Lab, lab },
+            { dialog => dialog.Question, question },
+            { dialog => dialog.LinkTo, linkTo },
+        };
+        var options = new DialogOptions { MaxWidth = MaxWidth.ExtraLarge, FullWidth = true };
+        return dialogs.ShowAsync<WhyDialog>(UiText.Why.Ask, parameters, options);
+    }
 
     public void Dispose() => _run.Dispose();
 
