@@ -16,8 +16,6 @@ namespace GossipLab.Services.Labs.Narration;
 /// <param name="words">The protocol's words for the states of members.</param>
 public sealed class Narrator(IClusterFacts facts, MemberWords words)
 {
-    private const string KillTopic = "kill";
-
     // Without a command, time slows for this many accused members. Further ones are routine.
     private const int MaxNotableMembers = 2;
 
@@ -35,7 +33,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     private (Instant At, int Importance) _event;
     private Instant? _followedAt;
     private int _adopted;
-    private int _killed;
+    private (Type? Kind, int Remark, int Count) _repeated;
     private bool _isChanged;
 
     /// <summary>The latest remarks and the named moments.</summary>
@@ -205,17 +203,18 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     {
         var isFirstStart = command is AddNode || (node.IsValid && facts.ProcessOf(node) == ProcessState.NotStarted);
         var (sentence, label) = CommandSentences.Of(command, node, isFirstStart);
-        if (command is KillNode && Log.HasJustSaid(KillTopic, at))
+        if (command is KillNode or AddNode && _repeated.Kind == command.GetType()
+            && _repeated.Remark == Log.Last?.Number && Log.HasJustSaid(Log.Last.Topic, at))
         {
-            var count = Quantity.Of(++_killed, "node");
-            Log.Amend(new StageSentence($"{count} are killed.", Tone.Dead, sentence.Detail), $"kill {count}");
+            var count = Quantity.Of(++_repeated.Count, "node");
+            var (verb, action) = command is KillNode ? ("are killed", "kill") : ("start", "start");
+            Log.Amend(new($"{count} {verb}.", sentence.Lead[0].Tone, sentence.Detail), $"{action} {count}");
             return;
         }
 
-        _killed = 1;
         sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
-        var topic = command is KillNode ? KillTopic : node.ToString();
-        Log.Add(new Remark(at, RemarkRank.Essential, sentence) { Topic = topic }, label);
+        Log.Add(new Remark(at, RemarkRank.Essential, sentence) { Topic = node.ToString() }, label);
+        _repeated = (command.GetType(), Log.LastNotable, 1);
     }
 
     private void AdoptIfAccused(in TraceStamp stamp, in NodeEvent what)

@@ -57,6 +57,18 @@ public sealed class NarratorTests
     }
 
     [Fact]
+    public void Commands_of_one_kind_and_one_moment_are_one_sentence()
+    {
+        var scenario = Small(4, TieBreak.KeepMine,
+            (1, new AddNode(N(0))), (1, new AddNode(N(0))), (5, new KillNode(N(1))), (5, new KillNode(N(2))));
+
+        var said = Play(scenario, 6, Pace.Watchable).Said.Select(one => one.Text).ToList();
+
+        Assert.Equal("2 nodes start.", said[1]);
+        Assert.Contains("2 nodes are killed. Nobody is told about a crash.", said);
+    }
+
+    [Fact]
     public void A_rewound_run_says_what_it_said_then_and_keeps_its_later_moments()
     {
         var run = new LabRun(Find("crash-detection"));
