@@ -90,8 +90,9 @@ internal sealed partial class CauseGraphBuilder
         };
     }
 
-    private static string Drawn(MessageHistory way) => way.Draw is { } draw
-        ? $" (random draw {CausePhrases.Chance(draw.Roll)}, "
+    private static string Drawn(MessageHistory way) => way.Draw is { Chance.Value: >= 1 }
+        ? ", which loses everything"
+        : way.Draw is { } draw ? $" (random draw {CausePhrases.Chance(draw.Roll)}, "
             + $"below the loss probability of {CausePhrases.Chance(draw.Chance.Value)})"
         : "";
 

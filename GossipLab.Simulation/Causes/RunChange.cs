@@ -6,7 +6,7 @@ using GossipLab.Simulation.Scenarios;
 namespace GossipLab.Simulation.Causes;
 
 /// <summary>A single change to a run: commands removed or added, or other settings.</summary>
-/// <param name="Text">Description of the change, for example <c>if FanOut had been 4</c>.</param>
+/// <param name="Text">Description of the change, for example <c>if the fan-out had been 4</c>.</param>
 public sealed record RunChange(string Text)
 {
     /// <summary>Commands that are removed from the scenario.</summary>

@@ -60,7 +60,7 @@ internal static class SettingChanges
             }
             else if (setting.Get(now) is false)
             {
-                yield return new Change<T>(setting.Name, "on", setting.With(now, true));
+                yield return new Change<T>($"\"{setting.Label}\"", "on", setting.With(now, true));
             }
         }
     }
@@ -90,7 +90,7 @@ internal static class SettingChanges
         var (options, twice) = (node.Dissemination, 2 * node.Dissemination.StopAfter);
         yield return Spread("the stop rule had been \"never\"", node, options with { Stop = StopRule.Never });
         yield return Spread(
-            $"StopAfter had been {CausePhrases.Number(twice)}", node, options with { StopAfter = twice });
+            $"k of the stop rule had been {CausePhrases.Number(twice)}", node, options with { StopAfter = twice });
     }
 
     // A counter is another kind of value, not another decision between two values.
@@ -108,13 +108,13 @@ internal static class SettingChanges
         var options = node.Dissemination;
         foreach (var fanOut in (int[])[options.FanOut - 1, options.FanOut + 1])
         {
-            yield return Spread(FormattableString.Invariant($"FanOut had been {fanOut}"),
+            yield return Spread(FormattableString.Invariant($"the fan-out had been {fanOut}"),
                 node, options with { FanOut = fanOut });
         }
 
         var half = WholeMilliseconds(options.Interval / 2);
         yield return Spread(
-            $"Interval had been {CommandText.Span(half)}", node, options with { Interval = half });
+            $"the interval had been {CommandText.Span(half)}", node, options with { Interval = half });
     }
 
     private static RunChange Spread(string text, GossipNodeOptions node, DisseminationOptions options) =>
@@ -125,7 +125,7 @@ internal static class SettingChanges
         var whole = decimal.Floor(number);
         var text = setting.Unit == SettingUnit.Milliseconds
             ? CommandText.Span(TimeSpan.FromMilliseconds((double)whole)) : CausePhrases.Number((long)whole);
-        return new(setting.Name, text, setting.WithNumber!(now, whole)); // Only numbers have a later value.
+        return new($"\"{setting.Label}\"", text, setting.WithNumber!(now, whole)); // Only numbers have a later value.
     }
 
     private static TimeSpan WholeMilliseconds(TimeSpan span) =>

@@ -57,11 +57,11 @@ public sealed class KnownAnswerTests
     {
         var (_, search) = Ask("link-loses-all", observer: 0, subject: 1, seconds: 7);
 
-        var longer = Assert.Single(search.Results, result => result.Change.Text.StartsWith("if SuspicionMultiplier"));
+        var longer = Assert.Single(search.Results, result => result.Change.Text.StartsWith("if \"Suspicion mult"));
         Assert.True(longer.Flips);
         Assert.False(longer.Prevents);
         Assert.InRange(longer.Recurrences[0].Seconds, 7, 20);
-        var stream = Assert.Single(search.Results, result => result.Change.Text == "if UseStreamPing had been on");
+        var stream = Assert.Single(search.Results, result => result.Change.Text == "if \"Stream pings\" had been on");
         Assert.Equal("never", stream.Recurrence(Instant.FromMilliseconds(7_000)));
     }
 
@@ -74,7 +74,7 @@ public sealed class KnownAnswerTests
         Assert.Contains(graph.Nodes, node => node.Text.StartsWith("n2 has been running and reachable since 120.0 s")
             && node.Text.EndsWith("no node tries to reconnect"));
         Assert.Contains(graph.Nodes, node => node.Text.StartsWith("ReconnectInterval is 0"));
-        var reconnect = Assert.Single(search.Results, result => result.Change.Text.StartsWith("if ReconnectInterval"));
+        var reconnect = Assert.Single(search.Results, result => result.Change.Text.StartsWith("if \"Reconnect interval\""));
         Assert.Equal("n0 lists n2 as alive", reconnect.Outcome);
     }
 
@@ -85,8 +85,8 @@ public sealed class KnownAnswerTests
         string[] For(params Rule[] rules) =>
             [.. SettingChanges.Of(question, rules, Cases.Find("link-loses-all").Node).Select(change => change.Text)];
 
-        Assert.Equal(["if SuspicionMultiplier had been 6"], For(Rule.SuspicionTimeout));
-        Assert.Equal(["if GossipToTheDeadTime had been 120 s"], For(Rule.MemberReaped));
+        Assert.Equal(["if \"Suspicion multiplier\" had been 6"], For(Rule.SuspicionTimeout));
+        Assert.Equal(["if \"Gossip to the dead\" had been 120 s"], For(Rule.MemberReaped));
         Assert.Empty(For(Rule.LeftAccepted));
     }
 

@@ -46,7 +46,7 @@ public sealed class WhyNotTests
         var answer = inquiry.ExplainNot()!; // Not null for this kind of question.
 
         Assert.Equal(3, answer.OpportunityCount);
-        Assert.All(answer.Opportunities, one => Assert.Contains("below the loss probability of 1", one.Result));
+        Assert.All(answer.Opportunities, one => Assert.Contains("which loses everything", one.Result));
         var search = new CounterfactualSearch(inquiry, inquiry.Explain(), answer);
         search.Continue(() => true);
         Assert.Equal(3, search.Results.Count(result => result.Outcome == "n1 holds 7, generation 1"));
@@ -115,7 +115,7 @@ public sealed class WhyNotTests
 
         var inquiry = Play(brief, CauseQuestion.OfNotInformed(new NodeId(1)), 5_000);
 
-        Assert.Equal(["if the stop rule had been \"never\"", "if StopAfter had been 2"],
+        Assert.Equal(["if the stop rule had been \"never\"", "if k of the stop rule had been 2"],
             TrySettings(inquiry).Where(result => result.Flips).Select(result => result.Change.Text));
         Assert.EndsWith("because of the stop rule, it may never arrive", inquiry.ExplainNot()?.Model);
     }

@@ -66,7 +66,7 @@ public sealed class GuideProtocolTests
         Assert.Contains(graph.Nodes, node => node.Text == "command at 2.0 s: kill n3");
         Assert.Contains(graph.Nodes, node => node.Text == "RingTimeout is 3 s");
         Assert.Contains(new CounterfactualSearch(inquiry, graph).Candidates,
-            change => change.Text == "if RingTimeout had been 6 s");
+            change => change.Text == "if \"Ring timeout\" had been 6 s");
     }
 
     [Fact]

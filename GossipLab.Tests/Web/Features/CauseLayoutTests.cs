@@ -56,7 +56,7 @@ public sealed partial class CauseLayoutTests
         from box in plot.Boxes
         where box != edge.Cause && box != edge.Effect
             && point.X > box.X && point.X < box.X + CausePlot.BoxWidth
-            && point.Y > box.Y && point.Y < box.Y + CausePlot.BoxHeight
+            && point.Y > box.Y && point.Y < box.Y + box.Height
         select $"{edge.Cause.Title} -> {edge.Effect.Title} behind {box.Title}";
 
     // Returns ten points of each segment of an SVG path of M, L and C.

@@ -58,8 +58,18 @@ public sealed class WhyTests : IDisposable
         Assert.Equal(plot.Boxes.Count, plot.Boxes.Select(box => (box.X, box.Y)).Distinct().Count());
         Assert.All(plot.Edges, edge => Assert.True(edge.Cause.X < edge.Effect.X));
         Assert.All(plot.Boxes, box => Assert.InRange(box.X + CausePlot.BoxWidth, 0, plot.Width));
-        Assert.All(plot.Boxes, box => Assert.InRange(box.Y + CausePlot.BoxHeight, 0, plot.Height));
-        Assert.All(plot.Boxes, box => Assert.InRange(box.Lines.Count, 1, 3));
+        Assert.All(plot.Boxes, box => Assert.InRange(box.Y + box.Height, 0, plot.Height));
+        Assert.All(plot.Boxes, box => Assert.Equal(box.Title, string.Join(' ', box.Lines)));
+    }
+
+    [Fact]
+    public async Task A_node_that_believes_another_dead_is_not_asked_why_it_does_not()
+    {
+        var run = await AnswerAsync(WhyDead);
+
+        var related = WhyText.RelatedTo(WhyDead, run.Graph?.Root.Belief);
+
+        Assert.Equal([CauseQuestionKind.NotCleared], related.Select(question => question.Kind));
     }
 
     [Fact]

@@ -34,7 +34,7 @@ internal static class CauseLayout
         var nodes = new Dictionary<PlotBox, GraphNode>(ReferenceEqualityComparer.Instance);
         foreach (var box in boxes)
         {
-            var shape = CurveFactory.CreateRectangle(CausePlot.BoxWidth, CausePlot.BoxHeight, new Point());
+            var shape = CurveFactory.CreateRectangle(CausePlot.BoxWidth, box.Height, new Point());
             graph.Nodes.Add(nodes[box] = new GraphNode(shape));
         }
 

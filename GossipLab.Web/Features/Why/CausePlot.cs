@@ -9,6 +9,9 @@ internal sealed record PlotBox(int Id, string Mark, string Title)
     /// <summary>The lines of text in the box.</summary>
     public required IReadOnlyList<string> Lines { get; init; }
 
+    /// <summary>The height in pixels, with room for all lines.</summary>
+    public double Height => Math.Max(Lines.Count, 2) * 16 + 14;
+
     /// <summary>The x coordinate of the left edge.</summary>
     public double X { get; set; }
 
@@ -42,10 +45,10 @@ internal sealed class CausePlot
     /// <summary>Maximum number of boxes until the visitor asks for all of them.</summary>
     public const int FewBoxes = 9;
 
-    /// <summary>The width and height of a box, in pixels.</summary>
-    public const double BoxWidth = 188, BoxHeight = 62;
+    /// <summary>The width of a box, in pixels.</summary>
+    public const double BoxWidth = 188;
 
-    private const int LineLength = 26, MaxLines = 3;
+    private const int LineLength = 28;
 
     private readonly CauseGraph _graph;
     private readonly Dictionary<int, PlotBox> _boxes = [];
@@ -143,12 +146,6 @@ internal sealed class CausePlot
         {
             if (lines[^1].Length > 0 && lines[^1].Length + word.Length >= LineLength)
             {
-                if (lines.Count == MaxLines)
-                {
-                    lines[^1] += "…";
-                    return lines;
-                }
-
                 lines.Add("");
             }
 

@@ -30,7 +30,8 @@ public sealed partial class WhatIfList
         : WhyText.Tried(Numbers.Of(Run.Results.Count), Numbers.Of(Run.Candidates),
             Numbers.Of(Run.Results.Count(result => result.Prevents)));
 
-    private string Sentence(Counterfactual result) => UiSentence.Of(Run.Question.Kind == CauseQuestionKind.Belief
-        ? $"{result.Change.Text}: {result.Recurrence(Run.Moment.At)}; {result.Outcome}"
-        : $"{result.Change.Text}: {result.Outcome}");
+    private string Sentence(Counterfactual result) => UiSentence.Of(
+        Run.Question.Kind != CauseQuestionKind.Belief ? $"{result.Change.Text}: {result.Outcome}"
+        : result.Prevents ? $"{result.Change.Text}: {WhyText.Never(Run.Question, Run.Graph?.Root.Belief)}"
+        : $"{result.Change.Text}: it happens {result.Recurrence(Run.Moment.At)}; {result.Outcome}");
 }

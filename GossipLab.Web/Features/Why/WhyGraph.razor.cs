@@ -43,7 +43,7 @@ public sealed partial class WhyGraph
     private static string LinesOf(PlotBox box)
     {
         var text = new StringBuilder();
-        var top = box.Y + CausePlot.BoxHeight / 2 - (box.Lines.Count - 1) * 8 + 4;
+        var top = box.Y + box.Height / 2 - (box.Lines.Count - 1) * 8 + 4;
         for (var line = 0; line < box.Lines.Count; line++)
         {
             text.Append($"""<text x="{N(box.X + 10)}" y="{N(top + line * 16)}">""")

@@ -1,4 +1,5 @@
 using System.Globalization;
+using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Causes;
 
 namespace GossipLab.Web.Features.Why;
@@ -60,6 +61,13 @@ internal static class WhyText
     public static string Tried(string tried, string all, string flips) =>
         $"{tried} of {all} changes tried, one at a time; {flips} of them prevent it.";
 
+    public static string Never(CauseQuestion question, MemberState? belief) => belief switch
+    {
+        MemberState.Dead => $"{question.Node} never believes {question.Subject} dead",
+        MemberState.Suspect => $"{question.Node} never suspects {question.Subject}",
+        _ => $"{question.Node} never forms this belief about {question.Subject}",
+    };
+
     public static string NoChange(string count) => $"{count} would have changed nothing";
 
     public static string NoneSoFar(string chance) => $"The chance that none has succeeded so far is {chance}.";
@@ -86,8 +94,10 @@ internal static class WhyText
     public static string Percent(double share) => share is > 0 and < 0.001
         ? "less than 0.1 %" : (100 * share).ToString("0.#", CultureInfo.InvariantCulture) + " %";
 
-    /// <summary>Returns related questions about the same nodes.</summary>
-    public static IReadOnlyList<CauseQuestion> RelatedTo(CauseQuestion question)
+    /// <summary>Returns related questions about the same nodes, without those that the answer contradicts.</summary>
+    /// <param name="question">The question that was answered.</param>
+    /// <param name="belief">What the node believes about the subject; null if that is unknown.</param>
+    public static IReadOnlyList<CauseQuestion> RelatedTo(CauseQuestion question, MemberState? belief = null)
     {
         CauseQuestion[] all = question.Kind switch
         {
@@ -101,7 +111,8 @@ internal static class WhyText
                 [CauseQuestion.OfValue(question.Node), CauseQuestion.OfNotInformed(question.Node)],
             _ => [],
         };
-        return [.. all.Where(other => other != question)];
+        return [.. all.Where(other => other != question && (other.Kind, belief) is not
+            ((CauseQuestionKind.NotDead, MemberState.Dead) or (CauseQuestionKind.NotCleared, MemberState.Alive)))];
     }
 }
 
