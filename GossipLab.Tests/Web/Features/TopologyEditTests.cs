@@ -23,6 +23,14 @@ public sealed class TopologyEditTests
     }
 
     [Fact]
+    public void A_zone_to_which_30_nodes_are_added_one_by_one_is_wider_than_high()
+    {
+        var grown = Enumerable.Range(0, 30).Aggregate(Three, (scenario, _) => scenario.AddNodes(0, 1).Scenario);
+
+        Assert.InRange(grown.Layout.Zones[0].Height, 1, grown.Layout.Zones[0].Width);
+    }
+
+    [Fact]
     public void The_lab_gets_the_positions_of_zones_and_nodes_that_nobody_moved()
     {
         var editor = new TopologyEditor(Three);

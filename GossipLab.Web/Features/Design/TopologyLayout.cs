@@ -70,7 +70,7 @@ internal static class TopologyLayout
     /// <summary>Places the nodes of a zone in a grid.</summary>
     public static void ArrangeNodes(ZoneDraft zone)
     {
-        var columns = Math.Max(2, (int)Math.Ceiling(Math.Sqrt(zone.Nodes.Count)));
+        var columns = ColumnsOf(zone);
         foreach (var (index, node) in zone.Nodes.Index())
         {
             node.Point = Slot(zone.Area, index, columns);
@@ -79,10 +79,10 @@ internal static class TopologyLayout
         Grow(zone, isDrawn: true);
     }
 
-    /// <summary>Places a new node in the first free place of its zone.</summary>
+    /// <summary>Places a new node in the first free place of its zone, which grows in both directions.</summary>
     public static void PlaceNew(ZoneDraft zone, NodeDraft node)
     {
-        var columns = Math.Max(2, (zone.Area.Width - 2 * Side) / ColumnWidth);
+        var columns = Math.Max(ColumnsOf(zone), (zone.Area.Width - 2 * Side) / ColumnWidth);
         var index = 0;
         while (zone.Nodes.Any(other => other != node && IsNear(other.Point, Slot(zone.Area, index, columns))))
         {
@@ -161,6 +161,8 @@ internal static class TopologyLayout
     /// <summary>Returns whether a point is inside of a zone.</summary>
     public static bool Contains(DrawnZone area, DrawnNode point) =>
         point.X >= area.X && point.X <= area.X + area.Width && point.Y >= area.Y && point.Y <= area.Y + area.Height;
+
+    private static int ColumnsOf(ZoneDraft zone) => Math.Max(2, (int)Math.Ceiling(Math.Sqrt(zone.Nodes.Count)));
 
     private static int Snap(int position) => position / Grid * Grid;
 
