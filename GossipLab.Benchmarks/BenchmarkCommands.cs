@@ -20,7 +20,7 @@ internal static class BenchmarkCommands
     {
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
-            WalkBenchmark.CreateCommand(),
+            WalkBenchmark.CreateCommand(), FirstFrameBenchmark.CreateCommand(),
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
             Workers(), Trust(), Memory(), Growth(),
         };

@@ -54,9 +54,14 @@ public sealed class DashboardProcess : IDisposable
     /// <exception cref="InvalidOperationException">
     /// The process ended during startup; the message contains the exit code.
     /// </exception>
-    public static async Task<DashboardProcess> StartAsync(params string[] settings)
+    public static Task<DashboardProcess> StartAsync(params string[] settings) =>
+        StartProgramAsync(typeof(App).Assembly.Location, settings);
+
+    /// <summary>Starts the dashboard of another build, like <see cref="StartAsync"/>.</summary>
+    /// <param name="program">The path of its GossipLab.Web.dll.</param>
+    /// <param name="settings">Command-line arguments of the dashboard.</param>
+    public static async Task<DashboardProcess> StartProgramAsync(string program, params string[] settings)
     {
-        var program = typeof(App).Assembly.Location;
         var start = new ProcessStartInfo(
             "dotnet", [program, "--urls=http://127.0.0.1:0", "--sweeps=memory", .. settings])
         {
