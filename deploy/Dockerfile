@@ -24,7 +24,7 @@ COPY . .
 # The build context has no Git tags. For a release, add --build-arg MinVerVersionOverride=2.1.0.
 ARG MinVerVersionOverride
 RUN dotnet publish GossipLab.Node/GossipLab.Node.csproj -c Release --no-restore -p:UseAppHost=false -o /app/node
-RUN dotnet publish GossipLab.Web/GossipLab.Web.csproj -c Release --no-restore -p:UseAppHost=false -o /app/dashboard
+RUN dotnet publish GossipLab.Web/GossipLab.Web.csproj -c Release -p:UseAppHost=false -o /app/dashboard
 
 FROM build AS build-worker
 RUN dotnet publish GossipLab.Cli/GossipLab.Cli.csproj -c Release -p:UseAppHost=false -o /app/worker

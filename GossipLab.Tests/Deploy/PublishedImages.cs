@@ -48,6 +48,7 @@ public sealed class PublishedImages : IAsyncLifetime
     {
         var start = new ProcessStartInfo(program, arguments) { WorkingDirectory = folder };
         start.Environment["CompressionEnabled"] = "false"; // Compressed copies of the files for browsers take long.
+        start.Environment["PublishReadyToRun"] = "false"; // So does precompiling.
         return ExternalProcess.RunAsync(start, Patience, TestContext.Current.CancellationToken);
     }
 
