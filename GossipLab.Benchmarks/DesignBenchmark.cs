@@ -45,7 +45,8 @@ internal static class DesignBenchmark
         var emptyKb = await KbUntilAsync(".diagram-node", 1);
         await page.GotoAsync(new Uri(server, $"/design?n={nodes}").ToString());
         await page.GetByTestId("design-tab-network").ClickAsync();
-        await page.GetByLabel("Who talks to whom").SelectOptionAsync("RandomRegular");
+        await page.GetByLabel("Who talks to whom").ClickAsync();
+        await page.Locator("[role=option][data-value=RandomRegular]").ClickAsync();
         await KbUntilAsync(".diagram-link", 2 * nodes);
         await page.ReloadAsync();
         var pageKb = await KbUntilAsync(".diagram-link", 2 * nodes);

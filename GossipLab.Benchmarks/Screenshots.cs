@@ -42,7 +42,7 @@ internal static class Screenshots
         {
             await page.GetByTestId("sweep-submit").ClickAsync();
             await Expect(page.GetByTestId("sweep-progress")).ToContainTextAsync(
-                "all that were needed", new() { Timeout = 120_000 });
+                "Done:", new() { Timeout = 120_000 });
             await page.GetByTestId("sweep-chart").ScrollIntoViewIfNeededAsync();
         }),
         new("real-cluster-light", "/real", async page =>

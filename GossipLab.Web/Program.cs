@@ -48,6 +48,7 @@ builder.Services.AddScoped<CircuitHandler, OrderedCircuit>();
 builder.Services.AddSignalR().AddMessagePackProtocol();
 builder.Services.AddMudServices();
 builder.Services.AddScoped<ContentSecurity>();
+builder.Services.AddSingleton<AssetBundles>();
 builder.Services.AddSingleton(TimeProvider.System);
 builder.Services.AddSingleton<LabDirectory>();
 builder.Services.AddSingleton(new LessonCatalog(builder.Configuration["lessons"]));
@@ -64,6 +65,7 @@ builder.Services.AddSingleton<RunScheduler>();
 builder.Services.AddWorkers(options);
 builder.Services.AddScoped<VisitorRuns>();
 builder.Services.AddSingleton<SweepService>();
+builder.Services.AddSingleton<ExampleSweep>();
 builder.Services.AddSingleton<TuningService>();
 
 var app = builder.Build();
@@ -76,6 +78,7 @@ app.UseAntiforgery();
 app.UseVisitors();
 
 app.MapStaticAssets();
+app.MapGet(AssetBundles.Route, AssetBundles.Get);
 app.MapGet(PageRoutes.Health, () => "ok");
 app.MapSignIn(options.Teacher);
 app.MapHub<StageHub>(StageHub.Route);

@@ -1,7 +1,8 @@
 // Reads what a visitor sees and can use. RandomWalk adds this script to every page before the page's own scripts.
 {
   const controls = "button, a[href], input, select, textarea, summary, [role=menuitem], [role=tab], .mud-menu-item, "
-    + ".stage, .diagram-canvas, .diagram-node, [data-testid=space-time-canvas], [role=slider], [role=grid]";
+    + "[role=option], .stage, .diagram-canvas, .diagram-node, [data-testid=space-time-canvas], [role=slider], "
+    + "[role=grid]";
   const areas = ".stage, .diagram-canvas, .diagram-node, canvas, [role=slider], [role=grid], [type=range]";
   const walkedPages = /^\/(lab|learn(\/[^/]+(\/\d+)?)?|design|compare|present)?$/;
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
@@ -9,6 +10,7 @@
   const isShown = (element) => element.checkVisibility({ visibilityProperty: true });
 
   const labelOf = (element) => (element.closest(".mud-menu")?.dataset.testid || element.dataset.testid
+    || element.matches("[role=tab]") && element.querySelector("[data-testid]")?.dataset.testid
     || element.ariaLabel || element.labels?.[0]?.firstChild?.data?.trim()
     || element.textContent || element.title || element.localName).trim().replace(/\s+/g, " ").slice(0, 40);
 
@@ -16,7 +18,7 @@
     || element.origin !== location.origin || !walkedPages.test(element.pathname));
 
   const kindOf = (element) => element.matches("[data-node]") ? "Node" : element.matches(areas) ? "Area"
-    : element.matches("select") ? "Select"
+    : element.matches("select") ? "Select" : element.matches("[role=combobox]") ? "Button"
     : element.matches("textarea, input:not([type=checkbox], [type=radio], [type=button])") ? "Field" : "Button";
 
   /** Returns the usable controls by name. An open menu or dialog covers the rest of the page. */
@@ -24,8 +26,11 @@
     const top = all(".mud-dialog, .mud-popover-open:has(.mud-list)").filter(isShown).at(-1) ?? document;
     const named = new Map();
     for (const element of all(controls, top)) {
-      if (!isShown(element) || element.matches(":disabled, [readonly], [type=file]") || leavesWalk(element)
-        || element.closest("[inert], .mud-disabled, .mud-snackbar, .mud-drawer--closed")) continue;
+      if (!isShown(element) || element.matches(":disabled, [readonly]:not([role=combobox]), [type=file]")
+        || leavesWalk(element)
+        || element.closest("[inert], .mud-disabled, [aria-disabled=true], .mud-snackbar, .mud-drawer--closed")) {
+        continue;
+      }
       let name = labelOf(element);
       for (let count = 2; named.has(name); count++) name = `${labelOf(element)} #${count}`;
       named.set(name, element);
@@ -59,14 +64,14 @@
       ["the seed field", seed?.ariaInvalid === "false" ? seed.value.replace(/^0+\B/, "") : null, lab?.dataset.seed],
       ["the seed of the address", location.pathname === "/lab" ? inLink : null, lab?.dataset.seed],
       ["the loss slider", loss?.value, loss?.ariaValueText?.split(" ")[0]],
-      ["the list of comparisons", byId("compare-pair")?.value, byId("compare")?.dataset.pair],
+      ["the list of comparisons", byId("compare-pair")?.dataset.value, byId("compare")?.dataset.pair],
     ];
     const wrong = pairs.find(([, shown, running]) => shown != null && running != null && shown !== running);
     return wrong ? `${wrong[0]} shows ${wrong[1]}, but the run has ${wrong[2]}` : null;
   }
 
   function readSettings() {
-    const fields = all("[data-testid=parameters] :is(input, select)");
+    const fields = all("[data-testid=parameters] input");
     const number = (text) => Number(text.replaceAll(",", ""));
     return Object.fromEntries(fields.map((field) =>
       [labelOf(field), Number.isNaN(number(field.value)) ? field.value : String(number(field.value))]));

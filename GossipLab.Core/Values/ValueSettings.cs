@@ -18,7 +18,7 @@ public static class ValueSettings
         },
         Choice(nameof(ValueOptions.TieBreak),
             from => from.TieBreak, (to, rule) => to with { TieBreak = rule },
-            (TieBreak.HighestWriter, "highest node wins"), (TieBreak.KeepMine, "keep mine (article)"),
+            (TieBreak.HighestWriter, "highest writer wins"), (TieBreak.KeepMine, "keep mine (article)"),
             (TieBreak.HighestValue, "highest value wins"), (TieBreak.KeepBoth, "keep both"),
             (TieBreak.Sum, "add up (counter)")) with
         {

@@ -13,6 +13,7 @@ internal static class SweepChartText
     public const string Model = "model";
     public const string Median = "median";
     public const string BandKey = "p5 to p95";
+    public const string BytesAxis = "Traffic per node (B/s)";
     public const string BytesKey = "bytes per second and node, uncompressed (right)";
 
     public static string TooMuch(int most) => string.Create(CultureInfo.InvariantCulture,

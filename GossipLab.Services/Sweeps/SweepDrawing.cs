@@ -16,12 +16,12 @@ namespace GossipLab.Services.Sweeps;
 /// <param name="budget">Budget in bytes per second and node, drawn as a line; null for no line.</param>
 internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?> linkOf, double? budget)
 {
-    private const int Right = 64;
+    private const int Right = 84;
     private const int Top = 16;
     private const int High = 300;
     private const int HalfMark = 12;
 
-    private readonly int _left = picture.Plan.Y is { HasWords: true } ? 120 : 64; // Words are longer than numbers.
+    private readonly int _left = picture.Plan.Y is { HasWords: true } ? 140 : 76; // Words are longer than numbers.
 
     private readonly StringBuilder _text = new();
     private readonly SweepPlan _plan = picture.Plan;
@@ -73,6 +73,8 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
 
     private void Line()
     {
+        AppendAxisTitle(14, SweepChartText.MetricName(_plan.Metric));
+        AppendAxisTitle(794, SweepChartText.BytesAxis);
         for (var tick = 0; tick <= 4; tick++)
         {
             var height = Y(_max * tick / 4, _max);
@@ -124,7 +126,7 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
     {
         var (columns, rows) = (_plan.X.Values.Count, second.Values.Count);
         var (width, height) = ((double)Wide / columns, (double)High / rows);
-        AppendText(0, Top - 4, "start", second.Parameter.LabelWithUnit);
+        AppendAxisTitle(14, second.Parameter.LabelWithUnit);
         for (var point = 0; point < _plan.Points; point++)
         {
             var (row, column) = Math.DivRem(point, columns);
@@ -179,6 +181,10 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
     private void AppendText(double x, double y, string anchor, string word) => _text.Append(
         CultureInfo.InvariantCulture,
         $"<text class=\"word\" x=\"{x:0.#}\" y=\"{y:0.#}\" text-anchor=\"{anchor}\">{Encode(word)}</text>");
+
+    private void AppendAxisTitle(int x, string title) => _text.Append(CultureInfo.InvariantCulture,
+        $"<text class=\"word\" transform=\"translate({x} {Top + High / 2}) rotate(-90)\" text-anchor=\"middle\">")
+        .Append(Encode(title)).Append("</text>");
 
     private string At(int point, double figure, double most) =>
         string.Create(CultureInfo.InvariantCulture, $"{X(point):0.#} {Y(figure, most):0.#}");

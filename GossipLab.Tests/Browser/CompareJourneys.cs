@@ -1,4 +1,5 @@
 using GossipLab.Tests.TestKit;
+using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
@@ -26,14 +27,15 @@ public sealed class CompareJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task Both_runs_play_and_pause_at_the_same_time()
+    public async Task Both_runs_play_at_once_with_both_curves_and_pause_at_the_same_time()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/compare");
         await ReadyAsync(visit);
 
-        await visit.Find("duo-play").ClickAsync();
         await Expect(visit.Find("duo-play")).ToHaveAttributeAsync("aria-pressed", "true");
+        await Expect(visit.Find("compare-curves").Locator("path:is(.line, .drawn)[d*=V]")).ToHaveCountAsync(2);
+        await Expect(visit.Find("compare-curves").GetByRole(AriaRole.Img)).ToBeInViewportAsync(new() { Ratio = 1 });
         await Expect(visit.Find("duo-first")).Not.ToHaveAttributeAsync("data-t", "0");
         await visit.Find("duo-play").ClickAsync();
         await Expect(visit.Find("duo-play")).ToHaveAttributeAsync("aria-pressed", "false");
@@ -55,7 +57,7 @@ public sealed class CompareJourneys(BrowserFixture browser)
         await visit.GoAsync("/compare?pair=lifeguard");
         await ReadyAsync(visit);
 
-        await visit.Find("compare-pair").SelectOptionAsync("article");
+        await visit.ChooseAsync(visit.Find("compare-pair"), "article");
         await Expect(visit.Find("compare")).ToHaveAttributeAsync("data-pair", "article");
         await ReadyAsync(visit);
 

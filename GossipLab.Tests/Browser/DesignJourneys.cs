@@ -116,6 +116,25 @@ public sealed class DesignJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task Errors_do_not_move_the_canvas()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/design");
+        var before = await visit.Find("design-canvas").BoundingBoxAsync();
+
+        foreach (var zone in new[] { 0, 1 })
+        {
+            await visit.Find($"design-row-zone-{zone}").GetByLabel("Nodes").FillAsync("-1");
+            await visit.Page.Keyboard.PressAsync("Enter");
+        }
+
+        await visit.Find("design-run").ClickAsync();
+
+        await Expect(visit.Find("design-problems")).ToContainTextAsync("cannot run yet");
+        Assert.Equal(before?.Y, (await visit.Find("design-canvas").BoundingBoxAsync())?.Y);
+    }
+
+    [Fact]
     public async Task On_a_phone_the_tables_are_the_editor()
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);
@@ -161,7 +180,7 @@ public sealed class DesignJourneys(BrowserFixture browser)
         await visit.Find("design-equal-zones").Locator("summary").ClickAsync();
         await visit.Find("design-equal-zones").GetByRole(AriaRole.Button).ClickAsync();
         await visit.Find("design-tab-network").ClickAsync();
-        await visit.Page.GetByLabel("Who talks to whom").SelectOptionAsync("RandomRegular");
+        await visit.ChooseAsync(visit.Page.GetByLabel("Who talks to whom"), "RandomRegular");
         await Expect(visit.Page.Locator(".diagram-link")).ToHaveCountAsync(128 + 6); // 6 links between 4 zones.
         await visit.Page.Locator("[data-node-id=node-20]").HoverAsync();
         await traffic.UntilBelowAsync(bytesPerSecond: 100);

@@ -110,24 +110,22 @@ public sealed class FocusJourneys(BrowserFixture browser)
     [Theory]
     [InlineData("tab-node", "tab-log", "tab-rules")]
     [InlineData("tab-curve", "tab-traffic", "tab-space-time")]
-    public async Task Arrow_keys_Home_and_End_select_tabs(string first, string second, string last)
+    public async Task Arrow_keys_and_Enter_select_tabs(string first, string second, string last)
     {
         await using var visit = await browser.VisitAsync();
-        await visit.GoAsync(Hello);
-        await visit.Find(first).FocusAsync();
+        await visit.GoAsync($"{Hello}&tab=node.curve");
+        await visit.FindTab(first).FocusAsync();
 
-        foreach (var (key, selected) in new[]
+        foreach (var (key, selected) in new[] { ("ArrowRight", second), ("ArrowLeft", first), ("ArrowLeft", last) })
         {
-            ("ArrowRight", second), ("ArrowLeft", first), ("End", last), ("ArrowRight", first), ("ArrowLeft", last),
-            ("Home", first),
-        })
-        {
+            var tab = visit.FindTab(selected);
             await visit.Page.Keyboard.PressAsync(key);
+            await Expect(tab).ToBeFocusedAsync();
+            await visit.Page.Keyboard.PressAsync("Enter");
 
-            await Expect(visit.Find(selected)).ToBeFocusedAsync();
-            await Expect(visit.Find(selected)).ToHaveAttributeAsync("aria-selected", "true");
-            await Expect(visit.Find(selected)).ToHaveAttributeAsync("tabindex", "0");
-            var panel = visit.Page.Locator($"#{await visit.Find(selected).GetAttributeAsync("aria-controls")}");
+            await Expect(tab).ToHaveAttributeAsync("aria-selected", "true");
+            await Expect(tab).ToHaveAttributeAsync("tabindex", "0");
+            var panel = visit.Page.Locator($"#{await tab.GetAttributeAsync("aria-controls")}");
             await Expect(panel).ToHaveAttributeAsync("role", "tabpanel");
         }
 
@@ -139,7 +137,7 @@ public sealed class FocusJourneys(BrowserFixture browser)
     public async Task The_keyboard_focus_shows_the_title_of_a_control()
     {
         await using var visit = await browser.VisitAsync();
-        await visit.GoAsync(Hello);
+        await visit.GoAsync($"{Hello}&tab=timeline");
 
         await visit.Find("timeline-fork").FocusAsync();
         await visit.Page.Keyboard.PressAsync("Shift+Tab");
@@ -148,6 +146,19 @@ public sealed class FocusJourneys(BrowserFixture browser)
         await visit.Page.Keyboard.PressAsync("Escape");
 
         await Expect(visit.Page.Locator(".tooltip")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task The_mouse_shows_the_title_of_a_control_and_leaves_it_as_it_was()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync(Hello);
+
+        await visit.Find("step-event").HoverAsync();
+        await Expect(visit.Page.Locator(".tooltip")).ToContainTextAsync("Go to the next event");
+        await visit.Page.Mouse.MoveAsync(0, 0);
+
+        await Expect(visit.Find("step-event")).ToHaveAttributeAsync("title", "Go to the next event (.)");
     }
 
     [Fact]
@@ -164,7 +175,7 @@ public sealed class FocusJourneys(BrowserFixture browser)
 
     [Theory]
     [InlineData("/?clock=manual")]
-    [InlineData("/lab?clock=manual")]
+    [InlineData("/lab?clock=manual&tab=more.curve.timeline.log")]
     [InlineData("/learn/rumour/1")]
     [InlineData("/tune")]
     [InlineData("/real")]

@@ -107,7 +107,7 @@ public sealed class LabJourneys(BrowserFixture browser)
     public async Task No_text_of_the_curve_is_cut_off_after_a_crash()
     {
         await using var visit = await browser.VisitAsync();
-        await visit.GoAsync(ManualHello);
+        await visit.GoAsync($"{ManualHello}&tab=more.curve");
         await visit.Find("node-n3").PressAsync("Enter");
         await visit.Find("node-inspector").GetByTestId("kill").ClickAsync();
         await StepRoundsAsync(visit, 2);
@@ -156,7 +156,7 @@ public sealed class LabJourneys(BrowserFixture browser)
     public async Task A_wrong_parameter_is_explained_in_place_and_changes_nothing()
     {
         await using var visit = await browser.VisitAsync();
-        await visit.GoAsync(ManualHello);
+        await visit.GoAsync($"{ManualHello}&tab=more");
         var seed = visit.Find("lab");
         var hash = await seed.GetAttributeAsync("data-trace-hash");
 
@@ -203,6 +203,7 @@ public sealed class LabJourneys(BrowserFixture browser)
         await visit.Page.Keyboard.PressAsync("t");
         await Expect(visit.Find("lens-node")).ToHaveAttributeAsync("aria-checked", "true");
         await visit.Find("tab-log").ClickAsync();
+        await visit.Find("toggle-lower").ClickAsync();
         await visit.Find("tab-traffic").ClickAsync();
         var hash = await visit.Find("lab").GetAttributeAsync("data-trace-hash");
 
@@ -213,11 +214,9 @@ public sealed class LabJourneys(BrowserFixture browser)
 
         await Expect(friend.Find("lab")).ToHaveAttributeAsync("data-trace-hash", hash!); // Set since the first step.
         await Expect(friend.Find("node-n3")).ToHaveAttributeAsync("aria-pressed", "true");
-        foreach (var chosen in new[] { "lens-node", "tab-log", "tab-traffic" })
-        {
-            var name = chosen.StartsWith("tab", StringComparison.Ordinal) ? "aria-selected" : "aria-checked";
-            await Expect(friend.Find(chosen)).ToHaveAttributeAsync(name, "true");
-        }
+        await Expect(friend.Find("lens-node")).ToHaveAttributeAsync("aria-checked", "true");
+        await Expect(friend.FindTab("tab-log")).ToHaveAttributeAsync("aria-selected", "true");
+        await Expect(friend.FindTab("tab-traffic")).ToHaveAttributeAsync("aria-selected", "true");
     }
 
     [Theory]
@@ -227,7 +226,7 @@ public sealed class LabJourneys(BrowserFixture browser)
     {
         await using var visit = await browser.VisitAsync();
 
-        await visit.GoAsync($"/lab?s={scenario}");
+        await visit.GoAsync($"/lab?s={scenario}&tab=timeline");
         await visit.Find("run-until").ClickAsync();
 
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-mode", mode);

@@ -35,6 +35,7 @@ public sealed class MatrixJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync(Stall);
 
+        await visit.Find("toggle-lower").ClickAsync();
         await visit.Find("tab-curve").ClickAsync();
 
         var said = await visit.Find("disagreement").TextContentAsync() ?? "";

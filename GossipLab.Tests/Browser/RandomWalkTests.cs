@@ -28,8 +28,9 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
 
     [Fact]
     public Task The_clock_runs_after_new_settings_a_new_seed_and_another_scenario() => ReplayAsync(
-        Hello, new(Click, "preset-wan"), new(Click, "parameter-apply"), new(Click, "seed-dice"),
-        new(WalkActionKind.Type, "seed", "12"), new(Click, "scenario-menu"), new(Click, "scenario-random-64"));
+        Hello, new(Click, "toggle-left"), new(Click, "preset-wan"), new(Click, "parameter-mode"), new(Click, "pull"),
+        new(Click, "parameter-apply"), new(Click, "seed-dice"), new(WalkActionKind.Type, "seed", "12"),
+        new(Click, "scenario-menu"), new(Click, "scenario-random-64"));
 
     [Fact]
     public Task Home_sets_a_value_after_it_has_killed_a_node() => ReplayAsync(
@@ -41,8 +42,8 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
 
     [Theory]
     [InlineData("s=hello", "play", "setInterval(() => lab().dataset.t++, 10)", "says \"paused\" and advances")]
-    [InlineData("s=hello", "tab-log", "setInterval(() => console.error('broken'), 10)", "broken")]
-    [InlineData("s=hello&play=0", "tab-log", "setInterval(() => lab().dataset.seed = 1, 10)", "the run has 1")]
+    [InlineData("s=hello", "toggle-right", "setInterval(() => console.error('broken'), 10)", "broken")]
+    [InlineData("s=hello&play=0", "toggle-left", "setInterval(() => lab().dataset.seed = 1, 10)", "the run has 1")]
     public async Task A_page_that_misbehaves_is_reported(string query, string control, string script, string problem)
     {
         await using var context = await browser.NewProfileAsync();

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GossipLab.Tests.TestKit;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -54,7 +55,7 @@ public sealed class RealJourneys(BrowserFixture browser)
 
         await Expect(visit.Find("real")).ToHaveAttributeAsync("data-informed", "8");
         await Expect(visit.Find("node-n5")).ToHaveAttributeAsync("data-value", "77");
-        await Expect(visit.Find("shadow-verdict")).ToContainTextAsync("the band");
+        await Expect(visit.Find("shadow-verdict")).ToContainTextAsync(new Regex("(as|than) simulated"));
         await StopAsync(visit);
         Faults.AssertNone(visit.Errors);
     }

@@ -97,7 +97,7 @@ public sealed class ServerRestartJourneys(BrowserFixture browser)
     // Steps, goes back, and kills a node there, which creates a branch.
     private static async Task<string> BranchAndShareAsync(Visit visit)
     {
-        await visit.GoAsync("/lab?s=hello&play=0");
+        await visit.GoAsync("/lab?s=hello&play=0&tab=timeline");
         await visit.Find("run-until").ClickAsync();
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-informed", "16");
         await visit.Find("node-n3").FocusAsync();

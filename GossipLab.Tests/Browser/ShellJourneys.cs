@@ -52,6 +52,7 @@ public sealed class ShellJourneys(BrowserFixture browser)
         await visit.GoAsync(path);
 
         Assert.Equal(0, await visit.OverflowAsync());
+        Assert.Equal("16px", await visit.StyleAsync(".brand", "font-size"));
     }
 
     [Theory]
@@ -130,7 +131,7 @@ public sealed class ShellJourneys(BrowserFixture browser)
         await visit.GoAsync("/");
 
         await visit.Find("menu").ClickAsync();
-        await visit.Find("menu-drawer").GetByRole(AriaRole.Link, new() { Name = "Lab", Exact = true }).ClickAsync();
+        await visit.Find("menu-drawer").GetByRole(AriaRole.Link, new() { Name = "Simulate" }).ClickAsync();
 
         await Expect(visit.Page).ToHaveURLAsync(new Regex("/lab[?]"));
         await Expect(visit.Find("menu-drawer")).Not.ToBeInViewportAsync();
@@ -161,6 +162,6 @@ public sealed class ShellJourneys(BrowserFixture browser)
         await Expect(visit.Find("reconnect-bar")).ToContainTextAsync("Reconnecting");
         var bar = await visit.Find("reconnect-bar").BoundingBoxAsync();
         Assert.True(bar?.Height < 80, "The bar is small.");
-        await Expect(visit.Find("theme-toggle")).ToBeInViewportAsync();
+        await visit.Find("step-round").ClickAsync(new() { Trial = true }); // Nothing covers it.
     }
 }

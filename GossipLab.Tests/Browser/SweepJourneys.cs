@@ -12,10 +12,11 @@ public sealed class SweepJourneys(BrowserFixture browser)
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/sweep");
+        await Expect(visit.Find("sweep-example").GetByLabel("FanOut 6: median")).ToBeAttachedAsync();
 
         await visit.Find("sweep-submit").ClickAsync();
-        await Expect(visit.Find("sweep-progress")).ToContainTextAsync("600 runs, all that were needed");
-        await Expect(visit.Find("sweep-hints")).ToContainTextAsync("Knee");
+        await Expect(visit.Find("sweep-progress")).ToContainTextAsync("Done: 600 runs");
+        await Expect(visit.Find("sweep-hints")).ToContainTextAsync("The curve bends most");
         await Expect(visit.Find("sweep-hints")).ToContainTextAsync("Model: the mean-field curve");
         await Expect(visit.Find("sweep-model")).ToHaveAttributeAsync("href", "/about/model");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
@@ -32,7 +33,7 @@ public sealed class SweepJourneys(BrowserFixture browser)
         await visit.GoAsync("/sweep?x=nodes&from=16&to=64&step=16&seeds=many");
 
         await Expect(visit.Find("sweep-fault")).ToContainTextAsync("The link's seeds must be a whole number");
-        await Expect(visit.Find("sweep-form")).ToContainTextAsync("Nodes");
+        await Expect(visit.Find("sweep-first")).ToHaveValueAsync("Nodes");
         Faults.AssertNone(visit.Errors);
     }
 }

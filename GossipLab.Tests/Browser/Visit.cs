@@ -57,6 +57,16 @@ internal sealed class Visit : IAsyncDisposable
     /// <summary>Finds an element by its test id.</summary>
     public ILocator Find(string testId) => Page.GetByTestId(testId);
 
+    /// <summary>Finds the tab that contains a test id.</summary>
+    public ILocator FindTab(string testId) => Page.GetByRole(AriaRole.Tab).Filter(new() { Has = Find(testId) });
+
+    /// <summary>Opens a select and clicks the option with a value.</summary>
+    public async Task ChooseAsync(ILocator select, string value)
+    {
+        await select.ClickAsync();
+        await Page.Locator($"[role=option][data-value='{value}']").ClickAsync();
+    }
+
     /// <summary>
     /// Replaces the text of a field at once. Playwright's own way blocks the page for seconds if the text has hundreds
     /// of lines, and the server disconnects a page that is silent for 30 s.

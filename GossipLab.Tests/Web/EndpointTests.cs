@@ -21,6 +21,10 @@ public sealed class EndpointTests(LabServer server)
     [Theory]
     [InlineData("/css/tokens.css", "text/css")]
     [InlineData("/js/shell/theme.mjs", "text/javascript")]
+    [InlineData("/bundles/site.css", "text/css")]
+    [InlineData("/bundles/shell.mjs", "text/javascript")]
+    [InlineData("/bundles/stage.mjs", "text/javascript")]
+    [InlineData("/fonts/inter.woff2", "font/woff2")]
     [InlineData("/img/logo.svg", "image/svg+xml")]
     [InlineData("/_content/MudBlazor/MudBlazor.min.css", "text/css")]
     public async Task A_file_is_served_with_its_type(string path, string type)

@@ -9,19 +9,19 @@ namespace GossipLab.Tests.Web;
 /// <summary>The elements around every page.</summary>
 public sealed class ShellTests : MudContext
 {
-    [Fact]
-    public void The_app_bar_links_to_every_page()
+    [Theory]
+    [InlineData("/", "Learn, Lab, Operate")]
+    [InlineData("/learn/rumour/2", "Learn, Lab, Operate, Lessons, Story, Glossary, Models")]
+    [InlineData("/sweep?id=1", "Learn, Lab, Operate, Simulate, Draw, Compare, Sweep")]
+    [InlineData("/tune", "Learn, Lab, Operate, Real cluster, Diagnose, Tune")]
+    public void The_app_bar_links_to_three_groups_and_to_the_pages_of_the_current_one(string address, string names)
     {
         var bar = Render<AppBar>();
 
-        var links = bar.FindAll("nav a").Select(link => (link.TextContent, link.GetAttribute("href")));
+        Services.GetRequiredService<NavigationManager>().NavigateTo(address);
 
-        (string, string?)[] pages =
-        [
-            ("Lab", "/lab"), ("Draw", "/design"), ("Learn", "/learn"), ("Compare", "/compare"),
-            ("Sweep", "/sweep"), ("Tune", "/tune"), ("Diagnose", "/diagnose"), ("Real cluster", "/real"),
-        ];
-        Assert.Equal(pages, links);
+        bar.WaitForAssertion(
+            () => Assert.Equal(names, string.Join(", ", bar.FindAll("nav a").Select(link => link.TextContent))));
     }
 
     [Fact]

@@ -23,6 +23,7 @@ public sealed partial class ClusterScreen
     ];
 
     private NodeMenu? _menu;
+    private bool _hasLeft;
 
     [Parameter, EditorRequired]
     public ClusterScreenState State { get; set; } = null!;
@@ -41,7 +42,11 @@ public sealed partial class ClusterScreen
     [Parameter]
     public RenderFragment? Notice { get; set; }
 
-    /// <summary>The panel between the stage and the charts.</summary>
+    /// <summary>The controls above the stage.</summary>
+    [Parameter]
+    public RenderFragment? Tools { get; set; }
+
+    /// <summary>The timeline with its branches; null if the cluster has none.</summary>
     [Parameter]
     public RenderFragment? Timeline { get; set; }
 
@@ -92,13 +97,17 @@ public sealed partial class ClusterScreen
     // In the order of their keyboard shortcuts.
     private IReadOnlyList<Choice<RightTab>> Tabs => [.. Shared.Concat(MoreTabs).OrderBy(tab => tab.Value)];
 
+    private string LowerTitle => View.Capabilities.HasValues ? PageText.Charts : InspectorText.AttachMembers;
+
     private Choice<PhonePanel>[] Sheets =>
     [
-        new(PhonePanel.Curve, View.Capabilities.HasValues ? PageText.Curve : InspectorText.AttachMembers,
-            PageTestIds.SheetPrefix + "curve"),
+        new(PhonePanel.None, PageText.Stage, PageTestIds.SheetPrefix + "none"),
+        new(PhonePanel.More, LeadsBy ?? Title, PageTestIds.SheetPrefix + "more"),
+        .. Timeline is null ? (Choice<PhonePanel>[])[]
+            : [new(PhonePanel.Timeline, PageText.Timeline, PageTestIds.SheetPrefix + "timeline")],
+        new(PhonePanel.Curve, LowerTitle, PageTestIds.SheetPrefix + "curve"),
         new(PhonePanel.Log, PageText.Log, PageTestIds.SheetPrefix + "log"),
         new(PhonePanel.Node, PageText.Node, PageTestIds.SheetPrefix + "node"),
-        new(PhonePanel.More, LeadsBy ?? PageText.More, PageTestIds.SheetPrefix + "more"),
     ];
 
     private async Task OpenMenuAsync(MenuRequest wish)

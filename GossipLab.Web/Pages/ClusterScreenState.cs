@@ -39,6 +39,9 @@ public class ClusterScreenState(
     /// <summary>Changes the open panels.</summary>
     public void Show(ScreenLayout layout) => Layout = layout;
 
+    /// <summary>Opens a panel, or closes it if it is open.</summary>
+    public void Toggle(PhonePanel panel) => Layout = Layout.Toggling(panel);
+
     /// <summary>Starts, changes or ends the planning of a partition.</summary>
     public void PlanPartition(PartitionDraft? draft) => Partition = draft;
 

@@ -2,14 +2,17 @@ using GossipLab.Services.Labs;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Compare;
+using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages;
 
 /// <summary>Two labs side by side at the same simulated time, with their first difference and their results.</summary>
 public sealed partial class ComparePage(
-    LabDirectory labs, Visitor visitor, VisitorRuns runs, NavigationManager navigation) : IDisposable
+    LabDirectory labs, Visitor visitor, VisitorRuns runs, NavigationManager navigation, BrowserPreferences preferences)
+    : IDisposable
 {
     private ComparePair _pair = ComparePair.BuiltIn[0];
     private LabPair? _duo;
@@ -21,6 +24,9 @@ public sealed partial class ComparePage(
     /// <summary>The key of a built-in comparison.</summary>
     [SupplyParameterFromQuery(Name = "pair")]
     public string? PairKey { get; set; }
+
+    private IEnumerable<SelectOption<string>> Pairs => ComparePair.BuiltIn.Append(_pair).DistinctBy(pair => pair.Key)
+        .Select(pair => new SelectOption<string>(pair.Key, pair.Title));
 
     public void Dispose()
     {
@@ -52,7 +58,10 @@ public sealed partial class ComparePage(
         {
             var start = new LabStart { IsPlaying = false, PauseAt = pair.Until };
             var first = labs.Open(pair.First.Scenario, start, visitor);
-            _duo = new LabPair(pair, first, labs.Open(pair.Second.Scenario, start, visitor));
+            _duo = new LabPair(pair, first, labs.Open(pair.Second.Scenario, start, visitor))
+            {
+                PlaysAtOnce = !preferences.IsMotionReduced,
+            };
         }
         catch (LabLimitException limit)
         {
@@ -85,9 +94,9 @@ public sealed partial class ComparePage(
         StateHasChanged();
     }
 
-    private Task ChooseAsync(ChangeEventArgs change)
+    private Task ChooseAsync(string key)
     {
-        var pair = ComparePair.Find(change.Value?.ToString());
+        var pair = ComparePair.Find(key);
         navigation.NavigateTo($"{PageRoutes.Compare}?pair={pair.Key}", replace: true);
         return _pair.Key == "custom" ? OpenAsync(pair) : Task.CompletedTask;
     }

@@ -1,7 +1,9 @@
 using GossipLab.Services.Labs;
 using GossipLab.Services.Visitors;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Routing;
 using Microsoft.JSInterop;
@@ -11,7 +13,7 @@ namespace GossipLab.Web.Pages;
 
 /// <summary>
 /// Opens the lab that the address names, from the server or from the browser's copy. Otherwise opens a new one, whose
-/// identifier is then added to the address.
+/// identifier is then added to the address. An address that names nothing opens the first example.
 /// </summary>
 public sealed partial class LabPage(
     LabDirectory labs, Visitor visitor, NavigationManager navigation, ISnackbar snackbar, IJSRuntime js) : IDisposable
@@ -19,6 +21,9 @@ public sealed partial class LabPage(
     private LabLink _link = null!; // Set before the first render.
     private Lab? _lab;
     private string? _problem;
+
+    [Inject]
+    private BrowserPreferences Preferences { get; set; } = null!;
 
     public void Dispose() => navigation.LocationChanged -= OnLocationChanged;
 
@@ -44,7 +49,13 @@ public sealed partial class LabPage(
 
     private async Task FollowAddressAsync()
     {
-        var link = LabLinkReader.Read(new Uri(navigation.Uri));
+        var address = new Uri(navigation.Uri);
+        var link = LabLinkReader.Read(address);
+        link = link with
+        {
+            Scenario = address.Query.Length > 1 ? link.Scenario : ScenarioLibrary.All[0].Scenario,
+            Plays = link.Plays && !Preferences.IsMotionReduced,
+        };
         if (_lab is not null && link.LabId == _lab.Id)
         {
             return;

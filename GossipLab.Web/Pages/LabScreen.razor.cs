@@ -8,6 +8,7 @@ using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Rules;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 
@@ -22,6 +23,7 @@ public sealed partial class LabScreen(
     private LabView _view = null!; // Set before the first render.
     private LabScreenState _state = null!; // Set before the first render.
     private IDisposable? _subscription;
+    private string? _keptPanels;
 
     [Parameter, EditorRequired]
     public Lab Lab { get; set; } = null!;
@@ -41,6 +43,9 @@ public sealed partial class LabScreen(
     /// <summary>The address of the presentation view; null to present the current run.</summary>
     [Parameter]
     public string? PresentLink { get; set; }
+
+    [Inject]
+    private BrowserPreferences Preferences { get; set; } = null!;
 
     private IReadOnlyList<Choice<RightTab>> MoreTabs =>
     [
@@ -71,6 +76,12 @@ public sealed partial class LabScreen(
         {
             Band = new BandService(runs, new EnsembleBounds()),
         };
+        if (Link.Tab is null && Preferences.Panels is { Length: > 0 } panels)
+        {
+            _state.Show(ScreenLayout.Of(panels) with { PhonePanel = PhonePanel.None });
+        }
+
+        _keptPanels = _state.Layout.Panels;
         if (Rail is not null)
         {
             _state.Show(_state.Layout.Showing(PhonePanel.More) with { HasLesson = true });
@@ -93,16 +104,30 @@ public sealed partial class LabScreen(
         {
             Right = asked.Right,
             Lower = asked.Lower == LowerTab.Curve && !hasCurve ? LowerTab.Traffic : asked.Lower,
-            IsRightOpen = Link.Tab is null || asked.Lower != LowerTab.Curve ? false : null,
+            IsRightOpen = asked.IsRightOpen,
         });
         _led = Link;
+    }
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (Rail is null && _keptPanels != _state.Layout.Panels)
+        {
+            await Preferences.KeepPanelsAsync(_keptPanels = _state.Layout.Panels);
+        }
     }
 
     private static string Invariant(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
 
     private void Refresh()
     {
-        _view = Lab.View;
+        var (before, now) = (_view, Lab.View);
+        if (now.Timeline.Branches.Count > before.Timeline.Branches.Count)
+        {
+            _state.Show(_state.Layout with { IsTimelineOpen = true }); // An action in the past has made a branch.
+        }
+
+        _view = now;
         StateHasChanged();
     }
 }

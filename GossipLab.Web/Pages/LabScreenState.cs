@@ -17,10 +17,11 @@ namespace GossipLab.Web.Pages;
 /// <summary>The state of one visitor's lab screen, and the actions that only a simulation has.</summary>
 public sealed class LabScreenState(
     Lab lab, LabLink link, IDialogService dialogs, ISnackbar snackbar, NavigationManager navigation)
-    : ClusterScreenState(lab, ScreenLayout.Of(link.Tab ?? DefaultTab(link.Scenario)), dialogs, snackbar)
+    : ClusterScreenState(lab, LayoutOf(link), dialogs, snackbar)
 {
     private static readonly DialogOptions Answers = Wide with { MaxWidth = MaxWidth.ExtraLarge };
 
+    private readonly string _page = navigation.CurrentPath();
     private Scenario? _presented;
     private string _presentAddress = "";
 
@@ -105,19 +106,11 @@ public sealed class LabScreenState(
             StandAt = null,
             Plays = lab.View.Status == LabStatus.Live || link.Plays,
         };
-        var page = navigation.CurrentPath();
-        try
+        var (before, whole) = (lab.View, await lab.ToScenarioAsync());
+        if (await OpenAsync(next))
         {
-            await lab.RestartAsync(scenario, next.Start);
+            OfferUndo(before, whole);
         }
-        catch (LabLimitException limit)
-        {
-            Snackbar.Add(limit.Message, Severity.Warning);
-            return;
-        }
-
-        await UnselectAsync();
-        navigation.NavigateFrom(page, LabLinkWriter.Open(next, lab.Id), replace: true);
     }
 
     /// <summary>Restarts the run with other settings or another seed, at the same speed.</summary>
@@ -138,7 +131,7 @@ public sealed class LabScreenState(
             StandAtEvent = view.Event,
             Lens = view.Lens,
             Selected = view.Selected?.Id,
-            Tab = Layout.Panels == ScreenLayout.Of(DefaultTab(lab.CurrentScenario)).Panels ? null : Layout.Panels,
+            Tab = Layout.Panels is [_, ..] panels ? panels : null,
         });
         var address = path is null ? null : navigation.ToAbsoluteUri(path).ToString();
         var parameters = new DialogParameters<ShareDialog>
@@ -179,6 +172,38 @@ public sealed class LabScreenState(
     }
 
     // A scenario that sets no value is about failures, so the curve would be empty.
-    private static string? DefaultTab(Scenario script) =>
-        script.Commands.Count > 0 && !script.Commands.Any(timed => timed.Command is SetValue) ? "traffic" : null;
+    private static ScreenLayout LayoutOf(LabLink link) => ScreenLayout.Of(link.Tab) is var layout && !layout.IsLowerOpen
+        && link.Scenario.Commands is [_, ..] commands && !commands.Any(timed => timed.Command is SetValue)
+            ? layout with { Lower = LowerTab.Traffic } : layout;
+
+    // What the visitor did is not a part of the new run. The run with it can be brought back.
+    private void OfferUndo(LabView before, Scenario whole)
+    {
+        var count = before.Scenario.Commands.Count - before.InitialScenario.Commands.Count;
+        if (count > 0 || before.Timeline.Branches.Count > 1)
+        {
+            Snackbar.Add(ScenarioText.ActionsRemoved, Severity.Info, options =>
+            {
+                (options.Action, options.VisibleStateDuration) = (ScenarioText.Undo, 15_000);
+                options.OnClick = _ => OpenAsync(link with { Scenario = whole, StandAt = before.Now, PlaysOn = false });
+            });
+        }
+    }
+
+    private async Task<bool> OpenAsync(LabLink next)
+    {
+        try
+        {
+            await lab.RestartAsync(next.Scenario, next.Start);
+        }
+        catch (LabLimitException limit)
+        {
+            Snackbar.Add(limit.Message, Severity.Warning);
+            return false;
+        }
+
+        await UnselectAsync();
+        navigation.NavigateFrom(_page, LabLinkWriter.Open(next, lab.Id), replace: true);
+        return true;
+    }
 }

@@ -5,7 +5,9 @@ internal static class PageText
 {
     public const string LabName = "Lab";
     public const string Panels = "Panels";
-    public const string Run = "Run";
+    public const string Run = "Settings";
+    public const string Stage = "Stage";
+    public const string Timeline = "Timeline";
     public const string Details = "Details";
     public const string Charts = "Charts";
     public const string Curve = "Curve";
@@ -13,10 +15,9 @@ internal static class PageText
     public const string Node = "Node";
     public const string Log = "Log";
     public const string Messages = "In flight";
-    public const string More = "More";
     public const string Matrix = "Matrix";
     public const string HideDetails = "Hide details panel";
-    public const string ShowDetails = "Show details panel";
+    public const string HideCharts = "Hide charts";
     public const string Opening = "Opening the lab";
     public const string SharedTitle = "The server is full.";
     public const string SharedText =
@@ -27,8 +28,6 @@ internal static class PageText
     public const string GlossaryName = "Glossary";
     public const string GlossaryIntro = "Terms used in GossipLab. Each page links a term where the term first appears.";
     public const string GlossarySee = "See also";
-
-    public static string ShowPanel(string title) => $"Show {title.ToLowerInvariant()} panel";
 
     public static string HidePanel(string title) => $"Hide {title.ToLowerInvariant()} panel";
 }
@@ -74,6 +73,8 @@ internal static class PageTestIds
     public const string LowerPanel = "lower-panel";
     public const string ToggleLeft = "toggle-left";
     public const string ToggleRight = "toggle-right";
+    public const string ToggleLower = "toggle-lower";
+    public const string ToggleTimeline = "toggle-timeline";
     public const string TabPrefix = "tab-";
     public const string SheetPrefix = "sheet-";
     public const string Help = "help";
@@ -96,5 +97,6 @@ internal static class PageTestIds
     public const string Password = "password";
     public const string NoReal = "no-real";
     public const string Watch = "watch";
+    public const string WatchTime = "watch-time";
     public const string WatchNote = "watch-note";
 }

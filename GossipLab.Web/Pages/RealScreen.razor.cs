@@ -30,7 +30,7 @@ public sealed partial class RealScreen(IDialogService dialogs, ISnackbar snackba
     {
         _view = Cluster.View;
         _replay = WatchLinks.ToLab(Cluster.View);
-        var layout = new ScreenLayout { Right = RightTab.Matrix, PhonePanel = PhonePanel.Node };
+        var layout = new ScreenLayout().Showing(PhonePanel.More).Showing(LowerTab.Curve).Showing(RightTab.Matrix);
         _state = new ClusterScreenState(Cluster, layout, dialogs, snackbar);
         _subscription = Cluster.Subscribe(() => InvokeAsync(Refresh));
     }

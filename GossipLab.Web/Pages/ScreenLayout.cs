@@ -5,6 +5,9 @@ namespace GossipLab.Web.Pages;
 /// <summary>The panels of which a phone shows one at a time.</summary>
 public enum PhonePanel
 {
+    /// <summary>No panel: the stage fills the screen.</summary>
+    None,
+
     /// <summary>The curve, the traffic or the space-time diagram.</summary>
     Curve,
 
@@ -16,14 +19,18 @@ public enum PhonePanel
 
     /// <summary>The settings and the network, or a lesson.</summary>
     More,
+
+    /// <summary>The timeline with its branches.</summary>
+    Timeline,
 }
 
 /// <summary>
-/// The open panels of a lab screen: which panel is shown where several share a place, and which are collapsed.
+/// The open panels of a lab screen: which panel is shown where several share a place, and which are open. At
+/// first all are closed.
 /// </summary>
 public sealed record ScreenLayout
 {
-    private const string MoreName = "more";
+    private const string MoreName = "more", TimelineName = "timeline";
 
     /// <summary>The panel below the stage.</summary>
     public LowerTab Lower { get; init; } = LowerTab.Curve;
@@ -31,25 +38,25 @@ public sealed record ScreenLayout
     /// <summary>The panel on the right.</summary>
     public RightTab Right { get; init; } = RightTab.Node;
 
-    /// <summary>The panel shown on a phone.</summary>
-    public PhonePanel PhonePanel { get; init; } = PhonePanel.Curve;
+    /// <summary>The panel shown on a phone: the one that was opened last.</summary>
+    public PhonePanel PhonePanel { get; init; }
 
-    /// <summary>Whether the left panel is expanded.</summary>
-    public bool IsLeftOpen { get; init; } = true;
+    /// <summary>Whether the settings are open.</summary>
+    public bool IsLeftOpen { get; init; }
 
-    /// <summary>Whether the right panel is expanded; null depends on the width of the screen.</summary>
-    public bool? IsRightOpen { get; init; }
+    /// <summary>Whether the panel on the right is open.</summary>
+    public bool IsRightOpen { get; init; }
+
+    /// <summary>Whether the charts are open.</summary>
+    public bool IsLowerOpen { get; init; }
+
+    /// <summary>Whether the timeline is open.</summary>
+    public bool IsTimelineOpen { get; init; }
 
     /// <summary>Whether a lesson is shown. On a phone, a selection on the stage then does not replace it.</summary>
     public bool HasLesson { get; init; }
 
-    /// <summary>The state of the left panel for the style sheet.</summary>
-    public string LeftMark => IsLeftOpen ? "open" : "closed";
-
-    /// <summary>The state of the right panel for the style sheet.</summary>
-    public string RightMark => IsRightOpen switch { true => "open", false => "closed", null => "auto" };
-
-    /// <summary>Returns the layout with another panel on the right, expanded if it was collapsed.</summary>
+    /// <summary>Returns the layout with another panel on the right, which it opens.</summary>
     public ScreenLayout Showing(RightTab tab) => this with
     {
         Right = tab,
@@ -58,38 +65,63 @@ public sealed record ScreenLayout
         IsRightOpen = true,
     };
 
-    /// <summary>Returns the layout with another panel below the stage.</summary>
-    public ScreenLayout Showing(LowerTab tab) => this with { Lower = tab, PhonePanel = PhonePanel.Curve };
+    /// <summary>Returns the layout with another panel below the stage, which it opens.</summary>
+    public ScreenLayout Showing(LowerTab tab) =>
+        this with { Lower = tab, PhonePanel = PhonePanel.Curve, IsLowerOpen = true };
 
-    /// <summary>Returns the layout with another panel on a phone.</summary>
-    public ScreenLayout Showing(PhonePanel phonePanel) => this with
+    /// <summary>Returns the layout with a panel opened.</summary>
+    public ScreenLayout Showing(PhonePanel panel) => panel switch
     {
-        PhonePanel = phonePanel,
-        Right = phonePanel switch { PhonePanel.Log => RightTab.Log, PhonePanel.Node => RightTab.Node, _ => Right },
+        PhonePanel.Curve => Showing(Lower),
+        PhonePanel.Log => Showing(RightTab.Log),
+        PhonePanel.Node => Showing(Right == RightTab.Log ? RightTab.Node : Right),
+        PhonePanel.More => this with { PhonePanel = panel, IsLeftOpen = true },
+        PhonePanel.Timeline => this with { PhonePanel = panel, IsTimelineOpen = true },
+        _ => this with { PhonePanel = panel },
     };
 
-    /// <summary>The names of the open panels in the format of <see cref="Of"/>; a phone shows the last one.</summary>
-    public string Panels
+    /// <summary>Returns whether a panel is open on a wide screen.</summary>
+    public bool IsOpen(PhonePanel panel) => panel switch
     {
-        get
+        PhonePanel.Curve => IsLowerOpen,
+        PhonePanel.Log or PhonePanel.Node => IsRightOpen,
+        PhonePanel.More => IsLeftOpen,
+        _ => panel == PhonePanel.Timeline && IsTimelineOpen,
+    };
+
+    /// <summary>Returns the layout with a panel closed if it is open, and opened if it is closed.</summary>
+    public ScreenLayout Toggling(PhonePanel panel)
+    {
+        var toggled = panel switch
         {
-            var (right, lower) = (NameOf(Right), NameOf(Lower));
-            return PhonePanel switch
-            {
-                PhonePanel.Curve => $"{right}.{lower}",
-                PhonePanel.More => $"{right}.{lower}.{MoreName}",
-                _ => $"{lower}.{right}",
-            };
-        }
+            PhonePanel.Log or PhonePanel.Node => IsRightOpen ? this with { IsRightOpen = false } : Showing(Right),
+            _ when !IsOpen(panel) => Showing(panel),
+            PhonePanel.Curve => this with { IsLowerOpen = false },
+            PhonePanel.More => this with { IsLeftOpen = false },
+            _ => this with { IsTimelineOpen = false },
+        };
+        return toggled.IsOpen(toggled.PhonePanel) ? toggled : toggled with { PhonePanel = PhonePanel.None };
     }
 
+    /// <summary>The names of the open panels in the format of <see cref="Of"/>; a phone shows the last one.</summary>
+    public string Panels => string.Join('.',
+        from panel in new (PhonePanel Place, string Name)[]
+        {
+            (Right == RightTab.Log ? PhonePanel.Log : PhonePanel.Node, NameOf(Right)),
+            (PhonePanel.Curve, NameOf(Lower)), (PhonePanel.More, MoreName), (PhonePanel.Timeline, TimelineName),
+        }
+        where IsOpen(panel.Place)
+        orderby panel.Place == PhonePanel
+        select panel.Name);
+
     /// <summary>Returns the layout that a link describes.</summary>
-    /// <param name="panels">The names of panels, separated by dots, or null.</param>
+    /// <param name="panels">The names of the open panels, separated by dots, or null.</param>
     public static ScreenLayout Of(string? panels) => (panels ?? "").Split('.').Aggregate(
         new ScreenLayout(),
         (layout, name) => Find<RightTab>(name) is { } right ? layout.Showing(right)
             : Find<LowerTab>(name) is { } lower ? layout.Showing(lower)
-            : name == MoreName ? layout.Showing(PhonePanel.More) : layout);
+            : name == MoreName ? layout.Showing(PhonePanel.More)
+            : name == TimelineName ? layout.Showing(PhonePanel.Timeline) : layout);
 
     /// <summary>Returns the name of a panel in links, for example "space-time".</summary>
     public static string NameOf<TTab>(TTab tab)

@@ -2,10 +2,14 @@ using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Parts;
 
-/// <summary>A row of buttons of which one is selected: tabs, or a small set of options.</summary>
+/// <summary>A few options side by side, of which one is selected: MudBlazor's toggle group.</summary>
 /// <typeparam name="TValue">The type of the selected value.</typeparam>
 public sealed partial class ChoiceBar<TValue>
 {
+    private IReadOnlyList<Choice<TValue>> _choices = [];
+    private TValue? _value;
+    private bool _isStale;
+
     [Parameter, EditorRequired]
     public IReadOnlyList<Choice<TValue>> Choices { get; set; } = [];
 
@@ -18,28 +22,21 @@ public sealed partial class ChoiceBar<TValue>
     [Parameter, EditorRequired]
     public string Label { get; set; } = "";
 
-    /// <summary>
-    /// The id of the <see cref="TabPanel"/> that shows the selected choice; null if the choices are values of an
-    /// option.
-    /// </summary>
-    [Parameter]
-    public string? Panel { get; set; }
-
     /// <summary>Whether the choices fill the available width.</summary>
     [Parameter]
     public bool Fill { get; set; }
 
-    // The Tab key stops only at the selected choice; arrow keys lead to the others.
-    private Choice<TValue>? Stop =>
-        Choices.FirstOrDefault(choice => IsChosen(choice) && !choice.IsDisabled)
-        ?? Choices.FirstOrDefault(choice => !choice.IsDisabled);
+    protected override void OnParametersSet()
+    {
+        _isStale = !EqualityComparer<TValue>.Default.Equals(_value, Value) || !_choices.SequenceEqual(Choices);
+        (_value, _choices) = (Value, Choices);
+    }
 
-    private bool IsChosen(Choice<TValue> choice) => EqualityComparer<TValue>.Default.Equals(choice.Value, Value);
-
-    private static string Word(bool isSo) => isSo ? "true" : "false";
+    // As in TextField.
+    protected override bool ShouldRender() => _isStale;
 }
 
-/// <summary>One choice of a <see cref="ChoiceBar{TValue}"/>.</summary>
+/// <summary>One choice of a <see cref="ChoiceBar{TValue}"/>, or one tab.</summary>
 /// <param name="Value">The value of the choice.</param>
 /// <param name="Text">The label.</param>
 /// <param name="TestId">The test id.</param>
@@ -48,7 +45,7 @@ public sealed record Choice<TValue>(TValue Value, string Text, string TestId)
     /// <summary>A longer text, shown on hover.</summary>
     public string? Hint { get; init; }
 
-    /// <summary>A count shown beside the label.</summary>
+    /// <summary>A count shown beside the label of a tab.</summary>
     public int? Count { get; init; }
 
     /// <summary>Whether the choice is disabled.</summary>

@@ -6,6 +6,12 @@ internal static class BrowserKeys
     /// <summary>Cookie: the theme, "light" or "dark". Written by theme.mjs.</summary>
     public const string Theme = "gossiplab-theme";
 
+    /// <summary>Cookie: "reduced" if the system asks for reduced motion. Written by shell.mjs.</summary>
+    public const string Motion = "gossiplab-motion";
+
+    /// <summary>Cookie: the open panels of the lab. Written by cookies.mjs.</summary>
+    public const string Panels = "gossiplab-panels";
+
     /// <summary>Cookie: the signed identity of the visitor. Read only by the server.</summary>
     public const string Visitor = "gossiplab-visitor";
 

@@ -6,6 +6,7 @@ internal static class PageRoutes
     public const string Home = "/";
     public const string Lab = "/lab";
     public const string Learn = "/learn";
+    public const string Story = "/story";
     public const string Design = "/design";
     public const string Compare = "/compare";
     public const string Sweep = "/sweep";
@@ -23,6 +24,11 @@ internal static class PageRoutes
     public const string SignIn = "/sign-in";
     public const string SignInWithAccount = "/sign-in/account";
     public const string WatchedLab = "/watch/{Id}";
+    public const string StageHub = "/hub/stage";
+
+    /// <summary>Returns whether the page with a path shows a stage as soon as it opens.</summary>
+    public static bool HasStage(PathString path) => path == Home || (path != Learn
+        && new[] { Lab, Learn, Story, Compare, Present, Embed, "/watch" }.Any(page => path.StartsWithSegments(page)));
 
     /// <summary>Returns the path that shows a lab view-only.</summary>
     public static string Watch(string watchId) => $"/watch/{watchId}";

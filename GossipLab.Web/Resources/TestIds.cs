@@ -3,7 +3,6 @@ namespace GossipLab.Web.Resources;
 /// <summary>Test ids of shared controls. Tests find elements by ids and by roles, never by CSS classes.</summary>
 internal static class TestIds
 {
-    public const string NarrowSuffix = "-narrow";
     public const string WhyAskPrefix = "why-ask-";
     public const string JobCancel = "job-cancel";
     public const string JobKeep = "job-keep";

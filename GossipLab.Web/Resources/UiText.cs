@@ -111,9 +111,9 @@ internal static class UiText
     {
         public const string Play = "Play";
         public const string Pause = "Pause";
-        public const string Event = "Event";
-        public const string Round = "Round";
-        public const string Belief = "Change";
+        public const string Event = "Next event";
+        public const string Round = "Next round";
+        public const string Belief = "Next change";
         public const string Speed = "Speed";
         public const string PlayOrPause = "Play or pause";
     }

@@ -1,3 +1,4 @@
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Routing;
 using Microsoft.AspNetCore.Components.Web;
@@ -15,6 +16,17 @@ public sealed partial class App
 
     [Inject]
     private ContentSecurity Security { get; set; } = null!;
+
+    [Inject]
+    private AssetBundles Bundles { get; set; } = null!;
+
+    /// <summary>The addresses of all modules; that of the stage leads to its bundle.</summary>
+    private ImportMapDefinition Imports => ImportMapDefinition.Combine(
+        ImportMapDefinition.FromResourceCollection(Assets),
+        new(new Dictionary<string, string> { [$".{AssetBundles.StageModule}"] = Bundles.AddressOf(AssetBundles.Stage) },
+            scopes: null, integrity: null));
+
+    private bool HasStage => PageRoutes.HasStage(Http.Request.Path);
 
     /// <summary>Interactive for all pages except the error page, which must work without a connection.</summary>
     private IComponentRenderMode? PageRenderMode =>

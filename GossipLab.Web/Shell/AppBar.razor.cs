@@ -1,11 +1,12 @@
 using GossipLab.Services.Visitors;
 using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Routing;
 
 namespace GossipLab.Web.Shell;
 
 /// <summary>The app bar: product name, navigation, content of the current page, and theme switch.</summary>
-public sealed partial class AppBar(ServerOptions options, Visitor visitor, NavigationManager navigation)
+public sealed partial class AppBar(ServerOptions options, Visitor visitor, NavigationManager navigation) : IDisposable
 {
     /// <summary>Raised when the visitor opens the menu on a phone.</summary>
     [Parameter, EditorRequired]
@@ -20,4 +21,12 @@ public sealed partial class AppBar(ServerOptions options, Visitor visitor, Navig
     /// address.
     /// </summary>
     private string SkipTarget => $"{navigation.Uri.Split('#')[0]}#{MainLayout.ContentId}";
+
+    private IEnumerable<NavigationGroup> Groups => NavigationGroup.For(visitor, options);
+
+    public void Dispose() => navigation.LocationChanged -= Refresh;
+
+    protected override void OnInitialized() => navigation.LocationChanged += Refresh;
+
+    private void Refresh(object? sender, LocationChangedEventArgs location) => _ = InvokeAsync(StateHasChanged);
 }

@@ -1,28 +1,41 @@
-using GossipLab.Services.Lessons;
 using GossipLab.Services.Visitors;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Server;
 
 namespace GossipLab.Web.Shell;
 
-/// <summary>A page in the navigation menu.</summary>
-internal sealed record NavigationPage(string Route, string Name)
+/// <summary>A page in the navigation.</summary>
+internal sealed record NavigationPage(string Route, string Name);
+
+/// <summary>Pages for one purpose. The name of the group leads to the first one.</summary>
+internal sealed record NavigationGroup(string Name, IReadOnlyList<NavigationPage> Pages)
 {
-    /// <summary>Returns the pages that a visitor may use, in display order.</summary>
+    private static NavigationGroup[] All { get; } =
+    [
+        new(ShellText.Learn,
+        [
+            new(PageRoutes.Learn, ShellText.Lessons), new(PageRoutes.Story, ShellText.Story),
+            new(PageRoutes.Glossary, ShellText.Glossary), new(PageRoutes.Model, ShellText.Models),
+        ]),
+        new(ShellText.Lab,
+        [
+            new(PageRoutes.Lab, ShellText.Simulate), new(PageRoutes.Design, UiText.PageNames.Design),
+            new(PageRoutes.Compare, UiText.PageNames.Compare), new(PageRoutes.Sweep, UiText.PageNames.Sweep),
+        ]),
+        new(ShellText.Operate,
+        [
+            new(PageRoutes.Real, UiText.PageNames.Real), new(PageRoutes.Diagnose, UiText.PageNames.Diagnose),
+            new(PageRoutes.Tune, UiText.PageNames.Tune),
+        ]),
+    ];
+
+    /// <summary>Returns the groups with the pages that a visitor may use, in display order.</summary>
     /// <param name="visitor">The visitor.</param>
     /// <param name="options">The options of the server.</param>
-    public static IEnumerable<NavigationPage> For(Visitor visitor, ServerOptions options) =>
-        All.Where(page => page.Route != PageRoutes.Real || (visitor.IsTeacher && options.Real.MaxClusters > 0));
+    public static IEnumerable<NavigationGroup> For(Visitor visitor, ServerOptions options) =>
+        visitor.IsTeacher && options.Real.MaxClusters > 0 ? All
+            : All.Select(group => group with { Pages = [.. group.Pages.Where(page => page.Route != PageRoutes.Real)] });
 
-    private static NavigationPage[] All { get; } =
-    [
-        new(PageRoutes.Lab, ShellText.Lab),
-        new(PageRoutes.Design, UiText.PageNames.Design),
-        new(PageRoutes.Learn, LessonText.Name),
-        new(PageRoutes.Compare, UiText.PageNames.Compare),
-        new(PageRoutes.Sweep, UiText.PageNames.Sweep),
-        new(PageRoutes.Tune, UiText.PageNames.Tune),
-        new(PageRoutes.Diagnose, UiText.PageNames.Diagnose),
-        new(PageRoutes.Real, UiText.PageNames.Real),
-    ];
+    /// <summary>Returns whether a path belongs to a page of this group.</summary>
+    public bool Contains(PathString path) => Pages.Any(page => path.StartsWithSegments(page.Route));
 }

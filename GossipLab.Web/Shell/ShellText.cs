@@ -10,7 +10,14 @@ internal static class ShellText
     public const string OpenMenu = "Open menu";
     public const string MainNavigation = "Main";
     public const string SwitchTheme = "Switch between light and dark theme";
+    public const string Learn = "Learn";
     public const string Lab = "Lab";
+    public const string Operate = "Operate";
+    public const string Story = "Story";
+    public const string Lessons = "Lessons";
+    public const string Glossary = "Glossary";
+    public const string Models = "Models";
+    public const string Simulate = "Simulate";
 
     public const string CrashTitle = "This part of the page stopped working";
     public const string CrashText =

@@ -15,6 +15,7 @@ internal static class VisitorServices
     public static void AddVisitors(this IServiceCollection services, bool everybodyIsTeacher)
     {
         services.AddScoped<Visitor>();
+        services.AddHttpContextAccessor().AddScoped<BrowserPreferences>();
         services.AddScoped<CircuitHandler, VisitorCircuit>();
         services.AddSingleton(provider =>
             new VisitorCookie(provider.GetRequiredService<IDataProtectionProvider>(), everybodyIsTeacher));
@@ -29,13 +30,14 @@ internal static class VisitorServices
 /// Sets the <see cref="Visitor"/> of a circuit before its first component is created, and updates it when the browser
 /// connects or disconnects, or when the visitor signs out on another page.
 /// </summary>
-internal sealed class VisitorCircuit(Visitor visitor, AuthenticationStateProvider state, SignIns signIns)
-    : CircuitHandler
+internal sealed class VisitorCircuit(
+    Visitor visitor, AuthenticationStateProvider state, SignIns signIns, IServiceProvider services) : CircuitHandler
 {
     private string? _signIn;
 
     public override async Task OnCircuitOpenedAsync(Circuit circuit, CancellationToken cancellationToken)
     {
+        services.GetRequiredService<BrowserPreferences>(); // Reads its cookies while the request is known.
         var user = (await state.GetAuthenticationStateAsync()).User;
         _signIn = user.FindFirstValue(SignIns.SignInClaim);
         visitor.SetUser(user);

@@ -24,7 +24,7 @@ public sealed class BandChipTests : MudContext
         var curve = Show(lab, service);
 
         curve.WaitForAssertion(
-            () => Assert.Equal("p5–p95 of 20 runs", Find(curve, "curve-band-word").TextContent.Trim()), Patience.Max);
+            () => Assert.Equal("90 % of 20 other random runs", Find(curve, "curve-band-word").TextContent.Trim()));
         curve.WaitForAssertion(() =>
             Assert.StartsWith("M0 100H", curve.Find(".band-area").GetAttribute("d"), StringComparison.Ordinal));
         Assert.Empty(curve.FindAll("[data-testid=percentile]"));

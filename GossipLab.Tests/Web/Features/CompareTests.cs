@@ -145,7 +145,7 @@ public sealed class CompareTests : MudContext
         ComparePair? chosen = null;
         var form = Render<ValuesForm>(parameters => parameters.Add(one => one.PairChosen, pair => chosen = pair));
 
-        await form.InvokeAsync(() => Find(form, "compare-parameter").ChangeAsync(new() { Value = "Nodes" }));
+        await ChooseAsync(form, "compare-parameter", "Nodes");
         await form.InvokeAsync(() => Find(form, "compare-first").ChangeAsync(new() { Value = "16" }));
         await form.InvokeAsync(() => Find(form, "compare-second").ChangeAsync(new() { Value = "65" }));
         await form.InvokeAsync(() => Find(form, "compare-form").SubmitAsync());

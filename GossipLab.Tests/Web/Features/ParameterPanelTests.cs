@@ -60,7 +60,7 @@ public sealed class ParameterPanelTests : MudContext
         var panel = RenderPanel(epoch: 1);
         Assert.Empty(panel.FindAll("[data-testid=parameter-probe-interval]"));
 
-        await Find(panel, "parameter-membership").ChangeAsync("swim");
+        await ChooseAsync(panel, "parameter-membership", "swim");
 
         Assert.Equal("1,000", Find(panel, "parameter-probe-interval").GetAttribute("value"));
     }
@@ -79,13 +79,26 @@ public sealed class ParameterPanelTests : MudContext
     }
 
     [Fact]
+    public async Task A_new_seed_keeps_the_settings_that_are_not_applied_yet()
+    {
+        var panel = RenderPanel(epoch: 1);
+        await Find(panel, "parameter-fan-out").ChangeAsync("4");
+
+        panel.Render(parameters => parameters
+            .Add(one => one.Epoch, 2).Add(one => one.Scenario, new Scenario { Seed = 99 }));
+        await Find(panel, "parameter-apply").ClickAsync();
+
+        Assert.Equal((4, 99ul), (_applied?.Node.Dissemination.FanOut, _applied?.Seed));
+    }
+
+    [Fact]
     public async Task A_number_of_nodes_that_the_server_refuses_cannot_be_chosen_and_its_limit_is_shown()
     {
         Services.AddSingleton(new LabLimits { MaxNodesWithTables = 4_000 });
         var panel = RenderPanel(epoch: 1);
         Assert.False(Find(panel, "parameter-nodes-10000").HasAttribute("disabled"));
 
-        await Find(panel, "parameter-membership").ChangeAsync("swim");
+        await ChooseAsync(panel, "parameter-membership", "swim");
 
         Assert.True(Find(panel, "parameter-nodes-10000").HasAttribute("disabled"));
         Assert.False(Find(panel, "parameter-nodes-1000").HasAttribute("disabled"));

@@ -103,7 +103,7 @@ public sealed class TuneTests : MudContext
     {
         var form = RenderForm();
 
-        await Find(form, TuneTestIds.Preset).ChangeAsync("Consul, WAN");
+        await ChooseAsync(form, TuneTestIds.Preset, "Consul, WAN");
         await form.Find("form").SubmitAsync();
 
         Assert.Equal(TimeSpan.FromSeconds(5), _wanted!.Value.Plan.Options.ProbeInterval);

@@ -29,6 +29,7 @@ public sealed class DesignPageTests : MudContext
         Services.AddSingleton(new RealClusterLimits());
         Services.AddSingleton<NodeStarter>();
         Services.AddSingleton<RealClusterDirectory>();
+        SetRendererInfo(new("Server", isInteractive: true));
     }
 
     [Fact]
@@ -84,14 +85,14 @@ public sealed class DesignPageTests : MudContext
     }
 
     [Theory]
-    [InlineData(1, "FirstOfZone", "n10 has no contact, and no node asks it", "check contact")]
-    [InlineData(0, "Edges", "no path leads from n0 to n10. Add a link between them.", "no path")]
+    [InlineData(DesignText.Joining, "FirstOfZone", "n10 has no contact, and no node asks it", "check contact")]
+    [InlineData(DesignText.Neighbors, "Edges", "no path leads from n0 to n10. Add a link between them.", "no path")]
     public async Task A_node_that_nobody_reaches_is_marked_and_prevents_a_run(
-        int field, string choice, string text, string mark)
+        string field, string choice, string text, string mark)
     {
         var page = await RenderPageAsync();
         await PressAsync(page, DesignTestIds.TabPrefix + "network");
-        await page.InvokeAsync(() => page.FindAll("select")[field].ChangeAsync(new() { Value = choice }));
+        await ChooseAsync(page, field, choice);
 
         await PressAsync(page, DesignTestIds.TabPrefix + "nodes");
         await PressAsync(page, DesignTestIds.AddNode);
@@ -104,7 +105,7 @@ public sealed class DesignPageTests : MudContext
     {
         var page = await RenderPageAsync();
         await PressAsync(page, DesignTestIds.TabPrefix + "network");
-        await page.InvokeAsync(() => page.Find("select").ChangeAsync(new() { Value = "Edges" }));
+        await ChooseAsync(page, DesignText.Neighbors, "Edges");
         await PressAsync(page, DesignTestIds.TabPrefix + "links");
 
         await page.InvokeAsync(() => page.Find("[aria-label='Delete n0 – n1']").ClickAsync(new()));
@@ -135,8 +136,7 @@ public sealed class DesignPageTests : MudContext
         await Row(page, "node-3").QuerySelector("button")!.ClickAsync(new()); // Each row has a button.
         await Row(page, "node-4").QuerySelector("button")!.ClickAsync(new());
 
-        await page.InvokeAsync(() =>
-            Find(page, DesignTestIds.NodeFields).QuerySelectorAll("select")[1].ChangeAsync(new() { Value = "Slow" }));
+        await ChooseAsync(page, DesignText.Behavior, "Slow");
 
         var texts = Find(page, DesignTestIds.Picture).QuerySelectorAll("text");
         Assert.Equal(2, texts.Count(text => text.TextContent == "slow"));
@@ -148,7 +148,7 @@ public sealed class DesignPageTests : MudContext
         var page = await RenderPageAsync();
         await page.InvokeAsync(() => Find(page, DesignTestIds.TabPrefix + "network").ClickAsync(new()));
 
-        await page.FindAll("select")[1].ChangeAsync(new() { Value = "FirstOfZone" });
+        await ChooseAsync(page, DesignText.Joining, "FirstOfZone");
 
         Assert.Equal(9, Find(page, DesignTestIds.Picture).QuerySelectorAll("path[stroke-dasharray='1 4']").Length);
     }
@@ -159,13 +159,28 @@ public sealed class DesignPageTests : MudContext
         var page = await RenderPageAsync();
         await page.InvokeAsync(() => Find(page, DesignTestIds.TabPrefix + "faults").ClickAsync(new()));
 
-        await page.Find("form select").ChangeAsync(new() { Value = "CutOff" });
-        await page.FindAll("form input")[0].ChangeAsync(new() { Value = "virginia" });
-        await page.FindAll("form input")[2].ChangeAsync(new() { Value = "30" });
+        await ChooseAsync(page, DesignText.What, "CutOff");
+        await page.FindAll("form input")[1].ChangeAsync(new() { Value = "virginia" });
+        await page.FindAll("form input")[3].ChangeAsync(new() { Value = "30" });
         await page.Find("form").SubmitAsync();
 
         Assert.Contains("Cut off Virginia", page.Markup, StringComparison.Ordinal);
         Assert.Contains("Reconnect Virginia", page.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_menu_of_templates_closes_also_while_the_browser_does_not_answer()
+    {
+        var page = await RenderPageAsync();
+        var menu = RenderPopovers();
+        await page.InvokeAsync(() => page.Find("[data-testid=design-templates] button").ClickAsync(new()));
+        await menu.WaitForElementAsync("[data-testid=design-template-my-cluster]");
+        var unanswered = JSInterop.SetupVoid("mudKeyInterceptor.disconnect", _ => true);
+
+        _ = menu.InvokeAsync(() => Find(menu, "design-template-my-cluster").ClickAsync(new()));
+
+        await menu.WaitForAssertionAsync(() => Assert.Empty(menu.FindAll(".mud-popover-open")));
+        unanswered.SetVoidResult();
     }
 
     [Fact]

@@ -60,6 +60,7 @@ public sealed class LabScreenTests : MudContext
     {
         await using var lab = LabRig.Open(Link.Scenario);
         var screen = RenderScreen(lab);
+        await screen.InvokeAsync(() => Find(screen, "toggle-right").ClickAsync(new()));
         await screen.InvokeAsync(() => Find(screen, "tab-log").ClickAsync(new()));
 
         await screen.InvokeAsync(() => Find(screen, "node-n4").ClickAsync(new()));
@@ -113,10 +114,55 @@ public sealed class LabScreenTests : MudContext
     }
 
     [Fact]
+    public async Task A_restart_that_removes_actions_says_so_and_can_be_undone()
+    {
+        await using var lab = LabRig.Open(Link.Scenario);
+        var (state, screen, messages) = (VisitOf(lab), RenderScreen(lab), Render<MudSnackbarProvider>());
+        await lab.StepAsync(StepKind.Round);
+        await state.Commands.PostAsync(new KillNode(new NodeId(3)));
+        var before = lab.View.Now;
+        await state.ReplayAsync(lab.View.InitialScenario with { Seed = 8 });
+
+        await (await messages.WaitForElementAsync(".mud-snackbar-content-action button")).ClickAsync(new());
+
+        await screen.WaitForAssertionAsync(() => Assert.Equal(
+            (before, 7ul, false), (lab.View.Now, lab.View.Scenario.Seed, lab.View.NodeRows[3].IsUp)));
+    }
+
+    [Fact]
+    public async Task Closed_settings_keep_what_is_not_applied_yet()
+    {
+        await using var lab = LabRig.Open(Link.Scenario);
+        var screen = RenderScreen(lab);
+        await screen.InvokeAsync(() => Find(screen, "toggle-left").ClickAsync(new()));
+        await screen.InvokeAsync(() => Find(screen, "parameter-fan-out").ChangeAsync("5"));
+
+        await screen.InvokeAsync(() => Find(screen, "toggle-left").ClickAsync(new()));
+        await screen.InvokeAsync(() => Find(screen, "toggle-left").ClickAsync(new()));
+
+        Assert.Equal("5", Find(screen, "parameter-fan-out").GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task The_timeline_of_a_paused_run_has_times_and_does_not_say_live()
+    {
+        await using var lab = LabRig.Open(Link.Scenario);
+        await lab.StepAsync(StepKind.Round);
+        var screen = RenderScreen(lab);
+
+        await screen.InvokeAsync(() => Find(screen, "toggle-timeline").ClickAsync(new()));
+
+        var labels = Find(screen, "timeline-labels").Children.Select(label => label.TextContent);
+        Assert.Equal(["0 s", "1 s", "2 s", "3 s"], labels);
+        Assert.Equal("Paused", Find(screen, "timeline-live").TextContent.Trim());
+    }
+
+    [Fact]
     public async Task A_second_change_of_settings_keeps_the_first()
     {
         await using var lab = LabRig.Open(Link.Scenario);
         var screen = RenderScreen(lab);
+        await screen.InvokeAsync(() => Find(screen, "toggle-left").ClickAsync(new()));
         await ApplyAsync(screen, "nodes", "100");
 
         await ApplyAsync(screen, "fan-out", "3");
@@ -130,7 +176,7 @@ public sealed class LabScreenTests : MudContext
     [InlineData("log", RightTab.Log, PhonePanel.Log)]
     [InlineData("messages", RightTab.Messages, PhonePanel.Node)]
     [InlineData("more", RightTab.Node, PhonePanel.More)]
-    [InlineData(null, RightTab.Node, PhonePanel.Curve)]
+    [InlineData(null, RightTab.Node, PhonePanel.None)]
     public void A_link_may_say_which_panel_is_open(string? tab, RightTab right, PhonePanel phonePanel)
     {
         var layout = ScreenLayout.Of(tab);

@@ -6,10 +6,9 @@ namespace GossipLab.Web.Features.Compare;
 internal static class CompareText
 {
     public const string Lead =
-        "Two clusters with the same seed and the same faults that differ in one setting. Random draws are keyed, "
-        + "so both runs are identical, event for event, until that setting has an effect.";
+        "Both runs get the same random numbers and the same faults. They differ in one setting.";
 
-    public const string Pair = "Pair";
+    public const string Pair = "Comparison";
     public const string Custom = "Two values of a parameter";
     public const string Own = "Compare two values of a parameter";
     public const string Run = "Scenario";
@@ -37,6 +36,8 @@ internal static class CompareText
     public const string FalseDeaths = "Running nodes believed dead";
     public const string FirstDetection = "Crash detected by the first node after";
     public const string AllDetections = "Crash detected by all nodes after";
+    public const string InformedAxis = "Informed nodes:";
+    public const string DisagreementAxis = "Pairs of nodes that disagree about members (%):";
     public const string Never = "never";
 
     public static string OutcomesUntil(string end) => $"Results after {end}";
@@ -47,7 +48,7 @@ internal static class CompareText
         $"The runs first differ at {at}. All earlier events are identical.";
 
     public static string Cause(string first, string second) =>
-        $"Seed, faults and random draws are the same in both. The only difference is \"{first}\" here and "
+        $"Both runs get the same random numbers and faults. The only difference is \"{first}\" here and "
         + $"\"{second}\" there, so it is the cause.";
 
     public static string Event(string at, string what) => $"{at}: {what}.";
@@ -109,5 +110,6 @@ internal static class CompareTestIds
     public const string SharedTimeline = "shared-timeline";
     public const string Divergence = "divergence";
     public const string DivergenceGo = "divergence-go";
+    public const string Curves = "compare-curves";
     public const string Outcomes = "outcomes";
 }

@@ -24,6 +24,12 @@ public sealed class LabPair(ComparePair pair, Lab first, Lab second) : IDisposab
     /// <summary>Whether both labs have been played to the end once.</summary>
     public bool IsReady { get; private set; }
 
+    /// <summary>The views of both labs at the end, with the whole curves; empty until <see cref="IsReady"/>.</summary>
+    public IReadOnlyList<LabView> Ends { get; private set; } = [];
+
+    /// <summary>Whether both labs play as soon as they are ready. Default false.</summary>
+    public bool PlaysAtOnce { get; init; }
+
     /// <summary>Whether at least one of the labs is playing.</summary>
     public bool IsPlaying => IsReady
         && (first.View.Status == LabStatus.Live || second.View.Status == LabStatus.Live);
@@ -51,8 +57,9 @@ public sealed class LabPair(ComparePair pair, Lab first, Lab second) : IDisposab
     {
         if (!IsReady && HasEnded(first) && HasEnded(second))
         {
-            IsReady = true;
+            (IsReady, Ends) = (true, [first.View, second.View]);
             await GoAsync(Instant.Zero);
+            await (PlaysAtOnce ? PlayAsync() : Task.CompletedTask);
         }
     }
 
@@ -78,9 +85,7 @@ public sealed class LabPair(ComparePair pair, Lab first, Lab second) : IDisposab
             await GoAsync(Instant.Zero);
         }
 
-        var pace = Pace.At(Speed);
-        await Task.WhenAll(
-            first.PlayToAsync(pair.Until, pace).AsTask(), second.PlayToAsync(pair.Until, pace).AsTask());
+        await PlayAsync();
     }
 
     /// <summary>Sets the playback speed of both labs.</summary>
@@ -101,6 +106,10 @@ public sealed class LabPair(ComparePair pair, Lab first, Lab second) : IDisposab
 
         _subscriptions.Clear();
     }
+
+    private Task PlayAsync() => Task.WhenAll(
+        first.PlayToAsync(pair.Until, Pace.At(Speed)).AsTask(),
+        second.PlayToAsync(pair.Until, Pace.At(Speed)).AsTask());
 
     private bool HasEnded(Lab lab) => lab.View.Status == LabStatus.Paused && lab.View.Now >= pair.Until;
 }

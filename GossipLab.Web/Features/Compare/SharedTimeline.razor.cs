@@ -1,6 +1,5 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
-using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Compare;
 
@@ -8,10 +7,6 @@ namespace GossipLab.Web.Features.Compare;
 public sealed partial class SharedTimeline
 {
     private static string Whole(Instant at) => at.Milliseconds.ToString("0", CultureInfo.InvariantCulture);
-
-    private Task ScrubAsync(ChangeEventArgs change) =>
-        double.TryParse(change.Value?.ToString(), NumberStyles.Float, CultureInfo.InvariantCulture, out var ms)
-            ? Labs.GoAsync(Instant.FromMilliseconds(ms)) : Task.CompletedTask;
 
     private string Mark(Instant at) => string.Create(CultureInfo.InvariantCulture,
         $"M{1000 * at.Seconds / Math.Max(0.001, Labs.Pair.Until.Seconds):0.#} 0v10");

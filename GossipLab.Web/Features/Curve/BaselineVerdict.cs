@@ -18,7 +18,6 @@ internal static class BaselineVerdict
 
     private static string Of(BaselineComparison found, BaselineBand band)
     {
-        var share = Numbers.Share(found.Inside, found.Compared);
         if (found.Deviations is [var first, ..])
         {
             var at = TimeText.Of(first.From);
@@ -27,7 +26,6 @@ internal static class BaselineVerdict
                 : BaselineText.Behind(at, first.Real, first.Band.Low);
         }
 
-        return found.Compared < band.Points.Count
-            ? BaselineText.InsideSoFar(share) : BaselineText.Inside(share);
+        return found.Compared < band.Points.Count ? BaselineText.InsideSoFar : BaselineText.Inside;
     }
 }

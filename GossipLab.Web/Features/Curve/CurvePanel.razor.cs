@@ -25,6 +25,10 @@ public sealed partial class CurvePanel : IDisposable
     [Parameter]
     public bool HasForecast { get; set; } = true;
 
+    /// <summary>Raised when the visitor wants to set the first value; without a handler there is no button.</summary>
+    [Parameter]
+    public EventCallback SetWanted { get; set; }
+
     private string Share => View.Disagreement[^1].Share.ToString("0.####", CultureInfo.InvariantCulture);
 
     private string Description

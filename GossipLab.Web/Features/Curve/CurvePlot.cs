@@ -15,6 +15,9 @@ public sealed record CurvePlot(CurveScale Scale)
     /// <summary>Path of the measured curve, in steps.</summary>
     public string Line { get; init; } = "";
 
+    /// <summary>Path of the curve of a second run, in steps.</summary>
+    public string Other { get; init; } = "";
+
     /// <summary>Path of the area below the measured curve.</summary>
     public string Area { get; init; } = "";
 

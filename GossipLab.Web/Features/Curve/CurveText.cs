@@ -21,20 +21,20 @@ internal static class CurveText
     public const string Running = "Running";
     public const string NothingYet = "No value has been set yet.";
 
-    public const string HowToSet = "Press i to set one.";
+    public const string Set = "Set a value";
 
     public const string ForecastNever = "forecast: not all will be informed under these conditions";
 
-    public const string Band = "Band";
-    public const string BandHint = "Range of 90 % of runs with other seeds (c)";
+    public const string Band = "Other runs";
+    public const string BandHint = "Shows the range of 90 % of other random runs (c)";
     public const string BandStop = "Stop";
     public const string BandContinue = "Continue";
-    public const string BandProgress = "Runs with other seeds";
-    public const string BandColumn = "Other seeds, p5–p95";
+    public const string BandProgress = "Other random runs";
+    public const string BandColumn = "90 % of other runs";
 
     public static string BandRuns(string done, string wanted) => $"{done} of {wanted} runs";
 
-    public static string BandMeasured(string runs) => $"p5–p95 of {runs} runs";
+    public static string BandMeasured(string runs) => $"90 % of {runs} other random runs";
 
     public static string BandSource(string runs) =>
         $"Measured over {runs} runs that differ only in the seed. Messages that you dropped, held, delivered or "
@@ -100,15 +100,15 @@ internal static class BaselineText
 
     public static string SimulatedLatency(string message) => $"simulated latency: {message} per message";
 
-    public static string InsideSoFar(string share) => $"Inside the band so far ({share} of moments).";
+    public static string InsideSoFar => "As fast as simulated so far.";
 
-    public static string Inside(string share) => $"Inside the band ({share} of moments).";
+    public static string Inside => "As fast as simulated.";
 
     public static string Ahead(string at, int real, int high) => string.Create(CultureInfo.InvariantCulture,
-        $"Ahead of the band from {at}: {real} nodes, simulated p95 is {high}.");
+        $"Faster than simulated from {at}: {real} nodes, simulated p95 is {high}.");
 
     public static string Behind(string at, int real, int low) => string.Create(CultureInfo.InvariantCulture,
-        $"Behind the band from {at}: {real} nodes, simulated p5 is {low}.");
+        $"Slower than simulated from {at}: {real} nodes, simulated p5 is {low}.");
 }
 
 /// <summary>The test ids of the infection curve.</summary>
@@ -118,6 +118,7 @@ internal static class CurveTestIds
     public const string Table = "curve-table";
     public const string TableToggle = "curve-table-toggle";
     public const string Model = "curve-model";
+    public const string Set = "curve-set";
     public const string Forecast = "forecast";
     public const string Band = "curve-band";
     public const string BandToggle = "curve-band-toggle";

@@ -11,6 +11,7 @@ namespace GossipLab.Web.Features.Design;
 public sealed partial class DesignBar(IJSRuntime js, IDialogService dialogs)
 {
     private MudMenu? _files;
+    private bool _showsTemplates;
 
     /// <summary>The scenario and the selection.</summary>
     [Parameter, EditorRequired]
@@ -31,6 +32,13 @@ public sealed partial class DesignBar(IJSRuntime js, IDialogService dialogs)
     public EventCallback OpenWanted { get; set; }
 
     private string Drawing => new TopologyPicture(Editor.Scenario).WriteFile(DesignText.Picture);
+
+    // MudBlazor closes a menu only after an answer from the browser, which is busy with the new drawing.
+    private void Choose(TopologyTemplate template)
+    {
+        _showsTemplates = false;
+        Editor.Apply(template.Scenario, []);
+    }
 
     private Task SaveAsync() =>
         js.SaveAsync($"{Editor.Scenario.Name}.gossiplab.json", ScenarioJson.Write(Editor.Scenario));

@@ -44,6 +44,9 @@ public sealed partial class FaultRows
         Editor.Select([.. row.Nodes.Where(node => node.Index < Editor.Scenario.Nodes)
             .Select(node => TopologyItem.Node(node.Index))]);
 
+    private void Move(FaultRow row, decimal seconds) =>
+        Editor.Apply(row.MoveTo(Editor.Scenario, FieldText.Seconds(seconds)));
+
     private async Task DeleteAsync(FaultRow row)
     {
         Editor.Apply(row.RemoveFrom(Editor.Scenario));

@@ -1,7 +1,7 @@
-using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Design;
@@ -9,6 +9,12 @@ namespace GossipLab.Web.Features.Design;
 /// <summary>The table of nodes with their zone and behavior.</summary>
 public sealed partial class NodeRows
 {
+    private static readonly SelectOption<NodeRole>[] Roles =
+    [
+        new(NodeRole.Normal, DesignText.Normal), new(NodeRole.Slow, DesignText.Slow),
+        new(NodeRole.Paused, DesignText.Paused),
+    ];
+
     private IReadOnlyDictionary<int, NodeRole> _roles = new Dictionary<int, NodeRole>();
     private ILookup<int, NodeId> _contacts = Array.Empty<NodeId>().ToLookup(node => node.Index);
     private ElementReference _table;
@@ -42,12 +48,10 @@ public sealed partial class NodeRows
     private string ContactsOf(int node) => _contacts.Contains(node)
         ? string.Join(", ", _contacts[node].Select(Editor.Scenario.NameOf)) : DesignText.AsksNobody;
 
-    private void Rename(int node, ChangeEventArgs change) =>
-        _error = Editor.Rename(TopologyItem.Node(node), change.Value as string ?? "");
+    private void Rename(int node, string name) => _error = Editor.Rename(TopologyItem.Node(node), name);
 
-    private void SetContacts(ChangeEventArgs change)
+    private void SetContacts(string text)
     {
-        var text = change.Value as string ?? "";
         IReadOnlyList<NodeId> contacts = [];
         _error = string.IsNullOrWhiteSpace(text) ? null : FieldText.ReadNodes(Editor.Scenario, text, out contacts);
         if (_error is null)
@@ -56,22 +60,13 @@ public sealed partial class NodeRows
         }
     }
 
-    private async Task MoveToAsync(ChangeEventArgs change)
+    private async Task MoveToAsync(int zone)
     {
-        if (int.TryParse(change.Value as string, NumberStyles.None, CultureInfo.InvariantCulture, out var zone))
-        {
-            Editor.Apply(Editor.Scenario.MoveToZone(Editor.Selected, zone));
-            await _table.FocusAsync(); // The nodes are in other rows now.
-        }
+        Editor.Apply(Editor.Scenario.MoveToZone(Editor.Selected, zone));
+        await _table.FocusAsync(); // The nodes are in other rows now.
     }
 
-    private void SetRole(ChangeEventArgs change)
-    {
-        if (Enum.TryParse<NodeRole>(change.Value as string, out var role))
-        {
-            Editor.Apply(Editor.Scenario.WithRole(Nodes, role));
-        }
-    }
+    private void SetRole(NodeRole role) => Editor.Apply(Editor.Scenario.WithRole(Nodes, role));
 
     private async Task DeleteAsync()
     {

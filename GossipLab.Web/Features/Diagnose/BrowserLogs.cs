@@ -12,7 +12,7 @@ internal static class BrowserLogs
     private const int PartSize = 16_000_000;
     private const string Compressed = ".gz";
 
-    /// <summary>Returns the files of a file field.</summary>
+    /// <summary>Returns the files of the file field in a form.</summary>
     public static async Task<IReadOnlyList<LogUpload>> FilesAsync(IJSRuntime js, ElementReference input)
     {
         await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);

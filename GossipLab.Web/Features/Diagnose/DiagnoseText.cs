@@ -19,6 +19,7 @@ internal static class DiagnoseText
 
     public const string Start = "Find the cause";
     public const string Example = "Show an example";
+    public const string ExampleTitle = "Example: the result for a recorded log";
     public const string Cancel = "Cancel";
     public const string Privacy = "The logs are read in the memory of this server and are not stored.";
     public const string HowTo = "How to get useful logs";
@@ -129,6 +130,7 @@ internal static class DiagnoseTestIds
     public const string Files = "diagnose-files";
     public const string Submit = "diagnose-submit";
     public const string Example = "diagnose-example";
+    public const string ExampleAnswer = "diagnose-example-answer";
     public const string Cancel = "diagnose-cancel";
     public const string Progress = "diagnose-progress";
     public const string Error = "diagnose-error";

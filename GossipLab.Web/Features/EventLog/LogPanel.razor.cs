@@ -2,6 +2,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
+using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.EventLog;
@@ -10,6 +11,9 @@ namespace GossipLab.Web.Features.EventLog;
 public sealed partial class LogPanel
 {
     private const float RowHeight = 44;
+
+    private static readonly SelectOption<LogKind>[] Kinds =
+        [.. SelectOptions.Of<LogKind>(kind => kind == LogKind.All ? EventLogText.AllKinds : $"{kind}")];
 
     private LogFilter _filter = new();
     private string _text = "";
@@ -57,22 +61,6 @@ public sealed partial class LogPanel
     private void TextChanged() => Use(_filter with { Text = _text.Trim() });
 
     private void NodeChanged() => Use(_filter with { Node = NodeNames.Find(_nodeText, Source.View.Names) });
-
-    private void KindChanged(ChangeEventArgs change)
-    {
-        if (Enum.TryParse<LogKind>(change.Value as string, out var kind))
-        {
-            Use(_filter with { Kind = kind });
-        }
-    }
-
-    private void ChangedOnlyChanged(ChangeEventArgs change) => Use(_filter with { ChangedOnly = change.Value is true });
-
-    private void FollowChanged(ChangeEventArgs change)
-    {
-        _follows = change.Value is true;
-        OnParametersSet();
-    }
 
     private void Clear()
     {

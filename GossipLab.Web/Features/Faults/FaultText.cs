@@ -6,6 +6,11 @@ namespace GossipLab.Web.Features.Faults;
 internal static class FaultText
 {
     public const string NodeMenu = "Node actions";
+    public const string QuickActions = "Actions";
+    public const string QuickSet = "Set a value";
+    public const string QuickKill = "Kill a node";
+    public const string QuickKillHint = "Kills a random running node. To choose one, click it on the stage.";
+    public const string QuickRestartHint = "Restarts all stopped nodes";
     public const string SetValue = "Set value…";
     public const string Kill = "Kill";
     public const string Restart = "Restart";
@@ -118,6 +123,9 @@ internal static class FaultTestIds
 {
     public const string NodeMenu = "node-menu";
     public const string NodeActions = "node-actions";
+    public const string QuickSet = "quick-set";
+    public const string QuickKill = "quick-kill";
+    public const string QuickRestart = "quick-restart";
     public const string SetValue = "set-value";
     public const string Kill = "kill";
     public const string Restart = "restart";

@@ -1,7 +1,7 @@
-using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Faults;
@@ -29,17 +29,17 @@ public sealed partial class NetworkTools
     private bool HasFaults => View.Partitions.Count > 0 || View.LinksChanged > 0
         || (!View.Capabilities.KnowsTruth && (View.Loss > 0 || View.Latency.Base > TimeSpan.Zero));
 
-    private async Task LossChangedAsync(ChangeEventArgs change)
-    {
-        if (uint.TryParse(change.Value as string, CultureInfo.InvariantCulture, out var percent) && percent <= 100)
-        {
-            await Commands.PostAsync(new SetNetwork(Ratio.Percent(percent), null));
-        }
-    }
+    private IEnumerable<SelectOption<string>> Latencies => Profiles
+        .Select(profile => new SelectOption<string>(profile.Name, profile.Name))
+        .Prepend(new(LatencyProfile.OwnName, LatencyProfile.Describe(View.Latency)))
+        .Skip(CurrentProfile == LatencyProfile.OwnName ? 0 : 1);
 
-    private async Task LatencyChangedAsync(ChangeEventArgs change)
+    private async Task LossChangedAsync(int percent) =>
+        await Commands.PostAsync(new SetNetwork(Ratio.Percent((uint)Math.Clamp(percent, 0, 100)), null));
+
+    private async Task LatencyChangedAsync(string name)
     {
-        if (Profiles.FirstOrDefault(profile => profile.Name == change.Value as string) is { } profile)
+        if (Profiles.FirstOrDefault(profile => profile.Name == name) is { } profile)
         {
             await Commands.PostAsync(new SetNetwork(null, profile.Latency));
         }

@@ -25,9 +25,9 @@ public sealed partial class PartitionBar
     [Parameter]
     public EventCallback Closed { get; set; }
 
-    private async Task TypedAsync(ChangeEventArgs change)
+    private async Task TypedAsync(string text)
     {
-        _typed = change.Value as string ?? "";
+        _typed = text;
         if (NodeNames.TryReadList(_typed, View.Nodes, out var side, out _error))
         {
             _typed = null;

@@ -31,7 +31,7 @@ internal static class KeyboardText
     public const string DuplicateMessage = "Duplicate message";
     public const string Slower = "Slower";
     public const string Faster = "Faster";
-    public const string Watchable = "Watchable speed";
+    public const string Watchable = "Auto speed";
     public const string SetValue = "Set value";
     public const string KillOrRestart = "Kill, or restart with its disk";
     public const string KillOrRestartEmpty = "Kill, or restart with an empty disk";
@@ -50,7 +50,7 @@ internal static class KeyboardText
     public const string MessagesTab = "Messages in flight";
     public const string SpaceTimeTab = "Space-time diagram";
     public const string MatrixTab = "Belief matrix";
-    public const string Band = "Show or hide the band of other seeds";
+    public const string Band = "Show or hide other runs beside the curve";
     public const string RulesTab = "Rules";
 }
 

@@ -15,6 +15,12 @@ public sealed partial class AttachForm
         new(WatchedProgram.GossipLab, AttachText.GossipLab, LaunchTestIds.AttachGossipLab),
     ];
 
+    private static readonly SelectOption<MembershipPreset?>[] Presets =
+    [
+        new(null, AttachText.ProgramDefaults), new(MembershipPreset.Lan, LaunchText.Lan),
+        new(MembershipPreset.Local, LaunchText.Local), new(MembershipPreset.Wan, LaunchText.Wan),
+    ];
+
     private WatchedProgram _program;
     private string _address = "";
     private string _secret = "";

@@ -18,9 +18,9 @@ internal static class LaunchText
     public const string Milliseconds = "ms";
     public const string FanOut = "Fan-out";
     public const string TieBreak = "Tie-break";
-    public const string HighestWriter = "highest writer";
-    public const string HighestValue = "highest value";
-    public const string KeepMine = "keep mine";
+    public const string HighestWriter = "highest writer wins";
+    public const string HighestValue = "highest value wins";
+    public const string KeepMine = "keep mine (article)";
     public const string Membership = "Failure detector";
     public const string Lan = "LAN: probes every second";
     public const string Wan = "WAN: probes every 5 seconds";

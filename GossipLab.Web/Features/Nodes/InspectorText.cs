@@ -7,6 +7,7 @@ internal static class InspectorText
     public const string All = "All nodes";
     public const string NoneChosen = "Select a node on the stage, or enter its name.";
     public const string Pick = "Node";
+    public const string State = "State";
     public const string Value = "Value";
     public const string Generation = "Generation";
     public const string Writer = "Set by";
@@ -90,6 +91,7 @@ internal static class InspectorTestIds
 {
     public const string NodeInspector = "node-inspector";
     public const string NodeTable = "node-table";
+    public const string NodeTableHead = "node-table-head";
     public const string NodePicker = "node-picker";
     public const string NodeStore = "node-store";
     public const string NodeViewTable = "node-view";

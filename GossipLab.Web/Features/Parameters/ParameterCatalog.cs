@@ -16,17 +16,6 @@ internal static class ParameterCatalog
             .Select(setting => (ParameterField)(setting.GetNumber is null
                 ? new ChoiceParameter(setting) : new NumberParameter(setting))),
     ];
-
-    /// <summary>Returns the heading of a group.</summary>
-    public static string NameOf(SettingGroup group) => group switch
-    {
-        SettingGroup.Protocol => "Protocol",
-        SettingGroup.Spread => "Dissemination",
-        SettingGroup.Detector => "Failure detector",
-        SettingGroup.AntiEntropy => "Gossip and anti-entropy",
-        SettingGroup.Network => "Network",
-        _ => "Advanced",
-    };
 }
 
 /// <summary>A named set of settings from production systems.</summary>

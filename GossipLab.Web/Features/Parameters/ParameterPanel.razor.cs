@@ -11,6 +11,7 @@ namespace GossipLab.Web.Features.Parameters;
 public sealed partial class ParameterPanel(LabLimits limits)
 {
     private ParameterDraft _draft = null!; // Made before the first render.
+    private Scenario? _drafted;
     private int _draftedEpoch;
     private bool _isStale = true;
 
@@ -18,7 +19,7 @@ public sealed partial class ParameterPanel(LabLimits limits)
     [Parameter, EditorRequired]
     public Scenario Scenario { get; set; } = null!;
 
-    /// <summary>The number of the run in the lab. A new number resets the panel.</summary>
+    /// <summary>The number of the run in the lab. A new number resets the panel, unless only the seed is new.</summary>
     [Parameter, EditorRequired]
     public int Epoch { get; set; }
 
@@ -30,8 +31,13 @@ public sealed partial class ParameterPanel(LabLimits limits)
     {
         if (_draft is null || _draftedEpoch != Epoch)
         {
-            _draftedEpoch = Epoch;
-            Undo();
+            var isNewSeed = _drafted is not null && _drafted.Seed != Scenario.Seed && ScenarioJson.Write(Scenario)
+                == ScenarioJson.Write(_drafted with { Seed = Scenario.Seed, Engine = Scenario.Engine });
+            (_draftedEpoch, _drafted) = (Epoch, Scenario);
+            if (!isNewSeed)
+            {
+                Undo();
+            }
         }
     }
 
@@ -64,5 +70,6 @@ public sealed partial class ParameterPanel(LabLimits limits)
         _isStale = true;
     }
 
-    private Task ApplyAsync() => _draft.IsValid ? Applied.InvokeAsync(_draft.Edited) : Task.CompletedTask;
+    private Task ApplyAsync() =>
+        _draft.IsValid ? Applied.InvokeAsync(_draft.Edited with { Seed = Scenario.Seed }) : Task.CompletedTask;
 }

@@ -16,6 +16,8 @@ public sealed partial class ParameterRow
 
     private string? Error => Draft.ErrorOf(Field);
 
+    private string Hint => ParameterText.Hint(Field.Hint, Field.Range, ParameterDraft.DefaultOf(Field));
+
     private string Name => ParameterTestIds.ParameterPrefix + Field.Id;
 
     private string ErrorName => ParameterTestIds.ErrorPrefix + Field.Id;
@@ -24,6 +26,4 @@ public sealed partial class ParameterRow
     private string? QuickLimit(NumberParameter number) => number.CommonValues
         .Select(value => Draft.ErrorWith(Field, NumberParameter.Text(value)))
         .FirstOrDefault(error => error is not null);
-
-    private Task ChangedAsync(ChangeEventArgs change) => Typed.InvokeAsync(change.Value as string ?? "");
 }

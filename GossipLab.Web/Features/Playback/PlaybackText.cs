@@ -9,25 +9,38 @@ internal static class PlaybackText
     public const string Controls = "Playback";
     public const string PlayHint = "Play or pause (Space)";
     public const string Step = "Step";
-    public const string Period = "Period";
+    public const string Period = "Next probe";
     public const string EventHint = "Go to the next event (.)";
     public const string RoundHint = "Run until every running node has gossiped once more (r)";
     public const string PeriodHint = "Run until the selected node's next probe (p)";
     public const string BeliefHint = "Run until a node changes its value or a belief (b)";
     public const string RunUntil = "Run until all informed";
-    public const string RunUntilShort = "All informed";
     public const string RunUntilHint = "Run until every running node holds the newest value";
     public const string Cancel = "Stop";
     public const string SpeedHint = "Virtual seconds per real second (- and =)";
-    public const string Max = "Max";
-    public const string MaxHint = "As fast as this server allows";
-    public const string Watchable = "Watchable";
-    public const string WatchableHint = "A message is visible for about a second; quiet periods pass quickly (0)";
+    public const string Max = "Max speed";
+    public const string MaxHint = "as fast as this server allows";
+    public const string Watchable = "Auto speed";
+    public const string WatchableHint = "slow for messages, fast in between (0)";
     public const string Paused = "paused";
     public const string Manual = "steps only";
     public const string TimeLabel = "Virtual time";
 
     public const string AttachStop = "Stop watching";
+
+    public static string NameOf(Pace pace) => pace.Kind switch
+    {
+        PaceKind.Watchable => Watchable,
+        PaceKind.Max => Max,
+        _ => $"Speed {Times(pace.Speed)}",
+    };
+
+    public static string HintOf(Pace pace) => pace.Kind switch
+    {
+        PaceKind.Watchable => WatchableHint,
+        PaceKind.Max => MaxHint,
+        _ => Relation(pace.Speed),
+    };
 
     public static string EventNumber(string number) => $"event {number}";
 
@@ -101,6 +114,7 @@ internal static class PlaybackTestIds
     public const string RunUntil = "run-until";
     public const string CancelRun = "cancel-run";
     public const string Speed = "speed";
+    public const string SpeedMenu = "speed-menu";
     public const string SpeedLabel = "speed-label";
     public const string Watchable = "watchable";
     public const string MaxSpeed = "max-speed";

@@ -41,8 +41,6 @@ public sealed partial class RulesPanel
         _ => RuleText.InvariantsNote,
     };
 
-    private async Task StopAsync(ChangeEventArgs change) => await Lab.SetPauseOnViolationAsync(change.Value is true);
-
     private async Task RunUntilAsync()
     {
         _untilTried = _until;

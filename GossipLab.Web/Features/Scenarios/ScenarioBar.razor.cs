@@ -1,15 +1,12 @@
-using System.Globalization;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Scenarios;
 
-/// <summary>Shows the current run, and offers scenarios, seeds, links and files for another run.</summary>
+/// <summary>Shows the current run, and offers scenarios, links and files for another run.</summary>
 public sealed partial class ScenarioBar
 {
-    private string? _wrongSeed;
-
     /// <summary>The scenario of the current run.</summary>
     [Parameter, EditorRequired]
     public Scenario Scenario { get; set; } = null!;
@@ -22,9 +19,6 @@ public sealed partial class ScenarioBar
     public EventCallback<LibraryScenario> ScenarioChosen { get; set; }
 
     [Parameter]
-    public EventCallback<ulong> SeedChosen { get; set; }
-
-    [Parameter]
     public EventCallback ShareWanted { get; set; }
 
     /// <summary>Raised when a valid scenario file was opened.</summary>
@@ -35,22 +29,9 @@ public sealed partial class ScenarioBar
     [Parameter]
     public string? EditAddress { get; set; }
 
+    /// <summary>Further items of the menu for files.</summary>
+    [Parameter]
+    public RenderFragment? ChildContent { get; set; }
+
     private string Title => LibraryText.TitleOf(Scenario);
-
-    private string SeedText => Scenario.Seed.ToString(CultureInfo.InvariantCulture);
-
-    private Task SeedTypedAsync(ChangeEventArgs change)
-    {
-        var text = change.Value as string ?? "";
-        var isSeed = ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed);
-        _wrongSeed = isSeed ? null : text;
-        return isSeed ? SeedChosen.InvokeAsync(seed) : Task.CompletedTask;
-    }
-
-    // Small numbers are easy to read out and type.
-    private Task ChooseNewSeedAsync()
-    {
-        _wrongSeed = null;
-        return SeedChosen.InvokeAsync((ulong)Random.Shared.Next(1, 10_000));
-    }
 }

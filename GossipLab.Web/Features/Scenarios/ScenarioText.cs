@@ -8,6 +8,8 @@ internal static class ScenarioText
     public const string SeedHint = "The seed of all random draws: the same seed gives the same run, bit for bit";
     public const string SeedRange = "Seed must be a whole number from 0 to 18446744073709551615";
     public const string NewSeed = "New seed";
+    public const string ActionsRemoved = "The run has restarted without your actions.";
+    public const string Undo = "Undo";
     public const string Share = "Share";
     public const string ShareHint = "Create a link to this run at this moment (s)";
     public const string ShareTitle = "Link to this run";
@@ -19,6 +21,7 @@ internal static class ScenarioText
     public const string More = "More";
     public const string Export = "Save as file";
     public const string Import = "Open file…";
+    public const string ChooseFile = "Choose a file, or drop it here";
     public const string OpenTitle = "Open scenario file";
     public const string OpenText =
         "Choose a file saved by GossipLab, for example run.gossiplab.json. Opening it restarts this lab.";

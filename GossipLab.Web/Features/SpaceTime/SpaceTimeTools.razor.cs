@@ -50,9 +50,9 @@ public sealed partial class SpaceTimeTools
 
     private Task SaveAsync() => CallAsync("saveSvg", "space-time.svg", SpaceTimeText.Title);
 
-    private Task HideAsync(ChangeEventArgs change)
+    private Task HideAsync(string names)
     {
-        _hidden = change.Value?.ToString() ?? "";
+        _hidden = names;
         return NodeNames.TryReadList(_hidden, Nodes, out IReadOnlyList<NodeId> nodes, out _error)
             ? CallAsync("setHidden", nodes.Select(node => node.Index).ToArray()) : Task.CompletedTask;
     }

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
 using GossipLab.Services.RealClusters;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.SignalR;
 
 namespace GossipLab.Web.Features.Stage;
@@ -10,7 +11,7 @@ namespace GossipLab.Web.Features.Stage;
 public sealed class StageHub(LabDirectory labs, RealClusterDirectory clusters) : Hub
 {
     /// <summary>The route of the hub.</summary>
-    public const string Route = "/hub/stage";
+    public const string Route = PageRoutes.StageHub;
 
     /// <summary>Streams the frames of a cluster, starting with a snapshot.</summary>
     /// <param name="watchId">The id of the cluster for watching only.</param>

@@ -1,4 +1,6 @@
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.AspNetCore.Components.Routing;
@@ -23,6 +25,16 @@ public sealed partial class SweepForm(NavigationManager navigation) : IDisposabl
     /// <summary>The sweep on the page; the form shows its settings.</summary>
     [Parameter]
     public SweepPlan? Shown { get; set; }
+
+    private static IEnumerable<SelectOption<string>> SecondParameters =>
+        SelectOptions.Of(SweepAxis.Parameters).Prepend(new("", SweepText.None));
+
+    private IEnumerable<SelectOption<string>> Runs =>
+    [
+        .. _draft.Own is { } own ? [new(SweepDraft.OwnName, SweepText.FromFile(own.Name))] : (SelectOption<string>[])[],
+        new(SweepDraft.Plain, SweepText.PlainRun),
+        .. ScenarioLibrary.All.Select(entry => new SelectOption<string>(entry.Name, entry.Title)),
+    ];
 
     /// <inheritdoc/>
     public void Dispose() => navigation.LocationChanged -= OnLocationChanged;

@@ -27,7 +27,8 @@ internal static class SweepText
     public const string Budget = "Budget per node (B/s, uncompressed)";
     public const string PlainRun = "64 nodes, push, lock-step";
     public const string More = "More options, or open a sweep file";
-    public const string Ask = "Example sweeps";
+    public const string Ask = "More examples";
+    public const string Example = "Example: fan-out 1 to 6 with 64 nodes";
 
     public const string Start = "Start";
     public const string Resume = "Continue";
@@ -76,11 +77,11 @@ internal static class SweepText
         CultureInfo.InvariantCulture, $"{done:N0} of {needed:N0} runs{JobText.Left(left)}");
 
     public static string Finished(int runs) => string.Create(
-        CultureInfo.InvariantCulture, $"{runs:N0} runs, all that were needed");
+        CultureInfo.InvariantCulture, $"Done: {runs:N0} runs");
 
     public static string Knee(string parameter, string value, bool falls) => string.Create(
         CultureInfo.InvariantCulture,
-        $"Knee: the median bends most at {parameter} = {value}{(falls ? "; higher values gain less." : ".")}");
+        $"The curve bends most at {parameter} = {value}{(falls ? ": higher values gain less." : ".")}");
 
     public static string ModelMeets => "Model: the mean-field curve, without randomness. It matches every median.";
 
@@ -101,6 +102,8 @@ internal static class SweepTestIds
 {
     public const string Sweep = "sweep";
     public const string Form = "sweep-form";
+    public const string First = "sweep-first";
+    public const string Example = "sweep-example";
     public const string Submit = "sweep-submit";
     public const string Error = "sweep-fault";
     public const string Resume = "sweep-resume";

@@ -37,6 +37,8 @@ public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
     [Parameter, EditorRequired]
     public Func<TraceEntry, string> Describe { get; set; } = null!;
 
+    private bool IsLive => View.Timeline.IsAtEdge && View.Status != LabStatus.Paused;
+
     private string Position => TimelineText.At(TimeText.Of(View.Now), TimeText.Of(View.Timeline.Branch.Edge));
 
     private IEnumerable<(TimedCommand Pin, int Number)> Pins => View.Scenario.Commands

@@ -72,6 +72,14 @@ internal sealed record TimelinePlot
         return end.Seconds < MinSeconds ? Instant.FromMilliseconds(MinSeconds * 1000) : end;
     }
 
+    /// <summary>Returns 3 to 7 round moments from 0 to the end, for labels.</summary>
+    public static IEnumerable<Instant> LabelsOf(Instant end)
+    {
+        var power = (long)Math.Pow(10, Math.Floor(Math.Log10(end.Microseconds / 6.0)));
+        var step = new[] { power, 2 * power, 5 * power, 10 * power }.First(step => 6 * step >= end.Microseconds);
+        return Enumerable.Range(0, (int)(end.Microseconds / step) + 1).Select(index => new Instant(index * step));
+    }
+
     /// <summary>Returns the horizontal position of a moment, in percent.</summary>
     public static double Percent(Instant at, Instant end) =>
         Math.Clamp(100.0 * at.Microseconds / end.Microseconds, 0, 100);

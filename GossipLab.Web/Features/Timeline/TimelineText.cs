@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
@@ -15,6 +16,7 @@ internal static class TimelineText
     public const string Start = "Go to start (Home)";
     public const string Live = "Live";
     public const string LiveHint = "Go to the latest moment of this branch (l)";
+    public const string Paused = "Paused";
     public const string Replay = "Replay";
     public const string Fork = "Branch";
     public const string ForkHint = "Create a branch here (f). Actions in the past create one automatically.";
@@ -31,6 +33,8 @@ internal static class TimelineText
     public const string Refuted = "refuted";
     public const string Cancel = "Stop here";
     public const string Marks = "Marks on the timeline";
+
+    public static string Seconds(Instant at) => FormattableString.Invariant($"{at.Seconds:#,0.###} s");
 
     public static string At(string moment, string edge) => $"{moment} of {edge}";
 
@@ -50,6 +54,7 @@ internal static class TimelineTestIds
 {
     public const string Timeline = "timeline";
     public const string Track = "timeline-track";
+    public const string Labels = "timeline-labels";
     public const string Start = "timeline-start";
     public const string Live = "timeline-live";
     public const string Fork = "timeline-fork";

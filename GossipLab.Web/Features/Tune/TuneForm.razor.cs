@@ -55,6 +55,8 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     [SupplyParameterFromQuery(Name = PresetKey)]
     private string? Preset { get; set; }
 
+    private string PresetName => (_preset ?? TunePreset.All[0]).Name;
+
     public ValueTask DisposeAsync() => _saver.DisposeAsync();
 
     protected override void OnInitialized()
@@ -109,12 +111,6 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
             (_preset, _draft.Text, _draft.Pool) = (chosen, chosen.Text, chosen.Pool);
             ParseConfiguration();
         }
-    }
-
-    private void ChoosePool(ChangeEventArgs change)
-    {
-        _draft.Pool = Enum.TryParse<GossipPool>(change.Value as string, out var pool) ? pool : _draft.Pool;
-        ParseConfiguration();
     }
 
     private void ParseConfiguration() => (_configuration, _error) = (_draft.Configuration, null);

@@ -1,13 +1,15 @@
 // Reads log files and pasted text for the server. Text is compressed first, because a log shrinks to about a tenth.
 
+const filesOf = (form) => form.querySelector("[type=file]").files;
+
 /** @returns {{name: string, size: number}[]} the files that the visitor chose */
-export function list(input) {
-  return Array.from(input.files, (file) => ({ name: file.name, size: file.size }));
+export function list(form) {
+  return Array.from(filesOf(form), (file) => ({ name: file.name, size: file.size }));
 }
 
 /** Returns a part of a file, compressed. A file that is compressed already is returned as a whole. */
-export function readPart(input, index, start, length) {
-  const file = input.files[index];
+export function readPart(form, index, start, length) {
+  const file = filesOf(form)[index];
   return file.name.toLowerCase().endsWith(".gz") ? file : compress(file.slice(start, start + length));
 }
 

@@ -17,8 +17,9 @@ export function read(key) {
 /** Stores the fields of a form when its page is reloaded or left. */
 export function create(key, form) {
   function keep(query) {
+    // A select shows the label of its value.
     const fields = Object.fromEntries([...form.querySelectorAll("[name]")].map((field) =>
-      [field.name, field.type === "number" && field.value === "" ? null : field.value]));
+      [field.name, field.type === "number" && field.value === "" ? null : field.dataset.value ?? field.value]));
     try {
       sessionStorage.setItem(key, JSON.stringify({ query, fields }));
     } catch {

@@ -1,7 +1,10 @@
 // Connects the stage to its lab and to the page: frames come from the hub, clicks are reported to the component, and
 // the focused entry of the node list is marked on the stage.
 import { create as createStage } from "../stage/stage.mjs";
-import { connect } from "../stage/connection.mjs";
+import { connect, connectEarly } from "../stage/connection.mjs";
+
+const hubOfPage = document.querySelector("script[data-hub]")?.dataset.hub;
+if (hubOfPage) connectEarly(hubOfPage);
 
 /**
  * @param {HTMLElement} root     the element in which the stage draws

@@ -1,5 +1,5 @@
-// Browsers show the title of an element only to a mouse. This module shows it for the keyboard focus, too, and for a
-// finger: at once on a text, after half a second on a control.
+// Shows the title of an element as a tooltip: for the mouse, for the keyboard focus, and for a finger (at once on a
+// text, after half a second on a control). Escape hides it. DECISIONS.md says why it is not MudBlazor's tooltip.
 const pressMs = 500;
 const readingMs = 4_000;
 const gap = 6;
@@ -11,6 +11,7 @@ hint.popover = "manual";
 hint.ariaHidden = "true"; // Screen readers read the title itself.
 let timer = 0;
 let owner = null;
+let pointed = null; // The element under the mouse, and its title.
 
 function hide() {
   clearTimeout(timer);
@@ -19,7 +20,7 @@ function hide() {
 
 function show(element) {
   hide();
-  const text = element.title;
+  const text = element === pointed?.element ? pointed.text : element.title;
   if (!text || !element.isConnected) return;
   owner = element;
   hint.textContent = text;
@@ -32,15 +33,32 @@ function show(element) {
   hint.style.translate = `${Math.round(x)}px ${Math.round(isBelow ? bottom + gap : top - gap - offsetHeight)}px`;
 }
 
+// An empty title keeps the browser from showing its own tooltip as well.
+function point(element) {
+  if (element === pointed?.element) return;
+  hide();
+  if (pointed?.element.title === "") pointed.element.title = pointed.text;
+  pointed = element?.title ? { element, text: element.title } : null;
+  if (!pointed) return;
+  element.title = "";
+  timer = setTimeout(() => show(element), pressMs);
+}
+
+document.addEventListener("pointerover", ({ pointerType, target }) => {
+  if (pointerType === "mouse") point(target.closest("[title]"));
+});
+document.documentElement.addEventListener("pointerleave", ({ pointerType }) => {
+  if (pointerType === "mouse") point(null);
+});
 document.addEventListener("focusin", ({ target }) => {
-  if (target.matches(":focus-visible")) show(target);
+  if (target.matches(":focus-visible") && target !== pointed?.element) show(target);
 });
 document.addEventListener("focusout", ({ target }) => {
   if (target === owner) hide();
 });
 document.addEventListener("scroll", hide, { capture: true, passive: true });
 document.addEventListener("keydown", ({ key }) => {
-  if (key === "Escape") hide();
+  if (key !== "Shift") hide(); // Also Escape. The hint must not cover what is typed or chosen.
 }, { capture: true });
 
 document.addEventListener("pointerdown", ({ pointerType, target }) => {

@@ -1,4 +1,4 @@
-// The bar that is shown when the connection is lost. It never covers the page, so the content stays readable.
+// The bar that is shown when the connection is lost. It covers only the app bar, so the content stays readable.
 const state = document.getElementById("components-reconnect-modal");
 const bar = state.parentElement;
 

@@ -1,6 +1,6 @@
 // Switches between the light and the dark theme. The dark tokens are a separate style sheet; its media query sets the
 // theme.
-const oneYearSeconds = 31536000;
+import { keep } from "./cookies.mjs";
 
 /** Switches the theme and stores it in the cookie that the server reads when it renders the page. */
 export function toggle(cookieName) {
@@ -8,5 +8,5 @@ export function toggle(cookieName) {
   const next = matchMedia(sheet.media).matches ? "light" : "dark";
   sheet.media = next === "dark" ? "all" : "not all";
   document.documentElement.dataset.theme = next;
-  document.cookie = `${cookieName}=${next}; path=/; max-age=${oneYearSeconds}; samesite=lax`;
+  keep(cookieName, next);
 }

@@ -2,6 +2,7 @@
  * Streams the frames of one lab from the hub to a stage. Reconnects automatically, requests a snapshot after missing
  * frames, and pauses while the page is hidden.
  */
+import { HubConnectionBuilder, LogLevel, MessagePackHubProtocol } from '../vendor/signalr.mjs';
 import { Backoff } from './backoff.mjs';
 
 /**
@@ -18,6 +19,22 @@ const ConnectMs = 10_000;
 
 /** Number of consecutive failures after which the lab counts as lost. Attempts continue with the longest delay. */
 const FailuresUntilLost = 8;
+
+/** The hub that was opened before a stage needed it, and the end of its start; or null. */
+let early = null;
+
+const createHub = url => new HubConnectionBuilder().withUrl(url).withHubProtocol(new MessagePackHubProtocol())
+  .configureLogging(LogLevel.None).build();
+
+/** Connects before there is a stage, which saves the first stage three round trips. */
+export function connectEarly(hubUrl) {
+  const hub = createHub(new URL(hubUrl, document.baseURI).href);
+  early = { hub, started: hub.start().catch(() => {}) };
+  setTimeout(() => {
+    if (early !== null) hub.stop().catch(() => {});
+    early = null;
+  }, ConnectMs);
+}
 
 /**
  * @typedef {'connecting' | 'live' | 'reconnecting' | 'lost'} ConnectionState
@@ -85,8 +102,7 @@ class Connection {
   async #attempt() {
     try {
       this.#hub ??= await this.#build();
-      if (this.#isDisposed) return;
-      if (this.#hub.state === 'Disconnected') await this.#open(this.#hub);
+      if (!this.#isDisposed && this.#hub.state === 'Disconnected') await this.#open(this.#hub);
       if (this.#isDisposed) await this.#hub.stop();
       else if (this.#hub.state === 'Connected' && !this.#isAsleep) this.#openStream();
     } catch (error) {
@@ -114,9 +130,14 @@ class Connection {
   }
 
   async #build() {
-    const { HubConnectionBuilder, LogLevel, MessagePackHubProtocol } = await import('../vendor/signalr.mjs');
-    const hub = new HubConnectionBuilder().withUrl(this.#url).withHubProtocol(new MessagePackHubProtocol())
-      .configureLogging(LogLevel.None).build();
+    const taken = early;
+    early = null;
+    const hub = taken?.hub ?? createHub(this.#url);
+    if (taken) await Promise.race([taken.started, new Promise(resolve => setTimeout(resolve, ConnectMs))]);
+    if (hub.state === 'Connecting') {
+      hub.stop().catch(() => {});
+      throw new Error('no answer');
+    }
     hub.onclose(error => {
       if (hub === this.#hub) this.#fail(error?.message ?? 'closed');
     });
