@@ -159,7 +159,6 @@ internal sealed partial class LabVisitor : IAsyncDisposable
     private static string ResultOf(string function) => function switch
     {
         "isOn" => "true",
-        "isReduced" => "false",
         "read" => "{}",
         _ => "null",
     };

@@ -4,15 +4,16 @@ using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
-using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Pages;
 
 /// <summary>
 /// The start page. The run plays automatically. A visitor who prefers reduced motion sees a still picture first.
 /// </summary>
-public sealed partial class HomePage(LabDirectory labs, Visitor visitor, NavigationManager navigation, IJSRuntime js)
+public sealed partial class HomePage(
+    LabDirectory labs, Visitor visitor, NavigationManager navigation, BrowserPreferences preferences)
 {
     // A shared run starts again after this moment, when all nodes have the value.
     private static readonly Instant SharedEnd = Instant.FromMilliseconds(14_000);
@@ -30,23 +31,13 @@ public sealed partial class HomePage(LabDirectory labs, Visitor visitor, Navigat
         {
             _link = _link with { Scenario = ScenarioLibrary.All[0].Scenario };
         }
-    }
 
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        if (!firstRender)
-        {
-            return;
-        }
-
-        // Without an answer the page was closed, and needs no lab.
-        _waitsForPlay = _link.IsStill || await js.CallModuleAsync<bool?>("./js/lab/motion.mjs", "isReduced") != false;
-        if (!_waitsForPlay)
+        // Prerendered components are discarded after the response, so they must not open a lab.
+        _waitsForPlay = _link.IsStill || preferences.IsMotionReduced;
+        if (!_waitsForPlay && RendererInfo.IsInteractive)
         {
             Open();
         }
-
-        StateHasChanged();
     }
 
     private void Open()

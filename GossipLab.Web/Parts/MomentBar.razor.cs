@@ -29,6 +29,10 @@ public sealed partial class MomentBar
     [Parameter]
     public EventCallback PlayWanted { get; set; }
 
+    /// <summary>The test id of the play button.</summary>
+    [Parameter]
+    public string PlayTestId { get; set; } = MomentTestIds.Play;
+
     private bool IsLive => View.Status is LabStatus.Live or LabStatus.Parked;
 
     private Instant Last => End is { } end && end > Start ? end

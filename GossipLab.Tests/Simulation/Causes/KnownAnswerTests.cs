@@ -74,7 +74,8 @@ public sealed class KnownAnswerTests
         Assert.Contains(graph.Nodes, node => node.Text.StartsWith("n2 has been running and reachable since 120.0 s")
             && node.Text.EndsWith("no node tries to reconnect"));
         Assert.Contains(graph.Nodes, node => node.Text.StartsWith("ReconnectInterval is 0"));
-        var reconnect = Assert.Single(search.Results, result => result.Change.Text.StartsWith("if \"Reconnect interval\""));
+        var reconnect = Assert.Single(
+            search.Results, result => result.Change.Text.StartsWith("if \"Reconnect interval\""));
         Assert.Equal("n0 lists n2 as alive", reconnect.Outcome);
     }
 

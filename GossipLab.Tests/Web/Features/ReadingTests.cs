@@ -159,8 +159,7 @@ public sealed class ReadingTests : MudContext
     {
         var lens = Render<LensSwitch>(parameters => parameters.Add(one => one.View, new LabView()));
 
-        Assert.True(Find(lens, "lens-node").HasAttribute("disabled"));
-        Assert.Equal("true", Find(lens, "lens-truth").GetAttribute("aria-checked"));
+        Assert.Empty(lens.FindAll("[data-testid=lens-node]"));
     }
 
     [Fact]

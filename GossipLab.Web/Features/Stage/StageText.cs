@@ -12,8 +12,6 @@ internal static class StageText
     public const string ReportsHint = "What the nodes report about each other (t)";
     public const string Truth = "Truth";
     public const string TruthHint = "Actual values and running processes (t)";
-    public const string AsSeenBy = "As seen by…";
-    public const string AsSeenByHint = "Select a node first";
     public const string Fit = "Fit all nodes";
     public const string ZoomIn = "Zoom in";
     public const string ZoomOut = "Zoom out";

@@ -20,7 +20,7 @@ internal static class TuneText
 
     public const string Configuration = "Configuration";
     public const string Preset = "Start from";
-    public const string Text = "A configuration, or a file or command line that contains one";
+    public const string Text = "Configuration, file or command line";
     public const string Upload = "Or open files";
     public const string UploadHint =
         "Several files are merged as Consul does with -config-dir: by name, and the last value of a key counts";
