@@ -37,7 +37,8 @@ internal sealed class ActionChooser(int seed)
         0 => "/",
         1 => "/design",
         2 => _random.Next(2) == 0 ? "/compare" : "/design",
-        3 or 4 => Any(Lessons),
+        3 => Any(Lessons),
+        4 => _random.Next(2) == 0 ? Any(Lessons) : $"/story/one-value/{_random.Next(1, 15)}",
         5 or 6 => "/lab?s=hello",
         _ => $"/lab?s={Any(ScenarioLibrary.All).Name}",
     });

@@ -4,9 +4,9 @@ using Microsoft.Playwright;
 namespace GossipLab.Benchmarks.Walk;
 
 /// <summary>
-/// A random walk through home, lab, lessons, design and compare in a real browser, with the clock running. It uses any
-/// visible control, and checks the rules of <see cref="WalkVisit"/> after each action. The seed decides all choices,
-/// but the time at which they happen varies, so a violation is reported with the actions that repeat it.
+/// A random walk through home, story, lab, lessons, design and compare in a real browser, with the clock running. It
+/// uses any visible control, and checks the rules of <see cref="WalkVisit"/> after each action. The seed decides all
+/// choices, but the time at which they happen varies, so a violation is reported with the actions that repeat it.
 /// </summary>
 /// <param name="context">The browser profile.</param>
 /// <param name="dashboard">A dashboard that nobody else uses, so that its errors belong to this walk.</param>

@@ -4,7 +4,7 @@
     + "[role=option], .stage, .diagram-canvas, .diagram-node, [data-testid=space-time-canvas], [role=slider], "
     + "[role=grid]";
   const areas = ".stage, .diagram-canvas, .diagram-node, canvas, [role=slider], [role=grid], [type=range]";
-  const walkedPages = /^\/(lab|learn(\/[^/]+(\/\d+)?)?|design|compare|present)?$/;
+  const walkedPages = /^\/(lab|(learn|story)(\/[^/]+(\/\d+)?)?|design|compare|present)?$/;
   const all = (selector, root = document) => [...root.querySelectorAll(selector)];
   const byId = (id) => document.querySelector(`[data-testid=${id}]`);
   const isShown = (element) => element.checkVisibility({ visibilityProperty: true });
@@ -27,6 +27,7 @@
     const named = new Map();
     for (const element of all(controls, top)) {
       if (!isShown(element) || element.matches(":disabled, [readonly]:not([role=combobox]), [type=file]")
+        || element.matches("[data-testid=story-real]") // Processes take too long to start.
         || leavesWalk(element)
         || element.closest("[inert], .mud-disabled, [aria-disabled=true], .mud-snackbar, .mud-drawer--closed")) {
         continue;

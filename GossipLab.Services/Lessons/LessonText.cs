@@ -21,7 +21,7 @@ internal static class LessonText
     public const string ToLab = "open the lab";
     public const string Steps = "Lesson steps";
     public const string Step = "Step";
-    public const string ChooseNode = "node…";
+    public const string ChooseNode = "Node";
     public const string Check = "Check";
     public const string NoIdea = "I don't know";
     public const string Skip = "Skip to end";
@@ -187,8 +187,7 @@ internal static class LessonText
             "A lesson or a story is one YAML file. It is tested before it is used, and it is stored only in this "
             + "browser.";
         public const string Example = "Start from a built-in file:";
-        public const string Open = "Open lesson file";
-        public const string Drop = "or drop it here (.yaml)";
+        public const string Open = "Open or drop a file (.yaml)";
         public const string Busy = "Reading and testing the lesson…";
         public const string Forget = "Delete my lessons";
         public const string Unreadable = "the file could not be read; try again";

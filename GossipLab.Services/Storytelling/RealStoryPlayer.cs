@@ -27,6 +27,7 @@ public sealed class RealStoryPlayer : StoryPlayer
     private readonly Channel<bool> _wishes =
         Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
 
+    private readonly HashSet<NodeId> _stopped = []; // By commands of the story. Used only by the loop.
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _loop;
     private volatile RealCluster? _cluster;
@@ -199,6 +200,7 @@ public sealed class RealStoryPlayer : StoryPlayer
             TieBreak = scenario.Node.Value.TieBreak,
         }, _visitor).ConfigureAwait(false);
         (_cluster, _state) = (cluster, StoryState.Empty);
+        _stopped.Clear();
         _subscription = cluster.Subscribe(NotifyAsync, _visitor);
         return await WaitAsync(StoryGoal.Joined).ConfigureAwait(false);
     }
@@ -216,6 +218,8 @@ public sealed class RealStoryPlayer : StoryPlayer
             return error;
         }
 
+        _stopped.UnionWith(commands.Where(one => one is KillNode or LeaveNode).Select(CommandValidator.NodeOf));
+        _stopped.ExceptWith(commands.OfType<RestartNode>().Select(restart => restart.Node));
         if (commands.Exists(command => command is AddNode))
         {
             _state = _state with { Node = new NodeId(cluster.View.Nodes - 1) };
@@ -229,8 +233,13 @@ public sealed class RealStoryPlayer : StoryPlayer
     {
         var start = _time.GetTimestamp();
         await ObserveAsync().ConfigureAwait(false);
-        while (!_state.Has(goal) || also?.Invoke(_state) == false)
+        while (FindEnded() is not null || !_state.Has(goal) || also?.Invoke(_state) == false)
         {
+            if (FindEnded() is { } ended)
+            {
+                return $"the process of {ended} ended without a command of the story";
+            }
+
             // Nodes that agree will not split without another command.
             if (_time.GetElapsedTime(start) > MaxWait || (goal == StoryGoal.Split && _state.Has(StoryGoal.Informed)))
             {
@@ -243,6 +252,10 @@ public sealed class RealStoryPlayer : StoryPlayer
 
         return null;
     }
+
+    // Without this, the remaining nodes could reach a goal that is meant for all of them.
+    private NodeId? FindEnded() => Enumerable.Range(0, _state.Beliefs.Nodes).Select(index => (NodeId?)new NodeId(index))
+        .FirstOrDefault(node => node is { } id && !_state.Beliefs.IsUp(id.Index) && !_stopped.Contains(id));
 
     private async Task ObserveAsync() => _state = _state with
     {

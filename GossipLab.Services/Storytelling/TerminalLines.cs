@@ -15,8 +15,6 @@ public static class TerminalLines
     /// <summary>The port of n0 in a terminal; each further node has the next one.</summary>
     public const int FirstPort = 8080;
 
-    private const int MaxStarts = 2;
-
     /// <summary>Returns the lines for the commands of the step that is shown, and for its reads once it is done.</summary>
     public static IReadOnlyList<TerminalLine> Of(StoryPlayer player)
     {
@@ -26,10 +24,10 @@ public static class TerminalLines
         var starts = player.Step.NewCluster is { } cluster
             ? Enumerable.Range(0, cluster.Nodes).ToList()
             : [.. player.Commands.OfType<AddNode>().Select(_ => added++)];
-        var lines = starts.Take(MaxStarts).Select(index => Start(player, new NodeId(index), settings)).ToList();
-        if (starts.Count > MaxStarts)
+        var lines = starts.Take(1).Select(index => Start(player, new NodeId(index), settings)).ToList();
+        if (starts.Count > 1)
         {
-            lines.Add(FormattableString.Invariant($"# and {starts.Count - MaxStarts} more nodes"));
+            lines.Add(FormattableString.Invariant($"# and {starts.Count - 1} more, each with --join"));
         }
 
         // Sets at the same time are sent by background jobs of the shell.

@@ -10,8 +10,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
 {
     // The field and key for each kind of question. For a question about an order, the initial order is submitted.
     private static readonly (string Field, string Key)[] Fields =
-        [("lesson-number", "8"), ("lesson-node", "ArrowDown"), ("lesson-option-0", "Space"),
-            ("lesson-point-0", "ArrowUp")];
+        [("lesson-number", "8"), ("node-n0", "Enter"), ("lesson-option-0", "Space"), ("lesson-point-0", "ArrowUp")];
 
     [Fact]
     public async Task Two_clicks_lead_into_the_first_lesson_and_the_keyboard_through_it()
@@ -203,7 +202,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
     {
         foreach (var (field, key) in Fields)
         {
-            if (await visit.Find(field).CountAsync() > 0)
+            if (await visit.Find(field == "node-n0" ? "lesson-node" : field).CountAsync() > 0)
             {
                 await visit.PressAsync(field, key);
             }

@@ -6,8 +6,10 @@ internal static class TextLayout
     // A text in a part that scrolls vertically is not cut; only its visible part can overlap another one.
     private const string Script = """
         async (resultSelector) => {
-          for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
           const root = document.querySelector(".story-frame");
+          for (let frame = 0; frame < 2 || root.querySelector(".frame:not([data-shown])"); frame++) {
+            await new Promise(requestAnimationFrame);
+          }
           const [problems, boxes, margin] = [[], [], 2];
           const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
           while (walker.nextNode()) {
@@ -19,7 +21,8 @@ internal static class TextLayout
             range.selectNodeContents(node);
             for (const line of range.getClientRects()) {
               const inset = line.height * 0.2; // Letters do not fill their line.
-              const box = { text, left: line.left, right: line.right, top: line.top + inset, bottom: line.bottom - inset };
+              const { left, right, top, bottom } = line;
+              const box = { text, left, right, top: top + inset, bottom: bottom - inset };
               if (isInside(box, element)) boxes.push(box);
             }
           }
@@ -27,7 +30,7 @@ internal static class TextLayout
           function isInside(box, element) {
             for (let part = element; part; part = part.parentElement) {
               const style = getComputedStyle(part);
-              if (style.overflow === "visible" && part !== root) continue;
+              if (style.overflow === "visible" && part !== root && !part.matches(".stage")) continue;
               const edge = part.getBoundingClientRect();
               const isCutDown = box.top < edge.top - margin || box.bottom > edge.bottom + margin;
               if (box.left < edge.left - margin || box.right > edge.right + margin
@@ -37,7 +40,8 @@ internal static class TextLayout
             return true;
           }
 
-          boxes.push(...STAGE_BOXES);
+          const stage = root.querySelector("[data-testid=stage]");
+          boxes.push(...(stage?.textBoxes() ?? []).filter(box => isInside(box, stage)));
           boxes.forEach((one, index) => boxes.slice(0, index).forEach(other => {
             if (Math.min(one.right, other.right) - Math.max(one.left, other.left) > margin
               && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > margin) {

@@ -13,7 +13,7 @@ scenario:
   seed: 4
   nodes: 1
   value: { tieBreak: keep-mine }
-  dissemination: { mode: push, fanOut: 2, intervalMs: 2000 }
+  dissemination: { mode: push, fanOut: 2, intervalMs: 2000, phase: lock-step }
   membership: { kind: swim, preset: lan, rejoin: true }
 chapters:
   - title: A database with one value
@@ -23,7 +23,7 @@ chapters:
           It stores one number. Every node keeps a copy, and no node is the leader.
         button: Start n0
         read: true
-        result: n0 runs. A client that asks for the value gets {value}.
+        result: n0 runs, and has the initial value {value}.
       - title: A node joins
         text: >-
           A new node needs the address of one member. It asks n0 for the list of members.

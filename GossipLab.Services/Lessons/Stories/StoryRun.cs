@@ -18,6 +18,9 @@ public sealed class StoryRun
     /// <summary>Maximum number of moments with events in all steps together.</summary>
     public const int MaxMoments = 100_000;
 
+    // The messages that were sent together with the decisive one arrive, so that the last picture is at rest.
+    private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(40);
+
     private SimulatedCluster _cluster = null!; // The first step of a story starts a cluster.
     private NodeId _node = new(0);
     private int _moments;
@@ -92,7 +95,7 @@ public sealed class StoryRun
             }
         }
 
-        var end = _cluster.Now + step.Hold;
+        var end = _cluster.Now + step.Hold + (step.Goal == StoryGoal.Done ? TimeSpan.Zero : Settling);
         while (AdvanceOneMoment(end))
         {
             // The goal is judged again at the end only.

@@ -23,7 +23,7 @@ public sealed record StoryState(BeliefSnapshot Beliefs, NodeId Node)
 
     private IEnumerable<int> Observers => Running.Where(index => index != Node.Index);
 
-    private bool IsReported => Running.All(index => Beliefs.Value(index) is not null);
+    private bool IsReported => Running.Any() && Running.All(index => Beliefs.Value(index) is not null);
 
     /// <summary>Returns the value of a node; null if the node does not run or has not reported it.</summary>
     public VersionedValue? ValueOf(NodeId node) => node.Index < Beliefs.Nodes ? Beliefs.Value(node.Index) : null;

@@ -66,7 +66,11 @@ public sealed class NodeStarter : IDisposable
         yield return $"--name={settings.NameOrDefault}";
         yield return string.Create(CultureInfo.InvariantCulture, $"--port={settings.Port}");
         yield return "--bind=loopback";
-        yield return $"--join={string.Join(',', settings.Join)}";
+        if (settings.Join.Count > 0)
+        {
+            yield return $"--join={string.Join(',', settings.Join)}";
+        }
+
         yield return string.Create(
             CultureInfo.InvariantCulture, $"--interval={dissemination.Interval.TotalMilliseconds}ms");
         yield return string.Create(CultureInfo.InvariantCulture, $"--fanout={dissemination.FanOut}");

@@ -16,6 +16,18 @@ namespace GossipLab.Tests.Services.RealClusters;
 public sealed class RealClusterTests
 {
     [Fact]
+    public async Task A_cluster_of_one_process_runs()
+    {
+        await using var rig = new RealClusterRig();
+
+        var cluster = await rig.OpenAsync(new RealClusterOptions { Nodes = 1 });
+
+        var view = await RealClusterRig.UntilAsync(
+            cluster, view => view.NodeRows[0] is { Value: not null } or { Problem: not null });
+        Assert.Null(view.NodeRows[0].Problem);
+    }
+
+    [Fact]
     public async Task A_value_set_at_one_node_reaches_all()
     {
         await using var rig = new RealClusterRig();

@@ -5,6 +5,7 @@ using GossipLab.Services.Lessons;
 using GossipLab.Services.Lessons.Stories;
 using GossipLab.Services.RealClusters;
 using GossipLab.Services.Storytelling;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.RealClusters;
 using GossipLab.Tests.TestKit;
 
@@ -35,6 +36,21 @@ public sealed class RealStoryTests
         await player.DisposeAsync();
 
         Assert.Empty(rig.Clusters.All);
+    }
+
+    [Fact]
+    public async Task A_process_that_ends_by_itself_fails_the_step_although_the_others_agree()
+    {
+        await using var rig = new RealClusterRig();
+        await using var player = new RealStoryPlayer(Story, rig.Clusters, rig.Teacher, TimeProvider.System);
+        await player.GoToAsync(1);
+        await UntilAsync(player, StoryPhase.Waiting);
+
+        await player.Cluster!.PostAsync(new KillNode(new NodeId(0)));
+        await player.ActAsync();
+        await UntilAsync(player, StoryPhase.Failed);
+
+        Assert.Equal("the process of n0 ended without a command of the story", player.Outcome!.Problem);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public abstract class AnswerField : ComponentBase
     /// <summary>Returns the component in which learners answer a question.</summary>
     public static Type TypeFor(LessonQuestion question) => question switch
     {
-        NumberQuestion => typeof(NumberField),
+        NumberQuestion => typeof(GuessField),
         ChoiceQuestion => typeof(ChoiceField),
         NodeQuestion => typeof(NodeField),
         OrderQuestion => typeof(OrderField),
