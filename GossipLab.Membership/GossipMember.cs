@@ -34,6 +34,21 @@ public enum GossipMemberChangeKind
 
     /// <summary>A member that failed or left is no longer listed.</summary>
     Removed,
+
+    /// <summary>Others suspected this member itself. It has contradicted; often it lacked processor time.</summary>
+    SelfSuspected,
+
+    /// <summary>
+    /// Others declared this member itself dead, and may have taken over its work. It has contradicted. A member that
+    /// was cut off learns it when the contact returns.
+    /// </summary>
+    SelfDeclaredDead,
+
+    /// <summary>
+    /// The reader was too slow and lost changes. It must forget all members: a <see cref="Joined"/> follows for each
+    /// present one. The member of this change is this one itself.
+    /// </summary>
+    Reset,
 }
 
 /// <summary>A change of a member.</summary>
@@ -63,4 +78,7 @@ public sealed record GossipEvent(string Name, ReadOnlyMemory<byte> Payload)
     /// of those that arrive within about 3 s. Default false; "serf event" sets it.
     /// </summary>
     public bool IsCoalesced { get; init; }
+
+    /// <summary>Number of events before this one that the reader lost, because it was too slow.</summary>
+    public int Missed { get; init; }
 }

@@ -26,6 +26,12 @@ public sealed class GossipMembershipOptions
     public string? AdvertiseAddress { get; set; }
 
     /// <summary>
+    /// Port at which the other members reach this one by UDP and TCP, for example the published port of a container; 1
+    /// to 65535. Default null, for <see cref="Port"/>.
+    /// </summary>
+    public int? AdvertisePort { get; set; }
+
+    /// <summary>
     /// Addresses of members of the cluster, HOST or HOST:PORT, which are asked in turn until one answers; at most 16.
     /// Default: none, so that the member waits for others.
     /// </summary>
@@ -36,9 +42,15 @@ public sealed class GossipMembershipOptions
 
     /// <summary>
     /// Keys of an encrypted cluster in Base64, as "serf keygen" prints them. The first one encrypts; all of them are
-    /// tried to decrypt. Default: none.
+    /// tried to decrypt. At most 16. Default: none.
     /// </summary>
     public IList<string> EncryptionKeys { get; } = [];
+
+    /// <summary>
+    /// Path of a file that keeps changed keys for the next start, in the format of Serf's keyring file. If it exists,
+    /// its keys replace <see cref="EncryptionKeys"/>. Default null: a restart forgets what "serf keys" has changed.
+    /// </summary>
+    public string? KeyringFile { get; set; }
 
     /// <summary>Label of the cluster (memberlist's Label); at most 255 bytes. Default: none.</summary>
     public string Label { get; set; } = "";

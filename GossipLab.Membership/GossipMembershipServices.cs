@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using GossipLab.Core.Protocol;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace GossipLab.Membership;
@@ -22,17 +23,17 @@ public static class GossipMembershipServices
         services.AddOptions<GossipMembershipOptions>().Configure(configure).ValidateOnStart();
         services.AddSingleton(provider => new GossipMembership(
             provider.GetRequiredService<IOptions<GossipMembershipOptions>>().Value,
-            provider.GetService<IMeterFactory>()));
+            provider.GetService<IMeterFactory>(), provider.GetService<ILogger<GossipMembership>>()));
         return services.AddHostedService<MembershipLifetime>();
     }
 
-    /// <summary>Adds the health check "gossip": healthy while the program is a member of its cluster.</summary>
+    /// <summary>Adds the health check "gossip": healthy while the program is in contact with its cluster.</summary>
     /// <param name="checks">The health checks.</param>
     public static IHealthChecksBuilder AddGossipMembership(this IHealthChecksBuilder checks) =>
         checks.AddCheck<MembershipHealthCheck>("gossip");
 }
 
-/// <summary>Healthy while the program is a member of its cluster.</summary>
+/// <summary>Healthy while <see cref="GossipMembership.IsInContact"/>.</summary>
 internal sealed class MembershipHealthCheck(GossipMembership membership) : IHealthCheck
 {
     /// <inheritdoc/>
@@ -40,11 +41,12 @@ internal sealed class MembershipHealthCheck(GossipMembership membership) : IHeal
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         var alive = membership.Members.Values.Count(member => member.State == MemberState.Alive);
-        var result = membership.IsPresent
+        return Task.FromResult(membership.IsInContact
             ? HealthCheckResult.Healthy($"{alive} of {membership.Members.Count} members are alive.")
-            : new HealthCheckResult(
-                context.Registration.FailureStatus, membership.HasJoined
-                    ? "The program is no longer a member." : membership.JoinProblem ?? "No contact has answered yet.");
-        return Task.FromResult(result);
+            : new HealthCheckResult(context.Registration.FailureStatus, Problem));
     }
+
+    private string Problem => !membership.HasJoined ? membership.JoinProblem ?? "No contact has answered yet."
+        : membership.HasEnded ? "The program is no longer a member."
+        : $"No other member has answered for {membership.Silence?.TotalSeconds:0} s.";
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using GossipLab.Core.Hosting;
+using GossipLab.Core.Hosting.Memberlist;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
 using Microsoft.Extensions.Options;
@@ -12,9 +13,12 @@ internal sealed class GossipOptionsValidator : IValidateOptions<GossipMembership
 {
     private const int MaxNameLength = 128;
 
+    // Without the keys themselves.
+    private const string KeysError = "EncryptionKeys must be 1 to 16 keys of 16, 24 or 32 bytes in Base64.";
+
     public static IEnumerable<string> ErrorsIn(GossipMembershipOptions options)
     {
-        if (options.Name is null or { Length: 0 or > MaxNameLength } or ['?', ..]
+        if (options.Name is null or { Length: 0 or > MaxNameLength }
             || options.Name.Any(letter => char.IsWhiteSpace(letter) || char.IsControl(letter)))
         {
             yield return $"Name must be 1 to {MaxNameLength} printable characters without spaces, not "
@@ -37,14 +41,19 @@ internal sealed class GossipOptionsValidator : IValidateOptions<GossipMembership
             yield return $"AdvertiseAddress must be the IP address of one interface, not \"{advertised}\".";
         }
 
+        if (options.AdvertisePort is < 1 or > ushort.MaxValue)
+        {
+            yield return $"AdvertisePort must be 1 to 65535, not {options.AdvertisePort}.";
+        }
+
         if (options.Contacts.Count > NodeHostOptions.MaxContacts)
         {
             yield return $"Contacts must have at most {NodeHostOptions.MaxContacts} addresses.";
         }
 
-        foreach (var contact in options.Contacts.Where(contact => !IsContact(WithPort(contact))))
+        foreach (var error in options.Contacts.Select(ErrorInContact).OfType<string>())
         {
-            yield return $"Contacts must be HOST or HOST:PORT, not \"{contact}\".";
+            yield return error;
         }
 
         if (EncodeTags(options.Tags).Length is > MemberMeta.MaxBytes and var bytes)
@@ -52,9 +61,9 @@ internal sealed class GossipOptionsValidator : IValidateOptions<GossipMembership
             yield return $"Tags must have at most {MemberMeta.MaxBytes} bytes together, not {bytes}.";
         }
 
-        if (options.EncryptionKeys.Any(key => !EncryptionKey.TryParse(key, out _)))
+        if (options.EncryptionKeys.Count > 0 && TryParseKeys(options.EncryptionKeys) is null)
         {
-            yield return "EncryptionKeys must be 16, 24 or 32 bytes in Base64."; // Without the key itself.
+            yield return KeysError;
         }
 
         if (Encoding.UTF8.GetByteCount(options.Label) > MemberlistAccess.MaxLabelBytes)
@@ -72,6 +81,10 @@ internal sealed class GossipOptionsValidator : IValidateOptions<GossipMembership
         ErrorsIn(options).ToList() is { Count: > 0 } errors
             ? ValidateOptionsResult.Fail(errors) : ValidateOptionsResult.Success;
 
+    /// <summary>Returns why a text is not the address of a contact; null if it is one.</summary>
+    public static string? ErrorInContact(string contact) =>
+        IsContact(WithPort(contact)) ? null : $"Contacts must be HOST or HOST:PORT, not \"{contact}\".";
+
     // "All interfaces" is no address of a member.
     private static bool IsContact(string address) => AddressBook.IsAddress(address)
         && !(IPEndPoint.TryParse(address, out var literal)
@@ -81,17 +94,21 @@ internal sealed class GossipOptionsValidator : IValidateOptions<GossipMembership
     public static string WithPort(string contact)
     {
         const string DefaultPort = ":7946";
-        return IPAddress.TryParse(contact, out var address)
+        return !contact.Contains("]:", StringComparison.Ordinal) && IPAddress.TryParse(contact, out var address)
             ? new IPEndPoint(address, 7946).ToString()
             : contact.LastIndexOf(':') > contact.LastIndexOf(']') ? contact : contact + DefaultPort;
     }
 
-    /// <summary>Returns the keys that can be parsed.</summary>
-    public static IReadOnlyList<EncryptionKey> KeysOf(GossipMembershipOptions options) =>
-    [
-        .. options.EncryptionKeys.Select(text => EncryptionKey.TryParse(text, out var key) ? key : null)
-            .OfType<EncryptionKey>(),
-    ];
+    /// <summary>Reads keys in Base64.</summary>
+    /// <exception cref="ArgumentException">A key or their number is invalid.</exception>
+    public static IReadOnlyList<EncryptionKey> ParseKeys(IEnumerable<string> keys) =>
+        TryParseKeys(keys) ?? throw new ArgumentException(KeysError, nameof(keys));
+
+    private static List<EncryptionKey>? TryParseKeys(IEnumerable<string> texts)
+    {
+        var keys = texts.Select(text => EncryptionKey.TryParse(text, out var key) ? key : null).ToList();
+        return keys.Count is 0 or > Keyring.MaxKeys || keys.Contains(null) ? null : [.. keys.OfType<EncryptionKey>()];
+    }
 
     /// <summary>Returns tags as Serf sends them.</summary>
     public static byte[] EncodeTags(IEnumerable<KeyValuePair<string, string>> tags) =>

@@ -1,7 +1,7 @@
-using System.Buffers;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Hosting.Memberlist;
 using GossipLab.Core.Wire.Memberlist;
 
@@ -10,19 +10,31 @@ namespace GossipLab.Membership;
 /// <content>Messages over TCP: a connection carries one message and perhaps its answer.</content>
 internal sealed partial class MemberlistTransport
 {
-    private const int MaxConnections = 128;
-    private const int BufferBytes = 1 << 14;
+    /// <summary>Time for a connection with its message and its answer, as in memberlist's LAN profile.</summary>
+    public static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(10);
+
+    // Enough for the label and the header of the encryption.
+    private const int FirstBytes = 512;
 
     // An incomplete message is read again with each part that arrives.
     private const int MaxReadings = 1 << 10;
 
-    private static readonly TimeSpan StreamTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(100);
 
-    private int _connections;
+    /// <inheritdoc/>
+    public Task<MemberlistMessage?> AskAsync(string address, MemberlistMessage message, CancellationToken cancel) =>
+        ExchangeAsync(address, message, async (socket, late) =>
+            (await ReadAsync(socket, isRequest: false, late).ConfigureAwait(false)).Message, cancel);
 
     /// <inheritdoc/>
-    public async Task<MemberlistMessage?> AskAsync(string address, MemberlistMessage message, CancellationToken cancel)
+    public Task<bool> TellAsync(string address, MemberlistMessage message, CancellationToken cancel) =>
+        ExchangeAsync(address, message, async (socket, late) =>
+            await socket.ReceiveAsync(new byte[1], SocketFlags.None, late).ConfigureAwait(false) == 0, cancel);
+
+    // Returns the default value if the connection fails.
+    private async Task<T?> ExchangeAsync<T>(
+        string address, MemberlistMessage message, Func<Socket, CancellationToken, Task<T>> read,
+        CancellationToken cancel)
     {
         using var late = CancellationTokenSource.CreateLinkedTokenSource(cancel, _stop.Token);
         late.CancelAfter(StreamTimeout);
@@ -31,16 +43,16 @@ internal sealed partial class MemberlistTransport
             using var socket = await ConnectAsync(address, late.Token).ConfigureAwait(false);
             if (socket is null)
             {
-                return null;
+                return default;
             }
 
             await SendAsync(socket, message, isAnswer: false, late.Token).ConfigureAwait(false);
-            return (await ReadAsync(socket, isRequest: false, late.Token).ConfigureAwait(false)).Message;
+            return await read(socket, late.Token).ConfigureAwait(false);
         }
         catch (Exception lost) when (lost is SocketException or OperationCanceledException or NotSupportedException)
         {
             cancel.ThrowIfCancellationRequested();
-            return null;
+            return default;
         }
     }
 
@@ -53,7 +65,7 @@ internal sealed partial class MemberlistTransport
             ? [literal] : await Dns.GetHostAddressesAsync(host, cancel).ConfigureAwait(false);
 
         // A name can also lead to this member, for example that of a Kubernetes service with its own pod.
-        var allowed = Array.FindAll(found, ip => _allowsAddress(ip) && !new IPEndPoint(ip, port).Equals(_self));
+        var allowed = Array.FindAll(found, ip => Allows(ip) && !new IPEndPoint(ip, port).Equals(_self));
         if (allowed.Length == 0)
         {
             return null;
@@ -74,42 +86,44 @@ internal sealed partial class MemberlistTransport
 
     private async Task SendAsync(Socket socket, MemberlistMessage message, bool isAnswer, CancellationToken cancel)
     {
-        // Only member lists are long enough to get shorter.
-        var bytes = MemberlistCodec.WriteStream(
-            message, _access, NewFormat(isCompressed: message is PushPullMessage), isAnswer);
+        var bytes = _coder.WriteStream(message, isAnswer);
         for (var sent = 0; sent < bytes.Length;)
         {
             sent += await socket.SendAsync(bytes.AsMemory(sent), SocketFlags.None, cancel).ConfigureAwait(false);
         }
-
-        Counters.CountSent(bytes.Length);
     }
 
     // A message has no length, so it is complete when it can be read.
     private async Task<(MemberlistMessage? Message, MemberlistError Error)> ReadAsync(
         Socket socket, bool isRequest, CancellationToken cancel)
     {
-        var bytes = new ArrayBufferWriter<byte>();
-        for (var reading = 0; reading < MaxReadings && bytes.WrittenCount <= MemberlistCodec.MaxBytes;)
+        var (buffer, length, from) = (new byte[FirstBytes], 0, socket.RemoteEndPoint);
+        var (message, error) = (default(MemberlistMessage), MemberlistError.Truncated);
+        for (var (count, reading) = (1, 0); count > 0 && error == MemberlistError.Truncated;)
         {
-            var count = await socket.ReceiveAsync(bytes.GetMemory(BufferBytes), SocketFlags.None, cancel)
-                .ConfigureAwait(false);
-            bytes.Advance(count);
-            if (count > 0 && socket.Available > 0)
+            if (length == buffer.Length)
             {
-                continue;
+                var size = Math.Min(2 * length, MemberlistCodec.MaxBytes + FirstBytes);
+                ObjectDisposedException.ThrowIf(isRequest && !_budget.TryResize(socket, size), socket);
+                Array.Resize(ref buffer, size);
             }
 
-            reading++;
-            var error = MemberlistCodec.TryReadStream(bytes.WrittenMemory, _access, out var message, isRequest);
-            if (count == 0 || error != MemberlistError.Truncated)
+            count = await socket.ReceiveAsync(buffer.AsMemory(length), SocketFlags.None, cancel).ConfigureAwait(false);
+            length += count;
+            if (length >= MemberlistCodec.MaxBytes + FirstBytes || reading == MaxReadings)
             {
-                Counters.CountReceived(bytes.WrittenCount, error);
-                return (message, error);
+                error = MemberlistError.TooLarge;
+            }
+            else if (length <= FirstBytes || socket.Available == 0)
+            {
+                reading++;
+                error = _coder.TryReadStream(buffer.AsMemory(0, length), isRequest, out message);
             }
         }
 
-        return (null, MemberlistError.TooLarge);
+        // A load balancer checks a port with a connection that carries nothing.
+        _coder.Log.CountReceived(length, length == 0 ? MemberlistError.None : error, from);
+        return (message, error);
     }
 
     private async Task AcceptAsync(MemberlistHost host)
@@ -119,7 +133,7 @@ internal sealed partial class MemberlistTransport
             try
             {
                 var socket = await _streams.AcceptSocketAsync(_stop.Token).ConfigureAwait(false);
-                _ = AnswerAsync(host, socket);
+                AnswerAsync(host, socket).Observe(host.Fail);
             }
             catch (SocketException)
             {
@@ -139,18 +153,18 @@ internal sealed partial class MemberlistTransport
         using var late = new CancellationTokenSource(StreamTimeout);
         try
         {
-            if (Interlocked.Increment(ref _connections) > MaxConnections)
-            {
-                return;
-            }
-
+            _budget.Add(socket);
             var (message, error) = await ReadAsync(socket, isRequest: true, late.Token).ConfigureAwait(false);
-            var answer = message is null ? RefusalOf(error)
+            var answer = message is null ? MessageCoder.RefusalOf(error)
                 : await host.AnswerAsync(message, late.Token).ConfigureAwait(false);
             if (answer is not null)
             {
                 await SendAsync(socket, answer, isAnswer: true, late.Token).ConfigureAwait(false);
             }
+        }
+        catch (OperationCanceledException) when (late.IsCancellationRequested)
+        {
+            _coder.Log.Drop(DropReason.ConnectionClosed, $"it took more than {StreamTimeout.TotalSeconds} s");
         }
         catch (Exception lost) when (lost is SocketException or OperationCanceledException or ObjectDisposedException)
         {
@@ -158,15 +172,7 @@ internal sealed partial class MemberlistTransport
         }
         finally
         {
-            Interlocked.Decrement(ref _connections);
+            _budget.Remove(socket);
         }
     }
-
-    // As memberlist does, so that the other side can name the cause. Who has another label learns nothing.
-    private static ErrorMessage? RefusalOf(MemberlistError error) => error switch
-    {
-        MemberlistError.KeyMissing => new ErrorMessage("remote state is encrypted and encryption is not configured"),
-        MemberlistError.KeyWrong => new ErrorMessage("no installed key decrypts the remote state"),
-        _ => null,
-    };
 }

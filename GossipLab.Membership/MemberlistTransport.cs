@@ -1,47 +1,47 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Security.Cryptography;
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Hosting.Memberlist;
-using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
 
 namespace GossipLab.Membership;
 
 /// <summary>Sends and receives memberlist's messages by UDP and TCP on one port.</summary>
-internal sealed partial class MemberlistTransport : IMemberlistTransport, IAsyncDisposable
+internal sealed partial class MemberlistTransport : IMemberTransport
 {
     private const int MaxDatagramBytes = 1 << 16;
     private const int MaxPortAttempts = 16;
 
+    // As in memberlist, for the packets that arrive while the process is busy. The system may grant less.
+    private const int ReceiveBufferBytes = 2 << 20;
+
     private readonly Socket _packets;
     private readonly TcpListener _streams;
-    private readonly MemberlistAccess _access;
+    private readonly MessageCoder _coder;
+    private readonly StreamBudget _budget;
     private readonly Predicate<IPAddress> _allowsAddress;
     private readonly CancellationTokenSource _stop = new();
     private IPEndPoint? _self;
     private Task _work = Task.CompletedTask;
 
     private MemberlistTransport(
-        Socket packets, TcpListener streams, MemberlistAccess access, Predicate<IPAddress> allowsAddress)
+        Socket packets, TcpListener streams, MessageCoder coder, Predicate<IPAddress> allowsAddress)
     {
         (_packets, _streams) = (packets, streams);
-        (_access, _allowsAddress) = (access, allowsAddress);
+        (_coder, _allowsAddress) = (coder, allowsAddress);
+        _budget = new StreamBudget(coder.Log);
     }
 
-    /// <summary>The port on which the transport listens.</summary>
+    /// <inheritdoc/>
     public int Port => ((IPEndPoint)_packets.LocalEndPoint!).Port; // The socket is bound.
 
-    /// <summary>The numbers of packets and bytes.</summary>
-    public MemberlistCounters Counters { get; } = new();
-
     /// <summary>Opens the port.</summary>
-    /// <param name="bind">The address of the interface, and the port; 0 for any free port.</param>
-    /// <param name="access">The label and keys of the cluster.</param>
-    /// <param name="allowsAddress">Returns whether messages may be sent to an address.</param>
-    /// <exception cref="SocketException">The port is in use.</exception>
-    public static MemberlistTransport Open(
-        IPEndPoint bind, MemberlistAccess access, Predicate<IPAddress> allowsAddress)
+    /// <param name="options">The interface, the port and the allowed addresses.</param>
+    /// <param name="coder">Converts the messages.</param>
+    /// <exception cref="IOException">The port is in use, or the interface does not exist.</exception>
+    public static MemberlistTransport Open(GossipMembershipOptions options, MessageCoder coder)
     {
+        var bind = new IPEndPoint(IPAddress.Parse(options.BindAddress), options.Port);
         for (var attempt = 1; ; attempt++)
         {
 #pragma warning disable CA2000 // The transport owns both; without a transport they are disposed below.
@@ -50,58 +50,54 @@ internal sealed partial class MemberlistTransport : IMemberlistTransport, IAsync
 #pragma warning restore CA2000
             try
             {
+                packets.ReceiveBufferSize = ReceiveBufferBytes;
                 streams.Start();
                 packets.Bind(streams.LocalEndpoint);
-                return new MemberlistTransport(packets, streams, access, allowsAddress);
+                return new MemberlistTransport(packets, streams, coder, options.AllowsAddress);
             }
-            catch (SocketException) when (bind.Port == 0 && attempt < MaxPortAttempts)
-            {
-                // The port is free for TCP but not for UDP.
-                streams.Dispose();
-                packets.Dispose();
-            }
-            catch
+            catch (SocketException refused)
             {
                 streams.Dispose();
                 packets.Dispose();
-                throw;
+                if (bind.Port != 0 || attempt == MaxPortAttempts) // Otherwise it may be free for TCP but not for UDP.
+                {
+                    throw new IOException($"Cannot listen on {bind}: {refused.Message}", refused);
+                }
             }
         }
     }
 
-    /// <summary>Passes received messages to a member. May be called once.</summary>
-    /// <param name="host">The member.</param>
-    /// <param name="self">The address at which others reach it. It does not connect to itself.</param>
+    /// <inheritdoc/>
     public void Start(MemberlistHost host, IPEndPoint self)
     {
         _self = self;
-        _work = Task.WhenAll(ReceiveAsync(host), AcceptAsync(host));
+        Task[] loops = [ReceiveAsync(host), AcceptAsync(host)];
+        Array.ForEach(loops, loop => loop.Observe(host.Fail));
+        _work = Task.WhenAll(loops);
     }
 
     /// <inheritdoc/>
     public void Send(string address, IReadOnlyList<MemberlistMessage> messages)
     {
-        if (!IPEndPoint.TryParse(address, out var to) || !_allowsAddress(to.Address))
+        if (!IPEndPoint.TryParse(address, out var to) || !Allows(to.Address))
         {
-            return;
-        }
-
-        var packet = MemberlistCodec.WritePacket(messages, _access, NewFormat(isCompressed: false));
-        if (packet.Length > MessageSize.MaxPacketBytes && messages.Count > 1)
-        {
-            Send(address, [.. messages.Take(messages.Count / 2)]);
-            Send(address, [.. messages.Skip(messages.Count / 2)]);
             return;
         }
 
         try
         {
-            _packets.SendTo(packet, to);
-            Counters.CountSent(packet.Length);
+            foreach (var packet in _coder.WritePackets(messages))
+            {
+                _packets.SendTo(packet, to);
+            }
         }
-        catch (Exception lost) when (lost is SocketException or ObjectDisposedException)
+        catch (SocketException lost)
         {
-            // As if the network had lost the packet.
+            _coder.Log.Drop(DropReason.SendFailed, $"a packet to {to}: {lost.Message}");
+        }
+        catch (ObjectDisposedException)
+        {
+            // The transport has ended.
         }
     }
 
@@ -111,15 +107,20 @@ internal sealed partial class MemberlistTransport : IMemberlistTransport, IAsync
         await _stop.CancelAsync().ConfigureAwait(false);
         _streams.Dispose();
         _packets.Dispose();
-        await _work.ConfigureAwait(false);
+        await _work.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing); // The member has reported an error.
         _stop.Dispose();
     }
 
-    private MemberlistFormat NewFormat(bool isCompressed) => new()
+    private bool Allows(IPAddress address)
     {
-        IsCompressed = isCompressed,
-        Nonce = _access.Keys.Count > 0 ? RandomNumberGenerator.GetBytes(EncryptionKey.NonceBytes) : null,
-    };
+        var isAllowed = _allowsAddress(address);
+        if (!isAllowed)
+        {
+            _coder.Log.Drop(DropReason.SendFailed, $"AllowsAddress forbids {address}");
+        }
+
+        return isAllowed;
+    }
 
     private async Task ReceiveAsync(MemberlistHost host)
     {
@@ -133,12 +134,7 @@ internal sealed partial class MemberlistTransport : IMemberlistTransport, IAsync
                 var received = await _packets.ReceiveFromAsync(buffer, SocketFlags.None, anybody, _stop.Token)
                     .ConfigureAwait(false);
                 var packet = buffer.AsSpan(0, received.ReceivedBytes).ToArray(); // The messages refer to it.
-                var error = MemberlistCodec.TryReadPacket(packet, _access, out var messages);
-                Counters.CountReceived(packet.Length, error);
-                if (messages.Count > 0 && !host.Receive(received.RemoteEndPoint.ToString()!, messages))
-                {
-                    Counters.CountDropped();
-                }
+                _coder.Deliver(packet, (IPEndPoint)received.RemoteEndPoint, host);
             }
             catch (Exception ended) when (ended is SocketException or OperationCanceledException
                 or ObjectDisposedException)

@@ -15,10 +15,7 @@ internal sealed partial class MembershipLifetime(GossipMembership membership, IL
     /// <inheritdoc/>
     public Task StartingAsync(CancellationToken cancellationToken)
     {
-        membership.JoinRefused = problem => LogJoinProblem(membership.Name, problem);
         membership.Start();
-        _ = ReportErrorAsync();
-        LogStart(membership.Name, membership.Address);
         return Task.CompletedTask;
     }
 
@@ -53,24 +50,6 @@ internal sealed partial class MembershipLifetime(GossipMembership membership, IL
             LogLateLeave(membership.Name);
         }
     }
-
-    private async Task ReportErrorAsync()
-    {
-        await membership.Completion.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (membership.Completion.Exception is { } error)
-        {
-            LogError(error.InnerException, membership.Name);
-        }
-    }
-
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Name} listens for gossip on {Address}")]
-    private partial void LogStart(string name, System.Net.IPEndPoint? address);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Name} has not joined the cluster: {Problem}")]
-    private partial void LogJoinProblem(string name, string problem);
-
-    [LoggerMessage(Level = LogLevel.Critical, Message = "{Name} is no longer a member of the cluster after an error")]
-    private partial void LogError(Exception? error, string name);
 
     [LoggerMessage(Level = LogLevel.Warning,
         Message = "{Name} had no time to leave the cluster: the other members will list it as failed")]

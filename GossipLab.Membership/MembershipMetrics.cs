@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using GossipLab.Core.Hosting;
+using GossipLab.Core.Hosting.Memberlist;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
 
@@ -19,10 +20,9 @@ internal sealed class MembershipMetrics : IDisposable
 
     /// <summary>Creates the metrics.</summary>
     /// <param name="meters">Creates the meter and disposes of it; null for none.</param>
-    /// <param name="members">Returns the listed members.</param>
-    /// <param name="counters">Returns the counters of the transport; null before the start.</param>
-    public MembershipMetrics(
-        IMeterFactory? meters, Func<IEnumerable<GossipMember>> members, Func<MemberlistCounters?> counters)
+    /// <param name="member">The member.</param>
+    /// <param name="log">Its counters.</param>
+    public MembershipMetrics(IMeterFactory? meters, GossipMembership member, MembershipLog log)
     {
         _ownsMeter = meters is null;
         _meter = meters?.Create(new MeterOptions(MeterName)) ?? new Meter(MeterName);
@@ -30,14 +30,17 @@ internal sealed class MembershipMetrics : IDisposable
         _suspicions = _meter.CreateCounter<long>("gossip.suspicions", "{suspicion}", "Members that became suspects");
         _refutations = _meter.CreateCounter<long>(
             "gossip.refutations", "{refutation}", "Suspicions of this member that it refuted");
-        _meter.CreateObservableGauge("gossip.members", () => CountMembers(members()), "{member}", "Listed members");
-        _meter.CreateObservableCounter("gossip.bytes.sent", () => counters()?.BytesSent ?? 0, "By", "Sent bytes");
-        _meter.CreateObservableCounter(
-            "gossip.bytes.received", () => counters()?.BytesReceived ?? 0, "By", "Received bytes");
-        _meter.CreateObservableCounter(
-            "gossip.messages.refused", () => CountRefused(counters()), "{message}", "Messages that could not be read");
-        _meter.CreateObservableCounter(
-            "gossip.messages.dropped", () => counters()?.Dropped ?? 0, "{message}", "Messages dropped under load");
+        _meter.CreateObservableGauge(
+            "gossip.members", () => CountMembers(member.Members.Values), "{member}", "Listed members");
+        _meter.CreateObservableGauge(
+            "gossip.contact", () => member.IsInContact ? 1 : 0, "1", "Whether other members answer this one");
+        _meter.CreateObservableCounter("gossip.bytes.sent", () => log.BytesSent, "By", "Sent bytes");
+        _meter.CreateObservableCounter("gossip.bytes.received", () => log.BytesReceived, "By", "Received bytes");
+        _meter.CreateObservableCounter("gossip.messages.refused",
+            () => CountReasons(log, Enum.GetValues<MemberlistError>().Where(error => error != MemberlistError.None)),
+            "{message}", "Messages that could not be read");
+        _meter.CreateObservableCounter("gossip.messages.dropped",
+            () => CountReasons(log, Enum.GetValues<DropReason>()), "{message}", "Other refusals and losses");
     }
 
     public void Count(HostEvent what)
@@ -67,11 +70,9 @@ internal sealed class MembershipMetrics : IDisposable
             counts.GetValueOrDefault(state), new KeyValuePair<string, object?>("state", NameOf(state))));
     }
 
-    private static IEnumerable<Measurement<long>> CountRefused(MemberlistCounters? counters) =>
-        from error in Enum.GetValues<MemberlistError>()
-        where error != MemberlistError.None
-        select new Measurement<long>(
-            counters?.RefusedFor(error) ?? 0, new KeyValuePair<string, object?>("reason", error.ToString()));
+    private static IEnumerable<Measurement<long>> CountReasons<T>(MembershipLog log, IEnumerable<T> reasons)
+        where T : Enum => reasons.Select(reason =>
+        new Measurement<long>(log.CountOf(reason), new KeyValuePair<string, object?>("reason", reason.ToString())));
 
     private static string NameOf(MemberState state) => state switch
     {
@@ -80,35 +81,4 @@ internal sealed class MembershipMetrics : IDisposable
         MemberState.Dead => "failed",
         _ => "left",
     };
-}
-
-/// <summary>Counters of a transport since its start. Can be read at any time.</summary>
-internal sealed class MemberlistCounters
-{
-    private readonly long[] _refused = new long[Enum.GetValues<MemberlistError>().Length];
-    private long _bytesSent;
-    private long _bytesReceived;
-    private long _dropped;
-
-    /// <summary>Size of all sent messages in bytes.</summary>
-    public long BytesSent => Interlocked.Read(ref _bytesSent);
-
-    /// <summary>Size of all received messages in bytes.</summary>
-    public long BytesReceived => Interlocked.Read(ref _bytesReceived);
-
-    /// <summary>Number of packets, changes and events that were dropped because too many were waiting.</summary>
-    public long Dropped => Interlocked.Read(ref _dropped);
-
-    /// <summary>Returns the number of messages that were refused for a reason.</summary>
-    public long RefusedFor(MemberlistError error) => Interlocked.Read(ref _refused[(int)error]);
-
-    public void CountSent(int bytes) => Interlocked.Add(ref _bytesSent, bytes);
-
-    public void CountReceived(int bytes, MemberlistError error)
-    {
-        Interlocked.Add(ref _bytesReceived, bytes);
-        Interlocked.Increment(ref _refused[(int)error]);
-    }
-
-    public void CountDropped() => Interlocked.Increment(ref _dropped);
 }

@@ -1,22 +1,26 @@
 using System.Runtime.CompilerServices;
-using System.Threading.Channels;
 
 namespace GossipLab.Membership;
 
-/// <summary>Passes items to all readers. A reader that is too slow loses the oldest items.</summary>
+/// <summary>Passes items to all readers. A reader that is too slow loses the oldest items, and is told so.</summary>
 /// <typeparam name="T">The type of the items.</typeparam>
 /// <param name="dropped">Called with each item that a reader loses.</param>
-internal sealed class Subscriptions<T>(Action dropped)
+/// <param name="resume">Returns what a reader gets after a loss, for the number of lost and the kept items.</param>
+/// <param name="isVirtual">Whether readers continue on the thread that publishes, as in virtual time.</param>
+internal sealed class Subscriptions<T>(
+    Action dropped, Func<int, IReadOnlyList<T>, IEnumerable<T>> resume, bool isVirtual = false)
 {
     /// <summary>Maximum number of items that wait for one reader.</summary>
     public const int MaxWaiting = 4096;
 
-    private readonly List<Channel<T>> _readers = [];
-
     // Readers come and go on their own threads.
     private readonly Lock _gate = new();
+    private Reader[] _readers = [];
     private bool _isEnded;
     private Exception? _error;
+
+    /// <summary>Whether somebody reads the items.</summary>
+    public bool HasReaders => Volatile.Read(ref _readers).Length > 0;
 
     /// <summary>Passes an item to all readers.</summary>
     /// <param name="item">The item.</param>
@@ -26,7 +30,18 @@ internal sealed class Subscriptions<T>(Action dropped)
         lock (_gate)
         {
             update?.Invoke();
-            _readers.ForEach(reader => reader.Writer.TryWrite(item));
+            foreach (var reader in _readers)
+            {
+                reader.Items.Enqueue(item);
+                if (reader.Items.Count > MaxWaiting)
+                {
+                    reader.Items.Dequeue();
+                    reader.Missed += reader.Missed < int.MaxValue ? 1 : 0;
+                    dropped();
+                }
+            }
+
+            WakeAll();
         }
     }
 
@@ -37,7 +52,7 @@ internal sealed class Subscriptions<T>(Action dropped)
         lock (_gate)
         {
             (_isEnded, _error) = (true, error);
-            _readers.ForEach(reader => reader.Writer.TryComplete(error));
+            WakeAll();
         }
     }
 
@@ -47,38 +62,74 @@ internal sealed class Subscriptions<T>(Action dropped)
     public async IAsyncEnumerable<T> ReadAsync(
         Func<IEnumerable<T>> start, [EnumeratorCancellation] CancellationToken cancel)
     {
-        var reader = Channel.CreateBounded<T>(
-            new BoundedChannelOptions(MaxWaiting) { FullMode = BoundedChannelFullMode.DropOldest },
-            _ => dropped());
-        List<T> first;
+        var reader = new Reader();
+        IReadOnlyList<T>? items;
         lock (_gate)
         {
-            first = [.. start()];
-            _readers.Add(reader);
-            if (_isEnded)
-            {
-                reader.Writer.Complete(_error);
-            }
+            items = [.. start()];
+            _readers = [.. _readers, reader];
         }
 
         try
         {
-            foreach (var item in first)
+            for (; items is not null; items = Take(reader))
             {
-                yield return item;
-            }
+                foreach (var item in items)
+                {
+                    yield return item;
+                }
 
-            await foreach (var item in reader.Reader.ReadAllAsync(cancel).ConfigureAwait(false))
-            {
-                yield return item;
+                cancel.ThrowIfCancellationRequested();
+                await (reader.Signal?.Task.WaitAsync(cancel) ?? Task.CompletedTask).ConfigureAwait(false);
             }
         }
         finally
         {
             lock (_gate)
             {
-                _readers.Remove(reader);
+                _readers = Array.FindAll(_readers, other => other != reader);
             }
         }
+    }
+
+    private void WakeAll() => Array.ForEach(_readers, reader => reader.Signal?.TrySetResult());
+
+    // Returns no items, and sets the signal, if the reader has to wait; null at the end.
+    private List<T>? Take(Reader reader)
+    {
+        lock (_gate)
+        {
+            reader.Signal = null;
+            if (reader.Missed > 0)
+            {
+                List<T> items = [.. resume(reader.Missed, [.. reader.Items])];
+                reader.Items.Clear();
+                reader.Missed = 0;
+                return items;
+            }
+
+            if (reader.Items.TryDequeue(out var item))
+            {
+                return [item];
+            }
+
+            if (_error is not null)
+            {
+                System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw(_error);
+            }
+
+            reader.Signal = new(
+                isVirtual ? TaskCreationOptions.None : TaskCreationOptions.RunContinuationsAsynchronously);
+            return _isEnded ? null : [];
+        }
+    }
+
+    private sealed class Reader
+    {
+        public Queue<T> Items { get; } = new();
+
+        public int Missed { get; set; }
+
+        public TaskCompletionSource? Signal { get; set; }
     }
 }

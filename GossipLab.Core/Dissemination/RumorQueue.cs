@@ -227,6 +227,17 @@ public sealed class RumorQueue
         ReleaseIfEmpty();
     }
 
+    /// <summary>Removes the update about a member, if there is one.</summary>
+    internal void Remove(NodeId subject)
+    {
+        if (PlaceOf(subject) is >= 0 and var place)
+        {
+            Finish(_order.Entries[place]);
+            _order.RemoveAt(place);
+            ReleaseIfEmpty();
+        }
+    }
+
     /// <summary>Returns to the state of a new queue with the given store, or with its own.</summary>
     internal void Reset(UpdateStore? updates)
     {

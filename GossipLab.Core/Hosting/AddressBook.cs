@@ -11,7 +11,10 @@ namespace GossipLab.Core.Hosting;
 /// </summary>
 public sealed class AddressBook : IMemberNames, IComparer<NodeId>
 {
-    private const char ContactMark = '?';
+    /// <summary>Maximum length of a name in a memberlist cluster, which has no limit of its own.</summary>
+    internal const int MaxAnyNameLength = 1024;
+
+    private const char ContactMark = '\0';
 
     private static readonly SearchValues<char> NameLetters =
         SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.:@");
@@ -247,8 +250,8 @@ public sealed class AddressBook : IMemberNames, IComparer<NodeId>
     }
 
     private bool AllowsName(ReadOnlySpan<char> name) => !_allowsAnyName ? IsName(name)
-        : name.Length is > 0 and <= WireCodec.MaxNameBytes && name[0] != ContactMark
-            && !name.ContainsAnyInRange('\0', ' ') && !name.ContainsAnyInRange('\u007F', '\u009F');
+        : name.Length is > 0 and <= MaxAnyNameLength
+            && !name.ContainsAnyInRange('\0', '\u001F') && !name.ContainsAnyInRange('\u007F', '\u009F');
 
     private NodeId NumberOf(ReadOnlySpan<char> name) => new(_names.GetOrAdd(name));
 

@@ -15,6 +15,7 @@ internal sealed class HostLoop : IAsyncDisposable
 
     private readonly Channel<Action> _inputs;
     private readonly CancellationTokenSource _stop = new();
+    private readonly TaskCompletionSource _ended = new();
 
     /// <param name="maxWaiting">Maximum number of queued inputs.</param>
     /// <param name="time">The clock.</param>
@@ -36,6 +37,12 @@ internal sealed class HostLoop : IAsyncDisposable
     /// <summary>Called when the loop ends.</summary>
     public Action? Ended { get; init; }
 
+    /// <summary>
+    /// For virtual time: calls an action later, on the only thread of a test. Waiting callers then continue on that
+    /// thread too. Null for a loop on the thread pool.
+    /// </summary>
+    public Action<Action>? Schedule { get; init; }
+
     /// <summary>The timers of the node. Only the loop may use them.</summary>
     public TimerQueue Timers { get; }
 
@@ -49,10 +56,23 @@ internal sealed class HostLoop : IAsyncDisposable
     public int Waiting => _inputs.Reader.Count;
 
     /// <summary>Starts the loop with an action that comes before all queued inputs.</summary>
-    public void Start(Action begin) => Completion = Task.Run(() => RunAsync(begin));
+    public void Start(Action begin)
+    {
+        Completion = Schedule is null ? Task.Run(() => RunAsync(begin)) : _ended.Task;
+        Schedule?.Invoke(() => Step(() => RunFirst(begin)));
+    }
 
     /// <summary>Queues an input, and returns false if the queue is full.</summary>
-    public bool TryPost(Action input) => _inputs.Writer.TryWrite(input);
+    public bool TryPost(Action input)
+    {
+        var isQueued = _inputs.Writer.TryWrite(input);
+        Schedule?.Invoke(() => Step(Waiting > 0 ? RunBatch : null));
+        return isQueued;
+    }
+
+    /// <summary>Creates the source of a result that the loop gives to a waiting caller.</summary>
+    public TaskCompletionSource<T> CreateSource<T>() =>
+        new(Schedule is null ? TaskCreationOptions.RunContinuationsAsynchronously : TaskCreationOptions.None);
 
     /// <summary>Runs one more batch, also without an input.</summary>
     public void Wake() => TryPost(static () => { });
@@ -62,12 +82,13 @@ internal sealed class HostLoop : IAsyncDisposable
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, Stopping);
         await _inputs.Writer.WriteAsync(input, either.Token).ConfigureAwait(false);
+        Schedule?.Invoke(() => Step(Waiting > 0 ? RunBatch : null));
     }
 
     /// <summary>Calls a function in the loop and returns its result.</summary>
     public async Task<T> AskAsync<T>(Func<T> ask, CancellationToken cancel)
     {
-        var answer = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var answer = CreateSource<T>();
         await PostAsync(() => answer.TrySetResult(ask()), cancel).ConfigureAwait(false);
         return await WaitAsync(answer, cancel).ConfigureAwait(false);
     }
@@ -90,6 +111,11 @@ internal sealed class HostLoop : IAsyncDisposable
     /// <summary>Ends the loop. Its error, if it had one, is in <see cref="Completion"/>.</summary>
     public async ValueTask DisposeAsync()
     {
+        if (Schedule is not null)
+        {
+            End(error: null);
+        }
+
         await _stop.CancelAsync().ConfigureAwait(false);
         await Timers.DisposeAsync().ConfigureAwait(false);
         await Completion.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -100,20 +126,10 @@ internal sealed class HostLoop : IAsyncDisposable
     {
         try
         {
-            begin();
-            EndBatch();
-            Timers.SetAlarm();
+            RunFirst(begin);
             while (await _inputs.Reader.WaitToReadAsync(Stopping).ConfigureAwait(false))
             {
-                FireDue();
-                for (var count = 0; count < MaxPerBatch && TakeInput() is { } input; count++)
-                {
-                    input();
-                }
-
-                FireDue();
-                EndBatch();
-                Timers.SetAlarm();
+                RunBatch();
             }
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
@@ -123,6 +139,47 @@ internal sealed class HostLoop : IAsyncDisposable
         finally
         {
             await _stop.CancelAsync().ConfigureAwait(false); // Cancels all callers that still wait.
+            Ended?.Invoke();
+        }
+    }
+
+    private void RunFirst(Action begin)
+    {
+        begin();
+        EndBatch();
+        Timers.SetAlarm();
+    }
+
+    private void RunBatch()
+    {
+        FireDue();
+        for (var count = 0; count < MaxPerBatch && TakeInput() is { } input; count++)
+        {
+            input();
+        }
+
+        FireDue();
+        EndBatch();
+        Timers.SetAlarm();
+    }
+
+    private void Step(Action? run)
+    {
+        try
+        {
+            (_ended.Task.IsCompleted ? null : run)?.Invoke();
+        }
+        catch (Exception error) when (!_ended.Task.IsCompleted)
+        {
+            End(error);
+        }
+    }
+
+    private void End(Exception? error)
+    {
+        if (error is null ? _ended.TrySetResult() : _ended.TrySetException(error))
+        {
+            _stop.Cancel();
             Ended?.Invoke();
         }
     }

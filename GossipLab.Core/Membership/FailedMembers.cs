@@ -70,6 +70,13 @@ internal struct FailedMembers
         }
     }
 
+    /// <summary>Removes all but the members that failed last.</summary>
+    public void KeepNewest(int count)
+    {
+        Entries.Sort(static (left, right) => Math.Sign(unchecked(right - left)));
+        Count = Math.Min(Count, count);
+    }
+
     private readonly int PlaceOf(NodeId id)
     {
         var rest = Entries;

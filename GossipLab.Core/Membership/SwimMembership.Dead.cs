@@ -44,13 +44,13 @@ public sealed partial class SwimMembership
 
     // Called at the end of every pass through the probe order (memberlist's resetNodes): removes members that have been
     // dead or left for long, and starts a new order.
-    private void ResetOrder<TEffects>(in Turn<TEffects> turn)
+    private void ResetOrder<TEffects>(in Turn<TEffects> turn, Instant? reapBefore = null)
         where TEffects : struct, IEffects
     {
         if (CountOf(MemberState.Dead) + CountOf(MemberState.Left) > 0)
         {
             var reaped = new List<Member>();
-            _table.Reap(turn.Now - _options.GossipToTheDeadTime, _self, reaped);
+            _table.Reap(reapBefore ?? turn.Now - _options.GossipToTheDeadTime, _self, reaped);
             foreach (var member in reaped)
             {
                 _optional?.Contacts?.NoteLoss(); // It may have answered while it was leaving.

@@ -1,5 +1,6 @@
 using System.Text;
 using GossipLab.Benchmarks.RealNodes;
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Membership;
 using GossipLab.Membership;
 using GossipLab.Tests.TestKit;
@@ -36,7 +37,7 @@ public sealed class SerfMembershipTests
         Assert.True(await events.MoveNextAsync());
         Assert.Equal(("reload", "all"), (events.Current.Name, Encoding.UTF8.GetString(events.Current.Payload.Span)));
 
-        _ = RepeatQueriesAsync(member);
+        RepeatQueriesAsync(member).Observe();
         await UntilPrintedAsync("Response from 'sharp': in hours",
             () => agents.RunAsync(0, "query", "-no-ack", "uptime", "in hours"));
 
@@ -78,6 +79,64 @@ public sealed class SerfMembershipTests
 
         Assert.Equal($"The name \"sharp\" is in use by the member at {owner.Address}.", refusal.Message);
         await UntilPrintedAsync($"sharp {owner.Address} alive role=web", () => FindAsync(agents));
+    }
+
+    [Fact]
+    public async Task A_member_takes_part_in_a_key_rotation_and_keeps_the_new_key()
+    {
+        const string Next = "Dw4NDAsKCQgHBgUEAwIBAA==";
+        var (cancel, folder) = (TestContext.Current.CancellationToken, Directory.CreateTempSubdirectory().FullName);
+        await File.WriteAllTextAsync($"{folder}/serf.json", $"[\"{Key}\"]", cancel);
+        using var agents = await SerfAgents.StartAsync(1, $"-keyring-file={folder}/serf.json");
+        var options = new GossipMembershipOptions
+        {
+            Name = "sharp", BindAddress = "127.0.0.1", Port = 0, Contacts = { agents.AddressOf(0) },
+            EncryptionKeys = { Key }, KeyringFile = $"{folder}/sharp.json",
+        };
+        await using var member = new GossipMembership(options);
+        member.Start();
+        await member.WaitForJoinAsync(cancel);
+
+        foreach (var step in (string[])[$"-install={Next}", $"-use={Next}", $"-remove={Key}"])
+        {
+            await UntilPrintedAsync("Successfully", () => agents.RunAsync(0, "keys", step));
+        }
+
+        await UntilPrintedAsync("[2/2]", () => agents.RunAsync(0, "keys", "-list"));
+        await using var restarted = new GossipMembership(options);
+        Assert.Equal([Next], member.EncryptionKeys);
+        Assert.Equal([Next], restarted.EncryptionKeys);
+        Directory.Delete(folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task A_member_asks_an_agent_and_loses_the_contact_while_that_is_frozen()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        using var agents = await SerfAgents.StartAsync(1, "-event-handler=query:echo=cat", "-tag=role=db");
+        await using var member = new GossipMembership(new GossipMembershipOptions
+        {
+            Name = "sharp", BindAddress = "127.0.0.1", Port = 0,
+            Protocol = MembershipOptions.Local with
+            {
+                ProbeInterval = TimeSpan.FromMilliseconds(200), ProbeTimeout = TimeSpan.FromMilliseconds(100),
+                SuspicionMultiplier = 10,
+            },
+        });
+        member.Start();
+        await member.JoinAsync(agents.AddressOf(0), cancel);
+        var question = new GossipQuestion("echo", "hi"u8.ToArray())
+        {
+            Tags = new Dictionary<string, string> { ["role"] = "^[[:lower:]]b$" }, Timeout = Patience.Max,
+        };
+        await UntilPrintedAsync("hi", async () => Encoding.UTF8.GetString(
+            (await member.QueryAsync(question, cancel)).Answers.GetValueOrDefault("n0").Span));
+
+        agents.Pause(0);
+        await ChildNode.UntilAsync(() => Task.FromResult(!member.IsInContact));
+        agents.Resume(0);
+
+        await ChildNode.UntilAsync(() => Task.FromResult(member.IsInContact));
     }
 
     private static GossipMembership Start(SerfAgents agents, params string[] keys)

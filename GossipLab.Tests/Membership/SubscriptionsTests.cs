@@ -6,10 +6,10 @@ namespace GossipLab.Tests.Membership;
 public sealed class SubscriptionsTests
 {
     [Fact]
-    public async Task Items_that_a_slow_reader_loses_are_counted()
+    public async Task Items_that_a_slow_reader_loses_are_counted_and_it_is_told()
     {
         var dropped = 0;
-        var subscriptions = new Subscriptions<int>(() => dropped++);
+        var subscriptions = new Subscriptions<int>(() => dropped++, (missed, kept) => [-missed, .. kept]);
         await using var reader = subscriptions.ReadAsync(() => [-1], TestContext.Current.CancellationToken)
             .GetAsyncEnumerator(TestContext.Current.CancellationToken);
         await reader.MoveNextAsync();
@@ -19,6 +19,8 @@ public sealed class SubscriptionsTests
             subscriptions.Publish(item);
         }
 
+        await reader.MoveNextAsync();
+        Assert.Equal(-2, reader.Current);
         await reader.MoveNextAsync();
         Assert.Equal((2, 2), (dropped, reader.Current));
     }

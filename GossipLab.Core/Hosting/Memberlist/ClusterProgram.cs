@@ -4,7 +4,7 @@ using GossipLab.Core.Wire.Memberlist;
 namespace GossipLab.Core.Hosting.Memberlist;
 
 /// <summary>The program of a memberlist cluster, as far as its member list shows it.</summary>
-/// <param name="Name">The name of the program: Nomad, Consul, Serf, or memberlist for all others.</param>
+/// <param name="Name">The name of the program: Nomad, Consul, Serf, Alertmanager, or memberlist for all others.</param>
 /// <param name="Defaults">
 /// Its default intervals and timeouts; null if they are unknown. A member list does not show whether a configuration
 /// changes them.
@@ -25,7 +25,7 @@ public sealed record ClusterProgram(string Name, MembershipOptions? Defaults, st
         ArgumentNullException.ThrowIfNull(list);
         if (SerfCodec.TryRead(list.State, out var state) != MemberlistError.None || state is not SerfState)
         {
-            return new("memberlist", Defaults: null);
+            return new(IsOfAlertmanager(list.State.Span) ? "Alertmanager" : "memberlist", Defaults: null);
         }
 
         var agents = list.Members.Where(member => TagOf(member, "build") is not null).ToList();
@@ -36,6 +36,11 @@ public sealed record ClusterProgram(string Name, MembershipOptions? Defaults, st
                 ? new("Consul", MembershipOptions.Wan, "Consul's WAN pool admits only Consul servers.")
             : new("Consul", MembershipOptions.Lan);
     }
+
+    // Its state is a protobuf message with one part for the silences and one for the log of notifications.
+    private static bool IsOfAlertmanager(ReadOnlySpan<byte> state) => state is [0x0A, ..]
+        && state[..Math.Min(state.Length, 12)] is var start
+        && (start.IndexOf("\n\u0003sil"u8) > 0 || start.IndexOf("\n\u0003nfl"u8) > 0);
 
     // In the WAN pool, a server appends its datacenter to its name. In the LAN pool, it announces its WAN port.
     private static bool IsInConsulWanPool(ListedMember agent) => TagOf(agent, "role") == "consul"

@@ -20,4 +20,11 @@ public interface IMemberlistTransport
     /// <param name="cancel">Cancels the waiting.</param>
     /// <returns>The answer, or null if there is none.</returns>
     Task<MemberlistMessage?> AskAsync(string address, MemberlistMessage message, CancellationToken cancel);
+
+    /// <summary>Sends a message that has no answer over a new connection.</summary>
+    /// <param name="address">The host and port of the receiver.</param>
+    /// <param name="message">The message.</param>
+    /// <param name="cancel">Cancels the waiting.</param>
+    /// <returns>Whether the receiver has read the message and closed the connection without an error.</returns>
+    Task<bool> TellAsync(string address, MemberlistMessage message, CancellationToken cancel);
 }

@@ -1,40 +1,60 @@
+using System.Threading;
 using System.Threading.Tasks;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
 
 namespace GossipLab.Core.Hosting.Memberlist;
 
-/// <content>
-/// The join. Before the node announces itself, it reads the member list of the contact: it must announce the same
-/// program as the others, and its name must be free.
-/// </content>
+/// <content>What a <see cref="JoinProcedure"/> changes in the node, and the leave.</content>
 public sealed partial class MemberlistHost
 {
     // Serf's protocol: supports 2 to 5, speaks 5.
     private static readonly ProtocolVersions Serf = new(2, 5, 5);
 
-    private static readonly PushPullMessage Question = new(IsJoin: false, [], default);
-
     private readonly NodeId _nonMember;
-    private volatile bool _hasJoined;
-
-    private enum JoinFailure
-    {
-        // Callers continue to wait.
-        Temporary,
-
-        // Callers get an error, and the node continues to try.
-        NameInUse,
-
-        // Callers get an error, and the node stops.
-        Final,
-    }
+    private readonly TaskCompletionSource<bool> _left;
+    private volatile TaskCompletionSource<bool> _joined;
+    private volatile bool _isLeaving;
+    private bool _isAdmitted;
+    private AccusationReader? _accusations;
 
     /// <summary>Reason why the cluster does not accept the node at present; null if there is none.</summary>
     public string? JoinProblem { get; private set; }
 
-    /// <summary>Called in the loop with each new <see cref="JoinProblem"/>. The handler must be fast.</summary>
-    public Action<string>? JoinRefused { get; set; }
+    /// <summary>Waits until another member lists the node as alive, and the members were reported.</summary>
+    /// <param name="cancel">Cancels the waiting.</param>
+    /// <exception cref="InvalidOperationException">
+    /// The node left before it joined. Or a contact answers but does not list the node, which stops trying. Or another
+    /// member uses the name: the node continues to try, and after it has joined, the method succeeds.
+    /// </exception>
+    public Task WaitForJoinAsync(CancellationToken cancel = default) => _joined.Task.WaitAsync(cancel);
+
+    /// <summary>Makes one attempt to join the cluster of a member, in addition to the present one.</summary>
+    /// <param name="contact">The host and port of the member.</param>
+    /// <param name="cancel">Cancels the attempt.</param>
+    /// <returns>Null, or the reason why the contact does not list the node.</returns>
+    public async Task<string?> JoinAsync(string contact, CancellationToken cancel = default)
+    {
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, _loop.Stopping);
+        var outcome = await AttemptJoinAsync(_nonMember, contact, either.Token).ConfigureAwait(false);
+        if (outcome is JoinAdmission admission)
+        {
+            await DoAndPublishAsync(() => Admit(_nonMember, admission), cancel).ConfigureAwait(false);
+        }
+
+        return (outcome as JoinRefusal)?.Problem;
+    }
+
+    /// <summary>
+    /// Leaves the cluster, so that the other members list the node as left and not as failed. Completes when the
+    /// announcement has spread, or after <see cref="Membership.MembershipOptions.LeaveTimeout"/>.
+    /// </summary>
+    /// <param name="cancel">Cancels the waiting.</param>
+    public async Task LeaveAsync(CancellationToken cancel = default)
+    {
+        await _loop.DoAsync(BeginLeave, cancel).ConfigureAwait(false);
+        await _left.Task.WaitAsync(cancel).ConfigureAwait(false);
+    }
 
     private void Begin()
     {
@@ -52,127 +72,134 @@ public sealed partial class MemberlistHost
         {
             NoteJoined();
         }
+
+        TickContact();
     }
 
-    private void NoteJoined()
-    {
-        (JoinProblem, _hasJoined) = (null, true);
-        if (IsSerf)
-        {
-            _serf.Join();
-            ScheduleSerfTick();
-        }
-
-        if (!_joined.TrySetResult())
-        {
-            // The name was in use before.
-            _joined = new TaskCompletionSource();
-            _joined.SetResult();
-        }
-    }
+    private Task<JoinOutcome> AttemptJoinAsync(NodeId contact, string address, CancellationToken cancel) =>
+        new JoinProcedure(_options, _transport, _time, address, cancel)
+            .RunAsync(list => _loop.AskAsync(() => CreateJoinRequest(contact, list), cancel));
 
     // If it fails, the membership repeats the request.
-    private async Task JoinAsync(NodeId contact, string address)
+    private async Task RequestJoinAsync(NodeId contact, string address)
     {
-        if (await ReadListAsync(address).ConfigureAwait(false) is not { } list)
-        {
-            return;
-        }
-
-        var own = list.Members.FirstOrDefault(member => member.Name == Name);
-        if (own is null || await TryFreeNameAsync(address, own).ConfigureAwait(false))
-        {
-            await RequestAdmissionAsync(contact, address, list).ConfigureAwait(false);
-        }
+        var outcome = await AttemptJoinAsync(contact, address, _loop.Stopping).ConfigureAwait(false);
+        await _loop.PostAsync(outcome is JoinAdmission admission
+            ? () => Admit(contact, admission) : () => Refuse((JoinRefusal)outcome), default).ConfigureAwait(false);
     }
 
-    private async Task<PushPullMessage?> ReadListAsync(string address)
+    private PushPullMessage? CreateJoinRequest(NodeId contact, PushPullMessage list)
     {
-        if (await _transport.AskAsync(address, Question, _loop.Stopping)
-            .ConfigureAwait(false) is not PushPullMessage list)
+        if (_isLeaving)
         {
-            Refuse($"{address} does not answer, has another key or label, or is this member itself.");
             return null;
         }
 
-        if (list.Members is [var only] && only.Name == Name && AddressOf(only) == _options.Address)
-        {
-            Refuse($"{address} is this member itself.");
-            return null;
-        }
-
-        return list;
-    }
-
-    private void Refuse(string problem, JoinFailure failure = JoinFailure.Temporary) => _loop.TryPost(() =>
-    {
-        if (!_swim.IsJoining)
-        {
-            return; // Another contact has accepted the node.
-        }
-
-        if (problem != JoinProblem)
-        {
-            JoinProblem = problem;
-            JoinRefused?.Invoke(problem);
-        }
-
-        if (failure == JoinFailure.Final && !_hasJoined)
-        {
-            RunTurn((in turn) => _swim.Leave(turn));
-            _joined = _joined.Task.IsCompleted ? new TaskCompletionSource() : _joined; // The name was in use before.
-        }
-
-        if (failure != JoinFailure.Temporary)
-        {
-            _joined.TrySetException(new InvalidOperationException(problem));
-        }
-    });
-
-    private void NoteProgram(PushPullMessage list)
-    {
+        NoteAccusation(list);
         if (list.Members.FirstOrDefault(member => member.Versions.Length == 6) is { } member)
         {
             // Programs without a protocol of their own announce 0 as its highest version.
             _translator.Program = member.Versions.Span[4] == 0 ? default : Serf;
         }
+
+        if (list.Members.FirstOrDefault(member => member.Name == Name) is { State: not MemberState.Alive } own
+            && !JoinProcedure.IsAtOtherAddress(own, _options.Address))
+        {
+            // The node refutes the record of its previous run. Otherwise the contact would ignore the request.
+            Receive(contact, Message.SyncReply(_translator.ReadList([own]), joins: false));
+        }
+
+        return new PushPullMessage(IsJoin: true, ListMembers(), State());
     }
 
-    // After a crash, the cluster keeps the name for the old address. When it lists the old record as dead, the node
-    // makes that record leave: only then may the name have another address. A dead member cannot leave, so it returns
-    // first.
-    private async Task<bool> TryFreeNameAsync(string contact, ListedMember own)
+    private void Admit(NodeId contact, JoinAdmission admission)
     {
-        var old = AddressOf(own);
-        if (own.State == MemberState.Left || old is null || old == _options.Address)
+        if (_options.Membership is null && (!_isAdmitted || _peers.IsOnlyMember))
         {
-            return true;
+            _swim.Options = Protocol(ClusterProgram.Of(admission.Proof).MemberOptions);
         }
 
-        if (await _transport.AskAsync(old, new PingMessage(Name, 1, Source: null), _loop.Stopping).ConfigureAwait(false)
-            is AckMessage)
+        var isNew = _swim.IsJoining || contact == _nonMember;
+        TakeAnswer(contact, admission.Request, admission.Answer);
+        if (isNew && !_swim.IsJoining && !_isLeaving)
         {
-            Refuse($"The name \"{Name}\" is in use by the member at {old}.", JoinFailure.NameInUse);
-            return false;
+            NoteJoined();
         }
-
-        if (own.State != MemberState.Dead)
-        {
-            // The cluster may reach the owner even if this node does not.
-            Refuse(
-                $"The name \"{Name}\" belongs to the member at {old} until the cluster lists that one as failed.");
-            return false;
-        }
-
-        var returned = own with { State = MemberState.Alive, Incarnation = own.Incarnation + 1 };
-        foreach (var step in (ListedMember[])[returned, returned with { State = MemberState.Left }])
-        {
-            await _transport.AskAsync(contact, new PushPullMessage(IsJoin: false, [step], default), _loop.Stopping)
-                .ConfigureAwait(false);
-        }
-
-        return true;
     }
 
-    private static string? AddressOf(ListedMember member) => MemberlistTranslator.ToText(member.Address, member.Port);
+    private void NoteJoined()
+    {
+        (JoinProblem, _isAdmitted) = (null, true);
+        _accusations ??= new AccusationReader(Name, _loop.Timers.Now, _swim.Incarnation.Number);
+        if (IsSerf)
+        {
+            _serf.Join();
+        }
+
+        _joined = _joined.Task.IsFaulted ? _loop.CreateSource<bool>() : _joined; // The name was in use before.
+        _afterBatch.Add(_joined);
+    }
+
+    private void Refuse(JoinRefusal refusal)
+    {
+        if (!_swim.IsJoining || _isLeaving)
+        {
+            return; // Another contact has accepted the node, or it has given up.
+        }
+
+        if (refusal.Problem != JoinProblem)
+        {
+            JoinProblem = refusal.Problem;
+            JoinRefused?.Invoke(refusal.Problem);
+        }
+
+        if (refusal.Failure == JoinFailure.Final)
+        {
+            _isLeaving = true;
+            RunTurn((in turn) => _swim.Leave(turn));
+        }
+
+        if (refusal.Failure != JoinFailure.Temporary)
+        {
+            FailJoin(refusal.Problem);
+        }
+    }
+
+    private void FailJoin(string problem)
+    {
+        _joined = _joined.Task.IsFaulted ? _loop.CreateSource<bool>() : _joined; // An earlier reason is replaced.
+        _joined.TrySetException(new InvalidOperationException(problem));
+    }
+
+    // Serf's members list a node as left only if they know its intention before its death.
+    private void BeginLeave()
+    {
+        if (_isLeaving)
+        {
+            return;
+        }
+
+        _isLeaving = true;
+        if (!_isAdmitted)
+        {
+            FailJoin("The member left before it had joined a cluster.");
+        }
+
+        if (IsSerf)
+        {
+            _serf.Leave(spread: () => RunTurn((in turn) => _swim.Leave(turn)));
+        }
+        else
+        {
+            RunTurn((in turn) => _swim.Leave(turn));
+        }
+    }
+
+    private void NoteAccusation(MemberlistMessage message)
+    {
+        if (!_isLeaving && _accusations?.Read(message, _loop.Timers.Now) is { } accusation)
+        {
+            Accused?.Invoke(accusation);
+        }
+    }
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Threading.Tasks;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -9,21 +10,38 @@ namespace GossipLab.Core.Hosting.Memberlist;
 /// <content>The loop: handles inputs and timers, and reports events.</content>
 public sealed partial class MemberlistHost
 {
+    // The simulator spreads its value with this kind of timer. Here, the tokens tell its uses apart.
+    private static readonly Timer ContactTimer = Timer.Of(TimerKind.ValueTick, 1);
+
     private readonly List<NodeEvent> _events = [];
+
+    // Callers that expect to see what the batch has changed.
+    private readonly List<TaskCompletionSource<bool>> _afterBatch = [];
 
     // The answer to the stream that is being handled.
     private MemberlistMessage? _answer;
+    private bool _hasLostContact;
 
     private delegate void TurnAct(in Turn<Effects> turn);
 
+    /// <summary>Returns all listed members. Call only from a handler.</summary>
+    internal ListedMember[] ListMembers() =>
+    [
+        .. Enumerable.Range(0, _swim.Roster.PlaceCount).Select(place => Find(_swim.Roster[place]))
+            .OfType<ListedMember>(),
+    ];
+
     private static MembershipOptions Protocol(MembershipOptions options) => options with
     {
-        MaxMembers = MemberlistCodec.MaxMembers,
+        MaxMembers = MaxNames,
         Rejoin = true,
 
         // With memberlist's 100 %, nacks arrive too late with its LAN settings.
         NackAtShareOfTimeout = Ratio.Percent(80),
     };
+
+    private static MemberMeta ToMeta(ReadOnlyMemory<byte> meta) =>
+        new(meta.IsEmpty ? null : Encoding.Latin1.GetString(meta.Span));
 
     private void RunTurn(TurnAct act)
     {
@@ -31,8 +49,37 @@ public sealed partial class MemberlistHost
         act(new Turn<Effects>(AddressBook.Self, _loop.Timers.Now, _random, ref effects));
     }
 
-    private void Fire(Timer timer) =>
-        RunTurn(timer.Kind == TimerKind.ValueTick ? SpreadSerf : (in turn) => _swim.Fire(turn, timer));
+    private void Fire(Timer timer)
+    {
+        if (timer == ContactTimer)
+        {
+            TickContact();
+        }
+        else if (timer == SerfGossip.GossipTimer)
+        {
+            _serf.Tick();
+        }
+        else
+        {
+            RunTurn((in turn) => _swim.Fire(turn, timer));
+        }
+    }
+
+    private void TickContact()
+    {
+        _loop.Timers.Add(_swim.Options.ProbeInterval, ContactTimer);
+        if (!_isAdmitted || _isLeaving)
+        {
+            return;
+        }
+
+        _contact.Tick();
+        if (_hasLostContact == _contact.IsInContact)
+        {
+            _hasLostContact = !_hasLostContact;
+            ContactChanged?.Invoke(!_hasLostContact);
+        }
+    }
 
     private void CancelWaiting()
     {
@@ -40,17 +87,9 @@ public sealed partial class MemberlistHost
         _left.TrySetCanceled();
     }
 
-    private static MemberMeta ToMeta(ReadOnlyMemory<byte> meta) =>
-        new(meta.IsEmpty ? null : Encoding.Latin1.GetString(meta.Span));
-
     private void Publish()
     {
-        if (_events.Exists(what => what.Kind is NodeEventKind.BeliefChanged or NodeEventKind.Self)
-            || Members.Count == 0)
-        {
-            Members = ListMembers();
-        }
-
+        ForgetOldest();
         foreach (var what in _events)
         {
             EventReported?.Invoke(HostEvent.Of(what, _book, _time));
@@ -58,73 +97,103 @@ public sealed partial class MemberlistHost
 
         _events.Clear();
         _book.RemoveUnused();
+        _serf.SendWaiting(_contact.IsAnswered);
+        _afterBatch.ForEach(waiting => waiting.TrySetResult(true));
+        _afterBatch.Clear();
     }
 
-    private ListedMember[] ListMembers()
+    // A quarter more than necessary is removed, so that not every batch has to sort.
+    private void ForgetOldest()
     {
-        var members = new List<ListedMember>(_swim.Roster.Count);
-        for (var place = 0; place < _swim.Roster.PlaceCount; place++)
+        if (_swim.CountOf(MemberState.Dead) + _swim.CountOf(MemberState.Left) > MaxGone)
         {
-            if (Find(_swim.Roster[place]) is { } member)
-            {
-                members.Add(member);
-            }
+            RunTurn((in turn) => _swim.KeepNewestGone(turn, MaxGone * 3 / 4));
         }
 
-        return [.. members];
-    }
-
-    private ListedMember? Find(NodeId id)
-    {
-        if (!_swim.TryFind(id, out var member))
+        if (_swim.FailedCount is > MaxFailed and var failed)
         {
-            return null;
+            _swim.KeepNewestFailed(MaxFailed * 3 / 4);
+            Drop(DropReason.FailedMembersForgotten,
+                $"{failed} members have failed; the oldest {failed - _swim.FailedCount} are no longer asked to return");
         }
-
-        var listed = _translator.ToListed(member.ToUpdate(AddressBook.Self));
-        return listed with { State = StateOf(listed.Name, listed.State) };
     }
+
+    private ListedMember? Find(NodeId id) =>
+        _peers.Find(id) is { } listed ? listed with { State = StateOf(listed.Name, listed.State) } : null;
 
     // The death of a member that said that it leaves is no failure, whoever reports it.
     private MemberState StateOf(string member, MemberState state) =>
-        state == MemberState.Dead && _serf.IsLeaving(member) ? MemberState.Left : state;
+        state == MemberState.Dead && _serf.Member.IsLeaving(member) ? MemberState.Left : state;
 
-    private void NoteLeave(string member)
+    private void NoteLeave(string member, bool wasLeaving)
     {
         var id = _book.Find(member);
-        if (_swim.TryFind(id, out var known) && known.State == MemberState.Dead)
+        _swim.ForgetFailed(id);
+        if (_swim.TryFind(id, out var known) && known.IsGone)
         {
-            _events.Add(NodeEvent.OfBelief(Rule.LeftAccepted, MemberUpdate.Dead(id, known.Incarnation, id)));
+            var left = NodeEvent.OfBelief(Rule.LeftAccepted, MemberUpdate.Dead(id, known.Incarnation, id));
+            if (known.State == MemberState.Dead && !wasLeaving)
+            {
+                _events.Add(left);
+            }
+
+            NotePruned(member, left);
+        }
+    }
+
+    // SWIM keeps the record for its usual time, so that old gossip does not revive the member.
+    private void NotePruned(string member, in NodeEvent left)
+    {
+        if (_serf.Member.IsPruned(member))
+        {
+            _events.Add(left with { Rule = Rule.MemberReaped, State = MemberState.Left });
         }
     }
 
     private void Report(in NodeEvent what)
     {
-        // A reconnect needs the address of a failed member long after it was removed from the table.
-        if (what.Kind == NodeEventKind.BeliefChanged)
-        {
-            _book.SetAddress(what.Subject, _swim.AddressOf(what.Subject));
-        }
-
         var name = _book.NameOf(what.Subject) ?? "";
-        if (what.Rule is Rule.AliveJoined or Rule.AliveRevives)
+        switch (what.Rule)
         {
-            _serf.NoteAlive(name);
+            case Rule.AliveJoined or Rule.AliveRevives:
+                _serf.Member.NoteAlive(name);
+                break;
+            case Rule.MemberReaped:
+                _swim.QueuedUpdates?.Remove(what.Subject); // Another member can get its number.
+                break;
+            case Rule.ProbeAcked or Rule.ProbeStreamAcked:
+                _contact.NoteAnswer();
+                break;
+            case Rule.LeaveSpread:
+                _afterBatch.Add(_left);
+                break;
+            case Rule.AliveConflict:
+                Drop(DropReason.NameConflict, $"\"{name}\" is listed at {AddressOf(what.Subject)}");
+                break;
+            case Rule.MessageRefused:
+                Drop(DropReason.MemberRefused, "a member has incompatible protocol versions, or too many tags");
+                break;
         }
 
-        _events.Add(what with
+        var state = StateOf(name, what.State);
+        _events.Add(what with { Subject = Known(what.Subject), From = Known(what.From), State = state });
+        if (what.Kind != NodeEventKind.BeliefChanged)
         {
-            Subject = Known(what.Subject),
-            From = Known(what.From),
-            State = StateOf(name, what.State),
-        });
-        if (what.Rule == Rule.LeaveSpread)
+            return;
+        }
+
+        // A reconnect needs the address of a failed member long after it was removed from the table.
+        _book.SetAddress(what.Subject, _swim.AddressOf(what.Subject));
+        if (state == MemberState.Left && what.Rule != Rule.MemberReaped)
         {
-            _left.TrySetResult();
+            _swim.ForgetFailed(what.Subject);
+            NotePruned(name, what);
         }
     }
 
     private NodeId Known(NodeId id) => id == _nonMember ? NodeId.None : id;
+
+    private void Drop(DropReason reason, string detail) => Dropped?.Invoke(reason, detail);
 
     /// <summary>The side effects of the protocol.</summary>
     private readonly struct Effects(MemberlistHost host) : IEffects

@@ -1,5 +1,5 @@
-using System.Runtime.ExceptionServices;
 using System.Threading.Tasks;
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
 
@@ -8,7 +8,11 @@ namespace GossipLab.Core.Hosting.Memberlist;
 /// <content>Received and sent messages.</content>
 public sealed partial class MemberlistHost
 {
+    // Members that knew an earlier run of the node meet it within this time, and bring old events.
+    private static readonly TimeSpan RestartWindow = TimeSpan.FromMinutes(1);
+
     private readonly List<MemberUpdate> _updates = [];
+    private bool _hasSerfState;
 
     private string? AddressOf(NodeId id) => _book.TextOf(_swim.AddressOf(id)) ?? _book.AddressOf(id);
 
@@ -16,7 +20,7 @@ public sealed partial class MemberlistHost
     {
         if (message.Kind is MessageKind.SyncReply or MessageKind.StreamAck)
         {
-            _answer = _translator.ToStream(message, State());
+            _answer = ToStream(message);
         }
         else if (AddressOf(to) is not { } address)
         {
@@ -29,29 +33,22 @@ public sealed partial class MemberlistHost
         else if (message is { Kind: MessageKind.SyncRequest, Flag: true })
         {
             // Also for later joins and reconnects: another program can have the address by then.
-            _ = ObserveAsync(JoinAsync(to, address));
+            RequestJoinAsync(to, address).Observe(Fail);
         }
         else
         {
-            _ = ObserveAsync(ExchangeAsync(to, address, _translator.ToStream(message, State())));
+            ExchangeAsync(to, address, ToStream(message)).Observe(Fail);
         }
     }
+
+    private MemberlistMessage ToStream(in Message message) => _translator.ToStream(
+        message, message.Kind is MessageKind.StreamPing or MessageKind.StreamAck ? default : State());
 
     private async Task ExchangeAsync(NodeId to, string address, MemberlistMessage request)
     {
         if (await _transport.AskAsync(address, request, _loop.Stopping).ConfigureAwait(false) is { } answer)
         {
-            _loop.TryPost(() => TakeAnswer(to, request, answer));
-        }
-    }
-
-    // An unexpected error of the transport ends the loop, so that the program learns of it.
-    private async Task ObserveAsync(Task exchange)
-    {
-        await exchange.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (exchange.Exception is { InnerException: { } error })
-        {
-            _loop.TryPost(() => ExceptionDispatchInfo.Throw(error));
+            await _loop.PostAsync(() => TakeAnswer(to, request, answer), default).ConfigureAwait(false);
         }
     }
 
@@ -63,15 +60,8 @@ public sealed partial class MemberlistHost
                 Receive(from, Message.StreamAck(ack.SequenceNumber));
                 break;
             case (PushPullMessage sent, PushPullMessage list):
-                var wasJoining = _swim.IsJoining;
-                Receive(from, Message.SyncReply(_translator.ReadList(list.Members), sent.IsJoin));
-                var hasJoined = wasJoining && !_swim.IsJoining;
-                MergeSerf(list.State, hasJoined);
-                if (hasJoined)
-                {
-                    NoteJoined();
-                }
-
+                _contact.NoteAnswer();
+                TakeList(from, list, isAnswer: true, sent.IsJoin);
                 break;
         }
     }
@@ -85,11 +75,10 @@ public sealed partial class MemberlistHost
                 Receive(_nonMember, Message.StreamPing(AddressBook.Self, ping.SequenceNumber));
                 break;
             case PushPullMessage list:
-                Receive(_nonMember, Message.SyncRequest(_translator.ReadList(list.Members), list.IsJoin));
-                MergeSerf(list.State, isFirst: false);
+                TakeList(_nonMember, list, isAnswer: false, list.IsJoin);
                 break;
             case UserMessage user:
-                TakeSerf(user);
+                TakeUser(user);
                 break;
         }
 
@@ -110,16 +99,17 @@ public sealed partial class MemberlistHost
                 case IndirectPingMessage indirect:
                     TakeIndirectPing(RequesterOf(indirect.Ping, sender), indirect);
                     break;
-                case AckMessage ack:
+                case AckMessage ack when !_contact.TryTake(ack):
                     Receive(sender, Message.Ack(ack.SequenceNumber));
                     break;
                 case NackMessage nack:
                     Receive(sender, Message.Nack(nack.SequenceNumber));
                     break;
                 case UserMessage user:
-                    TakeSerf(user);
+                    TakeUser(user);
                     break;
                 default:
+                    NoteAccusation(message);
                     if (_translator.TryRead(message, out var update))
                     {
                         _updates.Add(update);
@@ -134,6 +124,58 @@ public sealed partial class MemberlistHost
             Receive(sender, Message.Gossip(MemberUpdates.Of([.. _updates])));
         }
     }
+
+    private void TakeList(NodeId from, PushPullMessage list, bool isAnswer, bool isJoin)
+    {
+        NoteAccusation(list);
+        var meetsCluster = (isAnswer && isJoin && (_swim.IsJoining || _peers.IsOnlyMember))
+            || (_loop.Timers.Now < Instant.Zero + RestartWindow
+                && list.Members.Any(member => !_swim.Remembers(_book.Find(member.Name))));
+        var members = _translator.ReadList(list.Members);
+        Receive(from, isAnswer ? Message.SyncReply(members, isJoin) : Message.SyncRequest(members, isJoin));
+        if (IsSerf && ReadSerf(list.State) is SerfState state)
+        {
+            _serf.Member.Merge(state, isFirst: meetsCluster || !_hasSerfState);
+            _hasSerfState = true;
+        }
+    }
+
+    private void TakeUser(UserMessage user)
+    {
+        switch (IsSerf ? ReadSerf(user.Payload) : null)
+        {
+            case null when !IsSerf:
+                MessageReceived?.Invoke(null, user.Payload.ToArray());
+                break;
+            case SerfDirectMessage direct:
+                MessageReceived?.Invoke(direct.From, direct.Payload.ToArray());
+                break;
+            case SerfRelay relay:
+                _peers.Send(relay.To, [new UserMessage(relay.Message)]);
+                break;
+            case SerfQueryResponse answer:
+                _queries.Take(answer);
+                break;
+            case SerfUserEvent when !_hasSerfState:
+                break; // Only the clock in a member list tells whether an earlier run has received the event.
+            case { } message when _serf.Member.Receive(message) && message is SerfQuery query:
+                _queries.Take(query);
+                break;
+        }
+    }
+
+    private SerfMessage? ReadSerf(ReadOnlyMemory<byte> bytes)
+    {
+        if (SerfCodec.TryRead(bytes, out var message) is not MemberlistError.None and var error && !bytes.IsEmpty)
+        {
+            Drop(DropReason.SerfMessageRefused, $"a message of kind {bytes.Span[0]} cannot be read: {error}");
+        }
+
+        return message;
+    }
+
+    private byte[] State() => !IsSerf ? [] : SerfCodec.Write(_serf.Member.State(
+        [.. ListMembers().Where(member => member.State == MemberState.Left).Select(member => member.Name)]));
 
     private void Receive(NodeId from, Message message) => RunTurn((in turn) => _swim.Receive(turn, from, message));
 

@@ -20,6 +20,9 @@ internal sealed class MemberlistTranslator(AddressBook book, Func<NodeId, string
     /// <summary>The versions of the program's protocol that the node announces: lowest, highest, spoken.</summary>
     public ProtocolVersions Program { get; set; }
 
+    /// <summary>Called with each member that is left out.</summary>
+    public required Action<DropReason, string> Dropped { get; init; }
+
     /// <summary>Returns the messages of a packet: the message itself, then the updates that it carries.</summary>
     public List<MemberlistMessage> ToPacket(in Message message)
     {
@@ -160,6 +163,8 @@ internal sealed class MemberlistTranslator(AddressBook book, Func<NodeId, string
             || book.GetOrAddAddress(text) is var address && address == default
             || book.GetOrAdd(member.Name) is not { IsValid: true } id)
         {
+            Dropped(DropReason.MemberRefused, $"\"{member.Name}\" has no address, its name is empty or has control "
+                + $"characters, or the member knows {MemberlistHost.MaxNames} names");
             return false;
         }
 

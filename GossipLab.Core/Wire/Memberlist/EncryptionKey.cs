@@ -33,6 +33,16 @@ public sealed class EncryptionKey
         return isKey;
     }
 
+    /// <summary>Returns the key in Base64, to store it or to send it encrypted.</summary>
+    public string Export() => Convert.ToBase64String(_key);
+
+    /// <summary>Returns a key; null if the bytes are none.</summary>
+    internal static EncryptionKey? TryCreate(ReadOnlySpan<byte> bytes) =>
+        bytes.Length is 16 or 24 or 32 ? new EncryptionKey(bytes.ToArray()) : null;
+
+    /// <summary>Returns whether two keys have the same bytes.</summary>
+    internal bool IsSame(EncryptionKey other) => CryptographicOperations.FixedTimeEquals(_key, other._key);
+
     /// <summary>Returns a text without the key.</summary>
     public override string ToString() => "encryption key";
 

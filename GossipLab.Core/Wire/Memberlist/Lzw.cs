@@ -85,6 +85,21 @@ internal static class Lzw
         return MemberlistError.Truncated;
     }
 
+    /// <summary>Restores as many bytes as possible from the start of compressed ones.</summary>
+    /// <param name="compressed">The first compressed bytes.</param>
+    /// <param name="maxBytes">Maximum size of the result.</param>
+    public static byte[] DecompressStart(ReadOnlySpan<byte> compressed, int maxBytes)
+    {
+        var reader = new CodeReader(compressed);
+        var table = new CodeTable(maxBytes);
+        while (reader.TryRead(table.Width, out var code) && code != End && table.Add(code) == MemberlistError.None)
+        {
+            // Each code adds to the output.
+        }
+
+        return table.Output;
+    }
+
     private sealed class CodeWriter
     {
         private readonly ArrayBufferWriter<byte> _output = new();

@@ -24,7 +24,7 @@ public static class MemberlistCodec
     /// <summary>Reads the messages of a UDP packet.</summary>
     /// <param name="packet">The received bytes; the messages refer to them.</param>
     /// <param name="access">The label and keys of the cluster.</param>
-    /// <param name="messages">The messages; after an error those that precede it.</param>
+    /// <param name="messages">The messages; after an error those that could be read.</param>
     public static MemberlistError TryReadPacket(
         ReadOnlyMemory<byte> packet, MemberlistAccess access, out IReadOnlyList<MemberlistMessage> messages)
     {
@@ -75,6 +75,11 @@ public static class MemberlistCodec
         }
 
         var isEncrypted = stream.Length > 0 && stream.Span[0] == (byte)MemberlistKind.Encrypted;
+        if (isRequest && access.Keys.Count > 0 && stream.Length > 0 && !isEncrypted)
+        {
+            return MemberlistError.KeyWrong; // At the first byte: the sender must not make the member keep more.
+        }
+
         if (isEncrypted)
         {
             if (access.Keys.Count == 0)
@@ -86,7 +91,8 @@ public static class MemberlistCodec
                 : BinaryPrimitives.ReadUInt32BigEndian(stream.Span[1..]);
             if (length > stream.Length - StreamHeaderBytes)
             {
-                return MemberlistError.Truncated;
+                return length > MaxBytes && stream.Length >= StreamHeaderBytes
+                    ? MemberlistError.TooLarge : MemberlistError.Truncated;
             }
 
             var content = stream.Slice(StreamHeaderBytes, (int)length);
@@ -108,6 +114,28 @@ public static class MemberlistCodec
         }
 
         return error == MemberlistError.None && message is null ? MemberlistError.Malformed : error;
+    }
+
+    /// <summary>
+    /// Reads the members from the start of an answer without encryption. The state of a program, which follows them,
+    /// can have many megabytes; the result has only its start.
+    /// </summary>
+    /// <param name="start">The first bytes of the answer.</param>
+    /// <param name="maxBytes">Maximum number of bytes to decompress.</param>
+    /// <returns>The list; null if the bytes do not contain all members of one.</returns>
+    public static PushPullMessage? TryReadListStart(ReadOnlyMemory<byte> start, int maxBytes)
+    {
+        // A map with "Algo" 0, then "Buf" with a length of 1, 2 or 4 bytes.
+        ReadOnlySpan<byte> compressed = [(byte)MemberlistKind.Compressed, 0x82, 0xA4, .. "Algo"u8, 0, 0xA3, .. "Buf"u8];
+        if (start.Span.StartsWith(compressed) && start.Span[compressed.Length..] is [var tag, _, _, _, _, ..] rest)
+        {
+            var header = tag switch { 0xC4 or 0xD9 => 2, 0xC5 or 0xDA => 3, 0xC6 or 0xDB => 5, _ => 1 };
+            start = Lzw.DecompressStart(rest[header..], maxBytes);
+        }
+
+        var reader = new MemberlistReader(isStream: true) { SkipsState = true };
+        return start.Span is [(byte)MemberlistKind.PushPull, ..] && reader.Read(start) == MemberlistError.None
+            ? reader.Messages[0] as PushPullMessage : null;
     }
 
     /// <summary>Writes one or more messages as a UDP packet.</summary>

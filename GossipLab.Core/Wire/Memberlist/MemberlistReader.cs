@@ -15,6 +15,9 @@ internal sealed class MemberlistReader(bool isStream)
     /// <summary>The messages that were read.</summary>
     public List<MemberlistMessage> Messages { get; } = [];
 
+    /// <summary>Whether the state of a member list may be incomplete. It is then cut off.</summary>
+    public bool SkipsState { get; init; }
+
     /// <summary>Reads a message and the messages in it.</summary>
     /// <param name="bytes">The bytes of the message.</param>
     /// <param name="depth">The number of messages that contain this one.</param>
@@ -32,6 +35,7 @@ internal sealed class MemberlistReader(bool isStream)
             MemberlistKind.Compound => ReadCompound(content, depth),
             MemberlistKind.PushPull => ReadPushPull(content),
             MemberlistKind.User => ReadUser(content),
+            > MemberlistKind.Error => MemberlistError.Malformed,
             _ => ReadFields(kind, content),
         };
     }
@@ -61,6 +65,7 @@ internal sealed class MemberlistReader(bool isStream)
             return MemberlistError.Truncated;
         }
 
+        var first = MemberlistError.None;
         for (var part = 0; part < parts; part++)
         {
             var length = BinaryPrimitives.ReadUInt16BigEndian(content.Span[(1 + 2 * part)..]);
@@ -69,23 +74,26 @@ internal sealed class MemberlistReader(bool isStream)
                 return MemberlistError.Truncated;
             }
 
-            if (Read(content.Slice(at, length), depth + 1) is not MemberlistError.None and var error)
+            // As in memberlist, a part that cannot be read does not affect the others.
+            var error = Read(content.Slice(at, length), depth + 1);
+            if (error == MemberlistError.TooLarge)
             {
                 return error;
             }
 
+            first = first == MemberlistError.None ? error : first;
             at += length;
         }
 
-        return MemberlistError.None;
+        return first;
     }
 
     private MemberlistError ReadPushPull(ReadOnlyMemory<byte> content)
     {
         var reader = new MsgpackReader(content);
         var header = new MsgpackFields(reader.Read());
-        var (isJoin, count, stateBytes) =
-            (header.Flag("Join"), header.Long("Nodes"), header.Long("UserStateLen", MemberlistCodec.MaxBytes));
+        var (isJoin, count) = (header.Flag("Join"), header.Long("Nodes"));
+        var stateBytes = header.Long("UserStateLen", SkipsState ? long.MaxValue : MemberlistCodec.MaxBytes);
         if (count > MemberlistCodec.MaxMembers)
         {
             return MemberlistError.TooLarge;
@@ -99,7 +107,7 @@ internal sealed class MemberlistReader(bool isStream)
             members.Add(member!); // The list is used only if all members are valid.
         }
 
-        var state = reader.Take(stateBytes);
+        var state = reader.Take(SkipsState ? Math.Min(stateBytes, content.Length - reader.Position) : stateBytes);
         return Add(reader.Error, header.IsValid ? new PushPullMessage(isJoin, members, state) : null);
     }
 

@@ -62,6 +62,8 @@ public static class SerfCodec
             ("DestAddr", MsgpackValue.Map(
                 ("IP", MsgpackValue.RawOrNil(to.Address)), ("Port", to.Port), ("Zone", relay.Zone))),
             ("DestName", to.Node))),
+        SerfDirectMessage direct => (SerfKind.Direct, MsgpackValue.Map(
+            ("From", direct.From), ("Payload", MsgpackValue.RawOrNil(direct.Payload)))),
         SerfState state => (SerfKind.State, FieldsOf(state)),
         _ => throw new ArgumentException($"{message.GetType().Name} is unknown.", nameof(message)),
     };
@@ -103,6 +105,7 @@ public static class SerfCodec
         SerfKind.State => ReadState(ref fields),
         SerfKind.UserEvent => new SerfUserEvent(
             fields.Long("LTime"), fields.Text("Name"), fields.Bytes("Payload"), fields.Flag("CC")),
+        SerfKind.Direct => new SerfDirectMessage(fields.Text("From"), fields.Bytes("Payload")),
         SerfKind.Query => ReadQuery(ref fields),
         SerfKind.QueryResponse => new SerfQueryResponse(fields.Long("LTime"), fields.Number("ID"),
             fields.Text("From"), fields.Number("Flags"), fields.Bytes("Payload")),

@@ -9,25 +9,36 @@ public static class SerfFilter
     private const byte ByTag = 1;
     private const int MaxPatternLength = 512;
 
-    /// <summary>Returns whether a member satisfies a condition. None satisfies an invalid one.</summary>
+    /// <summary>Returns the condition that a member has one of several names.</summary>
+    /// <param name="names">The names.</param>
+    public static byte[] OfNames(IEnumerable<string> names) =>
+        [ByName, .. MsgpackValue.Array([.. names.Select(name => (MsgpackValue)name)]).ToBytes()];
+
+    /// <summary>Returns the condition that a tag of a member matches a pattern.</summary>
+    /// <param name="tag">The name of the tag.</param>
+    /// <param name="pattern">A regular expression in the syntax of Go.</param>
+    public static byte[] OfTag(string tag, string pattern) =>
+        [ByTag, .. MsgpackValue.Map(("Expr", pattern), ("Tag", tag)).ToBytes()];
+
+    /// <summary>Returns whether a member satisfies a condition; null if the condition is invalid.</summary>
     /// <param name="filter">The condition as Serf encodes it.</param>
     /// <param name="name">The name of the member.</param>
     /// <param name="tags">The tags of the member.</param>
-    public static bool Matches(
+    public static bool? Matches(
         ReadOnlyMemory<byte> filter, string name, IReadOnlyList<(string Name, string Value)> tags)
     {
         if (filter.IsEmpty)
         {
-            return false;
+            return null;
         }
 
         var reader = new MsgpackReader(filter[1..]);
         var value = reader.Read();
-        return reader.Error == MemberlistError.None && filter.Span[0] switch
+        return reader.Error != MemberlistError.None ? null : filter.Span[0] switch
         {
-            ByName => value.Kind == MsgpackKind.Array && HasName(value.Items.Span, name),
+            ByName when value.Kind == MsgpackKind.Array => HasName(value.Items.Span, name),
             ByTag => MatchesTag(new MsgpackFields(value), tags),
-            _ => false,
+            _ => null,
         };
     }
 
@@ -44,19 +55,19 @@ public static class SerfFilter
         return false;
     }
 
-    private static bool MatchesTag(MsgpackFields fields, IReadOnlyList<(string Name, string Value)> tags)
+    private static bool? MatchesTag(MsgpackFields fields, IReadOnlyList<(string Name, string Value)> tags)
     {
         var (tag, pattern) = (fields.Text("Tag"), fields.Text("Expr"));
         var value = tags.FirstOrDefault(one => one.Name == tag).Value ?? "";
         try
         {
             // Other members choose the pattern, so the time must not depend on it.
-            return fields.IsValid && pattern.Length <= MaxPatternLength
-                && Regex.IsMatch(value, pattern, RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
+            return !fields.IsValid || pattern.Length > MaxPatternLength ? null : Regex.IsMatch(
+                value, GoPattern.Translate(pattern), RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
         }
         catch (Exception invalid) when (invalid is ArgumentException or NotSupportedException)
         {
-            return false;
+            return null;
         }
     }
 }

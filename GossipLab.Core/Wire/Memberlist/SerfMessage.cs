@@ -32,6 +32,9 @@ public enum SerfKind : byte
 
     /// <summary>A message that the receiver passes on.</summary>
     Relay = 9,
+
+    /// <summary>A message to one member. Only GossipLab knows it; Serf's agents log a warning and ignore it.</summary>
+    Direct = 240,
 }
 
 /// <summary>A message of Serf. Its times are Lamport times, which count events instead of seconds.</summary>
@@ -115,6 +118,11 @@ public sealed record SerfInternalMessage(SerfKind Kind, MsgpackValue Fields) : S
 /// <param name="Zone">The IPv6 zone of its address; usually empty.</param>
 /// <param name="Message">The Serf message to pass on.</param>
 public sealed record SerfRelay(MemberSource To, string Zone, ReadOnlyMemory<byte> Message) : SerfMessage;
+
+/// <summary>A message of a program to one member.</summary>
+/// <param name="From">The name of the sender.</param>
+/// <param name="Payload">The content of the message.</param>
+public sealed record SerfDirectMessage(string From, ReadOnlyMemory<byte> Payload) : SerfMessage;
 
 /// <summary>What a member knows beyond the member list: sent together with the list.</summary>
 /// <param name="Time">The Lamport time for joins and leaves.</param>

@@ -17,6 +17,7 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
     private readonly TaskCompletionSource<string> _refused = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _merged = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly MemberlistHost _host;
+    private volatile ListedMember[] _members = [];
 
     public MemberlistJoinTests() => _host = new MemberlistHost(
         new MemberlistHostOptions { Name = "self", Address = "10.0.0.9:7946", Contacts = ["cluster.example:7946"] },
@@ -25,6 +26,7 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
         JoinRefused = problem => _refused.TrySetResult(problem),
         EventReported = what =>
         {
+            _members = _host!.ListMembers(); // It reports events only after its start.
             if (what.Rule == Rule.SyncMerged)
             {
                 _merged.TrySetResult();
@@ -100,7 +102,7 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
         Assert.Equal("The join was refused: cluster.example:7946 answers, but does not list \"self\" as a member. Its "
             + "log has the reason.", refusal.Message);
         Assert.False(_host.HasJoined);
-        Assert.Equal(("self", MemberState.Left), _host.Members.Select(one => (one.Name, one.State)).Single());
+        Assert.Equal(("self", MemberState.Left), _members.Select(one => (one.Name, one.State)).Single());
         Assert.Empty(_cluster.Packets);
     }
 
@@ -125,11 +127,11 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
         _cluster.Members = [Contact];
         _host.Start();
         await _host.WaitForJoinAsync(TestContext.Current.CancellationToken);
-        await AdvanceUntilAsync(() => _host.Members.Any(member => member.State == MemberState.Dead), stepMs: 500);
+        await AdvanceUntilAsync(() => _members.Any(member => member.State == MemberState.Dead), stepMs: 500);
 
         (_cluster.Admits, _cluster.Members) = (admits, [Member("other", 1, MemberState.Alive)]);
         var refusedAt = _cluster.Lists + 9; // One question, then four requests with a question each.
-        bool IsListed() => _host.Members.Any(member => member.Name == "other");
+        bool IsListed() => _members.Any(member => member.Name == "other");
         await AdvanceUntilAsync(() => IsListed() || (!admits && _cluster.Lists >= refusedAt), stepMs: 500);
 
         Assert.Equal(admits, IsListed());
@@ -141,9 +143,9 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
     {
         _cluster.Members = [Contact, Member("other", 2, MemberState.Alive)];
         _host.Start();
-        await AdvanceUntilAsync(() => _host.Members.Any(member => member.Name == "other"));
+        await AdvanceUntilAsync(() => _members.Any(member => member.Name == "other"));
         _cluster.Answer = _ => Task.FromResult<MemberlistMessage?>(null);
-        await AdvanceUntilAsync(() => _host.Members.All(member => member.Name != "other"), stepMs: 1_000);
+        await AdvanceUntilAsync(() => _members.All(member => member.Name != "other"), stepMs: 1_000);
         _cluster.Asked.Clear();
         var end = _time.GetUtcNow() + TimeSpan.FromMinutes(20);
 
@@ -249,6 +251,9 @@ public sealed class MemberlistJoinTests : IAsyncDisposable
             Asked.Enqueue(address);
             return Answer?.Invoke(message) ?? Task.FromResult(Take(message));
         }
+
+        public Task<bool> TellAsync(string address, MemberlistMessage message, CancellationToken cancel) =>
+            Task.FromResult(false);
 
         private MemberlistMessage? Take(MemberlistMessage message)
         {

@@ -42,13 +42,12 @@ public sealed class SerfMemberTests
     }
 
     [Fact]
-    public void The_size_of_names_and_events_is_limited()
+    public void The_size_of_events_is_limited()
     {
         var payload = new byte[SerfMember.MaxEventBytes];
 
         Assert.True(_serf.Receive(new SerfUserEvent(1, "", payload, IsCoalesced: false)));
         Assert.False(_serf.Receive(new SerfUserEvent(1, "e", payload, IsCoalesced: false)));
-        Assert.False(_serf.Receive(new SerfJoin(1, new string('n', 129))));
 
         Assert.Equal(0, _serf.Queue.Count); // The event fits into no packet.
     }
@@ -116,7 +115,56 @@ public sealed class SerfMemberTests
         Assert.False(SerfFilter.Matches(names, "n3", []));
         Assert.True(SerfFilter.Matches(role, "n3", [("role", "web")]));
         Assert.False(SerfFilter.Matches(role, "n3", [("role", "db")]));
-        Assert.False(SerfFilter.Matches(new byte[] { 1, 0xC1 }, "n3", []));
+        Assert.Null(SerfFilter.Matches(new byte[] { 1, 0xC1 }, "n3", []));
+    }
+
+    [Theory]
+    [InlineData("^[[:alpha:]]+$", "web", "web1")]
+    [InlineData("^[^[:digit:]_]+$", "web", "w_b")]
+    [InlineData("^[[:^space:]]+$", "web", "w b")]
+    [InlineData("^(?P<r>web|db)$", "db", "cache")]
+    [InlineData(@"^\pL+$", "Zürich", "z1")]
+    [InlineData(@"^\p{^Lu}\PL$", "a1", "A1")]
+    [InlineData(@"^\p{Greek}$", "α", "a")]
+    [InlineData(@"^\Qa.b\E$", "a.b", "axb")]
+    [InlineData(@"^\w+$", "a_1", "ä")]
+    [InlineData(@"^[\D]\x{41}$", "xA", "1A")]
+    [InlineData("(?iU)^W.+$", "web", "db")]
+    [InlineData("^[]a-c[]$", "[", "d")]
+    public void Tag_filters_have_the_syntax_of_Go(string pattern, string matching, string other)
+    {
+        var filter = SerfFilter.OfTag("role", pattern);
+
+        Assert.True(SerfFilter.Matches(filter, "n", [("role", matching)]));
+        Assert.False(SerfFilter.Matches(filter, "n", [("role", other)]));
+    }
+
+    [Fact]
+    public void Events_that_can_no_longer_arrive_are_reported()
+    {
+        var drops = new List<string>();
+        var serf = new SerfMember("self") { Dropped = (reason, detail) => drops.Add($"{reason}: {detail}") };
+        serf.Receive(Event(1, "arrived"));
+        serf.Receive(Event(512, "nothing is too old yet"));
+
+        serf.Receive(Event(515, "2 and 3 are too old"));
+
+        Assert.Equal(["EventsMissed: at least 2 events did not arrive"], drops);
+    }
+
+    [Fact]
+    public void Announcements_of_unknown_members_do_not_crowd_out_new_ones()
+    {
+        var serf = new SerfMember("self") { IsKnown = name => name == "known" };
+        serf.Receive(new SerfLeave(1, "known", IsPruned: false));
+
+        for (var time = 2; time < 20_000; time++)
+        {
+            Assert.True(serf.Receive(new SerfLeave(time, $"pod-{time}", IsPruned: false)));
+            serf.Queue.Clear();
+        }
+
+        Assert.Equal((true, false), (serf.IsLeaving("known"), serf.IsLeaving("pod-2")));
     }
 
     private static SerfUserEvent Event(long time, string name) => new(time, name, default, IsCoalesced: false);

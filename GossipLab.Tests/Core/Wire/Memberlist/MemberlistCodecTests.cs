@@ -9,6 +9,15 @@ public sealed class MemberlistCodecTests
     private static readonly MemberlistAccess Open = new();
 
     [Fact]
+    public void An_unknown_part_of_a_packet_does_not_affect_the_later_parts()
+    {
+        byte[] packet = [7, 2, 0, 2, 0, 2, 99, 0, 8, 42];
+
+        Assert.Equal(MemberlistError.Malformed, MemberlistCodec.TryReadPacket(packet, Open, out var messages));
+        Assert.Equal([42], Assert.IsType<UserMessage>(Assert.Single(messages)).Payload.ToArray());
+    }
+
+    [Fact]
     public void The_request_for_a_member_list_has_29_bytes() => Assert.Equal(
         "0683a44a6f696ec2a54e6f64657300ac5573657253746174654c656e00",
         Convert.ToHexStringLower(MemberlistCodec.WriteStream(new PushPullMessage(false, [], default), Open, new())));
