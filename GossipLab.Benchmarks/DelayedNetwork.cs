@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
+using GossipLab.Core.Hosting;
 
 namespace GossipLab.Benchmarks;
 
@@ -26,7 +27,7 @@ public sealed class DelayedNetwork : IDisposable
         _roundTrip = roundTrip;
         _listener.Start();
         Address = new Uri($"http://{_listener.LocalEndpoint}");
-        _ = AcceptAsync(server.Port, _closing.Token); // Ends with the port.
+        AcceptAsync(server.Port, _closing.Token).Observe(); // Ends with the port.
     }
 
     /// <summary>The address at which the server answers with the delay.</summary>
@@ -44,7 +45,7 @@ public sealed class DelayedNetwork : IDisposable
     {
         while (!cancel.IsCancellationRequested)
         {
-            _ = ServeAsync(await _listener.AcceptSocketAsync(cancel), port, cancel); // Ends with the connection.
+            ServeAsync(await _listener.AcceptSocketAsync(cancel), port, cancel).Observe(); // Ends with the connection.
         }
     }
 
@@ -61,7 +62,7 @@ public sealed class DelayedNetwork : IDisposable
     private async Task CopyAsync(Socket from, Socket to, CancellationToken cancel)
     {
         var parts = Channel.CreateBounded<(long ReadAt, byte[] Bytes)>(MaxWaitingParts);
-        _ = ReadAsync(from, parts.Writer, cancel); // Its end completes the channel.
+        ReadAsync(from, parts.Writer, cancel).Observe(); // Its end completes the channel.
         await foreach (var (readAt, bytes) in parts.Reader.ReadAllAsync(cancel))
         {
             if (_roundTrip / 2 - Stopwatch.GetElapsedTime(readAt) is { Ticks: > 0 } left)

@@ -14,7 +14,7 @@ public static class CommandLine
 
         Results go to standard output, progress and errors to standard error.
         Exit codes: 0 success; 1 a lesson has an error; 2 invalid file or option, nothing was run; 3 at the end of
-        simulate a running node is missing in the member list of another, or the members that watch asks disagree;
+        simulate a running node is missing in the member list of another, or a watched cluster is not healthy;
         130 interrupted.
 
         Try: gossiplab simulate hello

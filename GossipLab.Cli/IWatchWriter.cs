@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Verdicts;
 
 namespace GossipLab.Cli;
 
@@ -8,9 +9,12 @@ internal interface IWatchWriter
 {
     /// <summary>Prints who believes what about whom.</summary>
     /// <param name="cluster">The answers of the members.</param>
-    /// <param name="agreement">Whether the members agree.</param>
+    /// <param name="verdict">The conclusion.</param>
     /// <param name="now">The present time, for ages.</param>
-    void WriteBeliefs(PolledCluster cluster, PollAgreement agreement, Instant now);
+    void WriteBeliefs(PolledCluster cluster, ClusterVerdict verdict, Instant now);
+
+    /// <summary>Prints a verdict that has changed.</summary>
+    void WriteVerdict(ClusterVerdict verdict);
 
     /// <summary>Prints what an answer changed.</summary>
     void WriteUpdate(PolledCluster cluster, PollUpdate update);

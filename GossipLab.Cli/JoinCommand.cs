@@ -1,7 +1,11 @@
 using System.CommandLine;
+using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Membership;
 using GossipLab.Node.Settings;
+using GossipLab.Services.RealClusters.Joining;
+using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.Polling;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace GossipLab.Cli;
@@ -72,7 +76,12 @@ internal static class JoinCommand
     private static async Task<int> RunAsync(
         GossipMembershipOptions options, Terminal terminal, CancellationToken interrupt)
     {
-        await using var member = Create(options);
+        await using var member = Create(options, terminal);
+        if (await FindProgramAsync(options, interrupt) is [_, ..] program)
+        {
+            Note(terminal, $"Joining a cluster of {program}. {JoinEffects.Of(program)}");
+        }
+
         member.Start();
         try
         {
@@ -101,11 +110,21 @@ internal static class JoinCommand
         return ExitCode.Done;
     }
 
-    private static GossipMembership Create(GossipMembershipOptions options)
+    // Returns an empty text if no member answers; the join then names the reason.
+    private static async Task<string> FindProgramAsync(GossipMembershipOptions options, CancellationToken interrupt)
+    {
+        var keys = options.EncryptionKeys.Select(text => EncryptionKey.TryParse(text, out var key) ? key : null);
+        var query = new MemberlistQuery(new GuardedConnections(new AllowedNetworks("0.0.0.0/0,::/0")),
+            new MemberlistAccess { Label = options.Label, Keys = [.. keys.OfType<EncryptionKey>()] });
+        var contact = OwnAddress.TryComplete(options.Contacts[0], MemberlistQuery.DefaultPort) ?? "";
+        return (await query.AskAsync(contact, interrupt)).Program;
+    }
+
+    private static GossipMembership Create(GossipMembershipOptions options, Terminal terminal)
     {
         try
         {
-            return new GossipMembership(options);
+            return new GossipMembership(options, logger: new TerminalLog(terminal));
         }
         catch (OptionsValidationException invalid)
         {
@@ -135,4 +154,22 @@ internal static class JoinCommand
 
     private static void Print(Terminal terminal, string text) =>
         terminal.Out.WriteLine($"{TimeProvider.System.GetLocalNow():HH:mm:ss.fff}  {text}");
+
+    /// <summary>Prints the refusals and losses of the member. A refused join is reported once, at the end.</summary>
+    private sealed class TerminalLog(Terminal terminal) : ILogger
+    {
+        public IDisposable? BeginScope<TState>(TState state) where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
+
+        void ILogger.Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception,
+            Func<TState, Exception?, string> formatter)
+        {
+            if (IsEnabled(logLevel) && eventId.Name != "LogJoinProblem")
+            {
+                Note(terminal, $"warning: {formatter(state, exception)}");
+            }
+        }
+    }
 }

@@ -5,6 +5,7 @@ using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Node.Settings;
 using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Verdicts;
 
 namespace GossipLab.Cli;
 
@@ -14,13 +15,30 @@ internal static class WatchCommand
     private const int MaxFileBytes = 4096;
     private const int MaxPemBytes = 100_000;
 
+    // Twice the time to ask the largest cluster. Only on a machine that is too busy, answers stay overdue for longer.
+    private static readonly TimeSpan MaxFirstRound = TimeSpan.FromMinutes(2);
+
     private static readonly Argument<string> Address = new("address")
     {
         Description = "Any member of the cluster: HOST or HOST:PORT. Default port: 7946 (Serf), 6379 with --redis. "
             + "Redis nodes behind NAT: all of them, separated by commas",
     };
 
-    private static readonly Option<bool> Redis = new("--redis") { Description = "The cluster is a Redis Cluster" };
+    private static readonly Option<bool> Redis = new("--redis")
+    {
+        Description = "The cluster is one of Redis, Valkey or Garnet",
+    };
+
+    private static readonly Option<int?> Expect = CommandOptions.WholeNumber("--expect",
+        "Number of members that the cluster must have. A single check cannot see members that the cluster has "
+            + "forgotten. Default: those that it lists, and Consul's and Nomad's bootstrap_expect",
+        1, PolledCluster.MaxMembers);
+
+    private static readonly Option<string?> Metrics = new("--metrics")
+    {
+        Description = "Serves metrics for Prometheus at /metrics: PORT on this machine only, or IP:PORT",
+        HelpName = "PORT",
+    };
 
     private static readonly Option<bool> Once = new("--once")
     {
@@ -59,10 +77,11 @@ internal static class WatchCommand
     public static Command Create(Terminal terminal)
     {
         var command = new Command("watch", "Shows who believes whom dead in a running Serf, Consul, memberlist or "
-            + "Redis cluster. Read-only: the cluster does not list GossipLab. Exit code 0: all members answered and "
-            + "agree; 3: they do not.")
+            + "Redis cluster. Read-only: the cluster does not list GossipLab. Exit code 0: the cluster is healthy; "
+            + "3: members are down or disagree, or that is unknown.")
         {
-            Address, Redis, Once, Json, Networks, Label, Keys, User, PasswordFile, Tls, CertificateFile,
+            Address, Redis, Once, Expect, Json, Metrics, Networks, Label, Keys, User, PasswordFile, Tls,
+            CertificateFile,
         };
         command.SetAction(async (given, interrupt) =>
         {
@@ -74,8 +93,10 @@ internal static class WatchCommand
             IWatchWriter writer = given.GetValue(Json)
                 ? new WatchJsonWriter(terminal.Out, TimeProvider.System)
                 : new WatchTextWriter(terminal.Out, TimeProvider.System);
-            return await RunAsync(
-                new ClusterPoller(query, TimeProvider.System), writer, addresses, given.GetValue(Once), interrupt);
+            var poller = new ClusterPoller(query, TimeProvider.System, given.GetValue(Expect) ?? 0);
+            await using var server = given.GetValue(Metrics) is { } metrics
+                ? await WatchMetrics.StartAsync(WatchMetrics.Parse(metrics), () => poller.Report) : null;
+            return await RunAsync(poller, writer, addresses, given.GetValue(Once), interrupt);
         });
         return command;
     }
@@ -89,32 +110,40 @@ internal static class WatchCommand
                 ? ExitCode.Interrupted : throw new FormatException(problem);
         }
 
-        var isShown = false;
+        ClusterVerdict? shown = null;
         await foreach (var update in poller.WatchAsync(interrupt))
         {
-            if (isShown)
+            var report = poller.Report;
+            if (shown is not null)
             {
                 writer.WriteUpdate(poller.Cluster, update);
+                if (report.Verdict.Text != shown.Text)
+                {
+                    writer.WriteVerdict(shown = report.Verdict);
+                }
             }
-            else if (PollAgreement.Of(poller.Cluster) is { IsComplete: true } first)
+            else if (!report.Members.Any(member => member.IsPending) || poller.Now.Seconds > MaxFirstRound.TotalSeconds)
             {
-                isShown = true;
-                writer.WriteBeliefs(poller.Cluster, first, poller.Now);
+                writer.WriteBeliefs(poller.Cluster, shown = report.Verdict, poller.Now);
                 if (isOnce)
                 {
-                    break;
+                    return ExitCodeOf(shown);
                 }
             }
         }
 
-        var last = PollAgreement.Of(poller.Cluster);
-        if (!isOnce)
+        if (isOnce)
         {
-            writer.WriteBeliefs(poller.Cluster, last, poller.Now);
+            return ExitCode.Interrupted;
         }
 
-        return last.IsUnanimous ? ExitCode.Done : ExitCode.NotWhole;
+        var last = poller.Report.Verdict;
+        writer.WriteBeliefs(poller.Cluster, last, poller.Now);
+        return ExitCodeOf(last);
     }
+
+    private static int ExitCodeOf(ClusterVerdict verdict) =>
+        verdict.Kind == VerdictKind.Healthy ? ExitCode.Done : ExitCode.NotWhole;
 
     // Any member can list any address, also one of this machine, and each question to Redis begins with the password.
     private static async Task<AllowedNetworks> NetworksOfAsync(string? listed, string[] contacts)

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Clusters;
 using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Verdicts;
 
 namespace GossipLab.Cli;
 
@@ -15,22 +15,39 @@ internal sealed class WatchJsonWriter(TextWriter output, TimeProvider time) : IW
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
-    public void WriteBeliefs(PolledCluster cluster, PollAgreement agreement, Instant now) => Write(new
+    public void WriteBeliefs(PolledCluster cluster, ClusterVerdict verdict, Instant now) => Write(new
     {
         type = "beliefs",
         at = time.GetUtcNow(),
-        agree = agreement.IsUnanimous,
-        disputed = NamesOf(cluster, agreement.Disputed),
-        silent = NamesOf(cluster, agreement.Silent),
+        verdict = verdict.Kind,
+        text = verdict.Text,
+        agree = verdict.Kind == VerdictKind.Healthy,
+        expected = verdict.Expected,
+        down = verdict.Down,
+        disputed = verdict.Disputed,
+        silent = verdict.Silent,
         members = Enumerable.Range(0, cluster.Count).Select(member => new
         {
             name = cluster.Member(member).Name,
             address = cluster.Member(member).Address,
             version = cluster.Member(member).Version,
+            role = cluster.Member(member).Role,
             answeredMsAgo = AgeOf(cluster.AnsweredAt(member), now),
             problem = cluster.ProblemOf(member),
             believes = cluster.AnsweredAt(member) is null ? null : BeliefsOf(cluster, member, now),
         }),
+    });
+
+    public void WriteVerdict(ClusterVerdict verdict) => Write(new
+    {
+        type = "verdict",
+        at = time.GetUtcNow(),
+        verdict = verdict.Kind,
+        text = verdict.Text,
+        expected = verdict.Expected,
+        down = verdict.Down,
+        disputed = verdict.Disputed,
+        silent = verdict.Silent,
     });
 
     public void WriteUpdate(PolledCluster cluster, PollUpdate update)
@@ -46,13 +63,18 @@ internal sealed class WatchJsonWriter(TextWriter output, TimeProvider time) : IW
                 subject = cluster.Member(change.Subject).Name,
                 before = change.Before,
                 now = change.Now.Belief,
-                incarnation = change.Now.Incarnation,
+                incarnation = IncarnationOf(change.Now),
             });
         }
 
         if (update.NewIncarnation is { } incarnation)
         {
             Write(new { type = "incarnation", at = time.GetUtcNow(), observer, incarnation });
+        }
+
+        if (update.NewRole is { } role)
+        {
+            Write(new { type = "role", at = time.GetUtcNow(), observer, role });
         }
 
         if (update.Problem is not null || update.IsFirst)
@@ -69,13 +91,12 @@ internal sealed class WatchJsonWriter(TextWriter output, TimeProvider time) : IW
             return (object)new
             {
                 state = belief.Belief,
-                incarnation = belief.Belief == ObservedBelief.Absent ? default(uint?) : belief.Incarnation,
+                incarnation = IncarnationOf(belief),
                 forMs = AgeOf(belief.Since, now),
             };
         });
 
-    private static IEnumerable<string> NamesOf(PolledCluster cluster, IReadOnlyList<int> members) =>
-        members.Select(member => cluster.Member(member).Name);
+    private static uint? IncarnationOf(PolledBelief belief) => belief.Incarnation > 0 ? belief.Incarnation : null;
 
     private static long? AgeOf(Instant? since, Instant now) =>
         since is { } moment ? (long)(now - moment).TotalMilliseconds : null;

@@ -2,6 +2,7 @@ using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Verdicts;
 
 namespace GossipLab.Cli;
 
@@ -10,11 +11,10 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
 {
     // A wider table does not fit into a terminal; larger clusters are described member by member.
     private const int MaxColumns = 12;
-    private const int MaxNames = 8;
 
     private bool _isStarted;
 
-    public void WriteBeliefs(PolledCluster cluster, PollAgreement agreement, Instant now)
+    public void WriteBeliefs(PolledCluster cluster, ClusterVerdict verdict, Instant now)
     {
         if (!_isStarted)
         {
@@ -33,8 +33,10 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
         }
 
         output.WriteLine();
-        output.WriteLine(VerdictOf(cluster, agreement));
+        output.WriteLine(TextOf(verdict));
     }
+
+    public void WriteVerdict(ClusterVerdict verdict) => Note(TextOf(verdict));
 
     public void WriteUpdate(PolledCluster cluster, PollUpdate update)
     {
@@ -48,6 +50,11 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
         if (update.NewIncarnation is { } incarnation)
         {
             Note($"{observer} has incarnation {incarnation}: it refuted a suspicion or changed its tags");
+        }
+
+        if (update.NewRole is { } role)
+        {
+            Note($"{observer} is now {role}");
         }
 
         if (update.Problem is { } problem)
@@ -70,22 +77,11 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
         _ => "left",
     };
 
-    private static string VerdictOf(PolledCluster cluster, PollAgreement agreement)
-    {
-        var disputed = agreement.Disputed.Count == 0 ? null
-            : $"The members disagree about {NamesOf(cluster, agreement.Disputed)}.";
-        var silent = agreement.Silent.Count == 0 ? null
-            : $"No answer from {NamesOf(cluster, agreement.Silent)}.";
-        return agreement.IsUnanimous ? "All members agree."
-            : string.Join(' ', new[] { disputed, silent }.OfType<string>());
-    }
+    private static string TextOf(ClusterVerdict verdict) =>
+        $"{verdict.Kind.ToString().ToUpperInvariant()}: {verdict.Text}";
 
-    private static string NamesOf(PolledCluster cluster, IReadOnlyList<int> members)
-    {
-        var names = string.Join(", ", members.Take(MaxNames).Select(member => cluster.Member(member).Name));
-        return members.Count <= MaxNames ? names
-            : string.Create(CultureInfo.InvariantCulture, $"{names} and {members.Count - MaxNames} more");
-    }
+    private static string NamesOf(PolledCluster cluster, IEnumerable<int> members) =>
+        ClusterVerdict.Join([.. members.Select(member => cluster.Member(member).Name)]);
 
     // One line per observer, one column per subject.
     private void WriteTable(PolledCluster cluster, Instant now)
@@ -112,7 +108,8 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
     {
         var age = cluster.AnsweredAt(member) is { } answered
             ? string.Create(CultureInfo.InvariantCulture, $"{(now - answered).TotalSeconds:0.0} s ago") : "none";
-        return cluster.ProblemOf(member) is { } problem ? $"{age}; {problem}" : age;
+        return cluster.ProblemOf(member) is { } problem ? $"{age}; {problem}"
+            : cluster.Member(member).Role is { } role ? $"{age}; {role}" : age;
     }
 
     private void WriteSummaries(PolledCluster cluster)
@@ -127,7 +124,7 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
             if (beliefs is not [{ Key: ObservedBelief.Alive }])
             {
                 output.WriteLine($"{cluster.Member(subject).Name}: " + string.Join("; ", beliefs.Select(
-                    group => $"{WordOf(group.Key)} to {NamesOf(cluster, [.. group])}")));
+                    group => $"{WordOf(group.Key)} to {NamesOf(cluster, group)}")));
             }
         }
     }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using GossipLab.Core.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Clustering.Redis;
@@ -69,7 +70,7 @@ internal sealed class ClusterSession(WorkerClusterOptions options, int cores, Ac
             if (!left.IsCancellationRequested)
             {
                 ReportOnce($"Left the cluster: {reason}");
-                _ = left.CancelAsync();
+                left.CancelAsync().Observe();
             }
         });
         try

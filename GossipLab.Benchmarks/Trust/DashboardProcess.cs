@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using GossipLab.Core.Hosting;
 using GossipLab.Web.Shell;
 
 namespace GossipLab.Benchmarks.Trust;
@@ -22,7 +23,7 @@ public sealed class DashboardProcess : IDisposable
     private DashboardProcess(Process process, Uri address)
     {
         (_process, Address) = (process, address);
-        _ = ReadLogAsync(process.StandardOutput); // Ends with the process.
+        ReadLogAsync(process.StandardOutput).Observe(); // Ends with the process.
     }
 
     /// <summary>Address on which the dashboard listens.</summary>

@@ -46,7 +46,7 @@ public sealed class FaultyTransport(ITransport inner, TimeProvider time) : ITran
         }
         else if (Interlocked.Increment(ref _late) <= MaxDelayed)
         {
-            _ = SendLaterAsync(address, message, TimeSpan.FromMilliseconds(faults.LatencyMs));
+            SendLaterAsync(address, message, TimeSpan.FromMilliseconds(faults.LatencyMs)).Observe();
         }
         else
         {

@@ -22,6 +22,16 @@ public sealed class BeliefSnapshot(int nodes)
     /// <summary>Number of nodes in the cluster.</summary>
     public int Nodes => nodes;
 
+    /// <summary>Whether real nodes reported the beliefs.</summary>
+    public bool IsObserved { get; init; }
+
+    /// <summary>
+    /// Returns whether a real node has stopped, and no other believes it running. Members drop such a node from their
+    /// lists at different times, which is no disagreement.
+    /// </summary>
+    public bool IsGone(int node) => IsObserved && !IsUp(node) && Enumerable.Range(0, nodes)
+        .All(observer => Belief(observer, node) is not (ObservedBelief.Alive or ObservedBelief.Suspect));
+
     /// <summary>Returns whether the process of a node is running. Only running nodes have a view.</summary>
     public bool IsUp(int node) => _areUp[node];
 

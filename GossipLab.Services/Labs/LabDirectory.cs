@@ -2,6 +2,7 @@ using System.Buffers.Text;
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Nodes;
 using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
@@ -157,7 +158,7 @@ public sealed class LabDirectory : IAsyncDisposable
             var first = _labs.GetOrAdd(id, lab);
             if (first != lab)
             {
-                _ = DisposeAsync(lab);
+                DisposeAsync(lab).Observe();
             }
 
             return first;
@@ -218,7 +219,7 @@ public sealed class LabDirectory : IAsyncDisposable
     {
         if (_labs.TryRemove(lab.Id, out _))
         {
-            _ = DisposeAsync(lab);
+            DisposeAsync(lab).Observe();
         }
     }
 }

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Visitors;
 
 namespace GossipLab.Services.Labs;
@@ -81,7 +82,7 @@ public sealed class ViewSubscribers
 
             if (Interlocked.Exchange(ref _state, Outdated) == Idle)
             {
-                _ = Task.Run(DrawAsync);
+                Task.Run(DrawAsync).Observe();
             }
         }
 

@@ -48,7 +48,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
     {
         (Id, Options, _time) = (id, options, host.Time);
         _bornAt = _time.GetTimestamp();
-        _observed = new ObservedCluster(options.Nodes);
+        _observed = new ObservedCluster(options.Nodes, options.Watched?.Words);
         _observed.Narration.TieBreak = options.Watched is null ? options.TieBreak : null;
         _reader = options.Watched?.Open(
             _observations.Writer, NodeReach.ForExternalNodes(new AllowedNetworks(host.Limits.Networks), _time))
@@ -56,7 +56,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
         Member = options.Watched?.Joining is not { } joining ? null
             : new JoinedMember(JoinedMember.NameOf(id), joining, _observations.Writer, _time);
         _stage = new StagePublisher(_observed, host.Limits.MaxViewers);
-        _views = new RealClusterViewBuilder(options);
+        _views = new RealClusterViewBuilder(options, _time);
         _spread = new BaselineService(host.Runs, options.Owner);
         _death = new BaselineService(host.Runs, options.Owner);
         _view = _views.Build(_observed, _caption, _spread, _death);

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography;
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Labs;
 using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.Polling;
@@ -32,7 +33,7 @@ public sealed class RealClusterDirectory : IAsyncDisposable
     {
         _limits = limits;
         _host = new RealClusterHost(limits, time, logger, starter, runs);
-        _look = time.CreateTimer(_ => _ = StopUnwatchedAsync(), null, LookEvery, LookEvery);
+        _look = time.CreateTimer(_ => StopUnwatchedAsync().Observe(), null, LookEvery, LookEvery);
     }
 
     /// <summary>The limits of this server.</summary>

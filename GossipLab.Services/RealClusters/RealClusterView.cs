@@ -4,6 +4,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
 using GossipLab.Services.RealClusters.SimulatedBaseline;
+using GossipLab.Services.RealClusters.Verdicts;
 using GossipLab.Services.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 
@@ -14,6 +15,9 @@ public sealed record RealClusterView : ClusterView
 {
     /// <summary>The settings with which the cluster was started.</summary>
     public RealClusterOptions Options { get; init; } = new();
+
+    /// <summary>The verdict on a watched cluster, and its history.</summary>
+    public WatchReport Report { get; init; } = WatchReport.None;
 
     /// <summary>The members of a watched cluster with problems, the worst first.</summary>
     public IReadOnlyList<MemberProblem> Problems { get; init; } = [];

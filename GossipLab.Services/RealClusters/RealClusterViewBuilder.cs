@@ -4,6 +4,7 @@ using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Labs.Narration;
 using GossipLab.Services.RealClusters.SimulatedBaseline;
+using GossipLab.Services.RealClusters.Verdicts;
 using GossipLab.Services.RealClusters.Watching;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
@@ -13,11 +14,12 @@ namespace GossipLab.Services.RealClusters;
 /// <summary>
 /// Builds the view of a real cluster on the pump's thread: bounded copies of the data that the panels show.
 /// </summary>
-internal sealed class RealClusterViewBuilder(RealClusterOptions options)
+internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimeProvider time)
 {
     private const int MaxCurvePoints = CurvePoints.Max + 2;
 
     private readonly ProblemTracker _problems = new();
+    private readonly WatchRecorder _recorder = new();
 
     /// <summary>The node selected for the inspector.</summary>
     public NodeId? Selected { get; set; }
@@ -30,6 +32,7 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options)
         ObservedCluster cluster, CaptionWriter caption, BaselineService spread, BaselineService death)
     {
         Log.Update(cluster.Log, cluster.LogForgotten, onlyIfRead: false);
+        var (problems, report) = Judge(cluster);
         var (census, network) = (cluster.Census, cluster.Network);
         var nodes = cluster.Nodes.Select(node => RowOf(cluster, node)).ToList();
         var beliefs = Summarize(nodes);
@@ -67,13 +70,27 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options)
                     Start = victim.DiedAt,
                 },
                 cluster.Now) : null,
-            Problems = options.Watched is null ? [] : _problems.Update(cluster),
+            Problems = problems,
+            Report = report,
             Health = cluster.Health.Summarize(cluster.Now, id => cluster.Node(id).IsObserved),
             AgentLogs = cluster.Evidence.Sources.ToImmutableSortedDictionary(),
             Expected = options.Watched is { UsesSwim: true } ? ExpectedDetection.Of(death.Band) : null,
             Outages = options.Watched is null ? [] : cluster.Outages.CommandsUntil(cluster.Now),
         };
         return caption.AddTo(view, cluster.Narration.Narrator, cluster.Narration.Narrator.Log.Moments);
+    }
+
+    private (IReadOnlyList<MemberProblem> Problems, WatchReport Report) Judge(ObservedCluster cluster)
+    {
+        if (options.Watched is not { } watched)
+        {
+            return ([], WatchReport.None);
+        }
+
+        var report = watched.Report;
+        var problems = _problems.Update(cluster, report);
+        return (problems, report
+            ?? _recorder.Record(ProblemTracker.ReadingsOf(cluster, problems), new ClusterFacts(), time.GetLocalNow()));
     }
 
     private static ClusterNode RowOf(ObservedCluster cluster, ClusterNode node)

@@ -1,7 +1,9 @@
 using System.Threading.Channels;
 using GossipLab.Membership;
 using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Services.RealClusters.Verdicts;
 using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Services.RealClusters;
 
@@ -32,6 +34,12 @@ public abstract record WatchedCluster(IReadOnlyList<WatchedMember> Members)
     /// Null if it can never join a cluster of this program.
     /// </summary>
     internal Func<(GossipMembershipOptions? Options, string? Problem)>? Joining { get; init; }
+
+    /// <summary>The words of the program for the states of members.</summary>
+    internal virtual MemberWords Words => MemberWords.Default;
+
+    /// <summary>The report of the reader; null if it has none, so that it is made from the observations.</summary>
+    internal virtual WatchReport? Report => null;
 
     /// <summary>The settings of the cluster that are known, as names and texts.</summary>
     public IReadOnlyList<(string Name, string Text)> Settings { get; init; } = [];

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Visitors;
 
 namespace GossipLab.Services.Scheduling;
@@ -51,7 +52,7 @@ public sealed class JobWatch(RunScheduler scheduler, VisitorId visitor, TimeProv
         if (source is not null)
         {
             _watching = new CancellationTokenSource();
-            _ = FollowAsync(source, look, _watching.Token);
+            FollowAsync(source, look, _watching.Token).Observe();
         }
     }
 

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Visitors;
 
 namespace GossipLab.Services.Scheduling;
@@ -109,7 +110,7 @@ public sealed class RunJob
     internal void Stop(Exception? failure = null)
     {
         Failure ??= failure;
-        _ = _stopping.CancelAsync(); // The scheduler may hold its lock.
+        _stopping.CancelAsync().Observe(); // The scheduler may hold its lock.
     }
 
     internal void End()

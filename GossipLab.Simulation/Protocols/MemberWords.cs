@@ -34,6 +34,9 @@ public sealed record MemberWords
     /// <summary>The words for <see cref="MemberState.Left"/>.</summary>
     public StateWords Left { get; init; } = new("left", "knows that {subject} left", "know that {subject} left");
 
+    /// <summary>A sentence about what can end a suspicion; may be empty.</summary>
+    public string SuspicionEnd { get; init; } = "It can refute until a timer runs out.";
+
     /// <summary>Returns the words for a state.</summary>
     /// <param name="state">The state.</param>
     public StateWords Of(MemberState state) => state switch

@@ -98,7 +98,7 @@ public static class CommandValidator
     /// Returns whether a text can name a partition or a zone. Names are drawn, logged and written to files, so they
     /// have no invisible characters.
     /// </summary>
-    internal static bool IsName(string name) => name.Length is > 0 and <= MaxNameLength
+    public static bool IsName(string name) => name.Length is > 0 and <= MaxNameLength
         && !name.Any(letter => char.IsControl(letter) || char.IsSurrogate(letter));
 
     private static ScenarioError? Name(string path, string name) =>

@@ -62,6 +62,9 @@ public sealed class AttachJourneys(BrowserFixture browser)
         await Expect(Member(visit, agents.AddressOf(4))).ToContainTextAsync("dead");
         await command.UntilAsync(": n4 alive -> ");
         await Expect(visit.Find("watch-state")).ToContainTextAsync("1 of 5 members is down");
+        await visit.Find("watch-history").ClickAsync();
+        await Expect(visit.Find("watch-timeline").Locator("tr").Filter(new() { HasText = "n4" }).Locator(".failed"))
+            .Not.ToHaveCountAsync(0);
         await Expect(visit.Find("matrix").Locator("tbody th").First).ToContainTextAsync("s ago");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         await visit.Find("watch-design").ClickAsync();

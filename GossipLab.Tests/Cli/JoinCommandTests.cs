@@ -65,8 +65,10 @@ public sealed class JoinCommandTests : IDisposable
         var code = await CommandLine.RunAsync(
             ["join", address, "--name", "guest"], new Terminal(output, output), interrupt.Token);
 
+        var lines = $"{output}".TrimEnd().Split(Environment.NewLine);
+        Assert.StartsWith("Joining a cluster of ", lines[0], StringComparison.Ordinal);
         Assert.Equal($"gossiplab: The join was refused: {address} answers, but does not list \"guest\" as a member. "
-            + reason, $"{output}".TrimEnd());
+            + reason, lines[^1]);
         Assert.Equal(ExitCode.InvalidInput, code);
         Assert.EndsWith(reason, await ofPage, StringComparison.Ordinal);
         Assert.Null(member.Status);

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
+using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Cli;
 using GossipLab.Tests.TestKit;
 
@@ -20,19 +21,21 @@ public sealed class WatchCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task The_exit_code_is_0_if_members_agree_and_3_if_one_is_paused()
+    public async Task The_exit_code_is_0_if_members_agree_and_3_if_one_is_missing_or_paused()
     {
         using var agents = await SerfAgents.StartAsync(3, "-profile=local");
 
-        var whole = await RunAsync("watch", agents.AddressOf(0), "--once");
+        await ChildNode.UntilAsync(async () => await RunAsync("watch", agents.AddressOf(0), "--once") == ExitCode.Done);
+        var tooFew = await RunAsync("watch", agents.AddressOf(0), "--once", "--expect", "4");
         agents.Pause(2);
         var broken = await RunAsync("watch", agents.AddressOf(0), "--once");
         agents.Resume(2);
 
-        Assert.Equal((ExitCode.Done, ExitCode.NotWhole), (whole, broken));
+        Assert.Equal((ExitCode.NotWhole, ExitCode.NotWhole), (tooFew, broken));
         Assert.StartsWith("Read-only. The cluster does not list GossipLab.", $"{_out}", StringComparison.Ordinal);
-        Assert.Contains("All members agree.", $"{_out}", StringComparison.Ordinal);
-        Assert.Contains("No answer from n2.", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("HEALTHY: All 3 members answer and agree.", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("1 fewer members than expected.", $"{_out}", StringComparison.Ordinal);
+        Assert.Matches("(Down:|No answer from) .*n2", $"{_out}");
     }
 
     [Fact]
@@ -40,9 +43,11 @@ public sealed class WatchCommandTests : IDisposable
     {
         using var agents = await SerfAgents.StartAsync(2, "-profile=local");
 
-        await RunAsync("watch", agents.AddressOf(0), "--once", "--json");
+        await ChildNode.UntilAsync(
+            async () => await RunAsync("watch", agents.AddressOf(0), "--once", "--json") == ExitCode.Done);
 
-        var line = JsonDocument.Parse($"{_out}").RootElement;
+        var line = JsonDocument.Parse($"{_out}".Trim().Split('\n')[^1]).RootElement;
+        Assert.Equal("healthy", $"{line.GetProperty("verdict")}");
         Assert.True(line.GetProperty("agree").GetBoolean());
         var last = line.GetProperty("members").EnumerateArray().Last();
         Assert.Equal("n1", $"{last.GetProperty("name")}");
@@ -73,6 +78,7 @@ public sealed class WatchCommandTests : IDisposable
 
     [Theory]
     [InlineData("--networks must be networks such as 10.0.0.0/8", "127.0.0.1", "--networks", "10.0.0.1")]
+    [InlineData("--metrics must be PORT or IP:PORT", "127.0.0.1", "--metrics", "70000")]
     [InlineData("a b: must be HOST or HOST:PORT", "a b")]
     [InlineData("no program listens on this port", "127.0.0.1:1")]
     [InlineData("nowhere: file not found", "127.0.0.1", "--key-file", "nowhere")]

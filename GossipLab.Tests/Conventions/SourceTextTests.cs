@@ -34,6 +34,23 @@ public sealed partial class SourceTextTests
         Faults.AssertNone(waits);
     }
 
+    /// <summary>Nobody would learn that such a task has failed.</summary>
+    [Fact]
+    public void No_task_of_the_product_is_discarded()
+    {
+        var discarded = from file in SourceFile.All
+                        where !file.Path.StartsWith("GossipLab.Tests/") && file.Subject != "BackgroundTask"
+                        from call in file.Syntax.DescendantNodes().OfType<InvocationExpressionSyntax>()
+                        where StartsTask().IsMatch($"{call.Expression}") && call.Parent is ExpressionStatementSyntax
+                            or AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.Text: "_" } }
+                        select $"{file.At(call)} await the task, or call Observe";
+        var inTexts = Texts.Where(path => path.EndsWith(".cs") || path.EndsWith(".razor"))
+            .Where(path => !path.StartsWith("GossipLab.Tests/") && Repository.Read(path) is var text
+                && (text.Contains("async void") || (path.EndsWith(".razor") && DiscardsTask().IsMatch(text))));
+
+        Faults.AssertNone(discarded.Concat(inTexts));
+    }
+
     /// <summary>These styles skip every comma, so that 0,5 would be read as 5. Fields use TypedNumber.</summary>
     [Fact]
     public void The_dashboard_reads_no_number_with_a_style_that_skips_commas()
@@ -163,6 +180,12 @@ public sealed partial class SourceTextTests
     [GeneratedRegex(@"NumberStyles\.(AllowThousands|Number|Any)\b"
         + @"|\b(double|decimal|float)\.(Try)?Parse\((?![^;]*NumberStyles)")]
     private static partial Regex SkipsCommas();
+
+    [GeneratedRegex(@"(Async|\bTask\.(Run|Delay|WhenAll|WhenAny)|\.StartNew|\.ContinueWith|\.AsTask)$")]
+    private static partial Regex StartsTask();
+
+    [GeneratedRegex(@"\b_ = [\w.]+Async\(")]
+    private static partial Regex DiscardsTask();
 
     [GeneratedRegex(@"\b(TODO|FIXME|HACK|XXX)\b")]
     private static partial Regex Postponements();

@@ -18,6 +18,9 @@ internal sealed record RequiredProgram(string Name, IProgramPackage Package)
 
     public static RequiredProgram Nomad { get; } = new("nomad", new CondaPackage("nomad", "1.11.3"));
 
+    public static RequiredProgram Promtool { get; } =
+        new("promtool", new DebianPackage("prometheus", "usr/bin/promtool"));
+
     /// <summary>Chromium without windows. Debian has this package, Ubuntu has not.</summary>
     public static RequiredProgram HeadlessShell { get; } = new("chromium-headless-shell",
         new DebianPackage("chromium-headless-shell", "usr/lib/chromium/chromium-headless-shell"));

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
@@ -73,11 +74,11 @@ public sealed partial class DesignPage(
         if (!ReferenceEquals(_kept, _editor.Scenario))
         {
             _kept = _editor.Scenario;
-            _ = _store.SaveAsync(_kept); // Before the render, so that the browser has stored what it shows.
+            _store.SaveAsync(_kept).Observe(); // Before the render, so that the browser has stored what it shows.
         }
 
         _refusal = null;
-        InvokeAsync(StateHasChanged);
+        InvokeAsync(StateHasChanged).Observe();
     }
 
     private async Task RunAsync()

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
@@ -34,7 +35,7 @@ public sealed partial class LabPage(
     }
 
     // A link from one lab to another changes only the query, which gives this page no new parameters.
-    private void OnLocationChanged(object? sender, LocationChangedEventArgs change) => _ = InvokeAsync(async () =>
+    private void OnLocationChanged(object? sender, LocationChangedEventArgs change) => InvokeAsync(async () =>
     {
         try
         {
@@ -45,7 +46,7 @@ public sealed partial class LabPage(
         {
             await DispatchExceptionAsync(error);
         }
-    });
+    }).Observe();
 
     private async Task FollowAddressAsync()
     {

@@ -28,13 +28,7 @@ internal static class WatchLinks
             return null;
         }
 
-        var scenario = new Scenario
-        {
-            Name = "watched",
-            Nodes = view.Nodes,
-            Node = view.Options.Simulated with { MembershipKind = MembershipKind.Swim },
-            Commands = view.Outages,
-        };
+        var scenario = ScenarioOf(view);
         return ScenarioValidator.Validate(scenario).Count > 0 ? null : LabLinkWriter.Share(new LabLink
         {
             Scenario = scenario,
@@ -60,5 +54,22 @@ internal static class WatchLinks
             [TuneForm.NodesKey] = view.Nodes.ToString(CultureInfo.InvariantCulture),
             [TuneForm.SlowKey] = slow.ToString(CultureInfo.InvariantCulture),
         });
+    }
+
+    /// <summary>Returns the simulated run with the members and the outages of a watched cluster.</summary>
+    public static Scenario ScenarioOf(RealClusterView view) => new()
+    {
+        Name = "watched",
+        Nodes = view.Nodes,
+        NodeNames = NamesOf(view),
+        Node = view.Options.Simulated with { MembershipKind = MembershipKind.Swim },
+        Commands = view.Outages,
+    };
+
+    // A scenario allows fewer names than real programs do. The other nodes get their numbers.
+    private static string[] NamesOf(RealClusterView view)
+    {
+        var used = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
+        return [.. view.Names.Full.Select(name => CommandValidator.IsName(name) && used.Add(name) ? name : "")];
     }
 }

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Visitors;
 using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
@@ -28,5 +29,5 @@ public sealed partial class AppBar(ServerOptions options, Visitor visitor, Navig
 
     protected override void OnInitialized() => navigation.LocationChanged += Refresh;
 
-    private void Refresh(object? sender, LocationChangedEventArgs location) => _ = InvokeAsync(StateHasChanged);
+    private void Refresh(object? sender, LocationChangedEventArgs location) => InvokeAsync(StateHasChanged).Observe();
 }

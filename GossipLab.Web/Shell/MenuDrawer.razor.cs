@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Visitors;
 using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
@@ -20,5 +21,5 @@ public sealed partial class MenuDrawer(
     protected override void OnInitialized() => navigation.LocationChanged += Close;
 
     private void Close(object? sender, LocationChangedEventArgs location) =>
-        _ = InvokeAsync(() => OpenChanged.InvokeAsync(arg: false));
+        InvokeAsync(() => OpenChanged.InvokeAsync(arg: false)).Observe();
 }

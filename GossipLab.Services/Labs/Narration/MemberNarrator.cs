@@ -93,7 +93,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             (MemberState.Dead, ProcessState.Running) => ($"But {member} still runs.", 1),
             _ when count < others && (spreading is not null || state != MemberState.Alive) =>
                 ("The others have not heard yet.", 2),
-            (MemberState.Suspect, _) => ("It can refute until a timer runs out.", 3),
+            (MemberState.Suspect, _) => (words.SuspicionEnd, 3),
             _ => ("", 4),
         };
         var lead = count == 0 ? $"No other node is known to list {member}."

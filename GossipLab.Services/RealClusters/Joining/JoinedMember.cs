@@ -90,9 +90,14 @@ public sealed class JoinedMember(
 
         try
         {
+            using var timeout = new CancellationTokenSource(JoinTimeout, time);
             await member.SendEventAsync(
-                new GossipEvent(SerfValue.Name, SerfValue.Write(value)) { IsCoalesced = true }, _stop.Token);
+                new GossipEvent(SerfValue.Name, SerfValue.Write(value)) { IsCoalesced = true }, timeout.Token);
             return null;
+        }
+        catch (OperationCanceledException) when (_member is not null)
+        {
+            return "The value was not sent: no other member answers.";
         }
         catch (Exception refused) when (refused is InvalidOperationException or OperationCanceledException)
         {
@@ -173,7 +178,8 @@ public sealed class JoinedMember(
         {
             if (change.Accuser is { } accuser)
             {
-                var what = change.Kind == GossipMemberChangeKind.Failed ? "failed" : "is suspected";
+                var what = change.Kind is GossipMemberChangeKind.Failed or GossipMemberChangeKind.SelfDeclaredDead
+                    ? "failed" : "is suspected";
                 observations.TryWrite(new AgentLogged(
                     member.Name, new LogLine(LogEventKind.Suspicion, change.Member.Name),
                     $"{time.GetLocalNow():HH:mm:ss} {change.Member.Name} {what}, reported by {accuser}", IsNew: false));

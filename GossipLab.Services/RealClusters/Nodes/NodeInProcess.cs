@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Node.Running;
 using GossipLab.Node.Settings;
 
@@ -31,11 +32,11 @@ internal sealed class NodeInProcess : INodeRunner
         var node = await NodeServer.StartAsync(settings, around, cancel).ConfigureAwait(false);
 #pragma warning restore CA2000
         var runner = new NodeInProcess(node);
-        _ = runner.BeginAsync(formed);
+        runner.BeginAsync(formed).Observe();
         return runner;
     }
 
-    public void Kill() => _ = EndAsync(saysGoodbye: false);
+    public void Kill() => EndAsync(saysGoodbye: false).Observe();
 
     public string? Pause() => "nodes in the dashboard process cannot be paused";
 
@@ -44,7 +45,7 @@ internal sealed class NodeInProcess : INodeRunner
         // The node is never paused.
     }
 
-    public void Leave() => _ = EndAsync(saysGoodbye: true);
+    public void Leave() => EndAsync(saysGoodbye: true).Observe();
 
     public async ValueTask DisposeAsync()
     {

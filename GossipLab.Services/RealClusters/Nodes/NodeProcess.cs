@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
+using GossipLab.Core.Hosting;
 
 namespace GossipLab.Services.RealClusters.Nodes;
 
@@ -24,7 +25,7 @@ internal sealed class NodeProcess : INodeRunner
     {
         _process = process;
         ProcessId = process.Id;
-        _ = FollowAsync();
+        FollowAsync().Observe();
     }
 
     public int? ProcessId { get; }

@@ -10,7 +10,7 @@ namespace GossipLab.Services.RealClusters.Nodes;
 internal static class ReachText
 {
     /// <summary>The node did not reply in time.</summary>
-    public const string TimedOut = "no reply in time (TCP: blocked by a firewall, or the node is paused)";
+    public const string TimedOut = "no reply in time (the node is paused or overloaded, or a firewall blocks TCP)";
 
     /// <summary>Returns the reason why a request failed.</summary>
     public static string Of(HttpRequestException fault) => fault switch

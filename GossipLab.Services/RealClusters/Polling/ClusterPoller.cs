@@ -1,20 +1,40 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Primitives;
 using GossipLab.Node.Settings;
 using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Services.RealClusters.Verdicts;
 
 namespace GossipLab.Services.RealClusters.Polling;
 
 /// <summary>Watches a cluster by asking all its members in turn. The cluster does not list the one who asks.</summary>
 /// <param name="query">Asks a member.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
+/// <param name="expected">The number of members that the operator expects; 0 if it was not given.</param>
+internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int expected = 0)
 {
+    private const int FirstAttempts = 3;
+
+    private static readonly TimeSpan ReportEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ReportLifetime = TimeSpan.FromSeconds(5);
+
     private readonly long _startedAt = time.GetTimestamp();
     private readonly PollSchedule _schedule = new();
+    private readonly WatchRecorder _recorder = new();
     private readonly HashSet<int> _moved = []; // Members that have not answered at their new address yet.
+    private readonly HashSet<string> _asking = []; // A member that has failed can have the address of a new one.
+    private MemberAssessor? _assessor;
+    private int _scheduled;
     private volatile IReadOnlyList<PolledMember> _listed = [];
+    private volatile Tuple<WatchReport, Instant>? _report;
+
+    /// <summary>
+    /// The verdict and the history. Can be read at any time; the verdict is unknown if watching has stalled or ended.
+    /// </summary>
+    public WatchReport Report => _report is not var (report, at) ? WatchReport.None
+        : Now - at <= ReportLifetime ? report : report with { Verdict = ClusterVerdict.Outdated };
 
     /// <summary>The answers so far. It changes only while the next update is awaited.</summary>
     public PolledCluster Cluster { get; } = new();
@@ -50,7 +70,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
 
         foreach (var contact in contacts.Count > 1 ? contacts : [])
         {
-            var answer = await query.AskAsync(contact, cancel);
+            var answer = await AskPatientlyAsync(contact, cancel);
             if (answer.Problem is null)
             {
                 Add(answer.Members);
@@ -69,7 +89,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
 
     private async Task<string?> FindMembersAsync(string contact, CancellationToken cancel)
     {
-        var answer = await query.AskAsync(contact, cancel);
+        var answer = await AskPatientlyAsync(contact, cancel);
         (Program, Preset) = (answer.Program, answer.Preset);
         if (answer.Problem is null)
         {
@@ -86,55 +106,116 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
         });
     }
 
-    /// <summary>Adds members that were found earlier.</summary>
-    public void Add(IEnumerable<PolledMember> members)
-    {
-        var known = Cluster.Count;
-        foreach (var moved in Cluster.Add(members))
-        {
-            _moved.Add(moved);
-            _schedule.AskSoon(moved, Now);
-        }
-
-        for (; known < Cluster.Count; known++)
-        {
-            _schedule.Add(Now);
-        }
-    }
-
     /// <summary>Asks the members until canceled, and returns each answer.</summary>
     public async IAsyncEnumerable<PollUpdate> WatchAsync([EnumeratorCancellation] CancellationToken cancel)
     {
         // Bounded by the schedule: each member has at most one question under way.
-        var answers = Channel.CreateUnbounded<(int Asked, PollAnswer Answer)>();
+        var answers = Channel.CreateUnbounded<(int Number, PolledMember Asked, PollAnswer Answer)>();
         var hasAnswer = answers.Reader.WaitToReadAsync(CancellationToken.None).AsTask();
         while (!cancel.IsCancellationRequested)
         {
             while (_schedule.TryTake(Now, out var member))
             {
-                _ = AskAsync(member, answers.Writer, cancel);
+                Ask(member, answers.Writer, cancel);
             }
 
             using var delay = CancellationTokenSource.CreateLinkedTokenSource(cancel);
             await Task.WhenAny(hasAnswer, DelayAsync(delay.Token));
             await delay.CancelAsync(); // An answer came first: releases the timer.
-            while (answers.Reader.TryRead(out var answer))
+            while (!cancel.IsCancellationRequested && answers.Reader.TryRead(out var answer))
             {
-                yield return Apply(answer.Asked, answer.Answer);
+                _asking.Remove(answer.Asked.Address);
+                if (Cluster.Member(answer.Number).Name != answer.Asked.Name)
+                {
+                    _schedule.OnAnswered(answer.Number, Now); // A new member has taken the number.
+                    continue;
+                }
+
+                var update = Apply(answer.Number, answer.Answer);
+                UpdateReport(isUrgent: update is not { Changes: [], Found: [], IsFirst: false, Problem: null });
+                yield return update;
             }
 
+            UpdateReport(isUrgent: false);
             hasAnswer = hasAnswer.IsCompleted
                 ? answers.Reader.WaitToReadAsync(CancellationToken.None).AsTask() : hasAnswer;
         }
     }
 
+    // The first answer also waits for this program to start, which takes seconds on a busy machine.
+    private async Task<PollAnswer> AskPatientlyAsync(string contact, CancellationToken cancel)
+    {
+        var answer = await query.AskAsync(contact, cancel);
+        for (var attempt = 1; attempt < FirstAttempts && answer.Problem == ReachText.TimedOut; attempt++)
+        {
+            answer = await query.AskAsync(contact, cancel);
+        }
+
+        return answer;
+    }
+
+    private IReadOnlyList<int> Add(IEnumerable<PolledMember> members)
+    {
+        var moved = Cluster.Add(members);
+        var found = Cluster.TakeFound();
+        for (; _scheduled < Cluster.Count; _scheduled++)
+        {
+            _schedule.Add(Now);
+        }
+
+        _moved.UnionWith(moved);
+        foreach (var member in moved.Concat(found))
+        {
+            _schedule.AskSoon(member, Now);
+        }
+
+        return found;
+    }
+
+    private void UpdateReport(bool isUrgent)
+    {
+        var now = Now;
+        if (!isUrgent && now - _report?.Item2 < ReportEvery)
+        {
+            return;
+        }
+
+        _assessor ??= new MemberAssessor(Cluster) { Expected = expected };
+        var (members, facts) = _assessor.Read(now);
+        _report = Tuple.Create(_recorder.Record(members, facts, time.GetLocalNow()), now);
+
+        // Others tell when a member returns. If nobody answers, a new member may have its address.
+        foreach (var (number, member) in members.Any(member => member.Answers) ? members.Index() : [])
+        {
+            if (member.Condition == MemberCondition.Gone && Cluster.ProblemOf(number) is not null)
+            {
+                _schedule.Postpone(number, now);
+            }
+        }
+    }
+
     // At least 1 ms: a shorter delay would end at once, and one of -1 ms never.
     private Task DelayAsync(CancellationToken cancel) => Task.Delay(
-        _schedule.NextAt == Instant.Max ? Timeout.InfiniteTimeSpan
-            : TimeSpan.FromMilliseconds(Math.Max(0, (_schedule.NextAt - Now).TotalMilliseconds) + 1), time, cancel);
+        _schedule.NextAt == Instant.Max ? ReportEvery : TimeSpan.FromMilliseconds(
+            Math.Clamp((_schedule.NextAt - Now).TotalMilliseconds, 0, ReportEvery.TotalMilliseconds) + 1),
+        time, cancel);
 
-    private async Task AskAsync(int member, ChannelWriter<(int, PollAnswer)> answers, CancellationToken cancel) =>
-        await answers.WriteAsync((member, await query.AskAsync(Cluster.Member(member).Address, cancel)), cancel);
+    // Every question gets an answer, also after a bug. Otherwise the member would never be asked again.
+    private void Ask(int number, ChannelWriter<(int, PolledMember, PollAnswer)> answers, CancellationToken cancel)
+    {
+        var member = Cluster.Member(number);
+        async Task AskAsync() => answers.TryWrite((number, member, await query.AskAsync(member.Address, cancel)));
+
+        if (_asking.Add(member.Address))
+        {
+            AskAsync().Observe(error => answers.TryWrite(
+                (number, member, PollAnswer.Failed($"its answer cannot be read ({PollText.Clean(error.Message)})"))));
+        }
+        else
+        {
+            _schedule.OnAnswered(number, Now);
+        }
+    }
 
     private PollUpdate Apply(int asked, PollAnswer answer)
     {
@@ -144,19 +225,19 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
         }
 
         _listed = answer.Members;
-        var known = Cluster.Count;
-        Add(answer.Members);
+        var found = Add(answer.Members);
         var observer = Cluster.Find(answer.Self) ?? asked;
         if (observer != asked)
         {
-            return Fail(asked, $"{answer.Self} has its address") with { Found = Cluster.Count - known };
+            return Fail(asked, $"{answer.Self} has its address") with { Found = found };
         }
 
         var isFirst = _moved.Remove(observer) || !Cluster.IsCurrent(observer);
         var before = Cluster.BeliefOf(observer, observer).Incarnation;
-        var changes = Cluster.OnAnswered(observer, answer.Members, Now);
+        var role = Cluster.AnsweredAt(observer) is null ? null : Cluster.Member(observer).Role;
+        var changes = Cluster.OnAnswered(observer, answer, Now);
         var incarnation = Cluster.BeliefOf(observer, observer).Incarnation;
-        _schedule.OnAnswered(asked, Now);
+        _schedule.OnAnswered(asked, Now, answer.Bytes);
         foreach (var change in changes)
         {
             if (change.Now.Belief == ObservedBelief.Alive && Cluster.ProblemOf(change.Subject) is not null)
@@ -168,10 +249,11 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time)
         return new PollUpdate(observer, changes)
         {
             IsFirst = isFirst,
-            Found = Cluster.Count - known,
+            Found = found,
             Notes = NotesOf(answer),
             OtherAddresses = Cluster.FindOtherAddresses(answer.Members),
             NewIncarnation = before > 0 && incarnation > before ? incarnation : null,
+            NewRole = role is not null && role != Cluster.Member(observer).Role ? Cluster.Member(observer).Role : null,
         };
     }
 
@@ -212,8 +294,11 @@ internal sealed record PollUpdate(int Member, IReadOnlyList<BeliefChange> Change
     /// <summary>The members that it lists at another address than the one at which they answer.</summary>
     public IReadOnlyList<(int Member, string Address)> OtherAddresses { get; init; } = [];
 
-    /// <summary>The number of members that the answer added.</summary>
-    public int Found { get; init; }
+    /// <summary>The numbers of the members that the answer added.</summary>
+    public IReadOnlyList<int> Found { get; init; } = [];
+
+    /// <summary>The member's own role, if it differs from that in its previous answer. Otherwise null.</summary>
+    public string? NewRole { get; init; }
 
     /// <summary>
     /// The member's own incarnation, if it is higher than in its previous answer: the member refuted a suspicion, which

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Security;
 using System.Security.Cryptography;
 using GossipLab.Core.Hosting.Memberlist;
 using GossipLab.Core.Membership;
@@ -22,13 +23,52 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
 
     private static readonly PushPullMessage Question = new(IsJoin: false, [], default);
 
+    // The test for TLS is an error line in the log of a member, so it is made once.
+    private volatile bool _isTlsExcluded;
+
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
         var nonce = access.Keys.Count > 0 ? RandomNumberGenerator.GetBytes(EncryptionKey.NonceBytes) : null;
         var question = MemberlistCodec.WriteStream(Question, access, new MemberlistFormat { Nonce = nonce });
-        var (bytes, endpoint, problem) = await PollConnection.AskAsync(
+        var reply = await PollConnection.AskAsync(
             connections, address, new PollQuestion(question, MemberlistCodec.MaxBytes), cancel);
-        return problem is null ? Read(bytes, endpoint) : PollAnswer.Failed(problem);
+
+        // Alertmanager with TLS leaves the connection open until its garbage collector closes it.
+        var isUnanswered = reply.Problem is null ? reply.Bytes is [] or [0x15, 0x03, ..]
+            : reply.Problem == ReachText.TimedOut;
+        if (isUnanswered && !_isTlsExcluded && await SpeaksTlsAsync(address, cancel))
+        {
+            return PollAnswer.Failed("the member uses TLS, as Alertmanager does with --cluster.tls-config; GossipLab "
+                + "cannot watch such a cluster");
+        }
+
+        _isTlsExcluded = true;
+        if (reply.Problem is { } problem)
+        {
+            return PollAnswer.Failed(problem);
+        }
+
+        var answer = Read(reply.Bytes, reply.Endpoint);
+        return answer with { Bytes = Math.Max(answer.Bytes, reply.Length) };
+    }
+
+    private async Task<bool> SpeaksTlsAsync(string address, CancellationToken cancel)
+    {
+        var hasCertificate = false;
+        await PollConnection.AskAsync(connections, address, new PollQuestion([], 0)
+        {
+            Encrypt = async (stream, late) =>
+            {
+                await using var secure = new SslStream(stream, leaveInnerStreamOpen: true, (_, certificate, _, _) =>
+                {
+                    hasCertificate = certificate is not null;
+                    return false;
+                });
+                await secure.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "" }, late);
+                return stream;
+            },
+        }, cancel);
+        return hasCertificate;
     }
 
     private PollAnswer Read(byte[] bytes, IPEndPoint? endpoint)
@@ -42,6 +82,11 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
         }
 
         var error = MemberlistCodec.TryReadStream(bytes, access, out var message);
+        if (message is null && access.Keys.Count == 0)
+        {
+            message = MemberlistCodec.TryReadListStart(bytes, MemberlistCodec.MaxBytes);
+        }
+
         return message switch
         {
             PushPullMessage list => Read(list, endpoint),
@@ -56,24 +101,22 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
     internal static PollAnswer Read(PushPullMessage list, IPEndPoint? endpoint)
     {
         // A member that left on purpose can be listed as dead. Serf's own state tells the difference.
-        var left = SerfCodec.TryRead(list.State, out var state) == MemberlistError.None && state is SerfState serf
-            ? serf.LeftMembers.ToHashSet() : [];
+        var serf = SerfCodec.TryRead(list.State, out var state) == MemberlistError.None ? state as SerfState : null;
+        var left = (serf?.LeftMembers ?? []).Select(PollText.NameOf).ToHashSet();
         var hasBuilds = list.Members.Any(member => BuildOf(member) is not null);
         var members = new List<PolledMember>();
         var self = default(PolledMember);
         foreach (var listed in list.Members)
         {
-            if (listed.Address.Length is not (4 or 16) || !PollText.IsName(listed.Name))
-            {
-                continue;
-            }
-
-            var address = new IPAddress(listed.Address.Span);
+            var (name, address) = (PollText.NameOf(listed.Name),
+                listed.Address.Length is 4 or 16 ? new IPAddress(listed.Address.Span) : IPAddress.Any);
             var where = new IPEndPoint(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address, listed.Port);
-            var member = new PolledMember(listed.Name, where.ToString(),
-                listed.State == MemberState.Dead && left.Contains(listed.Name) ? MemberState.Left : listed.State,
-                listed.Incarnation)
+            var isRemoved = listed.State == MemberState.Dead && left.Contains(name);
+            var member = new PolledMember(
+                name, where.ToString(), isRemoved ? MemberState.Left : listed.State, listed.Incarnation)
             {
+                IsRemoved = isRemoved,
+                Servers = ServersOf(listed),
                 Version = hasBuilds ? BuildOf(listed) : ProtocolOf(listed),
                 Zone = ZoneOf(listed),
             };
@@ -91,8 +134,26 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
             .ThenBy(member => member.Name, StringComparer.Ordinal)])
         {
             Program = program.Name,
+            Bytes = list.State.Length,
+            RemembersFailures = serf is not null,
+            LeftNames = left,
+            FailedNames =
+            [
+                .. (serf?.StatusTimes ?? []).Select(status => PollText.NameOf(status.Node))
+                    .Except(members.Select(member => member.Name)).Except(left).Order(StringComparer.Ordinal)
+                    .Take(PolledCluster.MaxMembers),
+            ],
             Preset = program.Defaults == MembershipOptions.Wan ? MembershipPreset.Wan : MembershipPreset.Lan,
         };
+    }
+
+    private static ServerGroup? ServersOf(ListedMember member)
+    {
+        var tags = SerfTags.Read(member.Meta).DistinctBy(tag => tag.Name).ToDictionary();
+        return tags.GetValueOrDefault("role") is ("consul" or "nomad") and var role && tags.ContainsKey("build")
+            ? new ServerGroup(tags.GetValueOrDefault(role == "nomad" ? "region" : "dc", ""),
+                byte.TryParse(tags.GetValueOrDefault("expect"), out var expected) ? expected : 0)
+            : null;
     }
 
     // The order of tags differs between members, so they are sorted.

@@ -20,6 +20,12 @@ internal sealed class PollSchedule
     /// <summary>Longest pause after failures.</summary>
     public static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(15);
 
+    // Alertmanager serializes all its silences for each answer. The longest interval still sees a member that left.
+    private const double BytesPerSecond = 20_000;
+    private const double MaxIntervalSeconds = 20;
+
+    // An answer that takes longer is no longer evidence of the present.
+    private static readonly TimeSpan Slack = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan FirstPause = TimeSpan.FromSeconds(1);
 
     private readonly List<Slot> _members = [];
@@ -56,8 +62,23 @@ internal sealed class PollSchedule
         return true;
     }
 
-    /// <summary>Records that a question was answered.</summary>
-    public void OnAnswered(int member, Instant now) => _members[member] = new Slot(now + Interval, 0);
+    /// <summary>Records that a question was answered. After a large answer, the member is asked later.</summary>
+    public void OnAnswered(int member, Instant now, long bytes = 0) =>
+        _members[member] = new Slot(now + IntervalFor(bytes), 0);
+
+    /// <summary>Returns how long an answer counts as fresh: until the next one is overdue.</summary>
+    /// <param name="bytes">The size of the answer.</param>
+    /// <param name="members">The number of members that are asked in turn.</param>
+    public static TimeSpan LifetimeOf(long bytes, int members) => IntervalFor(bytes) + members * Spacing + Slack;
+
+    /// <summary>Does not ask a member for the longest pause, unless it is being asked.</summary>
+    public void Postpone(int member, Instant now)
+    {
+        if (_members[member].DueAt != Instant.Max)
+        {
+            _members[member] = _members[member] with { DueAt = now + MaxPause };
+        }
+    }
 
     /// <summary>Records that a question failed. The pause doubles with each failure.</summary>
     public void OnFailed(int member, Instant now)
@@ -75,6 +96,9 @@ internal sealed class PollSchedule
             _members[member] = new Slot(now, 0);
         }
     }
+
+    private static TimeSpan IntervalFor(long bytes) =>
+        TimeSpan.FromSeconds(Math.Clamp(bytes / BytesPerSecond, Interval.TotalSeconds, MaxIntervalSeconds));
 
     private readonly record struct Slot(Instant DueAt, int Failures);
 }

@@ -9,13 +9,15 @@ namespace GossipLab.Services.RealClusters.Polling;
 /// </summary>
 internal sealed class PolledCluster
 {
-    /// <summary>Maximum number of members. Further ones are ignored.</summary>
+    /// <summary>Maximum number of members. New ones take the numbers of those that are gone, or are ignored.</summary>
     public const int MaxMembers = 1_000;
 
     private readonly List<Row> _rows = [];
     private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
+    private readonly List<int> _found = [];
+    private PollAnswer? _lastAnswer;
 
-    /// <summary>Number of known members. They have the numbers from 0 in the order in which they were found.</summary>
+    /// <summary>Number of known members. They have the numbers from 0.</summary>
     public int Count => _rows.Count;
 
     /// <summary>Returns a member as it was last reported alive.</summary>
@@ -29,6 +31,27 @@ internal sealed class PolledCluster
 
     /// <summary>Returns whether a member answered its last question, so that its beliefs are current.</summary>
     public bool IsCurrent(int member) => _rows[member] is { AnsweredAt: not null, Problem: null };
+
+    /// <summary>Returns whether the beliefs of a member are current, and its next answer is not overdue.</summary>
+    public bool IsFresh(int member, Instant now) => IsCurrent(member)
+        && now - _rows[member].AnsweredAt <= PollSchedule.LifetimeOf(AnswerOf(member)?.Bytes ?? 0, Count);
+
+    /// <summary>
+    /// Returns the last answer of a member; null if it never answered. Of its members, only one is kept: a running one
+    /// for which the list has no room.
+    /// </summary>
+    public PollAnswer? AnswerOf(int member) => _rows[member].Answer;
+
+    /// <summary>Sets whether a new member may take the number of another.</summary>
+    public void SetVacancy(int member, Vacancy vacancy) => _rows[member].Vacancy = vacancy;
+
+    /// <summary>Returns the numbers that new members got since the last call.</summary>
+    public IReadOnlyList<int> TakeFound()
+    {
+        List<int> found = [.. _found];
+        _found.Clear();
+        return found;
+    }
 
     /// <summary>Returns what a member believes about another one, and since when.</summary>
     public PolledBelief BeliefOf(int observer, int subject) => _rows[observer] switch
@@ -48,11 +71,7 @@ internal sealed class PolledCluster
         {
             if (!_numbers.TryGetValue(member.Name, out var number))
             {
-                if (_rows.Count < MaxMembers)
-                {
-                    _numbers[member.Name] = _rows.Count;
-                    _rows.Add(new Row(member));
-                }
+                AddNew(member);
             }
             else if (HasMoved(_rows[number], member))
             {
@@ -85,15 +104,15 @@ internal sealed class PolledCluster
 
     /// <summary>Records the member list of a member.</summary>
     /// <param name="observer">The member that answered.</param>
-    /// <param name="members">All members that it lists.</param>
+    /// <param name="answer">Its answer.</param>
     /// <param name="now">The time of the answer.</param>
     /// <returns>The beliefs that differ from its previous answer; none after the first one.</returns>
-    public IReadOnlyList<BeliefChange> OnAnswered(int observer, IReadOnlyList<PolledMember> members, Instant now)
+    public IReadOnlyList<BeliefChange> OnAnswered(int observer, PollAnswer answer, Instant now)
     {
         var row = _rows[observer];
         var isFirst = row.AnsweredAt is null;
         var listed = new PolledMember?[Count];
-        foreach (var member in members)
+        foreach (var member in answer.Members)
         {
             if (Find(member.Name) is { } number)
             {
@@ -113,20 +132,60 @@ internal sealed class PolledCluster
             }
 
             var before = row.Beliefs[subject];
-            row.Beliefs[subject] = before with { Incarnation = incarnation };
+            row.Beliefs[subject] = new PolledBelief(belief, incarnation, before.Belief == belief ? before.Since : now)
+            {
+                IsRemoved = listed[subject]?.IsRemoved ?? false, IsPrimary = listed[subject]?.IsPrimary ?? false,
+            };
             if (before.Belief != belief)
             {
-                row.Beliefs[subject] = new PolledBelief(belief, incarnation, now);
                 changes.Add(new BeliefChange(now, observer, subject, before.Belief, row.Beliefs[subject]));
             }
         }
 
-        (row.AnsweredAt, row.Problem) = (now, null);
+        row.Member = listed[observer] is { } self ? self with { Address = row.Member.Address } : row.Member;
+        (row.AnsweredAt, row.Answer, row.Problem) = (now, Shrink(answer), null);
         return changes;
     }
 
     /// <summary>Records that a question to a member failed. Its last beliefs are kept, but not current.</summary>
     public void OnFailed(int member, string problem) => _rows[member].Problem = problem;
+
+    // Most members remember the same names, so their answers share them.
+    private PollAnswer Shrink(PollAnswer answer) => _lastAnswer = answer with
+    {
+        Members = [.. answer.Members.Where(member => IsRunning(member) && Find(member.Name) is null).Take(1)],
+        LeftNames = _lastAnswer?.LeftNames is { } left && left.SetEquals(answer.LeftNames) ? left : answer.LeftNames,
+        FailedNames = _lastAnswer?.FailedNames is { } failed && failed.SequenceEqual(answer.FailedNames)
+            ? failed : answer.FailedNames,
+    };
+
+    private static bool IsRunning(PolledMember member) => member.State <= Core.Protocol.MemberState.Suspect;
+
+    private void AddNew(PolledMember member)
+    {
+        var number = _rows.FindIndex(row => row.Vacancy == Vacancy.Free);
+        number = number >= 0 ? number : Count < MaxMembers ? Count
+            : IsRunning(member) ? _rows.FindIndex(row => row.Vacancy == Vacancy.IfFull) : -1;
+        if (number == Count)
+        {
+            _rows.Add(new Row(member));
+        }
+        else if (number >= 0)
+        {
+            _numbers.Remove(Member(number).Name);
+            _rows[number] = new Row(member);
+            foreach (var row in _rows.Where(row => number < row.Beliefs.Count))
+            {
+                row.Beliefs[number] = new PolledBelief(ObservedBelief.Absent, 0, row.AnsweredAt ?? default);
+            }
+        }
+
+        if (number >= 0)
+        {
+            _numbers[member.Name] = number;
+            _found.Add(number);
+        }
+    }
 
     // A member keeps its address while it answers there. Another member's list may contain an older one.
     private static bool HasMoved(Row row, PolledMember member) => member.State == Core.Protocol.MemberState.Alive
@@ -141,7 +200,11 @@ internal sealed class PolledCluster
 
         public Instant? AnsweredAt { get; set; }
 
+        public PollAnswer? Answer { get; set; }
+
         public string? Problem { get; set; }
+
+        public Vacancy Vacancy { get; set; }
 
         public List<PolledBelief> Beliefs { get; } = [];
     }
@@ -151,7 +214,27 @@ internal sealed class PolledCluster
 /// <param name="Belief">The belief; unknown if the member never answered.</param>
 /// <param name="Incarnation">The incarnation to which the belief refers.</param>
 /// <param name="Since">The time of the first answer with this belief. The member may have changed it earlier.</param>
-internal readonly record struct PolledBelief(ObservedBelief Belief, uint Incarnation, Instant Since);
+internal readonly record struct PolledBelief(ObservedBelief Belief, uint Incarnation, Instant Since)
+{
+    /// <summary>See <see cref="PolledMember.IsRemoved"/>.</summary>
+    public bool IsRemoved { get; init; }
+
+    /// <summary>See <see cref="PolledMember.IsPrimary"/>.</summary>
+    public bool IsPrimary { get; init; }
+}
+
+/// <summary>Whether a new member may take the number of another.</summary>
+internal enum Vacancy
+{
+    /// <summary>The other one may be running.</summary>
+    None,
+
+    /// <summary>The other one has failed or is listed. A running member takes it if the list is full.</summary>
+    IfFull,
+
+    /// <summary>The other one is gone, and nobody lists it.</summary>
+    Free,
+}
 
 /// <summary>A difference between two answers of a member.</summary>
 /// <param name="At">The time of the second answer.</param>

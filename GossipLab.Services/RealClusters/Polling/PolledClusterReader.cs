@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.RealClusters.Nodes;
@@ -21,19 +22,25 @@ internal sealed class PolledClusterReader(
 
     public string AddressOf(NodeId id) => members[id.Index].Address;
 
-    public void StartAll() => _watching = Task.WhenAll(WatchAsync(), ReadLogsAsync());
+    // If watching fails, the report of the poller turns to "unknown".
+    public void StartAll()
+    {
+        Task[] tasks = [WatchAsync(), ReadLogsAsync()];
+        Array.ForEach(tasks, task => task.Observe());
+        _watching = Task.WhenAll(tasks);
+    }
 
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _watching;
+        await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stop.Dispose();
     }
 
     /// <summary>Converts an answer to observations.</summary>
     internal static IEnumerable<NodeObservation> ObservationsOf(PolledCluster cluster, PollUpdate update)
     {
-        for (var found = cluster.Count - update.Found; found < cluster.Count; found++)
+        foreach (var found in update.Found)
         {
             yield return new MemberFound(new NodeId(found), cluster.Member(found).Name, cluster.Member(found).Address);
         }
@@ -67,7 +74,8 @@ internal sealed class PolledClusterReader(
     }
 
     private static NodeReport ReportOf(PolledCluster cluster, PollUpdate update) => new(
-        Value: null, cluster.BeliefOf(update.Member, update.Member).Incarnation, Health: null,
+        Value: null, cluster.BeliefOf(update.Member, update.Member).Incarnation is > 0 and var own ? own : null,
+        Health: null,
         [
             .. Enumerable.Range(0, cluster.Count)
                 .Select(subject => (Subject: subject, Belief: cluster.BeliefOf(update.Member, subject)))

@@ -6,7 +6,9 @@ using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Membership;
 using GossipLab.Node.Settings;
 using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Services.RealClusters.Verdicts;
 using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Services.RealClusters.Polling;
 
@@ -21,6 +23,10 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
 
     /// <inheritdoc/>
     public override bool UsesSwim => !Poller.IsRedis;
+
+    internal override MemberWords Words => Poller.IsRedis ? new() { SuspicionEnd = "" } : MemberWords.Default;
+
+    internal override WatchReport Report => Poller.Report;
 
     /// <summary>Finds the members of a cluster.</summary>
     /// <param name="request">The program, the address and the secrets.</param>

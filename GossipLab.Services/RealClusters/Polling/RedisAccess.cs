@@ -85,9 +85,9 @@ internal sealed class RedisAccess(string user = "", string password = "")
                 using var plain = X509Certificate2.CreateFromPem(certificate.ExportCertificatePem(), pem);
                 return X509CertificateLoader.LoadPkcs12(plain.Export(X509ContentType.Pkcs12), null);
             }
-            catch (CryptographicException)
+            catch (Exception other) when (other is CryptographicException or ArgumentException)
             {
-                // The key belongs to another certificate.
+                // The key belongs to another certificate. The exception depends on the kind of key.
             }
         }
 

@@ -5,9 +5,10 @@ using GossipLab.Services.RealClusters.Nodes;
 namespace GossipLab.Services.RealClusters.Polling;
 
 /// <summary>
-/// Asks the nodes of a Redis or Valkey cluster with CLUSTER NODES. An own client needs no package, opens no connections
+/// Asks the nodes of a Redis, Valkey or Garnet cluster with CLUSTER NODES. An own client opens no connections
 /// by itself, and keeps to the allowed networks; the user needs only the permission +cluster|nodes. With +time and
-/// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure.
+/// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure, with
+/// +cluster|info the state of the cluster, and with +info the program and its version.
 /// </summary>
 /// <param name="connections">Opens the connections.</param>
 /// <param name="access">The user and the encryption.</param>
@@ -17,6 +18,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     public const int DefaultPort = 6379;
 
     private const int MaxBytes = 1 << 20;
+    private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
 
     // Votes are asked for a few nodes only: each costs the server a command.
     private const int MaxVotes = 8;
@@ -24,39 +26,52 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private readonly ConcurrentDictionary<string, string[]> _failing = new(StringComparer.Ordinal);
 
     // A refused command is an entry in the security log of the node, so it is not sent again.
-    private volatile bool _hasOnlyNodes;
+    private readonly ConcurrentDictionary<string, bool> _refused = new(StringComparer.Ordinal);
 
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
-        var failing = _failing.GetValueOrDefault(address) ?? [];
-        var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(failing)), MaxBytes)
+        var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
+        string[] extras =
+            [.. votes.Concat(["TIME", "CLUSTER INFO", "INFO server"]).Where(one => !_refused.ContainsKey(KindOf(one)))];
+        var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
         {
             Encrypt = access.UsesTls ? access.EncryptAsync : null,
         };
-        var (bytes, _, problem) = await PollConnection.AskAsync(connections, address, question, cancel);
-        if (problem is not null)
+        var reply = await PollConnection.AskAsync(connections, address, question, cancel);
+        if (reply.Problem is not null || reply.Length > MaxBytes)
         {
-            return PollAnswer.Failed(problem);
+            return PollAnswer.Failed(reply.Problem ?? "the answer is too large");
         }
 
         // Latin1 keeps one letter per byte, so that lengths are right.
-        var replies = RedisReply.ReadAll(Encoding.Latin1.GetString(bytes)).ToList();
-        var answer = Read(replies, address, failing, access);
+        var replies = RedisReply.ReadAll(Encoding.Latin1.GetString(reply.Bytes));
+        var answer = Read(replies, address, extras, access);
+        if (_failing.Count >= 2 * PolledCluster.MaxMembers)
+        {
+            _failing.Clear(); // Nodes come and go.
+        }
+
         _failing[address] = [.. answer.FailingIds.Take(MaxVotes)];
-        _hasOnlyNodes |= answer.Problem is null
-            && replies.Exists(reply => reply.IsError && reply.Text.StartsWith("NOPERM", StringComparison.Ordinal));
+        foreach (var (command, result) in extras.Zip(replies.Skip(access.Password.Length > 0 ? 2 : 1)))
+        {
+            if (answer.Problem is null && result.IsError && result.Text.StartsWith("NOPERM", StringComparison.Ordinal))
+            {
+                _refused[KindOf(command)] = true;
+            }
+        }
+
         return answer;
     }
 
     /// <summary>Reads the replies of a node.</summary>
     /// <param name="replies">
-    /// The replies to AUTH, if it was sent, CLUSTER NODES, TIME and the questions for votes.
+    /// The replies to AUTH, if it was sent, CLUSTER NODES and the further commands.
     /// </param>
     /// <param name="address">The address of the node.</param>
-    /// <param name="failing">The ids of the nodes for whose votes it was asked.</param>
+    /// <param name="extras">The further commands.</param>
     /// <param name="access">The user and the encryption.</param>
     internal static PollAnswer Read(
-        IReadOnlyList<RedisReply> replies, string address, IReadOnlyList<string> failing, RedisAccess access)
+        IReadOnlyList<RedisReply> replies, string address, IReadOnlyList<string> extras, RedisAccess access)
     {
         var rest = access.Password.Length > 0 && replies is [{ IsError: false }, ..]
             ? replies.Skip(1).ToArray() : replies;
@@ -71,14 +86,25 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             return PollAnswer.Failed(TextOf(nodes.Text));
         }
 
+        if (rest.Count <= extras.Count)
+        {
+            return PollAnswer.Failed("the answer is incomplete");
+        }
+
+        var results = extras.Zip(rest.Skip(1)).Where(pair => !pair.Second.IsError).DistinctBy(pair => pair.First)
+            .ToDictionary(pair => pair.First, pair => pair.Second.Text);
         var list = new RedisNodeList(address)
         {
-            Now = rest.Count > 1 && !rest[1].IsError ? RedisNodeList.TimeOf(rest[1].Text) : null,
-            Votes = failing.Zip(rest.Skip(2)).Where(pair => !pair.Second.IsError)
-                .ToDictionary(pair => pair.First, pair => pair.Second.Text),
+            Now = RedisNodeList.TimeOf(results.GetValueOrDefault("TIME", "")),
+            Votes = results.Where(result => KindOf(result.Key) == VotesCommand)
+                .ToDictionary(result => result.Key.Split(' ')[^1], result => result.Value),
+            Facts = $"{results.GetValueOrDefault("CLUSTER INFO")}\n{results.GetValueOrDefault("INFO server")}",
         };
         return list.Read(nodes.Text);
     }
+
+    private static string KindOf(string command) =>
+        command.StartsWith(VotesCommand, StringComparison.Ordinal) ? VotesCommand : command;
 
     private static string Command(params string[] words) => $"*{words.Length}\r\n"
         + string.Concat(words.Select(word => $"${Encoding.UTF8.GetByteCount(word)}\r\n{word}\r\n"));
@@ -94,12 +120,11 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     };
 
     // Redis closes the connection after QUIT, which ends the answer.
-    private string CommandsFor(string[] failing)
+    private string CommandsFor(string[] extras)
     {
         var login = access.Password.Length == 0 ? "" : access.User.Length == 0 ? Command("AUTH", access.Password)
             : Command("AUTH", access.User, access.Password);
-        var votes = failing.Select(id => Command("CLUSTER", "COUNT-FAILURE-REPORTS", id));
-        var more = _hasOnlyNodes ? "" : Command("TIME") + string.Concat(votes);
+        var more = string.Concat(extras.Select(command => Command(command.Split(' '))));
         return login + Command("CLUSTER", "NODES") + more + Command("QUIT");
     }
 }

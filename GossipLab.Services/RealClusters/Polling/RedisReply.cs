@@ -45,7 +45,7 @@ internal readonly record struct RedisReply(string Text, bool IsError)
 
     private static RedisReply? TryReadText(string bytes, ref int place, int length)
     {
-        if (length > bytes.Length - place)
+        if (length > bytes.Length - place - 2)
         {
             return null;
         }

@@ -37,6 +37,9 @@ public sealed class AgentEvidence
     /// <summary>Records why a member suspects others; replaces what it said before.</summary>
     public void OnExplained(SuspicionsExplained explained) => _reasons[explained.Node.Index] = explained.Reasons;
 
+    /// <summary>Removes the lines about a member whose number a new one gets.</summary>
+    public void Forget(NodeId member) => _lines.Remove(member);
+
     /// <summary>Records whether the log of an agent is read.</summary>
     public void OnOpened(AgentLogOpened opened) => _sources[opened.Address] = (opened.Agent, opened.Problem);
 

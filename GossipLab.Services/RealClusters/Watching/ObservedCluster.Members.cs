@@ -23,7 +23,7 @@ public sealed partial class ObservedCluster
     /// <summary>When the members of a watched cluster stopped to answer and returned.</summary>
     public OutageHistory Outages { get; } = new();
 
-    /// <summary>Adds a member that joined a watched cluster. Its number must be the next free one.</summary>
+    /// <summary>Adds a member that joined a watched cluster. It gets a new number, or that of a gone member.</summary>
     public void OnMemberFound(NodeId id, string name, string address)
     {
         if (id.Index == _nodes.Count && id.Index < MaxMembers)
@@ -31,6 +31,17 @@ public sealed partial class ObservedCluster
             _nodes.Add(new ClusterNode(id) { Process = ProcessState.Unknown, Address = address });
             Beliefs.AddNode();
             SetName(id, name);
+        }
+        else if (IsMember(id))
+        {
+            Change(new ClusterNode(id) { Process = ProcessState.Unknown, Address = address });
+            Beliefs.Clear(id);
+            Evidence.Forget(id);
+            SetName(id, name);
+            foreach (var observer in _nodes.Where(node => node.IsObserved))
+            {
+                Beliefs.Set(observer.Id, id, ObservedBelief.Absent, 0, Now);
+            }
         }
     }
 

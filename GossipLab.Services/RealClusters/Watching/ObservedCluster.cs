@@ -4,6 +4,7 @@ using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Labs.Frames;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Services.RealClusters.Watching;
@@ -28,13 +29,13 @@ public sealed partial class ObservedCluster : IStageSource
     private long _events;
 
     /// <summary>Creates a cluster without observations.</summary>
-    public ObservedCluster(int nodes)
+    public ObservedCluster(int nodes, MemberWords? words = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(nodes, 1);
         _nodes = [.. Enumerable.Range(0, nodes).Select(index => new ClusterNode(new NodeId(index)))];
         _log = new Trace(LogCapacity, LogRetentionFilter.For(nodes));
         Beliefs = new BeliefTable(nodes);
-        Narration = new ObservedNarration(this);
+        Narration = new ObservedNarration(this, words ?? MemberWords.Default);
     }
 
     /// <inheritdoc/>
@@ -231,14 +232,15 @@ public sealed partial class ObservedCluster : IStageSource
     /// <summary>Returns a copy of the known beliefs and values.</summary>
     public BeliefSnapshot CopyBeliefs()
     {
-        var copy = new BeliefSnapshot(NodeCount);
+        var copy = new BeliefSnapshot(NodeCount) { IsObserved = true };
         foreach (var node in _nodes.Where(node => node.IsUp))
         {
             copy.SetUp(node.Id.Index, node.Value);
             foreach (var row in Beliefs.RowsOf(node.Id))
             {
                 copy.Set(node.Id.Index, row.Subject.Index, row.Belief,
-                    row.Belief == ObservedBelief.Unknown ? null : row.Incarnation);
+                    row.Belief == ObservedBelief.Unknown || node.Incarnation is null && row.Incarnation == 0
+                        ? null : row.Incarnation);
             }
 
             copy.Set(node.Id.Index, node.Id.Index, ObservedBelief.Alive, node.Incarnation);

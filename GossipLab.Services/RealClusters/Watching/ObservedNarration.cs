@@ -24,10 +24,10 @@ public sealed class ObservedNarration : IClusterFacts
     private long _lastMessage;
 
     /// <summary>Creates the narration of a cluster without observations.</summary>
-    public ObservedNarration(ObservedCluster cluster)
+    public ObservedNarration(ObservedCluster cluster, MemberWords words)
     {
         _cluster = cluster;
-        Narrator = new Narrator(this, MemberWords.Default);
+        Narrator = new Narrator(this, words);
     }
 
     /// <summary>The narrator.</summary>

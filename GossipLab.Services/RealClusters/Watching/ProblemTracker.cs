@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters.Verdicts;
 
 namespace GossipLab.Services.RealClusters.Watching;
 
@@ -16,12 +17,15 @@ internal sealed class ProblemTracker
     private readonly Dictionary<NodeId, MemberProblem> _problems = [];
 
     /// <summary>Returns the problems of the present moment, the worst first.</summary>
-    public IReadOnlyList<MemberProblem> Update(ObservedCluster cluster)
+    /// <param name="cluster">The beliefs.</param>
+    /// <param name="report">The report of the reader, which knows who is down or gone; null if it has none.</param>
+    public IReadOnlyList<MemberProblem> Update(ObservedCluster cluster, WatchReport? report = null)
     {
         foreach (var node in cluster.Nodes)
         {
             var before = _problems.GetValueOrDefault(node.Id);
-            if (Find(cluster, node, before) is not { } problem)
+            var reading = report?.Members.ElementAtOrDefault(node.Id.Index);
+            if (Combine(Find(cluster, node, before), cluster, node, reading) is not { } problem)
             {
                 _problems.Remove(node.Id);
                 continue;
@@ -42,6 +46,47 @@ internal sealed class ProblemTracker
         return [.. _problems.Values.OrderByDescending(problem => problem.Belief == ObservedBelief.Dead)
             .ThenByDescending(problem => problem.Belief == ObservedBelief.Suspect)
             .ThenByDescending(problem => problem.Believers).ThenBy(problem => problem.Member.Index)];
+    }
+
+    /// <summary>Returns the members of a cluster whose reader has no report.</summary>
+    public static IReadOnlyList<MemberReading> ReadingsOf(
+        ObservedCluster cluster, IReadOnlyList<MemberProblem> problems)
+    {
+        var beliefs = problems.ToDictionary(problem => problem.Member, problem => problem.Belief);
+        return [.. cluster.Nodes.Select(node =>
+        {
+            var others = cluster.Beliefs.CountsOf(node.Id);
+            var doubters = others.Suspect + others.Dead + others.Left + others.Absent;
+            var hasFailed = beliefs.GetValueOrDefault(node.Id) == ObservedBelief.Dead;
+            var condition = node.IsObserved ? doubters > 0 ? MemberCondition.Disputed : MemberCondition.Healthy
+                : hasFailed ? MemberCondition.Down
+                : others is { Alive: 0, Suspect: 0 } && doubters > 0 ? MemberCondition.Gone : MemberCondition.Silent;
+            return new MemberReading(cluster.Names.FullOf(node.Id), condition)
+            {
+                AnswerAge = cluster.Now - node.LastObservedAt,
+                IsPending = !node.IsObserved && node.Problem is null,
+                Doubters = doubters,
+                IsSuspected = others.Suspect > 0,
+                HasFailed = hasFailed,
+                Incarnation = node.Incarnation ?? 0,
+            };
+        })];
+    }
+
+    private static MemberProblem? Combine(
+        MemberProblem? found, ObservedCluster cluster, ClusterNode node, MemberReading? reading)
+    {
+        var others = cluster.Beliefs.CountsOf(node.Id);
+        var removed = others.Left + others.Absent;
+        return reading is null || reading.Name != node.Name ? found : reading.Condition switch
+        {
+            MemberCondition.Gone or MemberCondition.Healthy => null,
+            MemberCondition.Down when found is null || (others.Left > 0 && others.Dead == 0) =>
+                new MemberProblem(node.Id, ObservedBelief.Dead, removed, removed) { IsRemoved = true },
+            MemberCondition.Disputed when found is null && removed > 0 =>
+                new MemberProblem(node.Id, ObservedBelief.Absent, removed, removed + others.Alive),
+            _ => found is { Belief: ObservedBelief.Dead } && others.Dead == 0 && !reading.HasFailed ? null : found,
+        };
     }
 
     private static MemberProblem? Find(ObservedCluster cluster, ClusterNode node, MemberProblem? before)
@@ -73,6 +118,9 @@ public sealed record MemberProblem(NodeId Member, ObservedBelief Belief, int Bel
 {
     /// <summary>The moment when the problem was first seen; null if it was there when watching began.</summary>
     public Instant? Since { get; init; }
+
+    /// <summary>Whether the cluster has removed the member after its failure.</summary>
+    public bool IsRemoved { get; init; }
 
     /// <summary>The reason why the member does not answer; null if it answers.</summary>
     public string? Problem { get; init; }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Analysis.Runs;
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Labs;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
@@ -73,7 +74,7 @@ public sealed partial class CurvePanel : IDisposable
     }
 
     // A band that was just switched on is started for the current view.
-    private void OnBandChanged(object? sender, EventArgs e) => _ = InvokeAsync(() =>
+    private void OnBandChanged(object? sender, EventArgs e) => InvokeAsync(() =>
     {
         if (_subscribed is not null)
         {
@@ -81,5 +82,5 @@ public sealed partial class CurvePanel : IDisposable
             Draw();
             StateHasChanged();
         }
-    });
+    }).Observe();
 }

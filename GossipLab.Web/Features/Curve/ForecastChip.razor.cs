@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Runs;
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Scheduling;
@@ -55,7 +56,7 @@ public sealed partial class ForecastChip(VisitorRuns runs) : IDisposable
         if (isOpen)
         {
             _isBusy = true;
-            _ = EstimateAsync(View, _cancellation.Token);
+            EstimateAsync(View, _cancellation.Token).Observe();
         }
     }
 

@@ -111,10 +111,6 @@ internal static class DiagnoseText
     public static string Outages(int outages, int restarts) => string.Create(
         CultureInfo.InvariantCulture, $"suspected or failed {outages:N0} times, restarted {restarts:N0} times");
 
-    public static string Period(TimeSpan from, TimeSpan to) => $"{TimeOfDay(from)} to {TimeOfDay(to)}";
-
-    public static string TimeOfDay(TimeSpan time) => time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
-
     public static string NodeNames(IEnumerable<(string Member, NodeId Node)> names) =>
         $"In the lab, {string.Join(", ", names.Select(name => $"{name.Member} is node {name.Node}"))}.";
 

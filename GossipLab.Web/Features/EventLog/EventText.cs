@@ -92,6 +92,8 @@ internal static class EventText
     {
         Rule.AliveJoined => $"{node} learns about {what.Subject}",
         Rule.AliveAccepted => $"{node} learns that {what.Subject} has incarnation {Text(what.Number)}",
+        Rule.AliveClearsSuspect or Rule.AliveRevives when what.Number == 0 => // Redis has no incarnations.
+            $"{node} marks {what.Subject} as alive again",
         Rule.AliveClearsSuspect =>
             $"{node} no longer suspects {what.Subject}: it refuted with incarnation {Text(what.Number)}",
         Rule.AliveRevives => $"{node} marks {what.Subject} as alive again, incarnation {Text(what.Number)}",

@@ -10,12 +10,14 @@ internal sealed class ComparisonCells
 
     private readonly CellKind[] _cells;
     private readonly ushort[] _counts;
+    private readonly bool[] _areGone;
 
     public ComparisonCells(BeliefSnapshot source, MatrixTopic topic)
     {
         Nodes = source.Nodes;
         _cells = new CellKind[Nodes * Nodes];
         _counts = new ushort[Nodes * Kinds];
+        _areGone = [.. Enumerable.Range(0, Nodes).Select(node => topic != MatrixTopic.Data && source.IsGone(node))];
         RowKeys = new ulong[Nodes];
         ColumnKeys = new ulong[Nodes];
         HasView = new bool[Nodes];
@@ -53,9 +55,10 @@ internal sealed class ComparisonCells
         _cells[row * Nodes + column] = kind;
         // A node counts itself as alive and as equal. Otherwise no two views could be the same.
         var compared = kind != CellKind.Self ? kind : HasView[row] ? CellKind.Alive : CellKind.Unknown;
+        compared = _areGone[column] && HasView[row] ? CellKind.Absent : compared;
         RowKeys[row] += Mix(column, compared);
         ColumnKeys[column] += Mix(row, compared);
-        if (HasView[row] && kind is not (CellKind.Self or CellKind.Unknown))
+        if (HasView[row] && !_areGone[column] && kind is not (CellKind.Self or CellKind.Unknown))
         {
             _counts[column * Kinds + (int)kind]++;
         }

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -31,5 +32,5 @@ public sealed partial class PresentationTimer(IJSRuntime js) : IAsyncDisposable
         }
     }
 
-    private void Refresh(object? sender, EventArgs change) => _ = InvokeAsync(StateHasChanged);
+    private void Refresh(object? sender, EventArgs change) => InvokeAsync(StateHasChanged).Observe();
 }

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Core.Hosting;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
@@ -55,14 +56,14 @@ public sealed partial class SweepForm(NavigationManager navigation) : IDisposabl
     }
 
     // A link to this page changes only the query string, so the page does not reload. The form is filled again here.
-    private void OnLocationChanged(object? sender, LocationChangedEventArgs change) => _ = InvokeAsync(() =>
+    private void OnLocationChanged(object? sender, LocationChangedEventArgs change) => InvokeAsync(() =>
     {
         if (Shown is null)
         {
             Read(change.Location);
             StateHasChanged();
         }
-    });
+    }).Observe();
 
     private void Read(string address) => _draft = SweepLink.Read(new Uri(address), out _error);
 

@@ -21,6 +21,10 @@ public sealed partial class MemberBox
     [Parameter]
     public MemberStatus? Status { get; set; }
 
+    /// <summary>The program of the cluster, for the effects of a join.</summary>
+    [Parameter]
+    public string? Program { get; set; }
+
     private async Task JoinAsync()
     {
         (_isBusy, _problem) = (true, null);

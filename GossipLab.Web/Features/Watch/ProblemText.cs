@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.RealClusters;
+using GossipLab.Services.RealClusters.Verdicts;
 using GossipLab.Services.RealClusters.Watching;
 using GossipLab.Web.Parts;
 
@@ -9,29 +10,30 @@ namespace GossipLab.Web.Features.Watch;
 /// <summary>Describes the state of a watched cluster, the most important fact first.</summary>
 internal static class ProblemText
 {
-    /// <summary>Returns the state of the whole cluster as a short sentence.</summary>
-    public static string Of(RealClusterView view)
+    /// <summary>Returns the class of a verdict, for the style sheet and tests.</summary>
+    public static string LevelOf(ClusterVerdict verdict) => verdict.Kind switch
     {
-        var members = view.NodeRows.Count(node => !HasLeft(view, node));
-        var (down, suspected) = (Count(view, ObservedBelief.Dead), Count(view, ObservedBelief.Suspect));
-        return view.ObservedNodes == 0 ? WatchText.NoAnswer
-            : down > 0 ? WatchText.Down(down, members)
-            : suspected > 0 ? WatchText.Suspected(suspected, members)
-            : view.Problems.Count > 0 ? WatchText.DoNotAnswer(view.Problems.Count, members)
-            : WatchText.AllAgree(members);
-    }
+        VerdictKind.Healthy => "well",
+        VerdictKind.Down => "down",
+        VerdictKind.Disagree => "warning",
+        _ => "unknown",
+    };
 
-    /// <summary>Returns the urgency of the state, for the style sheet and tests.</summary>
-    public static string LevelOf(RealClusterView view) => view.ObservedNodes == 0 ? "unknown"
-        : Count(view, ObservedBelief.Dead) > 0 ? "down" : view.Problems.Count > 0 ? "warning" : "well";
+    /// <summary>Returns what a verdict says beyond its headline and the members with problems.</summary>
+    public static IEnumerable<string> NotesOf(RealClusterView view) =>
+        view.Report.Verdict.Down.Where(name => view.Names.FindExact(name) is null).ToList() is [_, ..] unlisted
+            && view.Names.Full.Count > 0
+            ? view.Report.Verdict.Notes.Prepend(WatchText.FailedEarlier(ClusterVerdict.Join(unlisted)))
+            : view.Report.Verdict.Notes;
 
     /// <summary>Returns who believes what about a member, and when its problems began.</summary>
     public static string Of(MemberProblem problem, Instant now)
     {
         var belief = problem.Belief switch
         {
-            ObservedBelief.Dead => WatchText.DeadTo,
+            ObservedBelief.Dead => problem.IsRemoved ? WatchText.RemovedBy : WatchText.DeadTo,
             ObservedBelief.Suspect => WatchText.SuspectedBy,
+            ObservedBelief.Absent => WatchText.NotListedBy,
             _ => WatchText.AliveTo,
         };
         var since = problem.Since is { } start
@@ -55,17 +57,9 @@ internal static class ProblemText
         {
             > 0 => WatchText.Later,
             < 0 => WatchText.Earlier,
-            _ => WatchText.AsExpected,
+            _ => time > expected.To ? WatchText.TooClose : WatchText.AsExpected,
         };
         var times = WatchText.Detection(TimeText.Of(time), TimeText.Of(expected.From), TimeText.Of(expected.To));
         return ($"{verdict} {times}", side != 0);
     }
-
-    // Who left is no longer listed some time later.
-    private static bool HasLeft(RealClusterView view, ClusterNode node) =>
-        node.Others is { Alive: 0, Suspect: 0, Dead: 0 } and not { Left: 0, Absent: 0 }
-        && view.Problems.All(problem => problem.Member != node.Id);
-
-    private static int Count(RealClusterView view, ObservedBelief belief) =>
-        view.Problems.Count(problem => problem.Belief == belief);
 }

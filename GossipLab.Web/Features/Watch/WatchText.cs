@@ -8,13 +8,22 @@ namespace GossipLab.Web.Features.Watch;
 internal static class WatchText
 {
     public const string State = "State of the cluster";
-    public const string NoAnswer = "No member has answered yet.";
+    public const string History = "History";
+    public const string HistoryHint = "When members were suspected or down in the last hour";
+    public const string Member = "Member";
+    public const string Suspected = "suspected";
+    public const string Failed = "declared dead";
+    public const string Changed = "joined, left or changed its role";
+    public const string Refuted = "refutation";
     public const string Why = "Why?";
     public const string WhyHint = "Shows the log lines of the agents about this member";
     public const string Silent = "does not answer GossipLab";
     public const string Later = "Detected later than in 95 % of simulated runs:";
     public const string Earlier = "Detected earlier than in 95 % of simulated runs:";
     public const string AsExpected = "Detected as in a simulation:";
+    public const string TooClose = "Too close to the simulated range to tell:";
+    public const string RemovedBy = "failed, then removed by";
+    public const string NotListedBy = "not listed by";
     public const string SuspectedBy = "suspected by";
     public const string DeadTo = "dead to";
     public const string AliveTo = "alive to";
@@ -72,17 +81,10 @@ internal static class WatchText
     public static string OtherAddress(string member, string address, string other) =>
         $"{member} answers at {address}, but others list it at {other}.";
 
-    public static string AllAgree(int members) => members == 1 ? "The only member answers." : string.Create(
-        CultureInfo.InvariantCulture, $"All {members:N0} members answer and agree.");
+    public static string FailedEarlier(string names) => $"Failed before watching began: {names}.";
 
-    public static string Down(int down, int members) => string.Create(CultureInfo.InvariantCulture,
-        $"{down:N0} of {members:N0} members {(down == 1 ? "is" : "are")} down");
-
-    public static string Suspected(int suspected, int members) => string.Create(CultureInfo.InvariantCulture,
-        $"{suspected:N0} of {members:N0} members {(suspected == 1 ? "is" : "are")} suspected");
-
-    public static string DoNotAnswer(int silent, int members) => string.Create(CultureInfo.InvariantCulture,
-        $"{silent:N0} of {members:N0} members {(silent == 1 ? "does" : "do")} not answer GossipLab");
+    public static string Episodes(int count) =>
+        string.Create(CultureInfo.InvariantCulture, $"{count:N0} {(count == 1 ? "entry" : "entries")}");
 
     public static string Believers(string belief, int believers, int observers) => believers == observers
         ? string.Create(CultureInfo.InvariantCulture, $"{belief} all {observers:N0} others")
@@ -114,6 +116,14 @@ internal static class WatchText
             yield return (Versions(health.Versions), health.Versions.Count > 1);
         }
 
+        var roles = view.Report.Members.Where(member => member is { Answers: true, Role: not null }).ToList();
+        var primaries = roles.Count(member => member.Role?.StartsWith("primary", StringComparison.Ordinal) is true);
+        if (roles.Count > 0)
+        {
+            yield return ($"Answering: {primaries:N0} {(primaries == 1 ? "primary" : "primaries")}, "
+                + $"{roles.Count - primaries:N0} {(roles.Count - primaries == 1 ? "replica" : "replicas")}.", false);
+        }
+
         foreach (var (member, address) in health.OtherAddresses.Take(1))
         {
             yield return (OtherAddress(
@@ -127,6 +137,8 @@ internal static class WatchTestIds
 {
     public const string Design = "watch-design";
     public const string State = "watch-state";
+    public const string History = "watch-history";
+    public const string Timeline = "watch-timeline";
     public const string Health = "watch-health";
     public const string Join = "watch-join";
     public const string JoinNow = "watch-join-now";

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Scheduling;
@@ -70,7 +71,7 @@ public sealed partial class WhyDialog(VisitorRuns runs) : IDisposable
     private Task AnswerAsync(WhyMoment moment, CauseQuestion question)
     {
         _error = null;
-        _run = new WhyRun(runs, moment, question, () => _ = InvokeAsync(StateHasChanged));
+        _run = new WhyRun(runs, moment, question, () => InvokeAsync(StateHasChanged).Observe());
         return _run.AnswerAsync();
     }
 

@@ -1,6 +1,9 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Verdicts;
 using GossipLab.Tests.TestKit;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
 
@@ -19,10 +22,45 @@ public sealed class ClusterPollerTests
         Assert.Equal(50, answers);
     }
 
+    [Fact]
+    public async Task A_member_whose_answer_causes_an_error_is_silent_and_is_asked_again()
+    {
+        using var patience = new CancellationTokenSource(Patience.Max);
+        var poller = new ClusterPoller(new OneMember { FailsAt = 3 }, new UnevenClock());
+        await poller.FindMembersAsync(["127.0.0.1:7946"], patience.Token);
+
+        var verdicts = await poller.WatchAsync(patience.Token).Take(3).Select(_ => poller.Report.Verdict.Kind)
+            .ToListAsync(patience.Token);
+
+        Assert.Equal([VerdictKind.Healthy, VerdictKind.Unknown, VerdictKind.Healthy], verdicts);
+    }
+
+    [Fact]
+    public async Task A_slow_first_answer_is_asked_for_again_and_a_verdict_expires_when_watching_stalls()
+    {
+        var (time, cancel) = (new FakeTimeProvider(), TestContext.Current.CancellationToken);
+        var poller = new ClusterPoller(new OneMember { SlowAnswers = 2 }, time);
+        Assert.Null(await poller.FindMembersAsync(["127.0.0.1:7946"], cancel));
+        await poller.WatchAsync(cancel).FirstAsync(cancel);
+        Assert.Equal(VerdictKind.Healthy, poller.Report.Verdict.Kind);
+
+        time.Advance(TimeSpan.FromSeconds(6));
+
+        Assert.Equal(ClusterVerdict.Outdated, poller.Report.Verdict);
+    }
+
     private sealed class OneMember : IMemberQuery
     {
-        public Task<PollAnswer> AskAsync(string address, CancellationToken cancel) =>
-            Task.FromResult(new PollAnswer("n0", [new("n0", address, MemberState.Alive, 1)]));
+        private int _questions;
+
+        public int FailsAt { get; init; }
+
+        public int SlowAnswers { get; init; }
+
+        public Task<PollAnswer> AskAsync(string address, CancellationToken cancel) => ++_questions == FailsAt
+            ? throw new FormatException("a bug") : Task.FromResult(_questions <= SlowAnswers
+                ? PollAnswer.Failed(ReachText.TimedOut)
+                : new PollAnswer("n0", [new("n0", address, MemberState.Alive, 1)]));
     }
 
     // Up to 3 ms pass between two readings, and timers end too early: at once.

@@ -2,6 +2,7 @@ using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Verdicts;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
@@ -16,6 +17,8 @@ internal sealed class PollRig(IMemberQuery query) : IAsyncDisposable
     public PolledCluster Cluster => _poller.Cluster;
 
     public string Program => _poller.Program;
+
+    public ClusterVerdict Verdict => _poller.Report.Verdict;
 
     /// <summary>All changes that were seen so far, such as "n1: n4 Alive -> Suspect".</summary>
     public List<string> Changes { get; } = [];

@@ -14,20 +14,19 @@ public sealed class PolledClusterTests
     [Fact]
     public void Beliefs_of_members_that_did_not_answer_are_unknown()
     {
-        var changes = _cluster.OnAnswered(0, [Alive("n0"), Alive("n1"), Alive("n2")], At(1));
+        var changes = Answer(0, [Alive("n0"), Alive("n1"), Alive("n2")], At(1));
 
         Assert.Empty(changes);
         Assert.Equal(ObservedBelief.Alive, _cluster.BeliefOf(0, 1).Belief);
         Assert.Equal(ObservedBelief.Unknown, _cluster.BeliefOf(1, 0).Belief);
-        Assert.False(PollAgreement.Of(_cluster).IsComplete);
     }
 
     [Fact]
     public void A_change_has_the_time_of_the_answer_and_later_answers_keep_it()
     {
-        _cluster.OnAnswered(0, [Alive("n0"), Alive("n1"), Alive("n2")], At(1));
-        var changes = _cluster.OnAnswered(0, [Alive("n0"), Alive("n1") with { State = MemberState.Suspect }], At(2));
-        _cluster.OnAnswered(0, [Alive("n0"), Alive("n1") with { State = MemberState.Suspect }], At(3));
+        Answer(0, [Alive("n0"), Alive("n1"), Alive("n2")], At(1));
+        var changes = Answer(0, [Alive("n0"), Alive("n1") with { State = MemberState.Suspect }], At(2));
+        Answer(0, [Alive("n0"), Alive("n1") with { State = MemberState.Suspect }], At(3));
 
         Assert.Equal([ObservedBelief.Suspect, ObservedBelief.Absent], changes.Select(change => change.Now.Belief));
         Assert.Equal(new PolledBelief(ObservedBelief.Suspect, 1, At(2)), _cluster.BeliefOf(0, 1));
@@ -37,45 +36,13 @@ public sealed class PolledClusterTests
     [Fact]
     public void A_member_that_joins_later_was_absent_before()
     {
-        _cluster.OnAnswered(0, [Alive("n0")], At(1));
+        Answer(0, [Alive("n0")], At(1));
         _cluster.Add([Alive("n3")]);
 
-        var change = Assert.Single(_cluster.OnAnswered(0, [Alive("n0"), Alive("n3")], At(2)));
+        var change = Assert.Single(Answer(0, [Alive("n0"), Alive("n3")], At(2)));
 
         Assert.Equal((ObservedBelief.Absent, ObservedBelief.Alive), (change.Before, change.Now.Belief));
         Assert.Equal("n3", _cluster.Member(change.Subject).Name);
-    }
-
-    [Fact]
-    public void Members_disagree_while_one_suspects_what_another_believes_alive()
-    {
-        AnswerAll(Alive("n2"), Alive("n2") with { State = MemberState.Suspect });
-
-        var agreement = PollAgreement.Of(_cluster);
-
-        Assert.Equal([2], agreement.Disputed);
-        Assert.Equal([2], agreement.Silent);
-        Assert.False(agreement.IsUnanimous);
-    }
-
-    [Fact]
-    public void A_dead_member_that_another_one_has_forgotten_is_no_disagreement()
-    {
-        AnswerAll(Alive("n2") with { State = MemberState.Dead }, null);
-
-        Assert.True(PollAgreement.Of(_cluster).IsUnanimous);
-    }
-
-    [Fact]
-    public void A_member_that_stops_answering_no_longer_counts_as_an_observer()
-    {
-        AnswerAll(Alive("n2") with { State = MemberState.Dead }, Alive("n2"));
-
-        _cluster.OnFailed(1, "no reply");
-
-        Assert.Empty(PollAgreement.Of(_cluster).Disputed);
-        Assert.Equal([1], PollAgreement.Of(_cluster).Silent);
-        Assert.Equal(ObservedBelief.Alive, _cluster.BeliefOf(1, 2).Belief);
     }
 
     [Fact]
@@ -93,7 +60,7 @@ public sealed class PolledClusterTests
     [Fact]
     public void A_name_is_listed_at_a_second_address_while_it_answers_at_the_first()
     {
-        _cluster.OnAnswered(1, [Alive("n1")], At(1));
+        Answer(1, [Alive("n1")], At(1));
 
         var others = _cluster.FindOtherAddresses([Alive("n0"), Alive("n1") with { Address = "10.0.0.2:7946" }]);
 
@@ -116,18 +83,13 @@ public sealed class PolledClusterTests
         _cluster.Add(Enumerable.Range(0, 5_000).Select(index => Alive($"other{index}")));
 
         Assert.Equal(PolledCluster.MaxMembers, _cluster.Count);
-        Assert.Empty(_cluster.OnAnswered(0, [Alive("n0"), Alive("other4999")], At(1)));
+        Assert.Empty(Answer(0, [Alive("n0"), Alive("other4999")], At(1)));
     }
 
     private static PolledMember Alive(string name) => new(name, "127.0.0.1:7946", MemberState.Alive, 1);
 
     private static Instant At(double seconds) => Instant.FromMilliseconds(1000 * seconds);
 
-    // n0 and n1 answer with different lines about n2, which does not answer.
-    private void AnswerAll(PolledMember? atFirst, PolledMember? atSecond)
-    {
-        _cluster.OnAnswered(0, [Alive("n0"), Alive("n1"), .. atFirst is null ? [] : new[] { atFirst }], At(1));
-        _cluster.OnAnswered(1, [Alive("n0"), Alive("n1"), .. atSecond is null ? [] : new[] { atSecond }], At(1));
-        _cluster.OnFailed(2, "no reply");
-    }
+    private IReadOnlyList<BeliefChange> Answer(int observer, PolledMember[] members, Instant at) =>
+        _cluster.OnAnswered(observer, new PollAnswer(null, members), at);
 }

@@ -17,18 +17,46 @@ public sealed class RedisNodeListTests
         """;
 
     [Fact]
-    public void Flags_become_beliefs_and_the_epoch_becomes_the_incarnation()
+    public void Flags_become_beliefs_and_the_epoch_is_part_of_the_role()
     {
         var answer = new RedisNodeList("localhost:6379").Read(Reply);
 
         Assert.Equal("11111111", answer.Self);
         Assert.Equal(
         [
-            ("11111111", MemberState.Alive, 7), ("22222222", MemberState.Suspect, 3), ("33333333", MemberState.Dead, 2),
-            ("44444444", MemberState.Alive, 4), ("66666666", MemberState.Dead, 1),
+            (MemberState.Alive, "primary of 100 slots in epoch 7 on one.example"),
+            (MemberState.Suspect, "primary without slots"), (MemberState.Dead, "replica of 111"),
+            (MemberState.Alive, "primary of 101 slots in epoch 4"), (MemberState.Dead, "primary without slots"),
         ],
-            answer.Members.OrderBy(member => member.Name).Select(
-                member => (member.Name, member.State, (int)member.Incarnation)));
+            answer.Members.OrderBy(member => member.Name).Select(member => (member.State, member.Role)));
+        Assert.All(answer.Members, member => Assert.Equal(0u, member.Incarnation));
+    }
+
+    [Theory]
+    [InlineData("master", "cluster_state:ok", null)]
+    [InlineData("master", "cluster_state:fail\r", "cluster_state is fail.")]
+    [InlineData("master,fail?", "", "it reaches only 1 of 2 primaries.")]
+    [InlineData("master,fail", "", "16,284 of 16,384 slots have no working primary.")]
+    public void A_node_that_cannot_serve_all_slots_reports_an_outage(string flags, string facts, string? cause) =>
+        Assert.Equal(cause, ReadTwo($"{flags} - 0 0 2 connected", facts).Outage?.Split(": ")[1]);
+
+    [Theory]
+    [InlineData("638355968000000000 2 connected", MemberState.Alive)]
+    [InlineData("638355968000000000 2 disconnected", MemberState.Suspect)]
+    [InlineData("638355967700000000 2 connected", MemberState.Suspect)]
+    public void For_Garnet_a_broken_link_or_an_old_pong_is_a_suspicion(string rest, MemberState state)
+    {
+        var answer = ReadTwo($"master - 0 {rest}", "");
+
+        Assert.Equal(("Garnet Cluster", state), (answer.Program, answer.Members[1].State));
+    }
+
+    [Fact]
+    public void Valkey_has_its_own_name_and_version()
+    {
+        var answer = ReadTwo("master - 0 0 2 connected", "redis_version:7.2.4\r\nvalkey_version:9.1.0\r\n");
+
+        Assert.Equal(("Valkey Cluster", "9.1.0"), (answer.Program, answer.Members[0].Version));
     }
 
     [Fact]
@@ -72,7 +100,13 @@ public sealed class RedisNodeListTests
     [InlineData("-NOPERM this user has no permissions to run the 'cluster|nodes' command\r\n", "+cluster|nodes")]
     [InlineData("HTTP/1.1 400 Bad Request\r\n", "is not Redis")]
     [InlineData("", "is not Redis")]
+    [InlineData("$2\r\nab", "is not Redis")]
     public void An_error_says_what_to_do(string reply, string text) =>
         Assert.Contains(
             text, RedisQuery.Read(RedisReply.ReadAll(reply), "127.0.0.1:6379", [], new RedisAccess()).Problem);
+
+    private static PollAnswer ReadTwo(string second, string facts) =>
+        new RedisNodeList("10.0.0.1:6379") { Facts = facts, Now = 1_700_000_001_000 }.Read(
+            $"{new string('1', 40)} 10.0.0.1:6379@1 myself,master - 0 0 1 connected 0-99\n"
+            + $"{new string('2', 40)} 10.0.0.2:6379@1 {second} 100-16383\n");
 }

@@ -3,6 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Verdicts;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
@@ -17,7 +18,7 @@ public sealed class RedisNodeTests
         using var nodes = await RedisNodes.StartAsync(5);
         await using var watch = new PollRig(Query());
         await watch.FindAsync(nodes.AddressOf(0));
-        await watch.UntilAsync(() => PollAgreement.Of(watch.Cluster).IsUnanimous);
+        await watch.UntilAsync(() => watch.Verdict is { Kind: VerdictKind.Healthy, Expected: 5 });
         var names = Enumerable.Range(0, 5).Select(nodes.AddressOf)
             .Select(address => Enumerable.Range(0, 5).Select(watch.Cluster.Member)
                 .Single(member => member.Address == address).Name).ToList();
@@ -35,7 +36,7 @@ public sealed class RedisNodeTests
         await watch.UntilAsync(() => watch.Believe(ObservedBelief.Dead, names[3], names[..3]));
         nodes.Resume(3);
         await watch.UntilAsync(() => watch.Believe(ObservedBelief.Alive, names[3], names[..4]));
-        await watch.UntilAsync(() => PollAgreement.Of(watch.Cluster).Disputed.Count == 0);
+        await watch.UntilAsync(() => watch.Verdict is { Kind: VerdictKind.Down, Disputed: [], Notes: [_] });
     }
 
     [Fact]
@@ -49,6 +50,14 @@ public sealed class RedisNodeTests
         Assert.Contains("wants a client certificate", await AskAsync(nodes, new RedisAccess().OverTls(authority)));
         Assert.Null(await AskAsync(nodes, new RedisAccess().OverTls(authority + authority + client)));
         Assert.Throws<FormatException>(() => new RedisAccess().OverTls("my certificate"));
+    }
+
+    [Fact]
+    public void An_EC_key_is_found_after_the_certificate_of_its_authority()
+    {
+        var (authority, (client, key)) = (CreateCertificate().Certificate, CreateCertificate());
+
+        Assert.True(new RedisAccess().OverTls(authority + client + key).UsesTls);
     }
 
     [Fact]

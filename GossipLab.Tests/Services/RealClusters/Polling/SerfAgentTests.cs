@@ -30,7 +30,7 @@ public sealed class SerfAgentTests
             && watch.Cluster.IsCurrent(watch.Cluster.Find("n3")!.Value)); // It was found.
         agents.Kill(4);
         await watch.UntilAsync(() => watch.BelieveGone("n4", Names[..4]));
-        await watch.UntilAsync(() => PollAgreement.Of(watch.Cluster).IsUnanimous);
+        await watch.UntilAsync(() => watch.Verdict is { Down: ["n4"], Disputed: [], Silent: [] });
 
         Assert.True(watch.Cluster.BeliefOf(3, 3).Incarnation > 1, "The paused member did not refute.");
         Assert.Contains(watch.Changes, change => change.Contains(": n4 ") && change.EndsWith(" -> Dead"));

@@ -1,0 +1,160 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Services.RealClusters.Verdicts;
+
+namespace GossipLab.Tests.Services.RealClusters.Polling;
+
+/// <summary>The verdict on a cluster in which n0 and n1 answer, and list n2 in different ways.</summary>
+public sealed class ClusterVerdictTests
+{
+    private static readonly PolledMember Third = Alive(2);
+    private static readonly PolledMember Dead = Third with { State = MemberState.Dead };
+    private static readonly PolledMember Left = Third with { State = MemberState.Left };
+    private static readonly PolledMember Removed = Left with { IsRemoved = true };
+
+    private readonly PolledCluster _cluster = new();
+    private readonly WatchRecorder _recorder = new();
+    private MemberAssessor _assessor;
+    private PollAnswer _answer = new(null, []);
+    private Instant _now;
+
+    public ClusterVerdictTests() => _assessor = new MemberAssessor(_cluster);
+
+    [Fact]
+    public void Healthy_needs_a_fresh_answer_from_every_member()
+    {
+        Assert.Equal("Unknown: 1 of 3 members does not answer GossipLab. No answer from n2.", TextOf(Round([Third])));
+        Assert.Equal("Healthy: All 3 members answer and agree.", TextOf(Round([Third], answering: Third)));
+
+        _now += TimeSpan.FromSeconds(4);
+
+        Assert.Equal(VerdictKind.Unknown, Read().Verdict.Kind);
+    }
+
+    [Fact]
+    public void A_failure_followed_by_removal_stays_a_failure_until_the_member_returns()
+    {
+        Round([Third], answering: Third);
+
+        WatchReport[] reports = [Round([Dead]), Round([Removed]), Round([])];
+
+        Assert.All(reports, report => Assert.Equal("Down: 1 of 3 members is down. Down: n2.", TextOf(report)));
+        var last = Round([Third], answering: Third);
+        Assert.Equal(VerdictKind.Healthy, last.Verdict.Kind);
+        var failure = Assert.Single(last.History);
+        Assert.Equal(("n2", EpisodeKind.Failed, TimeSpan.FromSeconds(3)),
+            (failure.Member, failure.Kind, failure.To - failure.From));
+    }
+
+    [Fact]
+    public void A_suspect_that_is_removed_between_two_answers_has_failed()
+    {
+        Round([Third with { State = MemberState.Suspect }]);
+
+        Assert.Equal(["n2"], Round([Removed]).Verdict.Down);
+    }
+
+    [Fact]
+    public void A_member_that_left_is_no_longer_expected_unless_the_operator_says_so()
+    {
+        Round([Third], answering: Third);
+
+        Assert.Equal("Healthy: All 2 members answer and agree.", TextOf(Round([Left])));
+        _assessor = new MemberAssessor(_cluster) { Expected = 3 };
+        Assert.Equal(
+            "Down: 1 of 3 members is down. The cluster lists 1 fewer members than expected.", TextOf(Round([Left])));
+    }
+
+    [Fact]
+    public void A_removal_before_watching_began_is_no_proof_of_a_leave() => Assert.Equal(
+        "Unknown: The state of the cluster is unknown. n2 left, or failed and was removed, before watching began.",
+        TextOf(Round([Removed])));
+
+    [Fact]
+    public void A_member_that_only_Serf_remembers_as_failed_is_down()
+    {
+        _answer = _answer with { FailedNames = ["old"] };
+
+        Assert.Equal("Down: 1 of 3 members is down. Down: old.", TextOf(Round([])));
+    }
+
+    [Fact]
+    public void Servers_that_are_fewer_than_their_tags_expect_are_down()
+    {
+        var server = Third with { Servers = new ServerGroup("dc1", 3) };
+
+        Assert.Equal("Down: 2 of 5 members are down. The cluster lists 2 fewer servers than its bootstrap_expect.",
+            TextOf(Round([server], answering: server)));
+    }
+
+    [Fact]
+    public void A_member_that_answers_and_is_dead_to_others_is_disputed_also_after_they_dropped_it()
+    {
+        Assert.Equal(VerdictKind.Disagree, Round([Dead], answering: Third).Verdict.Kind);
+
+        var report = Round([], answering: Third);
+
+        Assert.Equal(("n2", 2), (Assert.Single(report.Verdict.Disputed), report.DisagreeingPairs));
+    }
+
+    [Fact]
+    public void A_cluster_that_says_that_it_does_not_work_is_down()
+    {
+        _answer = _answer with { Outage = "No slots." };
+
+        Assert.Equal("Down: The cluster is down. No slots.", TextOf(Round([])));
+    }
+
+    [Theory]
+    [InlineData(MemberState.Left)]
+    [InlineData(MemberState.Dead)]
+    public void After_3000_names_at_one_address_the_newest_is_seen(MemberState end)
+    {
+        for (var run = 0; run < 3_000; run++)
+        {
+            var next = Third with { Name = $"run-{run}" };
+            var report = Round([next, next with { Name = $"run-{run - 1}", State = end }], answering: next);
+
+            Assert.Equal("Healthy: All 3 members answer and agree.", TextOf(report));
+        }
+
+        Assert.InRange(_cluster.Count, 4, 6);
+        Assert.Equal(WatchRecorder.MaxEpisodes, Read().History.Count);
+    }
+
+    [Fact]
+    public void A_running_member_takes_the_place_of_a_failed_one_if_the_list_is_full()
+    {
+        Round([.. Enumerable.Range(3, 1_200).Select(pod => Alive(pod) with { State = MemberState.Dead })]);
+
+        Assert.Contains(Round([Third], answering: Third).Members, member => member is { Name: "n2", Answers: true });
+        Assert.Contains("more than 1,000 members", Round([.. Enumerable.Range(3, 1_200).Select(Alive)]).Verdict.Text);
+    }
+
+    private static PolledMember Alive(int number) => new($"n{number}", $"10.0.0.1:{number + 1}", MemberState.Alive, 1);
+
+    private static string TextOf(WatchReport report) => $"{report.Verdict.Kind}: {report.Verdict.Text}";
+
+    private WatchReport Round(PolledMember[] others, PolledMember? answering = null)
+    {
+        _now += TimeSpan.FromSeconds(1);
+        PolledMember[] both = [Alive(0), Alive(1)];
+        _cluster.Add([.. both, .. others]);
+        Enumerable.Range(0, _cluster.Count).ToList().ForEach(member => _cluster.OnFailed(member, "no reply"));
+        _cluster.OnAnswered(0, _answer with { Members = [.. both, .. others] }, _now);
+        _cluster.OnAnswered(1, _answer with { Members = [.. both, .. others] }, _now);
+        if (_cluster.Find(answering?.Name) is { } third)
+        {
+            _cluster.OnAnswered(third, _answer with { Members = [.. both, answering!] }, _now); // It was found.
+        }
+
+        return Read();
+    }
+
+    private WatchReport Read()
+    {
+        var (members, facts) = _assessor.Read(_now);
+        return _recorder.Record(members, facts, DateTimeOffset.UnixEpoch.AddSeconds(_now.Seconds));
+    }
+}

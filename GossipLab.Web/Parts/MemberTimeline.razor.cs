@@ -1,0 +1,81 @@
+using System.Globalization;
+using Microsoft.AspNetCore.Components;
+
+namespace GossipLab.Web.Parts;
+
+/// <summary>When members were suspected, failed, restarted or silent: from logs, or from a watched cluster.</summary>
+public sealed partial class MemberTimeline
+{
+    private const double Width = 1000;
+    private const double MinWidth = 4;
+
+    [Parameter, EditorRequired]
+    public IReadOnlyList<MemberTimelineRow> Rows { get; set; } = [];
+
+    /// <summary>What each kind of mark means here.</summary>
+    [Parameter, EditorRequired]
+    public IReadOnlyList<(MemberMarkKind Kind, string Text)> Legend { get; set; } = [];
+
+    /// <summary>The time at the left edge, since any midnight.</summary>
+    [Parameter]
+    public TimeSpan Start { get; set; }
+
+    /// <summary>The time at the right edge, since the same midnight.</summary>
+    [Parameter]
+    public TimeSpan End { get; set; }
+
+    /// <summary>The heading of the names.</summary>
+    [Parameter, EditorRequired]
+    public string Heading { get; set; } = "";
+
+    [Parameter]
+    public string? TestId { get; set; }
+
+    private TimeSpan Duration => TimeSpan.FromSeconds(Math.Max(1, (End - Start).TotalSeconds));
+
+    private static string ClassOf(MemberMarkKind kind) => kind.ToString().ToLowerInvariant();
+
+    private static bool IsMoment(MemberMarkKind kind) => kind is MemberMarkKind.Restart or MemberMarkKind.Refutation;
+
+    private static (int Top, int Height) ShapeOf(MemberMarkKind kind) => kind switch
+    {
+        MemberMarkKind.Suspected => (8, 12),
+        MemberMarkKind.Gap => (9, 2),
+        MemberMarkKind.Refutation => (0, 8),
+        _ => (0, 20),
+    };
+
+    private static string Number(double value) => value.ToString("0.#", CultureInfo.InvariantCulture);
+
+    private static string TimeOfDay(TimeSpan time) => time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
+
+    private static string TitleOf(MemberMark mark) => mark.From == mark.To
+        ? $"{TimeOfDay(mark.From)} {mark.Text}".TrimEnd() : $"{TimeOfDay(mark.From)} to {TimeOfDay(mark.To)}";
+
+    private string LeftOf(MemberMark mark) => Number(Math.Min(Width - MinWidth, PlaceOf(mark.From)));
+
+    private string WidthOf(MemberMark mark) => Number(Math.Max(MinWidth, PlaceOf(mark.To) - PlaceOf(mark.From)));
+
+    private double PlaceOf(TimeSpan time) => Math.Clamp((time - Start) / Duration, 0, 1) * Width;
+
+    private string TimeOf(double share) => TimeOfDay(Start + share * Duration);
+}
+
+/// <summary>The marks of a <see cref="MemberTimeline"/>.</summary>
+public enum MemberMarkKind
+{
+    Suspected,
+    Failed,
+    Restart,
+    Refutation,
+    Gap,
+}
+
+/// <summary>The line of one member.</summary>
+/// <param name="Name">The name of the member.</param>
+/// <param name="Text">A summary of the marks, for screen readers.</param>
+/// <param name="Marks">The periods and moments.</param>
+public sealed record MemberTimelineRow(string Name, string Text, IReadOnlyList<MemberMark> Marks);
+
+/// <summary>A period, or a moment with an optional text.</summary>
+public sealed record MemberMark(MemberMarkKind Kind, TimeSpan From, TimeSpan To, string Text = "");
