@@ -1,5 +1,6 @@
 using System.CommandLine;
 using GossipLab.Benchmarks.Inputs;
+using GossipLab.Benchmarks.LiveClusters;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Benchmarks.Trust;
 using GossipLab.Benchmarks.Walk;
@@ -22,7 +23,8 @@ internal static class BenchmarkCommands
         {
             WalkBenchmark.CreateCommand(), FirstFrameBenchmark.CreateCommand(),
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
-            Workers(), Trust(), Memory(), Growth(),
+            Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
+            LiveClusterCommands.Verdicts(),
         };
         return root.Parse(words).InvokeAsync();
     }
