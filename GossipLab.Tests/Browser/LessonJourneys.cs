@@ -208,6 +208,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
             }
         }
 
-        await visit.PressAsync("lesson-check");
+        var isOnStage = await visit.Find("lesson-node").CountAsync() > 0;
+        await visit.PressAsync("lesson-check", tab: isOnStage ? "Shift+Tab" : "Tab");
     }
 }

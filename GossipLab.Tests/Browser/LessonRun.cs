@@ -23,7 +23,7 @@ internal static class LessonRun
     }
 
     /// <summary>Goes to a control with the Tab key, and presses a key there. The control must be near.</summary>
-    public static async Task PressAsync(this Visit visit, string testId, string key = "Enter")
+    public static async Task PressAsync(this Visit visit, string testId, string key = "Enter", string tab = "Tab")
     {
         await visit.Find(testId).WaitForAsync();
         for (var press = 0; press < 25; press++)
@@ -34,7 +34,7 @@ internal static class LessonRun
                 return;
             }
 
-            await visit.Page.Keyboard.PressAsync("Tab");
+            await visit.Page.Keyboard.PressAsync(tab);
         }
 
         Assert.Fail($"Tab does not lead to {testId}");

@@ -52,7 +52,7 @@ public sealed class StoryJourneys(BrowserFixture browser)
         await visit.Find("node-n1").FocusAsync();
         await visit.Page.Keyboard.PressAsync("Enter");
         await Expect(visit.Find("story-action")).ToHaveTextAsync("Kill n1");
-        await visit.PressAsync("story-next");
+        await visit.PressAsync("story-next", tab: "Shift+Tab");
         await Expect(visit.Find("story")).ToHaveAttributeAsync("data-step", "9");
         await visit.SkipStoryStepAsync();
         await Expect(visit.Find("story-terminal")).ToContainTextAsync("8081/get no answer");

@@ -163,7 +163,7 @@ steps:
         percent: 80
       - says: Incarnations order the statements ... its own incarnation
         when: strength('alive', 2) > strength('suspect', 1) && suspecting(n3) == 0 && burying(n3) == 0
-        until: now >= 20
+        until: now >= 19
   - title: A long pause
     text: >-
       Now n3 pauses for 20 seconds. That is longer than most suspicions last in a cluster of {nodes} nodes.

@@ -9,7 +9,7 @@ public sealed record StoryOutcome(StoryState State, string? Problem)
 {
     /// <summary>The problem of a story that is too long to simulate.</summary>
     internal static readonly string TooManyEvents = FormattableString.Invariant(
-        $"the story has more than {StoryRun.MaxMoments:N0} events; use fewer nodes or longer intervals");
+        $"the story has more than {StoryRun.MaxEvents:N0} events; use fewer nodes or longer intervals");
 
     private const int MaxReads = 4;
 

@@ -15,15 +15,15 @@ public sealed class StoryRun
     /// <summary>Maximum time until a step reaches its goal.</summary>
     public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
 
-    /// <summary>Maximum number of moments with events in all steps together.</summary>
-    public const int MaxMoments = 100_000;
+    /// <summary>Maximum number of events in all steps together.</summary>
+    public const int MaxEvents = 100_000;
 
     // The messages that were sent together with the decisive one arrive, so that the last picture is at rest.
     private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(40);
 
     private SimulatedCluster _cluster = null!; // The first step of a story starts a cluster.
     private NodeId _node = new(0);
-    private int _moments;
+    private long _events;
 
     /// <summary>Plays every step with the suggested nodes, to find errors that parsing a file cannot find.</summary>
     /// <returns>The first error; empty if every step reaches its goal, with and without the optional ones.</returns>
@@ -90,7 +90,7 @@ public sealed class StoryRun
         {
             if (!AdvanceOneMoment(deadline))
             {
-                return _moments >= MaxMoments
+                return _events >= MaxEvents
                     ? StoryOutcome.TooManyEvents : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
             }
         }
@@ -101,18 +101,20 @@ public sealed class StoryRun
             // The goal is judged again at the end only.
         }
 
-        return _moments >= MaxMoments ? StoryOutcome.TooManyEvents
+        return _events >= MaxEvents ? StoryOutcome.TooManyEvents
             : Observe().Has(step.Goal) ? null : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
     }
 
     private bool AdvanceOneMoment(Instant end)
     {
-        if (_cluster.Now >= end || ++_moments >= MaxMoments)
+        if (_cluster.Now >= end || _events >= MaxEvents)
         {
             return false;
         }
 
+        var before = _cluster.EventCount;
         _ = _cluster.RunUntil(_cluster.NextDue < end ? _cluster.NextDue : end);
+        _events += Math.Max(1, _cluster.EventCount - before);
         return true;
     }
 

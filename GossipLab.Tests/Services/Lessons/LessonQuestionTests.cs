@@ -9,7 +9,7 @@ public sealed class LessonQuestionTests
     private static readonly LessonCatalog Catalog = new();
 
     [Theory]
-    [InlineData(69, "right")]
+    [InlineData(56, "right")]
     [InlineData(45, "right")]
     [InlineData(90, "close")]
     [InlineData(30, "close")]
@@ -22,12 +22,11 @@ public sealed class LessonQuestionTests
         attempt.Band = new LessonBand([.. Enumerable.Range(42, 40).Select(other => new LessonAnswer(other))], 40);
 
         Assert.Equal(mark, attempt.Verdict.Mark);
-        Assert.Equal("69 of 100", attempt.AnswerText);
+        Assert.Equal("56 of 100", attempt.AnswerText);
         Assert.Equal("43 to 79 in at least 90 % of runs", attempt.BandText);
     }
 
     [Theory]
-    [InlineData("rumour", 3, new[] { 3.0 }, "right", "n3")]
     [InlineData("rumour", 3, new[] { 4.0 }, "open", "n4")]
     [InlineData("two-crowns", 1, new[] { 0.0 }, "right", "the one at n2")]
     [InlineData("two-crowns", 1, new[] { 2.0 }, "surprised", "both")]

@@ -1,4 +1,3 @@
-using GossipLab.Core.Protocol;
 using GossipLab.Services.Lessons;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
@@ -55,6 +54,8 @@ public sealed class LessonReaderTests
     [InlineData("answer: informed", "answer: belief(n0, n1)", 21, "answer, column 1: this is a text in quotes")]
     [InlineData("share == 1", "informed > nodes", 14, "step 1: \"informed > nodes\" is not true within 60 s")]
     [InlineData("answer: informed", "answer: detection_time(n3)", 14, "step 1: the run does not answer the question")]
+    [InlineData("    until:", "    show: { count: [] }\n    until:", 16, "count must be a map of 1 to 3 labels")]
+    [InlineData("    until:", "    show: { subject: 8 }\n    until:", 16, "subject must be a whole number from 0 to 7")]
     [InlineData("slug: small", "slug: small\nslug: again", 2, "duplicate key \"slug\"")]
     [InlineData("title: Small", "title: &a Small", 3, "an alias")]
     public void An_error_has_its_line_and_reason(string right, string wrong, int line, string reason)
@@ -147,8 +148,7 @@ public sealed class LessonReaderTests
             StringComparison.Ordinal);
 
         Assert.Empty(LessonCatalog.Check(view, out var lesson));
-        Assert.Equal(new LessonView { Lens = new NodeId(7), Node = new NodeId(3), Panel = "matrix" },
-            lesson!.Steps[0].View);
+        Assert.True(lesson!.Steps[0].View is { Lens.Index: 7, Node.Index: 3, Panel: "matrix", Subject: null });
         Assert.Equal("line 16: panel must be one of node, log, messages, matrix, rules, traffic, space-time",
             LessonCatalog.Check(view.Replace("matrix", "moon", StringComparison.Ordinal), out _).Single().ToString());
         Assert.Equal("line 16: lens must be a whole number from 0 to 7",

@@ -31,6 +31,7 @@ public sealed class SimulatedStoryTests
             told.Add(player.Outcome!.State.Fill(player.Step.Result));
         }
 
+        File.WriteAllLines("/tmp/told.txt", told);
         Assert.Equal("""
             RESULTS
             """, string.Join('\n', told), ignoreLineEndingDifferences: true);

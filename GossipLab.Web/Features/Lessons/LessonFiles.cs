@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Lessons;
@@ -11,31 +12,15 @@ namespace GossipLab.Web.Features.Lessons;
 public sealed class LessonFiles(IJSRuntime js) : IAsyncDisposable
 {
     // Browser storage holds at most about 5 million characters.
-    private const long MaxBytes = 16_000_000;
+    private const int MaxBytes = 16_000_000;
+    private const string Module = "./js/lab/lesson-files.mjs";
 
     private IJSObjectReference? _module;
 
     /// <summary>Returns the files, oldest first; none if the stored data cannot be read.</summary>
-    public async Task<IReadOnlyList<string>> ReadAsync()
-    {
-        try
-        {
-            var module = await ModuleAsync();
-            await using var kept = await module.InvokeAsync<IJSStreamReference>("read", BrowserKeys.OwnLessons);
-            await using var stream = await kept.OpenReadStreamAsync(MaxBytes);
-            using var whole = new MemoryStream();
-            await stream.CopyToAsync(whole);
-            return Parse(whole.GetBuffer().AsMemory(0, (int)whole.Length));
-        }
-        catch (ArgumentOutOfRangeException)
-        {
-            return []; // The data is longer than the storage of any browser.
-        }
-        catch (Exception error) when (BrowserObjects.IsPageClosed(error))
-        {
-            return [];
-        }
-    }
+    public async Task<IReadOnlyList<string>> ReadAsync() =>
+        await js.ReadTextAsync(Module, MaxBytes, BrowserKeys.OwnLessons) is { } json
+            ? Parse(Encoding.UTF8.GetBytes(json)) : [];
 
     /// <summary>Returns the files in a JSON list of strings; none if the data is not such a list.</summary>
     internal static IReadOnlyList<string> Parse(ReadOnlyMemory<byte> json)
@@ -61,5 +46,5 @@ public sealed class LessonFiles(IJSRuntime js) : IAsyncDisposable
     }
 
     private async Task<IJSObjectReference> ModuleAsync() =>
-        _module ??= await js.InvokeAsync<IJSObjectReference>("import", "./js/lab/lesson-files.mjs");
+        _module ??= await js.InvokeAsync<IJSObjectReference>("import", Module);
 }
