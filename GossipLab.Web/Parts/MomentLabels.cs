@@ -24,10 +24,16 @@ internal static class MomentLabels
     /// <summary>The widths in em from which MomentBar.razor.css shows more labels.</summary>
     public static readonly double[] Widths = [14, 22, 40, 60, 78];
 
+    private static readonly TimeSpan SamePoint = TimeSpan.FromMilliseconds(1);
+
     /// <summary>Places the moments between two times. Major moments get their labels first.</summary>
     public static IReadOnlyList<MomentPlace> Place(IEnumerable<Moment> moments, double fromSeconds, double toSeconds)
     {
-        var places = moments.Where(moment => moment.At.Seconds >= fromSeconds && moment.At.Seconds <= toSeconds)
+        var inside = moments.Where(one => one.At.Seconds >= fromSeconds && one.At.Seconds <= toSeconds).ToList();
+
+        // The ending of one step and the command of the next can share a point. It belongs to the later one.
+        var places = inside.Where((moment, index) => index == inside.Count - 1 || inside[index + 1].IsMinor
+                || inside[index + 1].At - moment.At > SamePoint)
             .Select(moment => new MomentPlace(
                 moment, (moment.At.Seconds - fromSeconds) / (toSeconds - fromSeconds), Fits: null))
             .ToArray();

@@ -36,7 +36,8 @@ export function drawFlights(ctx, picture, legend) {
     const board = picture.board?.copy();
     for (const mark of useful) if (mark.flight.isSlow) placeLabel(ctx, picture, mark, board);
   }
-  if (marks.length <= MaxLettered) for (const mark of useful) drawWay(ctx, picture, mark);
+  const withWays = marks.length <= maxLabeled(picture.layout.r) ? marks : marks.length <= MaxLettered ? useful : [];
+  for (const mark of withWays) drawWay(ctx, picture, mark);
   for (const mark of marks.filter(one => !one.box)) {
     const { flight } = mark;
 
@@ -64,6 +65,10 @@ function collect(picture) {
     const link = linkBetween(layout, flight.from, flight.to, Margin);
     const share = picture.isReduced ? 0.5 : shareAt(flight, playheadMs);
     flight.seen++;
+
+    // Another message may have been faster.
+    const isValue = flight.color >= Color.A && flight.color <= Color.C;
+    if (isValue && picture.cluster.slotOf(flight.to) === flight.color) flight.traits |= Trait.Redundant;
     flight.isSlow ||= !picture.isPlaying || (speed > 0 && flight.arrivesMs - flight.departsMs > MinLabeledMs * speed);
 
     // A symbol that touched its disc would look like a part of it.

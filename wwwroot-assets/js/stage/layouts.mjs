@@ -82,7 +82,7 @@ function frame(n, size, r) {
   const more = size.surround ?? 0;
   const hasPills = n <= 20 && size.width >= MinWidthWithPills;
   const name = 16 + Math.min(16, r * 0.45) + more;
-  const side = hasPills ? (n > 10 ? 156 : 136) + 4 * more : n <= 10 ? 14 : name + 6;
+  const side = hasPills ? (n > 10 ? 156 : Math.min(176, size.width * 0.18)) + 4 * more : n <= 10 ? 14 : name + 6;
   const top = name + (hasPills && size.height > 440 ? 30 : 2);
   const rx = Math.max(20, size.width / 2 - r - side);
   const ry = Math.max(20, size.height / 2 - r - top);

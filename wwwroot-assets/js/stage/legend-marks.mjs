@@ -32,10 +32,15 @@ export class LegendMarks {
     this.#reportIn(ReportMs);
   }
 
-  /** Takes the marks of the messages that were just drawn. @param {Set<string>} marks */
-  takeMessages(marks) {
-    if (marks.size === 0 && this.#messages.size === 0) return;
-    for (const mark of [...this.#messages, ...marks]) this.#seen.set(mark, performance.now());
+  /**
+   * Takes the marks of the messages that were just drawn.
+   * @param {Set<string>} marks
+   * @param {boolean} isPlaying whether more messages follow; otherwise no mark lingers
+   */
+  takeMessages(marks, isPlaying) {
+    if (marks.size === 0 && this.#seen.size === 0) return;
+    if (!isPlaying) this.#seen.clear();
+    for (const mark of isPlaying ? [...this.#messages, ...marks] : marks) this.#seen.set(mark, performance.now());
     this.#messages = marks;
     this.#reportIn(ReportMs);
   }

@@ -7,6 +7,8 @@ import { nameOf, wordOf } from './scene-names.mjs';
 const MaxWithPills = 32;
 /** Up to this number of nodes, names stand above or below the discs and leave the sides to the pills. */
 const MaxRoomy = 10;
+/** Up to this number, every disc has room at its side. */
+const MaxSparse = 6;
 const FirstIncarnation = 1;
 /** Sizes of the pills with beliefs, in order of preference. */
 const PillScales = [1, 0.9, 0.8];
@@ -71,14 +73,15 @@ function placeNames(ctx, picture, board) {
 /** Returns the boxes outside the ring that a text of a node may have, the nearest first. */
 function outside(layout, index, size) {
   const [lx, ly] = [layout.lx[index], layout.ly[index]];
-  const side = [Math.sign(lx) || 1, 0];
+  const side = [lx < -0.05 ? -1 : 1, 0];
   const upright = [0, Math.sign(ly) || 1];
   const around = directions => [0, 10, 18, 26, 34, 44].flatMap(more =>
     directions.map(direction => beside(centerOf(layout, index), direction, clearOf(layout) + more, size)));
 
   // Beside a disc at the top or the bottom, a text would be as near to the next disc.
-  const isSide = Math.abs(lx) > (layout.x.length <= MaxRoomy ? 0.3 : 0.6);
-  return isSide ? around([side, [lx, ly]]) : [...around([upright, [lx, ly]]), ...around([side, [-side[0], 0]])];
+  const isSide = layout.x.length <= MaxSparse || Math.abs(lx) > (layout.x.length <= MaxRoomy ? 0.3 : 0.6);
+  return isSide ? [...around([side, [lx, ly]]), ...around([upright])]
+    : [...around([upright, [lx, ly]]), ...around([side, [-side[0], 0]])];
 }
 
 /** Every pill gets the room of the longest word, so that none moves when a belief changes. */
@@ -106,7 +109,8 @@ function placeNote(ctx, picture, board) {
   const toCenter = Math.atan2(layout.height / 2 - center.y, layout.width / 2 - center.x);
   const inside = [4, 24, 48].flatMap(more => [0, 0.6, -0.6].map(turn =>
     beside(center, [Math.cos(toCenter + turn), Math.sin(toCenter + turn)], clearOf(layout) + more, size)));
-  return board.place([...outside(layout, member, size), ...inside]);
+  const upright = [4, 28].flatMap(more => [-1, 1].map(side => beside(center, [0, side], clearOf(layout) + more, size)));
+  return board.place([...outside(layout, member, size), ...upright, ...inside]);
 }
 
 const longer = (a, b) => (b.length > a.length ? b : a);

@@ -221,7 +221,7 @@ export class Renderer {
     const { marks, share } = isCloud
       ? drawStreaks(ctx, picture, legend) : { marks: drawFlights(ctx, picture, legend), share: 1 };
     this.marks = marks;
-    this.#legend.takeMessages(legend);
+    this.#legend.takeMessages(legend, picture.isPlaying);
     if (!isCloud && !this.#isOverlayDue()) return false;
     const top = isCloud ? ctx : this.#cleared('overlay');
     camera.apply(top, dpr);

@@ -56,7 +56,7 @@ export function drawTree(ctx, picture, board) {
   const past = shown.map(({ from, to, text, isDirect }) =>
     ({ from, to, text, color: 'text2', alpha: isDirect ? 1 : 0.6, isDashed: !isDirect }));
   const arrows = [...past, ...tree].filter(({ from, to }) => Math.max(from, to) < layout.x.length)
-    .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, Math.min(9, layout.r * 0.25)) }));
+    .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, Math.min(13, layout.r * 0.28)) }));
   const width = Math.max(1.2, Math.min(2.8, layout.r * 0.068));
   const head = Math.max(6, Math.min(14, layout.r * 0.36));
   for (const { link, color, alpha, isDashed, isThin, to } of arrows.toReversed()) {
