@@ -11,7 +11,7 @@ public sealed class FieldTests : MudContext
     [Fact]
     public async Task A_number_keeps_its_text_while_it_is_typed()
     {
-        var field = Render<NumberField<double>>(parameters => parameters
+        var field = Render<NumericField<double>>(parameters => parameters
             .Add(one => one.Label, "Loss").Add(one => one.Value, 2).Add(one => one.IsImmediate, true));
 
         await field.Find("input").InputAsync("0.0");
@@ -24,7 +24,7 @@ public sealed class FieldTests : MudContext
     public async Task An_empty_optional_number_is_null()
     {
         double? limit = 2;
-        var field = Render<NumberField<double?>>(parameters => parameters
+        var field = Render<NumericField<double?>>(parameters => parameters
             .Add(one => one.Label, "Limit").Add(one => one.Value, limit)
             .Add(one => one.ValueChanged, value => limit = value));
 
