@@ -59,7 +59,9 @@ public sealed class WalkVisit : IAsyncDisposable
     /// <returns>Whether the control could be used, and the violated rule or null.</returns>
     public async Task<(bool IsDone, PageError? Violation)> DoAsync(WalkAction action)
     {
-        var before = action.Kind == WalkActionKind.Reload ? await ReadSettledAsync() : Reading;
+        // These two are compared with what the fields showed, and a select shows a choice only after a round trip.
+        var isCompared = action is { Kind: WalkActionKind.Reload } or { Control: "parameter-apply" };
+        var before = isCompared ? await ReadSettledAsync() : Reading;
         if (!await ActAsync(action))
         {
             await ReadAsync();

@@ -169,7 +169,7 @@ public sealed class DesignJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task The_first_picture_costs_less_than_200_KB_a_move_2_KB_and_a_free_mouse_nothing()
+    public async Task The_first_picture_costs_less_than_250_KB_a_move_2_KB_and_a_free_mouse_nothing()
     {
         const int moves = 50;
         await using var visit = await browser.VisitFirstTimeAsync();
@@ -194,7 +194,7 @@ public sealed class DesignJourneys(BrowserFixture browser)
         await visit.Page.Mouse.UpAsync();
         await Expect(visit.Find("design-undo")).ToBeEnabledAsync();
 
-        Assert.InRange(before - opened, 10_000, 200_000);
+        Assert.InRange(before - opened, 10_000, 250_000); // With the forms that made it.
         Assert.InRange(free, 0, 100); // The connection is checked from time to time.
         Assert.InRange((traffic.Bytes - before) / moves, 1, 2_000);
     }

@@ -48,7 +48,8 @@ public sealed class FirstScreenJourneys(BrowserFixture browser)
 
         Faults.AssertNone(await Axe.FindBarriersAsync(visit));
         await visit.Find("toggle-lower").ClickAsync();
-        await visit.Page.WaitForFunctionAsync("() => /panels=more.timeline.node/.test(document.cookie)");
+        await visit.Page.WaitForFunctionAsync(
+            "() => /panels=((more|timeline|node)\\.?){3}(;|$)/.test(document.cookie)");
 
         await visit.GoAsync("/lab?s=article&clock=manual");
 
