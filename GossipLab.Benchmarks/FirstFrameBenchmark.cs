@@ -19,7 +19,6 @@ internal static class FirstFrameBenchmark
         }).observe(document, { subtree: true, childList: true, attributeFilter: ["data-shown", "data-t"] }));
         """;
 
-    private static readonly TimeSpan RoundTrip = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly string[] Paths = ["/", "/lab?s=hello"];
 
@@ -27,17 +26,20 @@ internal static class FirstFrameBenchmark
     public static Command CreateCommand()
     {
         var rounds = CommandOptions.WholeNumber("--rounds", "Visits of each page. Default 7", 1, 100);
+        var latency = CommandOptions.WholeNumber("--latency", "Milliseconds per round trip. Default 100", 1, 3_000);
         var against = new Option<FileInfo>("--against")
         {
             Description = "The GossipLab.Web.dll of another build, to measure in turns with this one",
         }.AcceptExistingOnly();
         var command = new Command("first-frame", "Measures the time to the first moving frame with 100 ms of latency. "
-            + "Needs a Chromium (CHROMIUM_PATH).") { rounds, against };
-        command.SetAction((given, _) => RunAsync(given.GetValue(against), given.GetValue(rounds) ?? 7));
+            + "Needs a Chromium (CHROMIUM_PATH).") { rounds, latency, against };
+        command.SetAction((given, _) => RunAsync(
+            given.GetValue(against), given.GetValue(rounds) ?? 7,
+            TimeSpan.FromMilliseconds(given.GetValue(latency) ?? 100)));
         return command;
     }
 
-    private static async Task RunAsync(FileInfo? other, int rounds)
+    private static async Task RunAsync(FileInfo? other, int rounds, TimeSpan roundTrip)
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await StageBenchmark.LaunchAsync(playwright);
@@ -52,7 +54,7 @@ internal static class FirstFrameBenchmark
             {
                 foreach (var server in servers)
                 {
-                    times[server].Add(await MeasureAsync(browser, server, path));
+                    times[server].Add(await MeasureAsync(browser, server, path, roundTrip));
                 }
             }
 
@@ -64,9 +66,9 @@ internal static class FirstFrameBenchmark
         }
     }
 
-    private static async Task<double> MeasureAsync(IBrowser browser, Uri server, string path)
+    private static async Task<double> MeasureAsync(IBrowser browser, Uri server, string path, TimeSpan roundTrip)
     {
-        using var network = new DelayedNetwork(server, RoundTrip);
+        using var network = new DelayedNetwork(server, roundTrip);
         await using var context = await browser.NewContextAsync(
             new() { ViewportSize = new() { Width = 1440, Height = 900 } });
         await context.AddInitScriptAsync(Watch);
