@@ -14,6 +14,17 @@ internal static class Screenshots
     [
         new("home-desktop-light", "/", async page => await page.WaitForFunctionAsync(
             "() => document.querySelector('[data-testid=lab]')?.dataset.informed === '15'")),
+        new("story-light", "/story/one-value/8", async page =>
+        {
+            await page.GetByTestId("story-action").ClickAsync();
+            await page.GetByTestId("story-skip").ClickAsync();
+            await Expect(page.GetByTestId("story")).ToHaveAttributeAsync("data-phase", "done", Patient);
+        }),
+        new("story-real-dark", "/story/one-value/13", async page =>
+        {
+            await page.GetByTestId("story-real").ClickAsync();
+            await Expect(page.Locator("[data-real]")).ToHaveAttributeAsync("data-phase", "done", Patient);
+        }) { IsDark = true },
         new("why-desktop-light", FalseDeath + "node", AskWhyAsync),
         new("branches-light", FalseDeath + "node", async page =>
         {
@@ -118,7 +129,7 @@ internal static class Screenshots
         await page.GetByTestId("lesson-check").ClickAsync();
         await page.GetByTestId("lesson-skip").ClickAsync();
         await Expect(page.GetByTestId("lesson-outcome")).ToContainTextAsync(
-            "200 other seeds", new() { Timeout = 120_000 });
+            "200 other random runs", new() { Timeout = 120_000 });
     }
 
     private static System.Text.RegularExpressions.Regex AnyNumber() => new("^[1-9][0-9]*$");

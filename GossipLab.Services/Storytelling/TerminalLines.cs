@@ -48,14 +48,15 @@ public static class TerminalLines
         var node = CommandValidator.NodeOf(command);
         var access = node.IsValid ? player.AccessTo(node) : new NodeAccess("");
         var token = access.TokenFile is { } file ? $"-H \"Authorization: Bearer $(cat {file})\" " : "";
-        var process = access.ProcessId?.ToString(CultureInfo.InvariantCulture) ?? $"$(pgrep -f 'name[ ]{node} ')";
+        string Signal(string name) => access.ProcessId is { } id
+            ? FormattableString.Invariant($"kill -{name} {id}") : $"pkill -{name} -f 'GossipLab.Node.*name {node} '";
         return command switch
         {
             SetValue set => FormattableString.Invariant($"curl {token}{access.Address}/set/{set.Value}{suffix}"),
-            KillNode => $"kill -9 {process}",
-            PauseNode => $"kill -STOP {process}",
-            ResumeNode => $"kill -CONT {process}",
-            LeaveNode => $"kill {process}",
+            KillNode => Signal("KILL"),
+            PauseNode => Signal("STOP"),
+            ResumeNode => Signal("CONT"),
+            LeaveNode => Signal("TERM"),
             _ => null,
         };
     }

@@ -27,13 +27,39 @@ public sealed class SimulatedStoryTests
         foreach (var index in Enumerable.Range(0, Story.Steps.Count).Where(index => !Story.Steps[index].IsOptional))
         {
             await FinishAsync(player, index);
-            told.AddRange(TerminalLines.Of(player).Select(line => $"  $ {line.Command} {line.Output}".TrimEnd()));
-            told.Add(player.Outcome!.State.Fill(player.Step.Result));
+            var lines = TerminalLines.Of(player).ToLookup(line => line.Output is not null);
+            var reads = lines[true].Any() ? $" ({string.Join(", ", lines[true].Select(line => line.Output))})" : "";
+            told.AddRange(lines[false].Select(line => $"$ {line.Command}"));
+            told.Add(player.Outcome!.State.Fill(player.Step.Result) + reads);
         }
 
-        File.WriteAllLines("/tmp/told.txt", told);
         Assert.Equal("""
-            RESULTS
+            $ dotnet run --project GossipLab.Node -- --name n0 --port 8080 --tie-break keep-mine
+            n0 runs, and has the initial value 42. (42)
+            $ dotnet run --project GossipLab.Node -- --name n1 --port 8081 --join 127.0.0.1:8080 --tie-break keep-mine
+            n0 and n1 know each other.
+            $ dotnet run --project GossipLab.Node -- --name n2 --port 8082 --join 127.0.0.1:8080 --tie-break keep-mine
+            All 3 nodes know each other.
+            $ dotnet run --project GossipLab.Node -- --name n3 --port 8083 --join 127.0.0.1:8080 --tie-break keep-mine
+            All 4 nodes have 42. (42, 42, 42, 42)
+            $ curl 127.0.0.1:8080/set/7
+            n0 has 7 in generation 1. It answered the client without asking another node.
+            All 4 nodes have 7. (7, 7, 7, 7)
+            $ pkill -KILL -f 'GossipLab.Node.*name n3 '
+            n3 answered no ping, so it is suspected.
+            All 3 running nodes believe n3 dead. Reads still work at each of them. (7, 7, 7, no answer)
+            $ dotnet run --project GossipLab.Node -- --name n3 --port 8083 --join 127.0.0.1:8080 --tie-break keep-mine
+            n3 runs again. Until gossip reaches it, its clients read an old value. (7, 7, 7, 42)
+            All believe n3 alive, and it has 7 again. Nobody had to repair it. (7, 7, 7, 7)
+            $ curl 127.0.0.1:8080/set/5 &
+            $ curl 127.0.0.1:8082/set/9 &
+            One generation, two values: 1 node has 5 and 3 nodes have 9.
+            Three rounds later 1 node has 5 and 3 nodes have 9. That stays so until the next write. (5, 9, 9, 9)
+            $ dotnet run --project GossipLab.Node -- --name n0 --port 8080
+            $ # and 3 more, each with --join
+            $ curl 127.0.0.1:8080/set/5 &
+            $ curl 127.0.0.1:8082/set/9 &
+            All 4 nodes agree on 9. The other write was confirmed to its client, and is lost. (9, 9, 9, 9)
             """, string.Join('\n', told), ignoreLineEndingDifferences: true);
     }
 

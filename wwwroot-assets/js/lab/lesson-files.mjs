@@ -9,7 +9,7 @@ function listOf(key) {
   }
 }
 
-/** Returns all files as the bytes of a JSON list, because a stream has no size limit, unlike a message. */
+/** Returns all files as the bytes of a JSON list. The server reads them in parts that fit into a message. */
 export const read = (key) => new TextEncoder().encode(JSON.stringify(listOf(key)));
 
 /** Adds a file at the end of the list and removes the file that it replaces. */
