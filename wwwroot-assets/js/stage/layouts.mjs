@@ -56,7 +56,7 @@ function empty(name, n, size) {
 /** @returns {Layout} */
 function ring(n, size, order) {
   const layout = empty('ring', n, size);
-  const share = n <= 10 ? 0.25 : n <= 20 ? 0.35 : n <= 40 ? 0.39 : 0.42;
+  const share = n <= 10 ? 0.25 : n <= 20 ? 0.37 : n <= 40 ? 0.39 : 0.42;
   let r = Math.min(MaxRadius, size.height / 9);
 
   // The sizes of discs and ring depend on each other. The disc never grows beyond the room that the ring left for it.
