@@ -26,7 +26,7 @@ public sealed class WatchJourneys(BrowserFixture browser)
         await owner.Find("step-round").ClickAsync();
 
         await Expect(guest.Find("watch")).Not.ToHaveAttributeAsync("data-t", "0");
-        await Expect(guest.Find("watch-time")).ToHaveTextAsync("3.999 s");
+        await Expect(guest.Find("watch-time")).ToHaveTextAsync("4.000 s");
         Assert.DoesNotContain(lab, await guest.Page.ContentAsync(), StringComparison.Ordinal);
         Assert.Empty(await Axe.FindBarriersAsync(guest));
         Assert.Empty(guest.Errors);
