@@ -50,7 +50,6 @@ internal static class LessonText
     public const string NotFound = "Lesson not found";
     public const string NotFoundText = "The link may be old or mistyped.";
     public const string InvalidFiles = "These files could not be used";
-    public const string Sheet = "Lesson";
     public const string Shaded = "shaded area";
     public const string CurveRight =
         "Correct: each of your points is close to this run or in the range of other runs.";

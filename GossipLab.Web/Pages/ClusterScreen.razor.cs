@@ -66,10 +66,6 @@ public sealed partial class ClusterScreen
     [Parameter]
     public RenderFragment? MorePanels { get; set; }
 
-    /// <summary>Text that replaces the caption of the cluster.</summary>
-    [Parameter]
-    public string? Words { get; set; }
-
     /// <summary>Whether the visitor asked for reduced motion.</summary>
     [Parameter]
     public bool IsStill { get; set; }
@@ -77,10 +73,6 @@ public sealed partial class ClusterScreen
     /// <inheritdoc cref="LabFrame.IsWatchOnly"/>
     [Parameter]
     public bool IsWatchOnly { get; set; }
-
-    /// <inheritdoc cref="LabFrame.LeadsBy"/>
-    [Parameter]
-    public string? LeadsBy { get; set; }
 
     /// <summary>Raised when the visitor asks why something happened. Only a simulation can answer.</summary>
     [Parameter]
@@ -102,7 +94,7 @@ public sealed partial class ClusterScreen
     private Choice<PhonePanel>[] Sheets =>
     [
         new(PhonePanel.None, PageText.Stage, PageTestIds.SheetPrefix + "none"),
-        new(PhonePanel.More, LeadsBy ?? Title, PageTestIds.SheetPrefix + "more"),
+        new(PhonePanel.More, Title, PageTestIds.SheetPrefix + "more"),
         .. Timeline is null ? (Choice<PhonePanel>[])[]
             : [new(PhonePanel.Timeline, PageText.Timeline, PageTestIds.SheetPrefix + "timeline")],
         new(PhonePanel.Curve, LowerTitle, PageTestIds.SheetPrefix + "curve"),

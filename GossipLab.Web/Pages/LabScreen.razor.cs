@@ -3,7 +3,6 @@ using GossipLab.Analysis.Runs;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Visitors;
-using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Rules;
 using GossipLab.Web.Features.Scenarios;
@@ -19,7 +18,6 @@ public sealed partial class LabScreen(
     Visitor visitor, VisitorRuns runs, IDialogService dialogs, ISnackbar snackbar, NavigationManager navigation)
     : IDisposable
 {
-    private LabLink? _led;
     private LabView _view = null!; // Set before the first render.
     private LabScreenState _state = null!; // Set before the first render.
     private IDisposable? _subscription;
@@ -31,18 +29,6 @@ public sealed partial class LabScreen(
     /// <summary>The link by which the lab was opened.</summary>
     [Parameter, EditorRequired]
     public LabLink Link { get; set; } = null!;
-
-    /// <summary>Returns a text that replaces the run's caption, or null.</summary>
-    [Parameter]
-    public Func<LabView, string?>? Script { get; set; }
-
-    /// <summary>Content that replaces the settings panel, for example a lesson.</summary>
-    [Parameter]
-    public RenderFragment? Rail { get; set; }
-
-    /// <summary>The address of the presentation view; null to present the current run.</summary>
-    [Parameter]
-    public string? PresentLink { get; set; }
 
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
@@ -58,10 +44,6 @@ public sealed partial class LabScreen(
             Count = _view.Rules.Count(rule => rule.IsBrokenAt(_view.Now)) is var broken and > 0 ? broken : null,
         },
     ];
-
-    private string PresentAddress => PresentLink ?? _state.PresentAddress;
-
-    private string? Words => Script?.Invoke(_view);
 
     public void Dispose()
     {
@@ -82,36 +64,12 @@ public sealed partial class LabScreen(
         }
 
         _keptPanels = _state.Layout.Panels;
-        if (Rail is not null)
-        {
-            _state.Show(_state.Layout.Showing(PhonePanel.More) with { HasLesson = true });
-        }
-
         _subscription = Lab.Subscribe(() => InvokeAsync(Refresh), visitor);
-    }
-
-    // Each lesson step selects its own panels. The right one is collapsed unless the step needs it.
-    protected override void OnParametersSet()
-    {
-        if (Rail is null || ReferenceEquals(_led, Link))
-        {
-            return;
-        }
-
-        var (layout, asked) = (_state.Layout, ScreenLayout.Of(Link.Tab));
-        var hasCurve = Link.Scenario.Commands.Any(timed => timed.Command is SetValue);
-        _state.Show(layout with
-        {
-            Right = asked.Right,
-            Lower = asked.Lower == LowerTab.Curve && !hasCurve ? LowerTab.Traffic : asked.Lower,
-            IsRightOpen = asked.IsRightOpen,
-        });
-        _led = Link;
     }
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (Rail is null && _keptPanels != _state.Layout.Panels)
+        if (_keptPanels != _state.Layout.Panels)
         {
             await Preferences.KeepPanelsAsync(_keptPanels = _state.Layout.Panels);
         }

@@ -8,6 +8,7 @@ using GossipLab.Web.Features.Launch;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Presenter;
 using GossipLab.Web.Features.Scenarios;
+using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.WebUtilities;
@@ -87,6 +88,9 @@ public sealed partial class PresentPage : IDisposable
             await OpenAsync(lesson);
         }
     }
+
+    private static string KindOf(IPresentable talk) =>
+        talk switch { PresentedLesson => "lesson", PresentedStory => "story", _ => "lab" };
 
     private async Task OpenAsync(LessonLink? lesson)
     {

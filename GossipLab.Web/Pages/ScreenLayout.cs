@@ -53,15 +53,11 @@ public sealed record ScreenLayout
     /// <summary>Whether the timeline is open.</summary>
     public bool IsTimelineOpen { get; init; }
 
-    /// <summary>Whether a lesson is shown. On a phone, a selection on the stage then does not replace it.</summary>
-    public bool HasLesson { get; init; }
-
     /// <summary>Returns the layout with another panel on the right, which it opens.</summary>
     public ScreenLayout Showing(RightTab tab) => this with
     {
         Right = tab,
-        PhonePanel = HasLesson && PhonePanel == PhonePanel.More ? PhonePanel.More
-            : tab == RightTab.Log ? PhonePanel.Log : PhonePanel.Node,
+        PhonePanel = tab == RightTab.Log ? PhonePanel.Log : PhonePanel.Node,
         IsRightOpen = true,
     };
 

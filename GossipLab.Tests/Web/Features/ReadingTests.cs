@@ -52,18 +52,6 @@ public sealed class ReadingTests : MudContext
     }
 
     [Fact]
-    public async Task A_lesson_does_not_invite_to_set_the_value_that_it_sets_itself()
-    {
-        await using var lab = LabRig.Open(new Scenario());
-
-        var curve = Render<CurvePanel>(parameters => parameters
-            .Add(one => one.View, lab.View).Add(one => one.HasForecast, false));
-
-        Assert.Contains("No value has been set yet.", curve.Markup, StringComparison.Ordinal);
-        Assert.DoesNotContain("Press i", curve.Markup, StringComparison.Ordinal);
-    }
-
-    [Fact]
     public async Task The_curve_can_be_read_as_a_table()
     {
         await using var lab = LabRig.Open();

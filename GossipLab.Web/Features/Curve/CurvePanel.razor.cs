@@ -21,10 +21,6 @@ public sealed partial class CurvePanel : IDisposable
     [Parameter]
     public BandService? Band { get; set; }
 
-    /// <summary>Whether the model and the forecast are shown. They would answer the questions of a lesson.</summary>
-    [Parameter]
-    public bool HasForecast { get; set; } = true;
-
     /// <summary>Raised when the visitor wants to set the first value; without a handler there is no button.</summary>
     [Parameter]
     public EventCallback SetWanted { get; set; }
@@ -58,7 +54,6 @@ public sealed partial class CurvePanel : IDisposable
             _drawn = View;
             _drawnBand = Band?.Band;
             _plot = CurvePlot.Of(View, _drawnBand);
-            _plot = HasForecast ? _plot : _plot with { Model = "" };
         }
     }
 

@@ -47,6 +47,7 @@ internal static class StageText
     public const string Left = "believed to have left";
     public const string Timer = "time left to refute";
     public const string Tree = "who told whom first";
+    public const string Sampled = "only some of the messages are drawn";
     public const string Redundant = "redundant message";
     public const string LostMessage = "lost message";
     public const string Silent = "stopped sending";

@@ -1,5 +1,5 @@
 /** Small round badges at the rim of a disc: faults (the true state), and the crown of the selected observer. */
-import { Badge, Ring } from './frame-format.mjs';
+import { Badge } from './frame-format.mjs';
 
 /**
  * @param {CanvasRenderingContext2D} ctx
@@ -47,9 +47,9 @@ function drawIcon(ctx, palette, spot, color, icon) {
   ctx.restore();
 }
 
-function drawCrown(ctx, palette, { x, y, r, ring }) {
-  const wide = Math.max(7, r * 0.46);
-  const base = y - r - (ring === Ring.None ? 2.5 : 7.5);
+function drawCrown(ctx, palette, { x, y, r }) {
+  const wide = Math.max(6, r * 0.3);
+  const base = y - r + wide * 0.5; // On the rim, because the name of the node may be above it.
   ctx.beginPath();
   const points = [[-1, 0], [-1.05, -0.95], [-0.48, -0.5], [0, -1.2], [0.48, -0.5], [1.05, -0.95], [1, 0]];
   points.forEach(([px, py], i) => ctx[i ? 'lineTo' : 'moveTo'](x + px * wide, base + py * wide * 0.8));

@@ -150,28 +150,3 @@ export function drawTag(ctx, picture, text, { x, y, isAsked }) {
   ctx.fillStyle = isAsked ? palette.ink('accent') : palette.css('text');
   ctx.fillText(text, cx, cy);
 }
-
-/**
- * Shows that only a share of the messages is drawn.
- * @param {CanvasRenderingContext2D} ctx
- * @param {import('./picture.mjs').Picture} picture
- * @param {number} oneIn
- */
-export function drawSampleChip(ctx, picture, oneIn) {
-  if (oneIn < 1.5) return;
-  const { palette, size } = picture;
-  const text = `1 in ${Math.round(oneIn)} messages drawn`;
-  ctx.font = `500 11px ${palette.font}`;
-  ctx.textAlign = 'left';
-  ctx.textBaseline = 'middle';
-  const wide = ctx.measureText(text).width + 18;
-  ctx.beginPath();
-  ctx.roundRect(10, size.height - 20, wide, 18, 9);
-  ctx.fillStyle = palette.css('page', 0.92);
-  ctx.fill();
-  ctx.lineWidth = 1;
-  ctx.strokeStyle = palette.css('border');
-  ctx.stroke();
-  ctx.fillStyle = palette.css('text2');
-  ctx.fillText(text, 19, size.height - 10.5);
-}

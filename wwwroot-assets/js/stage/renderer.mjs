@@ -9,7 +9,7 @@ import { layOutDrawn } from './drawn-layout.mjs';
 import { layOut } from './layouts.mjs';
 import { drawMagnifier } from './magnifier.mjs';
 import { drawNote } from './node-labels.mjs';
-import { drawCloudLabels, drawFullName, drawOverlay, drawSampleChip } from './overlay.mjs';
+import { drawCloudLabels, drawFullName, drawOverlay } from './overlay.mjs';
 import { RingPainter } from './ring-painter.mjs';
 import { drawRulers } from './rulers.mjs';
 import { drawStreaks } from './streak-painter.mjs';
@@ -221,6 +221,8 @@ export class Renderer {
     const { marks, share } = isCloud
       ? drawStreaks(ctx, picture, legend) : { marks: drawFlights(ctx, picture, legend), share: 1 };
     this.marks = marks;
+    const oneIn = Math.max(1, cluster.flightsTotal / Math.max(1, cluster.flightsSent)) / share;
+    if (flights.count > 0 && oneIn >= 1.5) legend.add('sampled');
     this.#legend.takeMessages(legend, picture.isPlaying);
     if (!isCloud && !this.#isOverlayDue()) return false;
     const top = isCloud ? ctx : this.#cleared('overlay');
@@ -231,9 +233,7 @@ export class Renderer {
     top.setTransform(dpr, 0, 0, dpr, 0, 0);
     if (isCloud) drawCloudLabels(top, picture);
     else drawFullName(top, picture);
-    const sampled = Math.max(1, cluster.flightsTotal / Math.max(1, cluster.flightsSent));
-    if (flights.count > 0) drawSampleChip(top, picture, sampled / share);
-    this.#isOverlayMoving = isMoving || cluster.arcs.length > 0 || sampled > 1;
+    this.#isOverlayMoving = isMoving || cluster.arcs.length > 0;
     return isMoving;
   }
 
