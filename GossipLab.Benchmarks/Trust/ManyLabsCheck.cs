@@ -8,11 +8,11 @@ namespace GossipLab.Benchmarks.Trust;
 /// </summary>
 internal sealed class ManyLabsCheck : ITrustCheck
 {
-    private const double MinFrames = 10;
+    private const double MinFrames = 15;
 
     private static readonly string[] Pages = ["/lab?s=hello", "/lab?s=crash-detection", "/lab?s=push-pull-64"];
 
-    public string Name => "200 simultaneous small labs get 10 frames a second each";
+    public string Name => "200 simultaneous small labs get 15 frames a second each";
 
     public async Task<TrustResult> RunAsync(TrustScale scale)
     {

@@ -132,7 +132,7 @@ public sealed record LessonView
     /// <summary>The node that is selected for the inspector.</summary>
     public NodeId? Node { get; init; }
 
-    /// <summary>The panel that is open in the lab, by its name in links. The matrix is also shown in the step.</summary>
+    /// <summary>The panel that the lab opens, by its name in links. The matrix is also shown in the step.</summary>
     public string? Panel { get; init; }
 
     /// <summary>What the stage is about; null if the subject follows the commands.</summary>

@@ -41,7 +41,7 @@ public sealed class LessonPlayer(Lab lab, LessonAttempt attempt)
         ? plot with { Run = HasScenes ? [.. plot.Run.Take(SceneIndex + (IsAtEnd ? 1 : 0))] : [], Band = [] }
         : attempt.Plot;
 
-    /// <summary>Starts a run of the step with the view that the step requires. It plays once there is an answer.</summary>
+    /// <summary>Starts a run of the step with its view. It plays once there is an answer.</summary>
     /// <param name="scene">The index of the run.</param>
     /// <exception cref="LabLimitException">The server has no room for the run.</exception>
     public async Task ShowAsync(int scene)
@@ -88,7 +88,7 @@ public sealed class LessonPlayer(Lab lab, LessonAttempt attempt)
     public Task TogglePlayAsync() => lab.View.Status is LabStatus.Live or LabStatus.Parked ? lab.PauseAsync().AsTask()
         : IsAtEnd ? ShowAsync(SceneIndex) : lab.PlayToAsync(Scene.End, Scene.Pace).AsTask();
 
-    /// <summary>Returns the counters of the step at the moment that the lab shows; a dash for an undefined one.</summary>
+    /// <summary>Returns the counters at the moment that the lab shows; a dash for an undefined one.</summary>
     public async Task<IReadOnlyList<(string Label, string Number)>> ReadCountersAsync() =>
         attempt.Step.View.Counters is not { Count: > 0 } counters ? []
             : await lab.ReadAsync(run => counters.Select(one => (one.Label, Measure(one, run))).ToList());

@@ -15,7 +15,7 @@ public static class TerminalLines
     /// <summary>The port of n0 in a terminal; each further node has the next one.</summary>
     public const int FirstPort = 8080;
 
-    /// <summary>Returns the lines for the commands of the step that is shown, and for its reads once it is done.</summary>
+    /// <summary>Returns the lines for the commands of the present step, and for its reads once it is done.</summary>
     public static IReadOnlyList<TerminalLine> Of(StoryPlayer player)
     {
         ArgumentNullException.ThrowIfNull(player);

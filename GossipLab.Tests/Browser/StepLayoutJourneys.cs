@@ -56,7 +56,8 @@ public sealed class StepLayoutJourneys(BrowserFixture browser)
             }
 
             await visit.SkipStoryStepAsync();
-            problems.AddRange(await TextLayout.FindProblemsAsync(visit, "story-result", "lesson-takeaway", "story-next"));
+            problems.AddRange(
+                await TextLayout.FindProblemsAsync(visit, "story-result", "lesson-takeaway", "story-next"));
             await visit.Find("story-next").ClickAsync();
         }
 

@@ -57,7 +57,9 @@ public sealed partial class LessonScreen(
     ];
 
     private IReadOnlyList<Choice<int>> Scenes =>
-        [.. Attempt.SceneNames.Select((name, index) => new Choice<int>(index, name, LessonTestIds.ScenePrefix + index))];
+    [
+        .. Attempt.SceneNames.Select((name, index) => new Choice<int>(index, name, LessonTestIds.ScenePrefix + index)),
+    ];
 
     public void Dispose()
     {

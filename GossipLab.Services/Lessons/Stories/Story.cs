@@ -17,6 +17,11 @@ public sealed record Story(IReadOnlyList<string> Chapters, IReadOnlyList<StorySt
     /// <summary>The work that the story tells, named on its first page; empty for none.</summary>
     public string Source { get; init; } = "";
 
+    /// <summary>Number of nodes at the end of the first chapter. The stage keeps their places free.</summary>
+    public int Places => (Steps[0].NewCluster?.Nodes ?? 0) + Steps
+        .Where(step => step is { Chapter: 0, IsOptional: false })
+        .Sum(step => step.Commands.Count(given => given.Command is AddNode));
+
     /// <summary>Returns the index of the first step of a chapter.</summary>
     /// <param name="chapter">The index of the chapter, from 0.</param>
     public int FirstStepOf(int chapter) => Steps.TakeWhile(step => step.Chapter < chapter).Count();

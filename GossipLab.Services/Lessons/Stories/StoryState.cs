@@ -62,7 +62,7 @@ public sealed record StoryState(BeliefSnapshot Beliefs, NodeId Node)
         var groups = Running.Select(Beliefs.Value).OfType<VersionedValue>().CountBy(held => held.Value)
             .OrderBy(group => group.Key).ToList();
         return groups.Count == 0 ? "no node has reported a value" : string.Join(" and ", groups.Select(group =>
-            FormattableString.Invariant($"{group.Value} {(group.Value == 1 ? "node has" : "nodes have")} {group.Key}")));
+            FormattableString.Invariant($"{Quantity.Of(group.Value, "node has", "nodes have")} {group.Key}")));
     }
 
     private int CountDistinct<T>(Func<VersionedValue, T> key) =>

@@ -69,7 +69,7 @@ public sealed partial class LibraryLessonTests
     {
         var shown = Shelf.Find(slug)!.Steps.Select(step => new LessonAttempt(step, step.Scenario)).Select(attempt => (
             attempt.Step.Title, attempt.OwnScene.Start, attempt.OwnScene.End,
-            Run: $"{ScenarioJson.Write(attempt.Scenario)} {attempt.Step.View.Lens} {string.Concat(attempt.SceneNames)}"))
+            Run: (ScenarioJson.Write(attempt.Scenario), attempt.Step.View.Lens, string.Concat(attempt.SceneNames))))
             .ToList();
 
         Faults.AssertNone(

@@ -18,7 +18,7 @@ public sealed class StoryFileTests
     }
 
     [Theory]
-    [InlineData("until: dead", "until: gone", "until must be one of done, joined, told, informed, suspected, dead, split")]
+    [InlineData("until: dead", "until: gone", "until must be one of done, joined, told, informed, suspected")]
     [InlineData("do: pause-node", "do: slow-node", "do: use one of set-value, kill-node")]
     [InlineData("do: pause-node", "do: set-value", "scenario commands[0].value: ")]
     [InlineData("node: 2", "node: 16", "node must be a whole number from 0 to 15")]

@@ -31,7 +31,7 @@ public sealed class BandChipTests : MudContext
         Assert.Contains("band of 20 runs", curve.Find("[role=status]").TextContent, StringComparison.Ordinal);
         var now = service.Band!.At(lab.View.Now);
         Assert.Contains(
-            $"In 90 % of 20 runs with other seeds, {now.Low} to {now.High} nodes are informed at this time.",
+            $"In 90 % of 20 other random runs, {now.Low} to {now.High} nodes are informed at this time.",
             curve.Find("svg").GetAttribute("aria-label"), StringComparison.Ordinal);
 
         await curve.InvokeAsync(() => Find(curve, "curve-table-toggle").ClickAsync(new()));

@@ -27,8 +27,8 @@ public sealed class ClusterSummaryTests
         var line = await LineAtAsync(split, seconds: 30);
 
         Assert.StartsWith("2 values: ", line, StringComparison.Ordinal);
-        Assert.Contains(" hold 5", line, StringComparison.Ordinal);
-        Assert.Contains(" hold 7", line, StringComparison.Ordinal);
+        Assert.Contains(" the value 5", line, StringComparison.Ordinal);
+        Assert.Contains(" the value 7", line, StringComparison.Ordinal);
     }
 
     [Fact]

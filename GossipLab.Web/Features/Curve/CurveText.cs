@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Analysis.Runs;
+using GossipLab.Services.Clusters;
 
 namespace GossipLab.Web.Features.Curve;
 
@@ -51,7 +52,7 @@ internal static class CurveText
         $"This run: percentile {percentile}. {PercentileHint(percentile, runs)}.";
 
     public static string BandAt(SpreadBandPoint point, int runs) =>
-        $"In 90 % of {runs} runs with other seeds, {point.Low} to {point.High} nodes are informed at this time.";
+        $"In 90 % of {runs} other random runs, {point.Low} to {point.High} nodes are informed at this time.";
 
     public static string ForecastHint(int runs) =>
         $"Range of the middle 90 % of {runs} runs that continue from this state with other seeds";
@@ -105,10 +106,10 @@ internal static class BaselineText
     public static string Inside => "As fast as simulated.";
 
     public static string Ahead(string at, int real, int high) => string.Create(CultureInfo.InvariantCulture,
-        $"Faster than simulated from {at}: {real} nodes, simulated p95 is {high}.");
+        $"Faster than simulated from {at}: {Quantity.Of(real, "node")}, simulated p95 is {high}.");
 
     public static string Behind(string at, int real, int low) => string.Create(CultureInfo.InvariantCulture,
-        $"Slower than simulated from {at}: {real} nodes, simulated p5 is {low}.");
+        $"Slower than simulated from {at}: {Quantity.Of(real, "node")}, simulated p5 is {low}.");
 }
 
 /// <summary>The test ids of the infection curve.</summary>

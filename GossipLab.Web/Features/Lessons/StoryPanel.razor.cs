@@ -53,7 +53,7 @@ public sealed partial class StoryPanel(IJSRuntime js)
         Player.Index - Player.Story.FirstStepOf(Player.Step.Chapter) + 1,
         Player.Story.Steps.Count(step => step.Chapter == Player.Step.Chapter));
 
-    // The button of a step disappears when it is pressed, so the focus moves to the result, and from there Tab leads on.
+    // The button of a step disappears when it is pressed, so the focus moves to the result.
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         var before = _shown;
