@@ -55,7 +55,7 @@ public sealed class StoryFileTests
 
         Faults.AssertNone(
             from writer in Enumerable.Range(0, 4)
-            from withOptional in new[] { false, true }
+            from withOptional in Enumerable.Range(0, 2).Select(number => number == 1)
             from victim in Enumerable.Range(0, withOptional ? 8 : 4)
             let run = new StoryRun()
             from step in story.Steps
