@@ -18,7 +18,7 @@ public sealed class StoryFileTests
     }
 
     [Theory]
-    [InlineData("until: dead", "until: gone", "until must be one of done, joined, told, informed, suspected, dead, split")]
+    [InlineData("until: dead", "until: gone", "until must be one of done, joined, told, informed, suspected")]
     [InlineData("do: pause-node", "do: slow-node", "do: use one of set-value, kill-node")]
     [InlineData("do: pause-node", "do: set-value", "scenario commands[0].value: ")]
     [InlineData("node: 2", "node: 16", "node must be a whole number from 0 to 15")]
@@ -55,7 +55,7 @@ public sealed class StoryFileTests
 
         Faults.AssertNone(
             from writer in Enumerable.Range(0, 4)
-            from withOptional in new[] { false, true }
+            from withOptional in Enumerable.Range(0, 2).Select(number => number == 1)
             from victim in Enumerable.Range(0, withOptional ? 8 : 4)
             let run = new StoryRun()
             from step in story.Steps
