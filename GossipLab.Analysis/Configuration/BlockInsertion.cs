@@ -68,7 +68,7 @@ internal static class BlockInsertion
         if (block.Settings.FirstOrDefault() is not { } first)
         {
             var isFile = block.Key.Length == 0 && (block.Start >= text.Length || text[block.Start] != '{');
-            return OuterMargin(text, block.KeyAt) + (isFile ? "" : Indent);
+            return OuterMargin(text, block.KeyAt) + (isFile || text[block.KeyAt] == '[' ? "" : Indent);
         }
 
         var margin = OuterMargin(text, first.KeyAt);
@@ -107,7 +107,7 @@ internal sealed record EntryStyle(string Quote, string Assignment, string End)
     public static EntryStyle Of(string text, ConfigurationEntry block, ConfigurationSyntax syntax) => syntax switch
     {
         ConfigurationSyntax.Json => new("\"", ": ", ","),
-        ConfigurationSyntax.Hcl => new("", " = ", ""),
+        ConfigurationSyntax.Hcl or ConfigurationSyntax.Ini => new("", " = ", ""),
         ConfigurationSyntax.Yaml => new("", ": ", block.Start < text.Length && text[block.Start] == '{' ? "," : ""),
         _ => OfCode(text, block.Settings.FirstOrDefault() ?? block),
     };

@@ -48,7 +48,7 @@ internal static class ConfigurationWriter
     /// <param name="options">The new settings.</param>
     /// <param name="written">The text.</param>
     public static bool IsRight(SettingReading reading, MembershipOptions options, string written) =>
-        ConfigurationFinder.Find(written, GossipProgram.Unknown, out _) is [var found, ..]
+        ConfigurationFinder.Find(written, reading.Found.Choice, out _) is [var found, ..]
         && found.Program == reading.Found.Program
         && ProgramReader.Read(found, reading.Pool) is var again
         && again.Notes.All(note => note.Kind != ConfigurationNoteKind.Error)
@@ -99,6 +99,7 @@ internal static class ConfigurationWriter
     {
         var text = key.ValueIn(options);
         return key.Setting.Get(options) is not TimeSpan span ? text
+            : original.Length == 0 ? text
             : original[0] is '"' or '\'' ? $"{original[0]}{text}{original[0]}"
             : char.IsAsciiDigit(original[^1]) && original is not "0"
                 ? (span.Ticks * 100).ToString(CultureInfo.InvariantCulture)
@@ -108,6 +109,7 @@ internal static class ConfigurationWriter
     // Go writes durations as nanoseconds, and its JSON reader accepts nothing else.
     private static string Usual(GossipKey key, SettingReading reading) =>
         !key.IsDuration || reading.Found.Program == GossipProgram.Memberlist ? "1"
-            : reading.Syntax == ConfigurationSyntax.Yaml || reading.Found.Program == GossipProgram.Loki
-                || reading.Found.Program == GossipProgram.Alertmanager ? "1s" : "\"1s\"";
+            : reading.Syntax is ConfigurationSyntax.Yaml or ConfigurationSyntax.Ini
+                || (reading.Syntax == ConfigurationSyntax.Flags && reading.Found.Program != GossipProgram.Consul)
+                    ? "1s" : "\"1s\"";
 }

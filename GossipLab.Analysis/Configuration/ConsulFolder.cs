@@ -1,5 +1,6 @@
 using System.Text;
 using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
 
 namespace GossipLab.Analysis.Configuration;
 
@@ -46,8 +47,9 @@ public static class ConsulFolder
 
     private static string? FindError((string Name, string Text) file)
     {
-        var note = GossipConfiguration.Read(file.Text, program: GossipProgram.Consul).Notes
-            .FirstOrDefault(note => note.Kind == ConfigurationNoteKind.Error);
+        var note = GossipConfiguration.Read(file.Text, GossipPool.Lan,
+            new ProgramChoice(GossipProgram.Consul, IsOwnFile: true))
+            .Notes.FirstOrDefault(note => note.Kind == ConfigurationNoteKind.Error);
         return note is null ? null : $"{file.Name}, line {note.Line}: {$"{note.Key} {note.Text}".Trim()}";
     }
 

@@ -20,7 +20,8 @@ public sealed class GossipConfiguration
     private const string Empty = "the text is empty: paste a configuration, or choose an example";
     private const string Unrecognized =
         "this is not a configuration that GossipLab knows. It reads those of Consul, Nomad, Serf, memberlist, Loki, "
-        + "Mimir, Tempo, Cortex and Alertmanager, also within Helm values, manifests, scripts, Terraform and Nix files";
+        + "Mimir, Tempo, Cortex, Alertmanager and Grafana, also within Helm values, manifests, compose files, scripts, "
+        + "Jsonnet, Terraform and Nix files";
 
     private readonly SettingReading? _reading; // Null if the text is not recognized.
 
@@ -43,6 +44,7 @@ public sealed class GossipConfiguration
         { Syntax: ConfigurationSyntax.Json, Text.IsWhole: true } => "json",
         { Syntax: ConfigurationSyntax.Hcl, Text.IsWhole: true } => "hcl",
         { Syntax: ConfigurationSyntax.Yaml, Text.IsWhole: true } => "yaml",
+        { Syntax: ConfigurationSyntax.Ini, Text.IsWhole: true } => "ini",
         _ => "txt",
     };
 
@@ -51,6 +53,12 @@ public sealed class GossipConfiguration
 
     /// <summary>Notes about the lines, in their order.</summary>
     public IReadOnlyList<ConfigurationNote> Notes { get; }
+
+    /// <summary>Mistakes that make members unreachable. Their warnings are among the notes.</summary>
+    public IReadOnlyList<DeploymentRisk> Risks { get; private init; } = [];
+
+    /// <summary>The program that the caller named; unknown if it was recognized.</summary>
+    public GossipProgram Chosen { get; private init; }
 
     /// <summary>Whether the text is a configuration without errors.</summary>
     public bool IsValid => _reading is not null && Notes.All(note => note.Kind != ConfigurationNoteKind.Error);
@@ -78,7 +86,10 @@ public sealed class GossipConfiguration
     /// <param name="pool">The Consul pool to use; ignored for other programs.</param>
     /// <param name="program">The program that reads the text; unknown (default) to recognize it.</param>
     public static GossipConfiguration Read(
-        string text, GossipPool pool = GossipPool.Lan, GossipProgram program = GossipProgram.Unknown)
+        string text, GossipPool pool = GossipPool.Lan, GossipProgram program = GossipProgram.Unknown) =>
+        Read(text, pool, new ProgramChoice(program));
+
+    internal static GossipConfiguration Read(string text, GossipPool pool, ProgramChoice choice)
     {
         ArgumentNullException.ThrowIfNull(text);
         if (text.Length > MaxLength)
@@ -88,7 +99,7 @@ public sealed class GossipConfiguration
         }
 
         GossipConfiguration? read = null;
-        var error = ParserGuard.FindError(() => read = Find(text, pool, program));
+        var error = ParserGuard.FindError(() => read = Find(text, pool, choice));
         return read ?? Unreadable(text, pool, error ?? "");
     }
 
@@ -119,9 +130,9 @@ public sealed class GossipConfiguration
             : throw new InvalidOperationException("the configuration has errors: correct them first");
     }
 
-    private static GossipConfiguration Find(string text, GossipPool pool, GossipProgram program)
+    private static GossipConfiguration Find(string text, GossipPool pool, ProgramChoice choice)
     {
-        var all = ConfigurationFinder.Find(text, program, out var error);
+        var all = ConfigurationFinder.Find(text, choice, out var error);
         if (all.Count == 0)
         {
             return error is null ? Unreadable(text, pool, text.AsSpan().Trim().Length == 0 ? Empty : Unrecognized)
@@ -137,7 +148,9 @@ public sealed class GossipConfiguration
                 + $"{line} is used. Change the others in the same way");
         }
 
-        return new GossipConfiguration(text, pool, reading, reading.Notes);
+        DeploymentRisk[] risks = [.. DeploymentRisk.Find(text, all[0].Program)];
+        var notes = reading.Notes.Concat(risks.Select(risk => risk.Note)).OrderBy(note => (note.Line, note.Column));
+        return new GossipConfiguration(text, pool, reading, [.. notes]) { Risks = risks, Chosen = choice.Program };
     }
 
     private static GossipConfiguration Unreadable(string text, GossipPool pool, string why) =>

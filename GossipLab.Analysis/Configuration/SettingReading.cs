@@ -30,10 +30,10 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
 
     public ConfigurationSyntax Syntax => found.Syntax;
 
-    public ProgramFormat Format { get; } = ProgramFormat.Of(found.Program, found.Syntax, pool);
+    public ProgramFormat Format { get; } = ProgramFormat.Of(found.Program, found.Names, pool);
 
     public MembershipOptions Options { get; private set; } =
-        ProgramFormat.Of(found.Program, found.Syntax, pool).Defaults;
+        ProgramFormat.Of(found.Program, found.Names, pool).Defaults;
 
     /// <summary>The block that contains the gossip settings; null if there is none.</summary>
     public ConfigurationEntry? Section { get; private set; }
@@ -42,7 +42,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     public ConfigurationEntry? Profile { get; private set; }
 
     /// <summary>Name of the block with the gossip settings.</summary>
-    public string SectionName => found.Program switch
+    public string SectionName => found.Section ?? found.Program switch
     {
         GossipProgram.Consul => pool == GossipPool.Lan ? "gossip_lan" : "gossip_wan",
         GossipProgram.Alertmanager => "spec", // Of the resource that the Prometheus operator reads.
@@ -130,6 +130,11 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         {
             AddNote(entry, ConfigurationNoteKind.Error, $"is filled in by a template: {RenderAdvice}");
         }
+        else if (entry is { Kind: ConfigurationKind.Text, Value: "" } && found.Program == GossipProgram.Alertmanager)
+        {
+            // The operator, its chart and Grafana take an empty text for the default.
+            _set[key.Setting.Name] = new FoundSetting(key, entry, key.Setting.Get(Options));
+        }
         else if (ReadValue(key, entry) is { } value)
         {
             _set[key.Setting.Name] = new FoundSetting(key, entry, value);
@@ -152,7 +157,8 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
             AddNote(entry, ConfigurationNoteKind.Error,
                 "appears twice, in upper and lower case; an agent does not start with both");
         }
-        else if (key is null && MemberlistKeys.IsWithoutEffect(entry.Key, found.Program))
+        else if (key is null
+            && (found.Names == ConfigurationSyntax.Flags || MemberlistKeys.IsWithoutEffect(entry.Key, found.Program)))
         {
             AddNote(entry, ConfigurationNoteKind.Ignored, "has no effect on the measured timings; it stays unchanged");
         }
@@ -176,7 +182,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
                 return span;
             }
         }
-        else if (EntryValue.TryReadCount(entry, Syntax, found.Program, out var count, out why))
+        else if (EntryValue.TryReadCount(entry, found.Names, found.Program, out var count, out why))
         {
             return count;
         }

@@ -16,7 +16,7 @@ internal sealed class TextComparison(SettingReading reading, IReadOnlyCollection
 
     // The strictest language comes first.
     private static readonly Func<string, ConfigurationEntry>[] Languages =
-        [ReadDocument, ReadJsonList, YamlReader.ReadExactly, WordReader.Read];
+        [ReadDocument, ReadJsonList, YamlReader.ReadExactly, IniReader.Read, WordReader.Read];
 
     /// <summary>Returns whether another configuration, and all text around it, is the same apart from the
     /// settings.</summary>
@@ -26,7 +26,9 @@ internal sealed class TextComparison(SettingReading reading, IReadOnlyCollection
 
     private bool IsSame(string before, string after, int depth)
     {
-        var (read, root) = Languages.Select(language => (language, Root: TryRead(language, before)))
+        var (read, root) = Languages.Where(language => language != IniReader.Read
+            || reading.Syntax == ConfigurationSyntax.Ini)
+            .Select(language => (language, Root: TryRead(language, before)))
             .FirstOrDefault(one => one.Root is not null);
         if (root is null)
         {

@@ -109,7 +109,13 @@ internal sealed record ProgramFormat
             ReconnectInterval = TimeSpan.FromSeconds(10),
             ReconnectTimeout = TimeSpan.FromHours(6),
         },
-        Keys = syntax == ConfigurationSyntax.Yaml
+        Keys = syntax == ConfigurationSyntax.Ini
+        ? [
+            Key(nameof(MembershipOptions.GossipInterval), "ha_gossip_interval"),
+            Key(nameof(MembershipOptions.SyncInterval), "ha_push_pull_interval"),
+            Key(nameof(MembershipOptions.ReconnectTimeout), "ha_reconnect_timeout"),
+        ]
+        : syntax == ConfigurationSyntax.Yaml
         ? [
             Key(nameof(MembershipOptions.GossipInterval), "clusterGossipInterval"),
             Key(nameof(MembershipOptions.SyncInterval), "clusterPushpullInterval"),

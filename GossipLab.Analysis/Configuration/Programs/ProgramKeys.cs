@@ -52,7 +52,11 @@ internal static class ProgramKeys
         table_manager
         """);
 
-    private static readonly string[] OnlyTempos = ["metrics_generator", "stream_over_http_enabled", "query_frontend"];
+    private static readonly string[] OnlyTempos =
+    [
+        "metrics_generator", "stream_over_http_enabled", "query_frontend",
+        "metricsGenerator", "traces", "tempo", // In the values of its Helm charts.
+    ];
 
     private static readonly SearchValues<char> Letters =
         SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_");

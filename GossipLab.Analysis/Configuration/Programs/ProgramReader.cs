@@ -27,7 +27,7 @@ internal static class ProgramReader
                 AddUnknownKeys(reading);
                 break;
             case GossipProgram.Consul or GossipProgram.Serf or GossipProgram.Alertmanager or GossipProgram.Loki
-                when found.Syntax == ConfigurationSyntax.Flags:
+                or GossipProgram.Tempo when found.Syntax == ConfigurationSyntax.Flags:
                 FlagSettings.Read(reading);
                 break;
             case GossipProgram.Consul: ConsulReader.Read(reading); break;

@@ -17,6 +17,9 @@ internal enum ConfigurationSyntax : byte
 
     /// <summary>Flags of a command line: <c>--name=value</c>.</summary>
     Flags,
+
+    /// <summary>Sections in brackets with <c>key = value</c>, as in grafana.ini.</summary>
+    Ini,
 }
 
 /// <summary>Kind of a value in a configuration.</summary>
@@ -104,7 +107,11 @@ internal sealed class ConfigurationEntry(string key, int keyAt)
     /// Returns the first block that contains a block with one of the keys: this entry or one below it; null if there is
     /// none.
     /// </summary>
-    public ConfigurationEntry? FindParent(params string[] keys) => _entries.Any(
-        entry => entry.Kind is ConfigurationKind.Block or ConfigurationKind.List && keys.Contains(entry.Key))
-            ? this : _entries.Select(entry => entry.FindParent(keys)).FirstOrDefault(found => found is not null);
+    public ConfigurationEntry? FindParent(params string[] keys) =>
+        FindParent(entry => entry.Kind is ConfigurationKind.Block or ConfigurationKind.List
+            && keys.Contains(entry.Key));
+
+    /// <summary>Returns the first block with an entry that meets a condition; null if there is none.</summary>
+    public ConfigurationEntry? FindParent(Func<ConfigurationEntry, bool> isChild) => _entries.Any(isChild)
+        ? this : _entries.Select(entry => entry.FindParent(isChild)).FirstOrDefault(found => found is not null);
 }

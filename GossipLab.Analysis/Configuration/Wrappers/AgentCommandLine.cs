@@ -17,7 +17,7 @@ internal static partial class AgentCommandLine
             ? GossipProgram.Alertmanager
             : flags.Entries.Any(flag => flag.Key.StartsWith("memberlist.", StringComparison.Ordinal))
                 ? GossipProgram.Loki
-            : Agent().Match(masked).Groups["program"].Value switch
+            : FindAgent(masked).Groups["program"].Value switch
             {
                 "serf" => GossipProgram.Serf,
                 "consul" => GossipProgram.Consul,
@@ -32,12 +32,21 @@ internal static partial class AgentCommandLine
 
     /// <summary>Returns the position after the name and the command of an agent; 0 if there is none.</summary>
     /// <param name="text">A text without comments.</param>
-    public static int EndOfAgent(string text) => Agent().Match(text) is { Success: true } found
+    public static int EndOfAgent(string text) => FindAgent(text) is { Success: true } found
         ? found.Index + found.Length : 0;
 
-    [GeneratedRegex("""\b(?<program>serf|consul)["',\s]+agent\b""", RegexOptions.NonBacktracking)]
+    // In a compose file or a manifest, only the image names the program.
+    private static Match FindAgent(string text) =>
+        Agent().Match(text) is { Success: true } found ? found : AgentOfImage().Match(text);
+
+    [GeneratedRegex("""\b(?<program>serf|consul)(?::[\w.-]+)?["',\s]+agent\b""", RegexOptions.NonBacktracking)]
     private static partial Regex Agent();
 
-    [GeneratedRegex("""\bconsul["',\s]+agent\b[^\n]*?[\s"']-dev\b""", RegexOptions.NonBacktracking)]
+    [GeneratedRegex("""
+        \bimage: *["']?(?:[\w.-]+/)*(?<program>serf|consul)[:"'\s][\s\S]*?\b(?:command|args):[\s"'\[>|-]*agent\b
+        """, RegexOptions.NonBacktracking)]
+    private static partial Regex AgentOfImage();
+
+    [GeneratedRegex("""\bagent\b[^\n]*?[\s"']-dev\b""", RegexOptions.NonBacktracking)]
     private static partial Regex Development();
 }

@@ -29,6 +29,20 @@ internal static partial class CodeBlock
                 && text.Contains("consul", StringComparison.OrdinalIgnoreCase) ? Read(text, settings) : null;
     }
 
+    /// <summary>Returns a block that contains the memberlist block of a text in Jsonnet; null if it has none.</summary>
+    /// <exception cref="ConfigurationError">The block has a syntax error.</exception>
+    public static ConfigurationEntry? FindInJsonnet(string text)
+    {
+        if (Memberlist().Match(text) is not { Success: true } found)
+        {
+            return null;
+        }
+
+        var root = new ConfigurationEntry("", 0) { Kind = ConfigurationKind.Block };
+        root.Add(Read(text, found));
+        return root;
+    }
+
     private static ConfigurationEntry Read(string text, Match found)
     {
         var entry = new ConfigurationEntry(found.Groups["key"].Value, found.Index)
@@ -79,4 +93,7 @@ internal static partial class CodeBlock
 
     [GeneratedRegex("""\b(?<key>extraConfig|consul_config)\s*=\s*\{""", RegexOptions.NonBacktracking)]
     private static partial Regex Settings();
+
+    [GeneratedRegex(@"\b(?<key>memberlist)\+?:{1,3}\s*\{", RegexOptions.NonBacktracking)]
+    private static partial Regex Memberlist();
 }

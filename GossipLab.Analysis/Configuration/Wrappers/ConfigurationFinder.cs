@@ -28,35 +28,64 @@ internal sealed class ConfigurationFinder
 
     /// <summary>Returns the configurations of a text in the order of preference; empty if it has none.</summary>
     /// <param name="text">The whole text.</param>
-    /// <param name="program">The program that reads the whole text; unknown to recognize it.</param>
+    /// <param name="choice">What is known about the text.</param>
     /// <param name="error">The first syntax error in a text that must be a configuration; null without any.</param>
-    public static IReadOnlyList<FoundConfiguration> Find(
-        string text, GossipProgram program, out ConfigurationNote? error)
+    public static IReadOnlyList<FoundConfiguration> Find(string text, ProgramChoice choice,
+        out ConfigurationNote? error)
     {
         var finder = new ConfigurationFinder();
-        if (program == GossipProgram.Unknown)
+        if (!choice.IsOwnFile)
         {
-            finder.Search(EmbeddedText.Of(text), program, 0);
+            finder.Search(EmbeddedText.Of(text), GossipProgram.Unknown, 0);
         }
-        else if (finder.ReadDocument(EmbeddedText.Of(text), text, _ => program) is { } problem)
+
+        if (choice.Program != GossipProgram.Unknown)
         {
-            finder.AddError(EmbeddedText.Of(text), problem);
+            finder.Restrict(EmbeddedText.Of(text), choice.Program);
         }
 
         error = finder._error;
         return
         [
-            .. finder._found.DistinctBy(found => found.Text.SourceOf(found.Root.Start)).OrderByDescending(HasSettings)
-                .ThenBy(found => found.Syntax == ConfigurationSyntax.Flags),
+            .. finder._found.DistinctBy(found => (found.Text.SourceOf(found.Root.Start), found.Section))
+                .OrderByDescending(HasSettings).ThenBy(found => found.Syntax == ConfigurationSyntax.Flags)
+                .Select(found => found with { Choice = choice }),
         ];
     }
 
     private static bool HasSettings(FoundConfiguration found) => found.Program switch
     {
         GossipProgram.Consul => found.Root.Entries.Any(entry => Blocks.Contains(entry.Key)),
-        GossipProgram.Loki or GossipProgram.Tempo => found.Root.Entries.Any(entry => entry.Key == "memberlist"),
+        GossipProgram.Loki or GossipProgram.Tempo => found.Root.Named(found.Section ?? "memberlist").Any(),
         _ => true,
     };
+
+    private static bool IsOnDskit(GossipProgram program) => program is GossipProgram.Loki or GossipProgram.Tempo;
+
+    // Keeps the configurations of one program. If there is none, the whole text is its file.
+    private void Restrict(EmbeddedText text, GossipProgram program)
+    {
+        var own = _found.Where(found => found.Program == program || (IsOnDskit(found.Program) && IsOnDskit(program)))
+            .Select(found => found with { Program = program }).ToList();
+        _found.Clear();
+        _found.AddRange(own);
+        if (own.Count > 0 || program == GossipProgram.Alertmanager) // Its own file has no gossip settings.
+        {
+            return;
+        }
+
+        try
+        {
+            var syntax = ConfigurationSyntax.Yaml;
+            var root = IsOnDskit(program)
+                ? YamlReader.Read(text.Text) : ConfigurationParser.Read(text.Text, out syntax);
+            _found.Add(new FoundConfiguration(text, syntax, root, program));
+        }
+        catch (ConfigurationError error)
+        {
+            AddError(text, error);
+        }
+    }
 
     private void Search(EmbeddedText text, GossipProgram hint, int depth)
     {
@@ -71,6 +100,11 @@ internal sealed class ConfigurationFinder
         }
 
         if (_found.Count > before || (error is not null && IsForAgent(masked)))
+        {
+            return;
+        }
+
+        if (ReadIni(text, masked))
         {
             return;
         }
@@ -148,24 +182,31 @@ internal sealed class ConfigurationFinder
             return null;
         }
 
-        if (root.FindParent("memberlist") is { } parent)
-        {
-            Add(parent, ProgramKeys.WhichDskit(parent.Entries));
-        }
-        else if (root.FindParent(Blocks) is { } agent)
-        {
-            Add(agent, GossipProgram.Consul);
-        }
-
-        else if (root.Entries.Any(entry => entry is { Key: "kind", Value: "Alertmanager" }))
-        {
-            Add(root, GossipProgram.Alertmanager);
-        }
-
+        _found.AddRange(ChartValues.Find(text, root));
         return root;
+    }
 
-        void Add(ConfigurationEntry block, GossipProgram program) =>
-            _found.Add(new FoundConfiguration(text, ConfigurationSyntax.Yaml, block, program));
+    // Returns whether the text is a grafana.ini with a section about alerting.
+    private bool ReadIni(EmbeddedText text, string masked)
+    {
+        try
+        {
+            if (masked.Contains($"[{ChartValues.GrafanaSection}]", StringComparison.Ordinal)
+                && IniReader.Read(masked) is var root && root.Named(ChartValues.GrafanaSection).Any())
+            {
+                _found.Add(new FoundConfiguration(text, ConfigurationSyntax.Ini, root, GossipProgram.Alertmanager)
+                {
+                    Section = ChartValues.GrafanaSection,
+                });
+                return true;
+            }
+
+            return false;
+        }
+        catch (ConfigurationError)
+        {
+            return false; // It may be a part of the text.
+        }
     }
 
     // Blocks in braces within Terraform, Nix and other languages: the rest of the text is not parsed.
@@ -173,9 +214,17 @@ internal sealed class ConfigurationFinder
     {
         try
         {
-            if (CodeBlock.Find(CommentMask.Apply(masked)) is { } root)
+            var plain = CommentMask.Apply(masked);
+            if (CodeBlock.Find(plain) is { } root)
             {
                 _found.Add(new FoundConfiguration(text, ConfigurationSyntax.Code, root, GossipProgram.Consul));
+            }
+            else if (CodeBlock.FindInJsonnet(plain) is { } jsonnet)
+            {
+                var isTempo = plain.Contains("tempo.libsonnet", StringComparison.Ordinal)
+                    || plain.Contains("tempo_config", StringComparison.Ordinal);
+                _found.Add(new FoundConfiguration(
+                    text, ConfigurationSyntax.Code, jsonnet, isTempo ? GossipProgram.Tempo : GossipProgram.Loki));
             }
         }
         catch (ConfigurationError error)
@@ -191,4 +240,19 @@ internal sealed class ConfigurationFinder
 /// <param name="Root">The block with the top-level keys of the program.</param>
 /// <param name="Program">The program that the configuration belongs to.</param>
 internal sealed record FoundConfiguration(
-    EmbeddedText Text, ConfigurationSyntax Syntax, ConfigurationEntry Root, GossipProgram Program);
+    EmbeddedText Text, ConfigurationSyntax Syntax, ConfigurationEntry Root, GossipProgram Program)
+{
+    /// <summary>Key of the block with the gossip settings; null for the usual one of the program.</summary>
+    public string? Section { get; init; }
+
+    /// <summary>The language whose names the keys have: a chart can list flags as a map in YAML.</summary>
+    public ConfigurationSyntax Names { get; init; } = Syntax;
+
+    /// <summary>What was known about the text before it was read.</summary>
+    public ProgramChoice Choice { get; init; }
+}
+
+/// <summary>What is known about a text before it is read.</summary>
+/// <param name="Program">The program that it is for; unknown to recognize it.</param>
+/// <param name="IsOwnFile">Whether the program reads the text as it is, so that it cannot be a wrapper.</param>
+internal readonly record struct ProgramChoice(GossipProgram Program, bool IsOwnFile = false);

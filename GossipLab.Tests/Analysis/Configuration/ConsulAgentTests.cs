@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Configuration.Wrappers;
 using GossipLab.Core.Membership;
 using GossipLab.Tests.TestKit;
 
@@ -114,7 +115,8 @@ public sealed class ConsulAgentTests
     }
 
     // Newer agents have more keys, so an unknown one is only a warning.
-    private static bool IsAccepted(string text) => !GossipConfiguration.Read(text, program: GossipProgram.Consul).Notes
+    private static bool IsAccepted(string text) => !GossipConfiguration
+        .Read(text, GossipPool.Lan, new ProgramChoice(GossipProgram.Consul, IsOwnFile: true)).Notes
         .Any(note => note.Kind == ConfigurationNoteKind.Error
             || note.Text.Contains("does not start", StringComparison.Ordinal));
 }

@@ -203,7 +203,7 @@ public sealed class WrittenTextTests
     {
         var text = string.Format(null, before, New.Split('|'));
         var reading = ProgramReader.Read(
-            ConfigurationFinder.Find(text, GossipProgram.Unknown, out _)[0], GossipPool.Lan);
+            ConfigurationFinder.Find(text, default, out _)[0], GossipPool.Lan);
 
         Assert.False(ConfigurationWriter.IsRight(
             reading, Faster(GossipConfiguration.Read(text)), string.Format(null, after, New.Split('|'))));

@@ -29,6 +29,9 @@ public sealed class TuneDraft
     /// <summary>The gossip pool of a Consul configuration.</summary>
     public GossipPool Pool { get; set; }
 
+    /// <summary>The program that the configuration is for. Default unknown: it is recognized.</summary>
+    public GossipProgram Program { get; set; }
+
     /// <summary>The number of nodes. Default 150.</summary>
     public int Nodes { get; set; } = 150;
 
@@ -73,7 +76,7 @@ public sealed class TuneDraft
 
     /// <summary>The parsed configuration.</summary>
     [JsonIgnore]
-    public GossipConfiguration Configuration => GossipConfiguration.Read(Text, Pool);
+    public GossipConfiguration Configuration => GossipConfiguration.Read(Text, Pool, Program);
 
     /// <summary>Reads the fields that a browser has kept; null if there are none.</summary>
     /// <param name="json">An object with the text of each field by the name of its property. It is not trusted.</param>
@@ -130,6 +133,7 @@ public sealed class TuneDraft
         ArgumentNullException.ThrowIfNull(search);
         var (plan, cluster, limits) = (search.Plan, search.Plan.Cluster, search.Plan.Limits);
         (Text, Pool, Runs) = (search.Configuration.Text, search.Configuration.Pool, plan.Runs);
+        Program = search.Configuration.Chosen;
         Nodes = cluster.Nodes;
         LossPercent = (double)(100 * cluster.Loss.ToDecimal());
         Zones = cluster.Zones;

@@ -109,6 +109,7 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
         if (TunePreset.All.FirstOrDefault(preset => preset.Name == name) is { } chosen)
         {
             (_preset, _draft.Text, _draft.Pool) = (chosen, chosen.Text, chosen.Pool);
+            _draft.Program = GossipProgram.Unknown;
             ParseConfiguration();
         }
     }

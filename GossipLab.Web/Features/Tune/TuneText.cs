@@ -27,6 +27,7 @@ internal static class TuneText
 
     public const string ReadOnly = "This text is too long to be edited here. Change the file, and open it again.";
     public const string Pool = "Pool";
+    public const string Program = "Read as";
     public const string Cluster = "Cluster and network";
     public const string Nodes = "Nodes";
     public const string Loss = "Datagram loss (%)";
@@ -132,6 +133,14 @@ internal static class TuneText
 
     public static string PoolName(GossipPool pool) => pool == GossipPool.Lan ? "Consul's LAN" : "Consul's WAN";
 
+    public static string ProgramName(GossipProgram program) => program switch
+    {
+        GossipProgram.Unknown => "Automatic",
+        GossipProgram.Memberlist => "memberlist",
+        GossipProgram.Loki => "Loki, Mimir, Cortex",
+        _ => $"{program}",
+    };
+
     public static string Format(GossipProgram program) => program switch
     {
         GossipProgram.Unknown => "Not recognized.",
@@ -144,7 +153,7 @@ internal static class TuneText
             + "probes: one every 5 s, with a timeout of 2 s and without a ping over TCP.",
         GossipProgram.Tempo => "Read as the gossip settings of Tempo. It fixes the probes: one every 5 s, with a "
             + "timeout of 2 s and without a ping over TCP.",
-        _ => "Read as Alertmanager's command line.",
+        _ => "Read as the gossip settings of Alertmanager, on its own or within Grafana.",
     };
 
     public static string NoteKind(ConfigurationNoteKind kind) => kind switch
@@ -236,6 +245,7 @@ internal static class TuneTestIds
     public const string Diagnose = "tune-diagnose";
     public const string Tune = "tune";
     public const string Preset = "tune-preset";
+    public const string Program = "tune-program";
     public const string Text = "tune-text";
     public const string File = "tune-file";
     public const string Notes = "tune-notes";

@@ -1,0 +1,74 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Tests.TestKit;
+
+namespace GossipLab.Tests.Analysis.Configuration;
+
+/// <summary>Configurations in the forms in which they are deployed.</summary>
+public sealed class DeployedConfigurationTests
+{
+    [Theory]
+    [InlineData("l1-loki-chart-values.yaml", GossipProgram.Loki, 750, 5, 30)]
+    [InlineData("l2-operator-chart-values.yaml", GossipProgram.Alertmanager, 600, 3, 45)]
+    [InlineData("l3-extra-args-map.yaml", GossipProgram.Alertmanager, 600, 3, 60)]
+    [InlineData("l4-tempo-chart-values.yaml", GossipProgram.Tempo, 1_000, 2, 30)]
+    [InlineData("l5-loki.jsonnet", GossipProgram.Loki, 750, 5, 30)]
+    [InlineData("l6-grafana.ini", GossipProgram.Alertmanager, 600, 3, 45)]
+    [InlineData("l7-consul-compose.yml", GossipProgram.Consul, 200, 3, 30)]
+    public void The_settings_are_found(string file, GossipProgram program, int gossipMs, int nodes, int syncSeconds)
+    {
+        var read = GossipConfiguration.Read(Repository.Read("GossipLab.Tests", "Assets", "configurations", file));
+
+        Assert.True(read.IsValid, string.Join('\n', read.Notes));
+        Assert.Equal((program, gossipMs, nodes, syncSeconds), (read.Program,
+            (int)read.Options.GossipInterval.TotalMilliseconds, read.Options.GossipNodes,
+            (int)read.Options.SyncInterval.TotalSeconds));
+    }
+
+    [Theory]
+    [InlineData("loki:\n  extraMemberlistConfig:\n    gossip_nodes: 5\n", "    gossip_interval: 300ms\n")]
+    [InlineData("deploymentMode: SingleBinary\nloki:\n  auth_enabled: false\n", "extraMemberlistConfig:\n")]
+    [InlineData("alertmanagerSpec:\n  clusterGossipInterval: \"\"\n", "clusterGossipInterval: \"300ms\"")]
+    [InlineData("extraArgs:\n  memberlist.gossip-nodes: 4\n  log.level: info\n", "memberlist.gossip-interval: 300ms")]
+    [InlineData("{ _config+:: { memberlist+: { gossip_nodes: 4, } } }", "gossip_interval: \"300ms\",")]
+    [InlineData("[server]\n; a = b\n[unified_alerting]\nha_peers = a:9094\n", "]\nha_gossip_interval = 300ms\n")]
+    [InlineData("grafana.ini:\n  unified_alerting:\n    ha_peers: a:9094\n", "    ha_gossip_interval: 300ms\n")]
+    public void New_settings_are_written_in_the_form_of_the_file(string text, string written)
+    {
+        var read = GossipConfiguration.Read(text);
+
+        var changed = read.Write(read.Options with { GossipInterval = TimeSpan.FromMilliseconds(300) });
+
+        Assert.Contains(written, changed, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("memberlist:\n  cluster_label: a\n")]
+    [InlineData("ingester:\n  replicas: 3\n")]
+    public void The_caller_can_say_whose_file_it_is(string text)
+    {
+        var read = GossipConfiguration.Read(text, program: GossipProgram.Tempo);
+
+        Assert.Equal((GossipProgram.Tempo, 2), (read.Program, read.Options.GossipNodes));
+        Assert.Contains(
+            "gossip_nodes: 3", read.Write(read.Options with { GossipNodes = 3 }), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("advertise_addr = \"127.0.0.1\"", DeploymentRiskKind.LoopbackAddress)]
+    [InlineData("alertmanager --cluster.advertise-address=localhost:9094", DeploymentRiskKind.LoopbackAddress)]
+    [InlineData("docker run -p 8301:8301 hashicorp/consul:1.20 agent", DeploymentRiskKind.TcpOnly)]
+    [InlineData("image: consul\ncommand: agent\nports:\n  - \"10.0.0.1:8301:8301\"", DeploymentRiskKind.TcpOnly)]
+    [InlineData("args: [--cluster.peer=a]\nports:\n  - containerPort: 9094", DeploymentRiskKind.TcpOnly)]
+    [InlineData("docker run -p 8301:8301 -p 8301:8301/udp consul agent", null)]
+    [InlineData("args: [--cluster.peer=a]\nports:\n  - containerPort: 9094\n    protocol: UDP", null)]
+    [InlineData("docker run -p 7946:7946 loki -memberlist.join=a", null)]
+    [InlineData("# advertise_addr = \"127.0.0.1\"\nretry_join = [\"10.0.0.1:8301\"]", null)]
+    public void Mistakes_that_make_members_unreachable_are_warnings(string text, DeploymentRiskKind? kind)
+    {
+        var read = GossipConfiguration.Read(text);
+
+        Assert.True(read.IsValid, string.Join('\n', read.Notes));
+        Assert.Equal(kind, read.Risks.SingleOrDefault()?.Kind);
+        Assert.All(read.Risks, risk => Assert.Contains(risk.Note, read.Notes));
+    }
+}
