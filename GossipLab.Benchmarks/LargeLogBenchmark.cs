@@ -31,8 +31,8 @@ internal static class LargeLogBenchmark
         var watch = Stopwatch.StartNew();
         var reader = new LogFileReader();
         await reader.ReadAsync(file, advanced: null, CancellationToken.None);
-        var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish());
-        _ = (new AccusationTable(diagnosis.Log), ReplayCheck.Run(diagnosis));
+        var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish()).WithSimulation();
+        _ = new AccusationTable(diagnosis.Log);
         var seconds = watch.Elapsed.TotalSeconds * 100 / megabytes;
 
         using var process = Process.GetCurrentProcess();

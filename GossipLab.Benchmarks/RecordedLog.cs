@@ -5,7 +5,9 @@ namespace GossipLab.Benchmarks;
 
 /// <summary>Logs of real agents under real faults, each with its true cause.</summary>
 /// <param name="Name">Name of the file without ending.</param>
-/// <param name="Expected">The true cause with its members, for example "FrozenProcess n4"; "none" if healthy.</param>
+/// <param name="Expected">
+/// The true cause with its members, for example "FrozenProcess n4"; "none" if healthy; "Unclear" if the logs hide it.
+/// </param>
 public sealed record RecordedLog(string Name, string Expected)
 {
     /// <summary>The folder with the logs, their causes and the script that records them.</summary>
@@ -23,7 +25,7 @@ public sealed record RecordedLog(string Name, string Expected)
     {
         var reader = new ClusterLogReader();
         reader.Append(File.ReadAllText(Path.Combine(Folder, $"{Name}.log")));
-        return ClusterDiagnosis.Of(reader.Finish());
+        return ClusterDiagnosis.Of(reader.Finish()).WithSimulation();
     }
 
     /// <summary>Returns the first cause in the format of the true cause.</summary>
@@ -47,10 +49,10 @@ public sealed record RecordedLog(string Name, string Expected)
             isHealthyClean &= isRight || log.Expected != "none";
             output.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"{log.Name} | {log.Expected} | {(isRight ? "" : "WRONG ")}{answer} | {share:0 %} | ")
-                + $"{diagnosis.Log.Program.Name} | {Describe(ReplayCheck.Run(diagnosis))}");
+                + $"{diagnosis.Log.Program.Name} | {Describe(diagnosis.Check)}");
         }
 
-        output.WriteLine($"{named} of {faults} true causes are named first.");
+        output.WriteLine($"{named} of {faults} logs with a fault get the expected answer.");
         return isHealthyClean && named >= faults - 1;
     }
 

@@ -17,7 +17,7 @@ internal static class DiagnoseCommand
         var files = new Argument<string[]>("files")
         {
             Description = "Logs of Serf, Consul, Nomad or a program with memberlist, best one per member, at level "
-                + "DEBUG. Plain text or *.gz; - reads standard input",
+                + "DEBUG. Plain text or *.gz; - reads standard input. One of the files can be the configuration",
             Arity = ArgumentArity.OneOrMore,
         };
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON" };
@@ -36,7 +36,7 @@ internal static class DiagnoseCommand
                 await reader.ReadAsync(stream, advanced: null, interrupt);
             }
 
-            var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish());
+            var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish()).WithSimulation();
             await terminal.Out.WriteAsync(given.GetValue(json) ? Json(diagnosis) : DiagnosisReport.Write(diagnosis));
             return diagnosis.Verdict == DiagnosisVerdict.NoLog ? ExitCode.InvalidInput : ExitCode.Done;
         });
@@ -47,15 +47,19 @@ internal static class DiagnoseCommand
         : file.EndsWith(".gz", StringComparison.OrdinalIgnoreCase)
             ? new GZipStream(File.OpenRead(file), CompressionMode.Decompress) : File.OpenRead(file);
 
+    private static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName($"{value}");
+
     private static string Json(ClusterDiagnosis diagnosis)
     {
         string[] NamesOf(LikelyCause cause) => [.. cause.Members.Select(member => diagnosis.Log.Members[member].Name)];
         return JsonSerializer.Serialize(new
         {
-            verdict = JsonNamingPolicy.KebabCaseLower.ConvertName($"{diagnosis.Verdict}"),
+            verdict = NameOf(diagnosis.Verdict),
+            summary = diagnosis.Summary,
+            notes = diagnosis.Notes,
             causes = diagnosis.Causes.Select(cause => new
             {
-                kind = JsonNamingPolicy.KebabCaseLower.ConvertName($"{cause.Kind}"),
+                kind = NameOf(cause.Kind),
                 members = NamesOf(cause),
                 explainedShare = Math.Round(cause.Share, 3),
                 title = cause.Title,
@@ -63,7 +67,21 @@ internal static class DiagnoseCommand
                 speaksFor = cause.For.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
                 speaksAgainst = cause.Against.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
             }),
-            members = diagnosis.Log.Members.Select(member => member.Name),
+            simulation = diagnosis.Check is not { } check ? null : new
+            {
+                summary = check.Summary,
+                fits = check.IsMatch,
+                withdrawn = check.IsRefuted,
+                cannotTellFrom = check.Rivals.Where(rival => rival.IsMatch).Select(rival => NameOf(rival.Kind)),
+            },
+            messages = diagnosis.Log.Messages.Select(seen => new
+            {
+                message = seen.Note.Message,
+                count = seen.Count,
+                harmless = seen.Note.IsHarmless,
+                meaning = seen.Note.Meaning,
+            }),
+            members = diagnosis.Log.Members.Where(member => !member.IsAddress).Select(member => member.Name),
             lines = diagnosis.Log.Lines,
             knownLines = diagnosis.Log.KnownLines,
             unknownWarnings = diagnosis.Log.UnknownWarnings is { } unknown

@@ -3,7 +3,7 @@ using GossipLab.Analysis.Diagnosis;
 
 namespace GossipLab.Cli;
 
-/// <summary>Writes the result of <c>diagnose</c> as text: the causes with their evidence, then the members.</summary>
+/// <summary>Writes the result of <c>diagnose</c> as text: the causes with their evidence, messages, members.</summary>
 internal static class DiagnosisReport
 {
     private const int MaxMembers = 20;
@@ -13,6 +13,7 @@ internal static class DiagnosisReport
     {
         var (text, log) = (new StringBuilder(), diagnosis.Log);
         text.Append(Line($"{diagnosis.Summary}"));
+        text.AppendJoin("", diagnosis.Notes.Select(note => Line($"Note: {note}")));
         foreach (var (index, cause) in diagnosis.Causes.Index())
         {
             text.Append(Line($"\n{(index == 0 ? "Likely cause" : "Also possible")}: {cause.Title}"));
@@ -26,17 +27,28 @@ internal static class DiagnosisReport
             Add(text.Append('\n'), "?", unknown);
         }
 
-        if (ReplayCheck.Run(diagnosis) is { } check)
+        if (diagnosis.Check is { } check)
         {
-            text.Append(Line($"\nChecked by simulation: {check.Summary}"));
+            text.Append(Line($"\nSimulation: {check.Summary}"));
             text.AppendJoin("", check.Figures.Select(figure => Line($"  {figure.Name}: {figure.Logged:N0} in the logs, "
                 + $"{figure.Simulated:N0} simulated{(figure.IsMatch ? "" : " (differs)")}")));
         }
 
-        text.Append(Line($"\n{log.Lines:N0} lines, {log.KnownLines:N0} about the cluster, {log.Members.Count:N0} "
+        AddMessages(text, log);
+        text.Append(Line($"\n{log.Lines:N0} lines, {log.KnownLines:N0} about the cluster, {log.MemberCount:N0} "
             + "members"));
         AddMembers(text, diagnosis);
         return text.ToString();
+    }
+
+    private static void AddMessages(StringBuilder text, ClusterLog log)
+    {
+        text.Append(log.Messages.Count == 0 ? "" : Line("\nWhat the messages mean:"));
+        foreach (var (note, count) in log.Messages)
+        {
+            text.Append(Line($"  {note.Message} ({count:N0} {(count == 1 ? "line" : "lines")}, {note.Rating})"));
+            text.Append(Line($"      {note.Meaning}"));
+        }
     }
 
     private static void AddMembers(StringBuilder text, ClusterDiagnosis diagnosis)

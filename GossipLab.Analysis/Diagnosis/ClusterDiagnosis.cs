@@ -3,13 +3,13 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>The result of a diagnosis.</summary>
 public enum DiagnosisVerdict
 {
-    /// <summary>The text has no known message with a time, so it is not a log of a cluster.</summary>
+    /// <summary>The text has no known message, so it is not a log of a cluster.</summary>
     NoLog,
 
-    /// <summary>The logs report no more problems than a healthy cluster has.</summary>
+    /// <summary>Members saw each other, and logs that would show a fault show none.</summary>
     Healthy,
 
-    /// <summary>The logs report problems that no known cause explains.</summary>
+    /// <summary>The logs do not tell: no cause explains their problems, or they could not show one.</summary>
     Unclear,
 
     /// <summary>At least one cause explains many of the problems.</summary>
@@ -23,16 +23,12 @@ public sealed record ClusterDiagnosis
     private const double MinShare = 0.1;
     private const double MinFirstShare = 0.3;
 
-    // A healthy cluster loses a ping now and then, and suspects members that leave.
-    private const int HealthyFailedPings = 10;
-    private const int HealthySuspicions = 2;
-    private const int HealthyWarnings = 10;
-
     // In the order of their evidence: each sees only the problems that those before it do not explain.
     private static readonly Func<LogFacts, Explanation?>[] Finders =
     [
-        MemberCauses.NameConflict, MemberCauses.KeyMismatch, StoppedProcesses.Find, Partitions.Find,
-        FrozenProcesses.Find, NetworkCauses.Unreachable, NetworkCauses.FaultyLink,
+        MemberCauses.NameConflict, MemberCauses.KeyMismatch, MergedClusters.Find, WrongAddresses.Find,
+        MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
+        StoppedProcesses.Find, Partitions.Find, FrozenProcesses.Find, NetworkCauses.FaultyLink,
         NetworkCauses.BlockedUdp, OverloadedMembers.Find, PacketLosses.Find,
     ];
 
@@ -54,80 +50,74 @@ public sealed record ClusterDiagnosis
     /// <summary>Refutations, gaps and other figures, by index of the member; empty if there are no events.</summary>
     public IReadOnlyList<MemberActivity> Activities { get; init; } = [];
 
-    /// <summary>The result in a sentence.</summary>
-    public string Summary => Verdict switch
-    {
-        DiagnosisVerdict.NoLog => "The text has no line with a time and a message of memberlist or Serf. Use the log "
-            + "of a Serf, Consul or Nomad agent, or of a program with memberlist.",
-        DiagnosisVerdict.Healthy => "The logs report no more problems than a healthy cluster has.",
-        DiagnosisVerdict.Unclear => "The logs report problems, but do not tell the cause. " + Missing,
-        _ => Causes[0].Title,
-    };
+    /// <summary>The result in a few sentences. Without a cause, it says what would help to find one.</summary>
+    public required string Summary { get; init; }
 
-    // What would help to find the cause.
-    private string Missing
-    {
-        get
-        {
-            var accused = Outages.CountBy(outage => outage.Member).OrderByDescending(one => one.Value)
-                .Select(one => Log.Members[one.Key]).FirstOrDefault(member => !member.HasLog);
-            return accused is not null ? $"Add the log of {accused.Name} from the same time."
-                : Log.Members.Count(member => member.HasLog) == 1 ? "Add the log of another member from the same time."
-                : "Logs at level DEBUG also have the pings without an answer, and may tell it.";
-        }
-    }
+    /// <summary>What limits the result: lines that were not used, shifted clocks, risks in the configuration.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>Explains what a log reports.</summary>
+    /// <summary>The simulation of the first cause and its rivals; null if there was none.</summary>
+    public ReplayCheck? Check { get; init; }
+
+    /// <summary>Explains what a log reports, without a simulation.</summary>
     /// <param name="log">The log.</param>
     public static ClusterDiagnosis Of(ClusterLog log)
     {
         ArgumentNullException.ThrowIfNull(log);
         if (log.Events.Count == 0)
         {
-            var verdict = HasWarnings(log) && log.UntimedEvents == 0
-                ? DiagnosisVerdict.Unclear : DiagnosisVerdict.NoLog;
-            return new ClusterDiagnosis { Log = log, Verdict = verdict };
+            var (verdict, summary) = OpenQuestions.WithoutEvents(log);
+            return new ClusterDiagnosis { Log = log, Verdict = verdict, Summary = summary,
+                Notes = DiagnosisNotes.Of(log) };
         }
 
         var facts = new LogFacts(log);
-        var isHealthy = IsHealthy(facts);
-        var causes = isHealthy ? [] : FindCauses(facts);
+        var isQuiet = LogHealth.IsQuiet(facts);
+        var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
+        var causes = !isQuiet ? FindCauses(facts) : MemberCauses.StrayTraffic(facts) is { } stray ? [stray] : [];
         return new ClusterDiagnosis
         {
             Log = log,
-            Verdict = isHealthy && !HasWarnings(log) ? DiagnosisVerdict.Healthy
-                : causes.Count > 0 ? DiagnosisVerdict.Explained : DiagnosisVerdict.Unclear,
-            Causes = causes,
+            Verdict = causes.Count > 0 ? DiagnosisVerdict.Explained
+                : question is null ? DiagnosisVerdict.Healthy : DiagnosisVerdict.Unclear,
+            Summary = causes is [var first, ..] ? first.Title : question ?? LogHealth.Describe(facts),
+            Notes = DiagnosisNotes.Of(log),
+            Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
             Outages = facts.Outages,
             Restarts = facts.Restarts,
             Activities = MemberActivity.Of(log),
         };
     }
 
+    /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>
+    public ClusterDiagnosis WithSimulation() => ReplayCheck.Run(this) switch
+    {
+        null => this,
+        { IsRefuted: true } check => this with
+        {
+            Verdict = DiagnosisVerdict.Unclear,
+            Summary = $"The logs report problems, but do not tell the cause. This one was withdrawn: {Summary} "
+                + "Add the logs of more members at level DEBUG, and the configuration if it changes the timing.",
+            Causes = [],
+            Check = check,
+        },
+        var check => this with { Check = check },
+    };
+
     private static List<LikelyCause> FindCauses(LogFacts facts)
     {
         var causes = new List<LikelyCause>();
         foreach (var finder in Finders)
         {
-            for (var count = 0; count < MaxOfKind && finder(facts) is { } explanation; count++)
+            for (var count = 0; count < MaxOfKind && facts.Problems.Count > 0 && finder(facts) is { } found; count++)
             {
-                causes.Add(facts.Explain(explanation));
+                causes.Add(facts.Explain(found));
             }
         }
 
         var ranked = causes.Where(cause => cause.Share >= MinShare).OrderByDescending(cause => cause.Share).ToList();
         return ranked is [{ Share: >= MinFirstShare }, ..] ? ranked : [];
     }
-
-    private static bool HasWarnings(ClusterLog log) =>
-        log.UnknownWarnings is not null || log.KnownWarnings >= HealthyWarnings;
-
-    private static bool IsHealthy(LogFacts facts) => !facts.Problems.Any(found =>
-            found.Kind is LogEventKind.Failed or LogEventKind.KeyMismatch or LogEventKind.AddressConflict)
-        && facts.Problems.Count(found => found.Kind is LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered)
-            < HealthyFailedPings
-        && facts.Problems.Count(found => found.Kind is not (LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered))
-            <= HealthySuspicions;
 }
 
 /// <summary>What the logs tell about a member, apart from accusations.</summary>
@@ -164,7 +154,7 @@ public sealed record MemberActivity(
         ];
     }
 
-    private static int MaxPerMinute(TimeSpan[] times)
+    internal static int MaxPerMinute(TimeSpan[] times)
     {
         var most = 0;
         for (var last = 0; last < times.Length; last++)

@@ -1,9 +1,13 @@
+using GossipLab.Analysis.Configuration;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>What logs report about a cluster: its members and their events in the order of time.</summary>
 public sealed record ClusterLog
 {
-    /// <summary>The members, in the order of their names. Events refer to them by index.</summary>
+    /// <summary>
+    /// The members in the order of their names, then the addresses without a member. Events refer to them by index.
+    /// </summary>
     public IReadOnlyList<LogMember> Members { get; init; } = [];
 
     /// <summary>The events, in the order of time.</summary>
@@ -18,8 +22,20 @@ public sealed record ClusterLog
     /// <summary>Number of lines with a known message.</summary>
     public long KnownLines { get; init; }
 
-    /// <summary>Number of warnings and errors of memberlist with a known message.</summary>
-    public int KnownWarnings { get; init; }
+    /// <summary>Addresses, with a port if the line has one. Events refer to them by index.</summary>
+    public IReadOnlyList<string> Addresses { get; init; } = [];
+
+    /// <summary>Number of members, without the addresses that belong to none.</summary>
+    public int MemberCount => Members.Count(member => !member.IsAddress);
+
+    /// <summary>The messages that have an explanation, those to act on first.</summary>
+    public IReadOnlyList<SeenMessage> Messages { get; init; } = [];
+
+    /// <summary>Name of a program with another protocol that wrote the text; null if none was recognized.</summary>
+    public string? OtherProgram { get; init; }
+
+    /// <summary>The configuration among the files; null if there is none.</summary>
+    public GossipConfiguration? Configuration { get; init; }
 
     /// <summary>The warnings and errors of memberlist with an unknown message; null if there are none.</summary>
     public LogEvidence? UnknownWarnings { get; init; }
@@ -46,6 +62,21 @@ public sealed record LogMember(string Name)
 
     /// <summary>The times in which the member wrote nothing.</summary>
     public IReadOnlyList<LogSilence> Silences { get; init; } = [];
+
+    /// <summary>The addresses that it announces, with a port if a line has one.</summary>
+    public IReadOnlyList<string> Addresses { get; init; } = [];
+
+    /// <summary>Whether it is only an address or a DNS name, which no line links to a member.</summary>
+    public bool IsAddress { get; init; }
+
+    /// <summary>Whether it has only the name of its log, so that other logs may know it by another name.</summary>
+    public bool IsAnonymous { get; init; }
+
+    /// <summary>Whether its log has lines of level DEBUG.</summary>
+    public bool IsVerbose { get; init; }
+
+    /// <summary>What was added to the times of its log, because it is in another time zone. Default zero.</summary>
+    public TimeSpan Shift { get; init; }
 
     /// <summary>Whether the log of this member was read.</summary>
     public bool HasLog => First is not null;

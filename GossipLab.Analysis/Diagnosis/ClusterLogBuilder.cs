@@ -1,29 +1,35 @@
-using System.Text.RegularExpressions;
+using System.Runtime.InteropServices;
 
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Collects the known messages of logs, and finds out which member wrote them and which they are
-/// about.</summary>
-internal sealed partial class ClusterLogBuilder
+/// <summary>Collects the known messages of logs as events.</summary>
+internal sealed class ClusterLogBuilder
 {
-    private const int Itself = int.MinValue;
+    /// <summary>The subject of an event that is about its author.</summary>
+    public const int Itself = int.MinValue;
+
     private const int MaxTextLength = 300;
+
+    // Every member reports every join and failure, so their number grows with the square of the cluster's size.
+    private const int MaxRepetitions = 16;
+
+    private static readonly TimeSpan RepetitionPeriod = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan TextInterval = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
 
     private readonly NameTable _names = new(ClusterLogReader.MaxMembers);
-    private readonly NameTable _addresses = new(ClusterLogReader.MaxMembers);
-    private readonly Dictionary<int, int> _memberAt = []; // By address; -1 if several members share it.
+    private readonly NameTable _addresses = new(4 * ClusterLogReader.MaxMembers);
     private readonly List<LogEvent> _events = [];
     private readonly List<string> _texts = [];
     private readonly Dictionary<(LogEventKind, int, int), TimeSpan> _lastTexts = [];
-    private readonly NameSearch _search;
+    private readonly Dictionary<(bool IsJoin, int Subject, long Period), int> _repetitions = [];
     private long _skipped;
     private long _untimed;
 
-    public ClusterLogBuilder() => _search = new NameSearch(_names.Names);
-
-    /// <summary>Adds a message. Until all lines are read, its author is the number of the source.</summary>
+    /// <summary>
+    /// Adds a message. Until all lines are read, its author is the number of the source, and its subject the number of
+    /// a name, the complement of the number of an address, or <see cref="Itself"/>.
+    /// </summary>
     public void Add(LogSource source, LogMessage message, ReadOnlySpan<char> line)
     {
         if (source.Now is not { } at)
@@ -32,84 +38,48 @@ internal sealed partial class ClusterLogBuilder
             return;
         }
 
-        var subject = SubjectOf(message, line);
-        if (_events.Count == ClusterLogReader.MaxEvents || subject is null)
+        if (_events.Count == ClusterLogReader.MaxEvents || SubjectOf(message, line) is not { } subject)
         {
             _skipped++;
             return;
         }
 
-        Learn(source, message, subject.Value);
-        var text = TextOf((message.Kind, source.Index, subject.Value), at, line);
-        _events.Add(new LogEvent(at, message.Kind, source.Index, subject.Value, text) { Number = message.Number });
+        var found = new LogEvent(at, message.Kind, source.Index, subject, -1)
+        {
+            Number = message.Number,
+            IsJoin = message.IsJoin,
+        };
+        LearnOwnName(source, found, message.IsLateStart);
+        if (source.OwnHost is null && (found.IsConnectionError || found.Kind == LogEventKind.SendRefused)
+            && LogAddress.FindOwnEnd(line) is { Length: > 0 and <= LogName.MaxLength } host
+            && !LogAddress.IsLocal(host))
+        {
+            source.OwnHost = host.ToString();
+        }
+
+        if (!IsRepetition(source, found))
+        {
+            _events.Add(found with
+            {
+                Line = TextOf((message.Kind, source.Index, subject), at, line),
+                Address = message.Address.Length is > 0 and <= LogName.MaxLength ? _addresses.Add(message.Address) : -1,
+            });
+        }
     }
 
     /// <summary>Returns the collected events with the members that wrote them.</summary>
     public ClusterLog Build(IReadOnlyList<LogSource> sources)
     {
-        _names.Limit += sources.Count; // So that every author has a name.
-        var authors = sources.Select(source => source.First <= source.Last ? _names.Add(NameOf(source)) : -1).ToArray();
-        NameRefusedAddresses();
-        var places = Places(out var names);
-        authors = [.. authors.Select(author => author < 0 ? -1 : places[author])];
-        var events = from one in _events
-                     let author = authors[one.Author]
-                     let subject = one.Subject == Itself ? author : PlaceOf(one.Subject, places)
-                     where author >= 0 && subject >= 0
-                     orderby one.At
-                     select one with { Author = author, Subject = subject };
-        var written = sources.ToLookup(source => authors[source.Index]);
-        return new ClusterLog
+        var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources).Build() with
         {
-            Members = [.. names.Select((name, place) => Describe(name, [.. written[place]]))],
-            Events = [.. events],
             Texts = _texts,
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
+        return Removals.Classify(LogClocks.Align(log));
     }
 
-    // A member with a wrong key cannot join, so the logs may know only its address.
-    private void NameRefusedAddresses()
-    {
-        _names.Limit += _addresses.Names.Count;
-        for (var index = 0; index < _events.Count; index++)
-        {
-            if (_events[index] is { Kind: LogEventKind.KeyMismatch, Subject: < 0 } found
-                && _memberAt.GetValueOrDefault(~found.Subject, -1) < 0)
-            {
-                _events[index] = found with { Subject = _names.Add(_addresses.Names[~found.Subject]) };
-            }
-        }
-    }
-
-    // Returns the place of each known name in the list of members.
-    private int[] Places(out string[] members)
-    {
-        var own = _names.Names.Select(WithoutDataCenter).ToArray();
-        members = [.. own.Distinct().OrderBy(Padded, StringComparer.Ordinal)];
-        var places = members.Index().ToDictionary(member => member.Item, member => member.Index);
-        return [.. own.Select(name => places[name])];
-    }
-
-    // Old versions of Consul do not name the pool, only the member with its data center.
-    private string WithoutDataCenter(string name) =>
-        name.LastIndexOf('.') is > 0 and var dot && _names.Find(name[..dot]) >= 0 ? name[..dot] : name;
-
-    private static LogMember Describe(string name, LogSource[] sources) => sources.Length == 0 ? new(name) : new(name)
-    {
-        First = sources.Min(source => source.First),
-        Last = sources.Max(source => source.Last),
-        Silences = [.. sources.SelectMany(source => source.Silences).OrderBy(silence => silence.From)],
-    };
-
-    // So that n10 follows n9.
-    private static string Padded(string name) => Digits().Replace(name, number => number.Value.PadLeft(12, '0'));
-
-    private int PlaceOf(int subject, int[] places) =>
-        (subject < 0 ? _memberAt.GetValueOrDefault(~subject, -1) : subject) is >= 0 and var name ? places[name] : -1;
-
-    // Returns the number of a member, the complement of the number of an address, or Itself; null if a table is full.
+    // Returns null if a table is full.
     private int? SubjectOf(LogMessage message, ReadOnlySpan<char> line)
     {
         if (message.Form == SubjectForm.Author)
@@ -118,10 +88,10 @@ internal sealed partial class ClusterLogBuilder
         }
 
         var name = message.Subject;
-        if (message.Form == SubjectForm.Name && (line.Contains(".wan: ", StringComparison.Ordinal)
-            || line.Contains(".wan\"", StringComparison.Ordinal)))
+        if (message.Form == SubjectForm.Name && name.LastIndexOf('.') is > 0 and var dot
+            && (line.Contains(".wan: ", StringComparison.Ordinal) || line.Contains(".wan\"", StringComparison.Ordinal)))
         {
-            name = name.LastIndexOf('.') is > 0 and var dot ? name[..dot] : name; // Consul adds the data center.
+            name = name[..dot]; // Consul adds the data center.
         }
 
         var table = message.Form == SubjectForm.Name ? _names : _addresses;
@@ -129,33 +99,51 @@ internal sealed partial class ClusterLogBuilder
         return index < 0 ? null : message.Form == SubjectForm.Name ? index : ~index;
     }
 
-    // The first member that an agent lists after its start is the agent itself. Clients of Consul list it just before
-    // they report their start.
-    private void Learn(LogSource source, LogMessage message, int subject)
+    // The first member that an agent lists after its start is the agent itself. Clients of Consul list it before they
+    // report their start.
+    private void LearnOwnName(LogSource source, LogEvent found, bool isLateStart)
     {
-        if (message.Kind == LogEventKind.Started)
+        var isInSuccession = source.Joins.First is not null && found.At - source.Joins.Last <= StartDuration;
+        if (found.Kind == LogEventKind.Started && !isLateStart)
         {
-            source.IsStarting = source.Now - source.LastJoin.At > StartDuration;
-            source.OwnName ??= source.IsStarting ? null : source.LastJoin.Name;
+            source.StartingSince = found.At;
+        }
+        else if (isLateStart && isInSuccession && source is { OwnNames: [], Joins.First: { } first })
+        {
+            source.AddOwnName(first);
+        }
+        else if (found.Kind == LogEventKind.Joined)
+        {
+            var name = _names.Names[found.Subject];
+            source.Joins = (isInSuccession ? source.Joins.First : name, found.At);
+            if (found.At - source.StartingSince <= StartDuration && (source.OwnNames is [] || LogName.IsRandom(name)))
+            {
+                source.AddOwnName(name);
+            }
+
+            source.StartingSince = null;
+        }
+    }
+
+    // Each log keeps some of its joins and failures, and each join and failure is kept from some logs.
+    private bool IsRepetition(LogSource source, LogEvent found)
+    {
+        if (found.Kind is not (LogEventKind.Joined or LogEventKind.Removed) && !found.IsFailure)
+        {
+            return false;
         }
 
-        if (message.Kind != LogEventKind.Joined)
+        var isJoin = found.Kind == LogEventKind.Joined;
+        ref var count = ref CollectionsMarshal.GetValueRefOrAddDefault(
+            _repetitions, (isJoin, found.Subject, found.At.Ticks / RepetitionPeriod.Ticks), out _);
+        ref var stored = ref source.LastStored[isJoin ? 0 : 1];
+        if (++count > MaxRepetitions && (found.At - stored).Duration() < TextInterval)
         {
-            return;
+            return true;
         }
 
-        source.LastJoin = (source.Now ?? TimeSpan.Zero, _names.Names[subject]);
-        if (source.IsStarting)
-        {
-            source.OwnName ??= _names.Names[subject];
-            source.IsStarting = false;
-        }
-
-        if (_addresses.Add(LogName.At(message.Rest.TrimStart(' '))) is >= 0 and var address
-            && !_memberAt.TryAdd(address, subject) && _memberAt[address] != subject)
-        {
-            _memberAt[address] = -1;
-        }
+        stored = source.OwnNames.Contains(_names.Names[found.Subject]) ? stored : found.At;
+        return false;
     }
 
     private int TextOf((LogEventKind, int, int) key, TimeSpan at, ReadOnlySpan<char> line)
@@ -170,27 +158,6 @@ internal sealed partial class ClusterLogBuilder
         _texts.Add(line[..Math.Min(line.Length, MaxTextLength)].Trim().ToString());
         return _texts.Count - 1;
     }
-
-    // A file n1.log, or one whose name contains a single known name, is the log of that member.
-    private string NameOf(LogSource source)
-    {
-        if (source.OwnName is { } own)
-        {
-            return own;
-        }
-
-        if (_names.Find(source.Name) >= 0)
-        {
-            return source.Name;
-        }
-
-        var contained = _search.FindIn(source.Name).OrderByDescending(name => name.Length).Take(2).ToArray();
-        return contained is [var only] || (contained is [var longest, var next] && longest.Contains(next))
-            ? contained[0] : source.Name;
-    }
-
-    [GeneratedRegex("[0-9]+", RegexOptions.NonBacktracking)]
-    private static partial Regex Digits();
 }
 
 /// <summary>Gives each name a number, and finds it without creating a string.</summary>
@@ -198,9 +165,6 @@ internal sealed class NameTable(int limit)
 {
     private readonly Dictionary<string, int> _indexes = new(StringComparer.Ordinal);
     private readonly List<string> _names = [];
-
-    /// <summary>Maximum number of names. Further names are not stored.</summary>
-    public int Limit { get; set; } = limit;
 
     /// <summary>The names, by number.</summary>
     public IReadOnlyList<string> Names => _names;
@@ -214,7 +178,7 @@ internal sealed class NameTable(int limit)
             return index;
         }
 
-        if (_names.Count >= Limit)
+        if (_names.Count >= limit)
         {
             return -1;
         }
@@ -222,7 +186,4 @@ internal sealed class NameTable(int limit)
         _names.Add(name.ToString());
         return indexes[name] = _names.Count - 1;
     }
-
-    /// <summary>Returns the number of a name; -1 if it is not in the table.</summary>
-    public int Find(string name) => _indexes.GetValueOrDefault(name, -1);
 }

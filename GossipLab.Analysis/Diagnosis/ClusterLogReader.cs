@@ -1,10 +1,13 @@
 using System.Buffers;
+using System.Text;
+using GossipLab.Analysis.Configuration;
 
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
 /// Reads logs of one or more members and collects what they report about the cluster. Text is passed in pieces of any
-/// size, so that a caller can read files of any size with bounded memory. Unknown lines are skipped.
+/// size, so that a caller can read files of any size with bounded memory. Unknown lines are skipped. A file without
+/// times can be the configuration of the cluster.
 /// </summary>
 public sealed class ClusterLogReader
 {
@@ -20,18 +23,35 @@ public sealed class ClusterLogReader
     /// <summary>Maximum length of a line. The rest of a longer line is skipped.</summary>
     public const int MaxLine = 4_000;
 
+    /// <summary>Number of lines at the start that pass no filter: pasted messages can lack their prefix.</summary>
+    public const int UnfilteredLines = 100;
+
+    /// <summary>Maximum number of files without times that are tried as a configuration.</summary>
+    public const int MaxConfigurations = 8;
+
     // Lines with metrics have the time of their measurement, not that of their writing.
     private static readonly SearchValues<string> Metrics =
         SearchValues.Create(["][G] '", "][C] '", "][S] '", "][P] '"], StringComparison.Ordinal);
 
+    private static readonly SearchValues<string> Debug = SearchValues.Create(
+        ["[DEBUG]", "level=debug", "level\":\"debug"], StringComparison.OrdinalIgnoreCase);
+
     private readonly char[] _line = new char[MaxLine];
-    private readonly NameTable _sourceNames = new(MaxMembers);
+    private readonly char[] _second = new char["2006-01-02T15:04:05".Length]; // The start of the latest line.
+    private readonly NameTable _paths = new(MaxMembers);
+    private readonly List<LogSource> _latest = []; // By path: a text can have the logs of several members.
     private readonly List<LogSource> _sources = [];
     private readonly ClusterLogBuilder _found = new();
-    private readonly LogWarnings _warnings = new();
+    private readonly MessageCounter _messages = new();
     private readonly ProgramMarks _marks = new();
+    private StringBuilder? _untimed = new(); // The file so far; null if it is no configuration.
+    private GossipConfiguration? _configuration;
+    private int _configurations;
+    private string? _otherProgram;
+    private bool _isInSecond;
+    private long _unread;
     private int _length;
-    private int _file = -1;
+    private int? _file;
 
     /// <summary>Number of lines read so far.</summary>
     public long Lines { get; private set; }
@@ -44,12 +64,12 @@ public sealed class ClusterLogReader
     public void BeginFile(string name)
     {
         ArgumentNullException.ThrowIfNull(name);
-        EndLine();
-        var file = name.AsSpan(name.LastIndexOfAny(['/', '\\']) + 1);
-        _file = SourceOf(file.IndexOf(".log") is > 0 and var end ? file[..end] : file);
+        EndFile();
+        var folder = name.LastIndexOfAny(['/', '\\']) + 1;
+        _file = PathOf(name.AsSpan(folder).IndexOf(".log") is > 0 and var end ? name.AsSpan(0, folder + end) : name);
         if (_file >= 0)
         {
-            _sources[_file].BeginFile();
+            _latest[_file.Value].BeginFile();
         }
     }
 
@@ -57,11 +77,12 @@ public sealed class ClusterLogReader
     /// <param name="text">The piece.</param>
     public void Append(ReadOnlySpan<char> text)
     {
+        var distances = ClusterLineFilter.Start();
         while (text.IndexOf('\n') is >= 0 and var end)
         {
             if (_length == 0)
             {
-                ReadLine(text[..Math.Min(end, MaxLine)]);
+                ReadLine(text[..Math.Min(end, MaxLine)], ClusterLineFilter.Passes(text, end, distances));
             }
             else
             {
@@ -78,14 +99,18 @@ public sealed class ClusterLogReader
     /// <summary>Ends the last line and returns what was found.</summary>
     public ClusterLog Finish()
     {
-        EndLine();
-        return _found.Build(_sources) with
+        EndFile();
+        var (log, program) = (_found.Build(_sources), _marks.Choose());
+        return log with
         {
             Lines = Lines,
             KnownLines = KnownLines,
-            KnownWarnings = _warnings.KnownCount,
-            UnknownWarnings = _warnings.Unknown,
-            Program = _marks.Choose(),
+            SkippedEvents = log.SkippedEvents + _unread,
+            Messages = _messages.Seen,
+            UnknownWarnings = _messages.Unknown,
+            Program = _configuration is { IsValid: true } ? program with { Options = _configuration.Options } : program,
+            Configuration = _configuration,
+            OtherProgram = _otherProgram,
         };
     }
 
@@ -102,11 +127,24 @@ public sealed class ClusterLogReader
         _length = 0;
         if (line.Length > 0)
         {
-            ReadLine(line);
+            ReadLine(line, ClusterLineFilter.Passes(line));
         }
     }
 
-    private void ReadLine(ReadOnlySpan<char> line)
+    private void EndFile()
+    {
+        EndLine();
+        if (_untimed is { Length: > 0 } && _configuration is null && ++_configurations <= MaxConfigurations
+            && GossipConfiguration.Read(_untimed.ToString()) is { Program: not GossipProgram.Unknown } read)
+        {
+            _configuration = read;
+        }
+
+        _untimed = new StringBuilder();
+        _isInSecond = false;
+    }
+
+    private void ReadLine(ReadOnlySpan<char> line, bool hasWord)
     {
         line = line.TrimEnd('\r');
         if (line.Length >= 8 && line.StartsWith("==> ") && line.EndsWith(" <=="))
@@ -115,83 +153,86 @@ public sealed class ClusterLogReader
             return;
         }
 
-        Lines++;
-        var prefix = LogName.FindPrefix(line);
-        var index = prefix.Length > 0 ? SourceOf(prefix) : _file >= 0 ? _file : _file = SourceOf("log");
-        if (index < 0)
+        if (++Lines <= UnfilteredLines)
+        {
+            _otherProgram ??= ProgramMarks.FindOther(line.ToString());
+            hasWord = true;
+        }
+
+        // A further line of the same second that is about something else tells nothing new.
+        if (!hasWord && _isInSecond && line.StartsWith(_second))
         {
             return;
         }
 
-        var source = _sources[index];
-        if (!line.ContainsAny(Metrics) && LogTime.TryFind(line, out var time))
+        var prefix = LogName.FindPrefix(line);
+        var path = prefix.Length > 0 ? PathOf(prefix) : _file ??= PathOf("log");
+        TimeSpan? time = LogTime.TryFind(line, out var found) && !line.ContainsAny(Metrics) ? found : null;
+        _untimed = time is null && _untimed?.Length + line.Length < GossipConfiguration.MaxLength
+            ? _untimed?.Append(line).Append('\n') : null;
+        _isInSecond = prefix.Length == 0 && time is { } at && LogTime.HasYear(at) && line.Length >= _second.Length
+            && line[13] == ':' && line[16] == ':';
+        line[..(_isInSecond ? _second.Length : 0)].CopyTo(_second);
+        if (path < 0)
         {
-            source.Advance(time);
+            _unread += hasWord && LogPhrase.TryFind(line, out _) ? 1 : 0;
+        }
+        else if (hasWord)
+        {
+            ReadMessage(path, time, line);
+        }
+        else if (time is { } now)
+        {
+            _latest[path].Advance(now);
+        }
+    }
+
+    private void ReadMessage(int path, TimeSpan? time, ReadOnlySpan<char> line)
+    {
+        var isKnown = LogPhrase.TryFind(line, out var message);
+        var own = isKnown ? message.OwnName : LogName.FindOwn(line);
+        var source = _latest[path];
+        if (((isKnown && time is { } at && source.IsBefore(at)) || IsOfAnother(source, own))
+            && _sources.Count < MaxMembers)
+        {
+            _sources.Add(source = _latest[path] = new LogSource(_sources.Count, source.Path));
         }
 
-        var isKnown = LogPhrase.TryFind(line, out var message);
-        _warnings.Add(line, isKnown);
+        if (time is { } now)
+        {
+            source.Advance(now);
+        }
+
+        if (own.Length is > 0 and <= LogName.MaxLength)
+        {
+            source.AddOwnName(own.ToString());
+        }
+
+        source.IsVerbose = source.IsVerbose || line.ContainsAny(Debug);
+        _messages.Add(line, isKnown);
         _marks.Add(line, isKnown && message.Kind is LogEventKind.FailedPing or LogEventKind.Suspicion);
         if (isKnown)
         {
+            _untimed = null;
             KnownLines++;
+            source.OnEvent();
             _found.Add(source, message, line);
-        }
-        else if (LogName.FindOwn(line) is { Length: > 0 and <= LogName.MaxLength } own)
-        {
-            source.OwnName = own.ToString();
         }
     }
 
-    private int SourceOf(ReadOnlySpan<char> name)
+    private static bool IsOfAnother(LogSource source, ReadOnlySpan<char> own) =>
+        own.Length > 0 && source.OwnNames is [var first, ..] && !LogName.IsRandom(first)
+        && LogName.WithoutSuffix(first) != LogName.WithoutSuffix(own.ToString());
+
+    private int PathOf(ReadOnlySpan<char> path)
     {
-        var index = _sourceNames.Add(name[..Math.Min(name.Length, LogName.MaxLength)]);
-        if (index == _sources.Count)
+        var index = _paths.Add(path[Math.Max(0, path.Length - LogName.MaxLength)..]);
+        if (index == _latest.Count)
         {
-            _sources.Add(new LogSource(index, _sourceNames.Names[index]));
+            _latest.Add(new LogSource(_sources.Count, _paths.Names[index]));
+            _sources.Add(_latest[index]);
         }
 
         return index;
-    }
-}
-
-/// <summary>Counts the warnings and errors of memberlist, and keeps examples of those that are not known.</summary>
-internal sealed class LogWarnings
-{
-    private const int MaxExamples = 3;
-    private const int MaxLength = 300;
-
-    private static readonly SearchValues<string> Levels = SearchValues.Create(
-        ["[WARN]", "[ERR]", "[ERROR]", "level=warn", "level=error", "level\":\"warn", "level\":\"error"],
-        StringComparison.OrdinalIgnoreCase);
-
-    private readonly List<string> _examples = [];
-    private int _unknownCount;
-
-    /// <summary>Number of warnings and errors with a known message.</summary>
-    public int KnownCount { get; private set; }
-
-    /// <summary>The number of the others as a sentence, with the first lines; null if there are none.</summary>
-    public LogEvidence? Unknown => _unknownCount == 0 ? null : new LogEvidence(
-        $"The diagnosis does not use {LogFacts.Count(_unknownCount, "line")} with a warning or error of memberlist: "
-            + "the message is unknown or names no member.",
-        _examples);
-
-    /// <summary>Counts a line if it is a warning or an error of memberlist.</summary>
-    public void Add(ReadOnlySpan<char> line, bool isKnown)
-    {
-        if (!line.ContainsAny(Levels) || !line.Contains("memberlist", StringComparison.OrdinalIgnoreCase))
-        {
-            return;
-        }
-
-        if (isKnown)
-        {
-            KnownCount++;
-        }
-        else if (++_unknownCount <= MaxExamples)
-        {
-            _examples.Add(line[..Math.Min(line.Length, MaxLength)].Trim().ToString());
-        }
     }
 }

@@ -12,8 +12,8 @@ internal static class FrozenProcesses
     /// <summary>Returns the member that was frozen for the longest time, with all its freezes.</summary>
     public static Explanation? Find(LogFacts facts)
     {
-        var minAccusers = facts.Log.Members.Count(member => member.HasLog) > 2 ? 2 : 1; // One could be wrong.
-        var left = facts.Problems.Select(found => found.Subject).ToHashSet();
+        var minAccusers = facts.Authors.Count > 2 ? 2 : 1; // One could be wrong.
+        var left = facts.Accused();
         var freezes = facts.Outages
             .Where(outage => outage.Accusers.Count >= minAccusers && left.Contains(outage.Member))
             .GroupBy(outage => outage.Member).Where(outages => IsRare([.. outages]))
@@ -37,11 +37,26 @@ internal static class FrozenProcesses
     private static bool IsOf(LogEvent found, LogOutage outage) => found.At >= outage.From - Settling
         && found.At <= outage.End + Settling && (found.Subject == outage.Member || found.Author == outage.Member);
 
-    // The member wrote nothing until it was back; one that is only slow writes on. Without its log, an accepted
-    // connection without an answer shows that the machine runs and the process does not.
-    private static bool IsFrozen(LogFacts facts, LogOutage outage) => facts.Log.Members[outage.Member] is var member
-        && (member.HasLog ? SilenceAround(member, outage) is not null
-            : outage is { IsFailed: true, IsListening: true });
+    // The member wrote nothing until it was back, and then at once; one that is only slow writes on. Without its log,
+    // an accepted connection without an answer shows that the machine runs and the process does not. One witness
+    // cannot tell that from a slow process. A process that accuses others is not frozen.
+    private static bool IsFrozen(LogFacts facts, LogOutage outage)
+    {
+        var member = facts.Log.Members[outage.Member];
+        if (outage.IsRefusing || facts.About(outage.Member, outage.From, outage.End).Any(found =>
+            found.Kind == LogEventKind.Started || (found.Kind == LogEventKind.Refutation && found.At < outage.To)))
+        {
+            return false;
+        }
+
+        return SilenceAround(member, outage) is { } silence
+            ? outage.IsListening || (!outage.IsUnreachable && silence.To <= outage.End + Settling
+                && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking))
+            : outage is { IsFailed: true, IsListening: true } && !(member.Last > outage.From) && facts.OnlyAuthor < 0;
+    }
+
+    private static bool IsWaking(LogEvent found) =>
+        found.Kind is LogEventKind.Refutation or LogEventKind.LateWrite or LogEventKind.FailedPing;
 
     private static LogSilence? SilenceAround(LogMember member, LogOutage outage)
     {
@@ -87,6 +102,8 @@ internal static class FrozenProcesses
             Advice = "Look at this time for a pause of the virtual machine (snapshot, live migration), for swapping, "
                 + "for a full disk, or for a debugger or a signal that stopped the process.",
             For = evidence,
+            Rivals = facts.Log.Members[member].HasLog ? [] : [FaultKind.OverloadedMember],
+            IsStated = facts.Log.Members[member].HasLog && outage.IsListening,
             Against = facts.Log.Members[member].HasLog ? [] :
             [
                 new LogEvidence($"The log of {name} is missing. If it has lines from this time, {name} was slow, not "

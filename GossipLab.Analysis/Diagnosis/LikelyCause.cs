@@ -32,6 +32,24 @@ public enum FaultKind
 
     /// <summary>Members have different encryption keys or labels.</summary>
     KeyMismatch,
+
+    /// <summary>A member announces an address at which the others cannot reach it.</summary>
+    WrongAddress,
+
+    /// <summary>A member cannot reach its contacts, so it is not in their cluster.</summary>
+    NeverJoined,
+
+    /// <summary>Two clusters became one, because a member of one got an old address of the other.</summary>
+    MergedClusters,
+
+    /// <summary>The operating system of a member refuses to send its packets.</summary>
+    SendRefused,
+
+    /// <summary>Serf's queue of joins and leaves overflows.</summary>
+    IntentQueueFull,
+
+    /// <summary>A health check or a scanner connects to the gossip port. That is harmless.</summary>
+    StrayTraffic,
 }
 
 /// <summary>A cause that explains what the logs report.</summary>
@@ -62,6 +80,15 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
 
     /// <summary>Observations that speak against the cause, or that are missing.</summary>
     public IReadOnlyList<LogEvidence> Against { get; init; } = [];
+
+    /// <summary>For processes that ended: when each was first missed, and when it was started again.</summary>
+    internal IReadOnlyList<(int Member, TimeSpan From, TimeSpan? Restart)> Downtimes { get; init; } = [];
+
+    /// <summary>Other faults that can cause the same figures, and that no line rules out.</summary>
+    internal IReadOnlyList<FaultKind> Rivals { get; init; } = [];
+
+    /// <summary>Whether lines state the cause, so that it does not rest on the figures.</summary>
+    internal bool IsStated { get; init; }
 }
 
 /// <summary>An observation in the logs.</summary>

@@ -8,8 +8,34 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Line">Index of the stored text of the line; -1 if the text was not stored.</param>
 public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Author, int Subject, int Line)
 {
-    /// <summary>The peer confirmations of a declared failure, or a health score; null if the line has none.</summary>
+    /// <summary>Peer confirmations, a health score or a number of members; null if the line has none.</summary>
     public byte? Number { get; init; }
+
+    /// <summary>
+    /// Index of the address in the line: the one that the subject announces, or the other end of a connection. -1 if
+    /// the line has none.
+    /// </summary>
+    public int Address { get; init; } = -1;
+
+    /// <summary>Whether the line is the result of an attempt to join.</summary>
+    public bool IsJoin { get; init; }
+
+    /// <summary>Whether the address is the one that the subject announces.</summary>
+    internal bool IsAnnouncement => Address >= 0 && Kind is LogEventKind.Joined or LogEventKind.Failed
+        or LogEventKind.Left or LogEventKind.Removed or LogEventKind.Reconnecting or LogEventKind.ReconnectFailed;
+
+    /// <summary>Whether the author tries the address of a member that it no longer lists as alive.</summary>
+    internal bool IsReconnect => Kind is LogEventKind.Reconnecting or LogEventKind.ReconnectFailed;
+
+    /// <summary>Whether the author takes the subject for failed.</summary>
+    internal bool IsFailure => Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed;
+
+    /// <summary>Whether the line reports a TCP connection that failed.</summary>
+    internal bool IsConnectionError =>
+        Kind is LogEventKind.ConnectionRefused or LogEventKind.ConnectionSilent or LogEventKind.ConnectionTimeout;
+
+    /// <summary>Returns whether a member is the author or the subject.</summary>
+    internal bool Concerns(int member) => Author == member || Subject == member;
 }
 
 /// <summary>A time in which a member wrote nothing to its log.</summary>
@@ -77,4 +103,43 @@ public enum LogEventKind
 
     /// <summary>The author's health score. Agents write it only with their metrics, after the signal USR1.</summary>
     HealthScore,
+
+    /// <summary>The author no longer lists the subject, and does not say whether it left or failed.</summary>
+    Removed,
+
+    /// <summary>The author connects to the last address of a failed subject.</summary>
+    Reconnecting,
+
+    /// <summary>The author could not connect to the last address of a subject that failed or left.</summary>
+    ReconnectFailed,
+
+    /// <summary>The author received a ping that was meant for the subject.</summary>
+    UnexpectedPing,
+
+    /// <summary>The author found no address for the name of a contact.</summary>
+    Unresolved,
+
+    /// <summary>The author has joined, perhaps only itself.</summary>
+    JoinSucceeded,
+
+    /// <summary>The author reports how many members it lists, itself included.</summary>
+    Counted,
+
+    /// <summary>The author's operating system refused to send a packet.</summary>
+    SendRefused,
+
+    /// <summary>The author dropped joins and leaves, because its queue for them was full.</summary>
+    IntentsDropped,
+
+    /// <summary>The subject sent unencrypted data to an author that requires encryption.</summary>
+    Unencrypted,
+
+    /// <summary>The subject opened a connection and closed it without a message.</summary>
+    EmptyConnection,
+
+    /// <summary>The subject sent an HTTP request to a port of the cluster.</summary>
+    HttpRequest,
+
+    /// <summary>The author warns that it announces a loopback or unspecified address.</summary>
+    Unroutable,
 }

@@ -14,18 +14,31 @@ internal sealed record Explanation(LikelyCause Cause, Func<LogEvent, bool> Expla
 internal sealed class LogFacts
 {
     private const int MaxCited = 3;
-    private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan LeaveDuration = TimeSpan.FromSeconds(10);
+
     private readonly int _total;
+    private readonly bool _isLocalCluster; // No log shows a member that announces more than a loopback address.
+    private readonly EventIndex _written;
+    private readonly EventIndex _about;
+    private readonly EventIndex _leaves;
 
     public LogFacts(ClusterLog log)
     {
         Log = log;
+        MemberCount = log.MemberCount;
+        _written = new EventIndex(log, found => found.Author);
+        _about = new EventIndex(log, found => found.Subject);
+        _leaves = new EventIndex(log, found => found.Subject, found =>
+            found.Kind is LogEventKind.Left or LogEventKind.Stopped);
+        Authors = [.. Enumerable.Range(0, MemberCount).Where(member => log.Members[member].HasLog)];
+        _isLocalCluster = !Authors.Any(member => By(member).Any(found => found.Kind == LogEventKind.Started)
+            && !By(member).Any(found => found.Kind == LogEventKind.Unroutable));
         Outages = LogOutage.Find(log);
         Restarts = [.. FindRestarts(log)];
-        Problems = [.. log.Events.Where(IsProblem)];
+        Joins = new FailedJoins(this);
+        Problems = [.. log.Events.Where(found => IsProblem(found) && !IsOfLeave(found))];
         _total = Problems.Count;
-        OnlyAuthor = log.Members.Count(member => member.HasLog) == 1
-            ? log.Members.Index().First(member => member.Item.HasLog).Index : -1;
     }
 
     public ClusterLog Log { get; }
@@ -39,20 +52,61 @@ internal sealed class LogFacts
     /// <summary>The problems that no cause has explained yet, in the order of time.</summary>
     public IReadOnlyList<LogEvent> Problems { get; private set; }
 
-    public int MemberCount => Log.Members.Count;
+    /// <summary>The attempts to join that never succeeded.</summary>
+    public FailedJoins Joins { get; }
+
+    /// <summary>Number of members. Addresses without a member have the indexes from here on.</summary>
+    public int MemberCount { get; }
+
+    /// <summary>The members whose logs were read.</summary>
+    public IReadOnlyList<int> Authors { get; }
+
+    public TimeSpan ProbeInterval => Log.Program.Options.ProbeInterval;
 
     /// <summary>
     /// The member whose log is the only one; -1 if there are more. It reports all problems, so it stands out by itself.
     /// </summary>
-    public int OnlyAuthor { get; }
+    public int OnlyAuthor => Authors is [var only] ? only : -1;
+
+    /// <summary>Returns the events that a member wrote.</summary>
+    public IEnumerable<LogEvent> By(int member) => _written.Of(member, TimeSpan.MinValue, TimeSpan.MaxValue);
+
+    /// <summary>Returns the events that a member wrote in a period.</summary>
+    public IEnumerable<LogEvent> By(int member, TimeSpan from, TimeSpan to) => _written.Of(member, from, to);
+
+    /// <summary>Returns the events about a member, including its own.</summary>
+    public IEnumerable<LogEvent> About(int member) => _about.Of(member, TimeSpan.MinValue, TimeSpan.MaxValue);
+
+    /// <summary>Returns the events about a member in a period.</summary>
+    public IEnumerable<LogEvent> About(int member, TimeSpan from, TimeSpan to) => _about.Of(member, from, to);
+
+    /// <summary>Returns the members that the remaining problems are about.</summary>
+    public HashSet<int> Accused() => [.. Problems.Select(found => found.Subject)];
+
+    /// <summary>Returns whether a member left or ended on purpose at some time.</summary>
+    public bool HasLeft(int member) => _leaves.Has(member);
+
+    /// <summary>Returns the author of an event as the start of a sentence.</summary>
+    public string AuthorOf(LogEvent found) =>
+        found.Author == OnlyAuthor && Log.Members[OnlyAuthor].IsAnonymous ? "This member" : NameOf(found.Author);
+
+    public string AddressOf(LogEvent found) => found.Address < 0 ? NameOf(found.Subject) : Log.Addresses[found.Address];
+
+    /// <summary>Returns whether a member has just left or ended on purpose, so that it had to miss pings.</summary>
+    public bool IsOfLeave(LogEvent found) => (found.IsConnectionError || found.Kind is LogEventKind.FailedPing
+            or LogEventKind.Suspicion or LogEventKind.UnexpectedPing or LogEventKind.Refutation)
+        && _leaves.Has(found.Subject)
+        && _leaves.Of(found.Subject, found.At - LeaveDuration, found.At + LeaveDuration).Any();
 
     public string NameOf(int member) => Log.Members[member].Name;
 
     /// <summary>Returns names as a list in a sentence, for example "n1, n2 and n3".</summary>
-    public string NamesOf(IReadOnlyList<int> members)
+    public string NamesOf(IReadOnlyList<int> members) => List([.. members.Select(NameOf)]);
+
+    /// <summary>Returns texts as a list in a sentence.</summary>
+    public static string List(IReadOnlyList<string> all)
     {
-        string[] names = members.Count <= 8 ? [.. members.Select(NameOf)]
-            : [.. members.Take(7).Select(NameOf), Count(members.Count - 7, "other")];
+        string[] names = all.Count <= 8 ? [.. all] : [.. all.Take(7), Count(all.Count - 7, "other")];
         return names.Length == 1 ? names[0] : $"{string.Join(", ", names[..^1])} and {names[^1]}";
     }
 
@@ -62,11 +116,11 @@ internal sealed class LogFacts
     /// </summary>
     public (int Member, double Share) MostInvolved()
     {
-        var counts = new int[MemberCount];
+        var counts = new int[Log.Members.Count];
         foreach (var found in Problems)
         {
             counts[found.Author]++;
-            counts[found.Subject]++;
+            counts[found.Subject] += found.Subject == found.Author ? 0 : 1;
         }
 
         if (OnlyAuthor >= 0)
@@ -102,16 +156,23 @@ internal sealed class LogFacts
     public static string Count(int count, string noun) =>
         string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
 
-    /// <summary>Returns whether an event is a problem that a cause has to explain.</summary>
-    public static bool IsProblem(LogEvent found) => found.Kind is LogEventKind.FailedPing
-        or LogEventKind.OnlyTcpAnswered or LogEventKind.Suspicion or LogEventKind.Failed
-        or LogEventKind.AddressConflict or LogEventKind.KeyMismatch;
+    // A ping for an earlier name of the same member is a normal result of its restart.
+    private bool IsProblem(LogEvent found) => found.Kind switch
+    {
+        LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered or LogEventKind.Suspicion or LogEventKind.Failed
+            or LogEventKind.DeclaredFailed or LogEventKind.AddressConflict or LogEventKind.KeyMismatch
+            or LogEventKind.SendRefused or LogEventKind.IntentsDropped => true,
+        LogEventKind.UnexpectedPing => found.Subject != found.Author,
+        LogEventKind.Unroutable => !_isLocalCluster,
+        LogEventKind.Unencrypted => found.Subject < MemberCount,
+        _ => Joins.IsLasting(found),
+    };
 
-    // The first start in a log is a restart only if another member knew this one before. Some agents report a start
-    // with two messages.
+    // The first start in a log is a restart only if the member was listed before. Some agents report a start with two
+    // messages.
     private static IEnumerable<LogEvent> FindRestarts(ClusterLog log)
     {
-        var knownSince = log.Members.Select(member => member.First ?? TimeSpan.MaxValue).ToArray();
+        var knownSince = new TimeSpan?[log.Members.Count];
         var started = new TimeSpan[log.Members.Count];
         foreach (var found in log.Events)
         {
@@ -126,7 +187,47 @@ internal sealed class LogFacts
                 started[found.Author] = found.At;
             }
 
-            knownSince[found.Subject] = found.At < knownSince[found.Subject] ? found.At : knownSince[found.Subject];
+            knownSince[found.Author] ??= found.At;
+            knownSince[found.Subject] ??= found.IsJoin ? null : found.At;
+        }
+    }
+}
+
+/// <summary>The events of a log by member, to find those of a period without reading all.</summary>
+internal sealed class EventIndex
+{
+    private readonly IReadOnlyList<LogEvent> _events;
+    private readonly List<int>?[] _places;
+
+    public EventIndex(ClusterLog log, Func<LogEvent, int> member, Func<LogEvent, bool>? which = null)
+    {
+        (_events, _places) = (log.Events, new List<int>?[log.Members.Count]);
+        for (var place = 0; place < _events.Count; place++)
+        {
+            if (which?.Invoke(_events[place]) != false)
+            {
+                (_places[member(_events[place])] ??= []).Add(place);
+            }
+        }
+    }
+
+    /// <summary>Returns whether a member has events.</summary>
+    public bool Has(int member) => _places[member] is not null;
+
+    /// <summary>Returns the events of a member from one time to another, both included.</summary>
+    public IEnumerable<LogEvent> Of(int member, TimeSpan from, TimeSpan to)
+    {
+        var places = _places[member];
+        var (low, high) = (0, places?.Count ?? 0);
+        while (low < high)
+        {
+            var middle = (low + high) / 2;
+            (low, high) = _events[places![middle]].At < from ? (middle + 1, high) : (low, middle); // It has items.
+        }
+
+        for (; low < places?.Count && _events[places[low]].At <= to; low++)
+        {
+            yield return _events[places[low]];
         }
     }
 }

@@ -11,5 +11,6 @@ public readonly record struct LogLine(LogEventKind Kind, string Subject)
     /// <param name="text">The line.</param>
     /// <returns>What it reports; null if it reports nothing about the cluster.</returns>
     public static LogLine? TryRead(ReadOnlySpan<char> text) => LogPhrase.TryFind(text, out var message)
-        ? new LogLine(message.Kind, message.Subject.ToString()) : null;
+        ? new LogLine(message.Kind, (message.Form == SubjectForm.Name ? message.Subject
+            : LogAddress.HostOf(message.Subject)).ToString()) : null;
 }

@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Finds names and addresses of members in a log line, and the name of the member that wrote it.</summary>
+/// <summary>Finds names of members in a log line, and the name of the member that wrote it.</summary>
 internal static class LogName
 {
     /// <summary>Maximum length of a name or address.</summary>
@@ -10,39 +10,39 @@ internal static class LogName
 
     private static readonly SearchValues<char> Ends = SearchValues.Create(" \t\"',;\\)]|");
 
-    // Logs in JSON escape the arrow.
-    private static readonly string[] BeforeAddress = ["->", "-\\u003e", "from=", "dial tcp ", "dial udp "];
-
     private static readonly string[] BeforeOwnName = ["Node name: '", "Node name: \"", "Node name: "];
+
+    private static readonly SearchValues<char> Hexadecimal = SearchValues.Create("0123456789abcdef");
 
     /// <summary>Returns the text up to the first character that no name contains.</summary>
     public static ReadOnlySpan<char> At(ReadOnlySpan<char> text) =>
         text.IndexOfAny(Ends) is >= 0 and var end ? text[..end] : text;
 
-    /// <summary>Finds the address, without port, of the other end of a connection; empty if there is none.</summary>
-    public static ReadOnlySpan<char> FindAddress(ReadOnlySpan<char> text)
+    /// <summary>Finds the value of a field in logfmt or JSON; empty if the line does not have it.</summary>
+    public static ReadOnlySpan<char> FindField(ReadOnlySpan<char> line, string key)
     {
-        foreach (var before in BeforeAddress)
+        while (line.IndexOf(key) is >= 0 and var start)
         {
-            if (text.IndexOf(before) is >= 0 and var start)
+            var isWord = start == 0 || line[start - 1] is ' ' or '"';
+            line = line[(start + key.Length)..];
+            if (isWord && line is ['=', ..] or ['"', ':', ..])
             {
-                return WithoutPort(text[(start + before.Length)..]);
+                var value = line[(line[0] == '=' ? 1 : 2)..].TrimStart('"');
+                return value.IndexOfAny(" \",}") is >= 0 and var end ? value[..end] : value;
             }
         }
 
         return default;
     }
 
-    /// <summary>Returns the address at the start of a text, without port.</summary>
-    public static ReadOnlySpan<char> WithoutPort(ReadOnlySpan<char> text)
-    {
-        if (text.StartsWith("["))
-        {
-            return text.IndexOf(']') is > 0 and var end ? text[1..end] : default;
-        }
+    /// <summary>Returns a name without the random suffix that Docker (12 digits) and dskit (8 digits) add.</summary>
+    public static string WithoutSuffix(string name) => name.LastIndexOf('-') is > 0 and var dash
+        && name.Length - dash - 1 is 8 or 12 && !name.AsSpan(dash + 1).ContainsAnyExcept(Hexadecimal)
+            ? name[..dash] : name;
 
-        return text.IndexOfAny(": \"") is >= 0 and var colon ? text[..colon] : text;
-    }
+    /// <summary>Returns whether a name is drawn at each start: a ULID of Alertmanager, or an id of Docker.</summary>
+    public static bool IsRandom(string name) => (name is ['0', '1', ..] && name.Length == 26 && !name.Contains('-'))
+        || (name.Length == 12 && !name.AsSpan().ContainsAnyExcept(Hexadecimal));
 
     /// <summary>Finds the author's own name in the text that an agent prints when it starts.</summary>
     public static ReadOnlySpan<char> FindOwn(ReadOnlySpan<char> line)
@@ -55,7 +55,9 @@ internal static class LogName
             }
         }
 
-        return default;
+        // Docker: "NetworkDB stats host(id)".
+        return line.IndexOf("NetworkDB stats ") is >= 0 and var stats && line[stats..].IndexOf('(') is > 0 and var open
+            ? At(line[(stats + open + 1)..]) : default;
     }
 
     /// <summary>
@@ -79,11 +81,23 @@ internal static class LogName
         return HostOfSyslog(line);
     }
 
-    // "Jan  2 15:04:05 host program[1234]: " or "2006-01-02T15:04:05+00:00 host program[1234]: ".
+    // "Jan  2 15:04:05 host program: " or "2006-01-02T15:04:05+00:00 host program[1234]: ".
     private static ReadOnlySpan<char> HostOfSyslog(ReadOnlySpan<char> line)
     {
-        var process = line.IndexOf("]: ");
-        if (process is < 0 or > 200 || line[..process].LastIndexOf('[') is not (> 0 and var bracket)
+        if (line.Length > 16 && line[9] == ':' && line[12] == ':' && line[15] == ' ' && char.IsAsciiLetter(line[0]))
+        {
+            var name = At(line[16..]);
+            return name.Length <= MaxLength && At(line[(16 + name.Length)..].TrimStart(' ')) is [.., ':']
+                && !name.Contains(':') ? name : HostBeforeProcess(line);
+        }
+
+        return HostBeforeProcess(line);
+    }
+
+    private static ReadOnlySpan<char> HostBeforeProcess(ReadOnlySpan<char> line)
+    {
+        var process = line[..Math.Min(line.Length, 203)].IndexOf("]: ");
+        if (process < 0 || line[..process].LastIndexOf('[') is not (> 0 and var bracket)
             || line[(bracket + 1)..process].IndexOfAnyExceptInRange('0', '9') >= 0)
         {
             return default;

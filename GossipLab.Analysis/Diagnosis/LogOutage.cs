@@ -68,7 +68,7 @@ public sealed class LogOutage
                     connections[found.Subject] = found;
                     latest[found.Subject]?.AddConnection(found);
                     break;
-                case LogEventKind.Joined:
+                case LogEventKind.Joined or LogEventKind.OnlyTcpAnswered:
                     latest[found.Subject]?.Return(found.At);
                     break;
                 case LogEventKind.Refutation:
@@ -90,7 +90,7 @@ public sealed class LogOutage
     private void Add(LogEvent found)
     {
         To = found.At;
-        IsFailed |= found.Kind == LogEventKind.Failed;
+        IsFailed |= found.IsFailure;
         if (found.Kind == LogEventKind.Suspicion)
         {
             _accusers.Add(found.Author);

@@ -14,18 +14,30 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
 {
     private const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
 
+    // Consul writes this after it has listed itself.
+    private const string LateStart = "started state syncer";
+
     // The receiver of a message logs these errors with the sender's address, the sender as the result of a connection.
     private static readonly string[] KeyErrors =
     [
-        "Decrypt packet failed", "No installed keys could decrypt", "Encryption is configured but remote",
-        "Remote state is encrypted and", "with unacceptable label", "unexpected double packet label",
-        "unexpected double stream label",
+        "Decrypt packet failed", "No installed keys could decrypt", "Remote state is encrypted and",
+        "with unacceptable label", "unexpected double packet label", "unexpected double stream label",
     ];
 
-    private static readonly SearchValues<string> AllKeyErrors = SearchValues.Create(KeyErrors, AnyCase);
+    private static readonly SearchValues<string> AllKeyErrors =
+        SearchValues.Create([.. KeyErrors, "Encryption is configured but remote"], AnyCase);
+
+    private static readonly SearchValues<string> Refusals = SearchValues.Create(
+        ["operation not permitted", "invalid argument", "no buffer space available"], AnyCase);
 
     /// <summary>How the message names its subject.</summary>
     public SubjectForm Form { get; init; }
+
+    /// <summary>The field of the line with the name of the subject, or with a number; empty if there is none.</summary>
+    public string Field { get; init; } = "";
+
+    /// <summary>Whether the message is the result of an attempt to join.</summary>
+    public bool IsJoin { get; init; }
 
     /// <summary>The known phrases of all versions.</summary>
     public static IReadOnlyList<LogPhrase> All { get; } =
@@ -43,34 +55,67 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         new("EventMemberJoin: ", LogEventKind.Joined),
         new("EventMemberLeave: ", LogEventKind.Left),
         new("EventMemberLeave (forced): ", LogEventKind.Left),
+        new("attempting reconnect to ", LogEventKind.Reconnecting),
         new("Conflicting address for ", LogEventKind.AddressConflict, ". Mine:"),
+        new("Got ping for unexpected node ", LogEventKind.UnexpectedPing),
+        new("NotifyJoin", LogEventKind.Joined) { Field = "node" },
+        new("NotifyLeave", LogEventKind.Removed) { Field = "node" },
+        new("reconnect result=success", LogEventKind.Reconnecting) { Field = "peer" },
+        new("reconnect result=failure", LogEventKind.ReconnectFailed) { Field = "peer" },
+        new("Node join event for ", LogEventKind.Joined, "/"),
+        new("Node leave event for ", LogEventKind.Removed, "/"),
+        new(", joined gossip cluster", LogEventKind.Joined),
+        new(", left gossip cluster", LogEventKind.Removed),
         OfAddress("Failed to send ping: ", LogEventKind.FailedPing),
         OfAddress("Failed to send UDP ping: ", LogEventKind.FailedPing),
         OfAddress("compound ping and suspect message to ", LogEventKind.FailedPing),
-        OfAddress("Failed to join ", LogEventKind.ConnectionTimeout),
-        new("Failed to join ", LogEventKind.ConnectionTimeout) { Form = SubjectForm.Contact },
+        OfAuthor("sendto: ", LogEventKind.SendRefused),
+        OfJoin("Failed to join "),
+        OfJoin("Failed to join ") with { Form = SubjectForm.Contact },
+        OfJoin("Join failed: dial "),
+        OfJoin("Error joining the cluster: dial "),
+        OfJoin("Failed to resolve ") with { Kind = LogEventKind.Unresolved, Form = SubjectForm.Lookup },
         OfAddress("Failed fallback TCP ping: ", LogEventKind.ConnectionTimeout),
         OfAddress("Failed TCP fallback ping: ", LogEventKind.ConnectionTimeout),
         OfAddress("Failed fallback ping: ", LogEventKind.ConnectionTimeout),
+        OfAddress("WriteTo failed", LogEventKind.ConnectionTimeout),
         new("Push/Pull with ", LogEventKind.ConnectionTimeout, " failed: "),
         .. KeyErrors.Select(text => OfAddress(text, LogEventKind.KeyMismatch)),
+        OfAddress("Encryption is configured but remote", LogEventKind.Unencrypted),
+        OfAddress("failed to receive: EOF", LogEventKind.EmptyConnection),
+        OfAddress("Failed to receive remote state: EOF", LogEventKind.EmptyConnection),
+        OfAddress("stream label header: EOF", LogEventKind.EmptyConnection),
+        OfAddress("failed to read message type\" err=EOF", LogEventKind.EmptyConnection),
+        OfAddress("invalid msgType (", LogEventKind.HttpRequest),
+        OfAddress(" msgType=", LogEventKind.HttpRequest),
+        OfAddress("unrecognized RPC byte: ", LogEventKind.HttpRequest),
         OfAuthor("memberlist.health.score", LogEventKind.HealthScore),
         OfAuthor("handler queue full, dropping message", LogEventKind.QueueFull),
+        OfAuthor("advertises itself on an unroutable address", LogEventKind.Unroutable),
+        OfAuthor("Intent queue depth (", LogEventKind.IntentsDropped),
+        OfAuthor("gossip not settled\"", LogEventKind.Counted) with { Field = "now" },
+        OfAuthor("Join completed", LogEventKind.JoinSucceeded),
+        OfAuthor("Join cluster completed", LogEventKind.JoinSucceeded),
+        OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
+        OfAuthor("joined memberlist cluster", LogEventKind.JoinSucceeded) with { Field = "reached_nodes" },
+        OfAuthor("joining memberlist cluster succeeded", LogEventKind.JoinSucceeded) with { Field = "reached_nodes" },
+        OfAuthor("fast-join finished", LogEventKind.JoinSucceeded) with { Field = "joined_nodes" },
         OfAuthor("Serf agent starting", LogEventKind.Started),
         // The greetings of Consul and Nomad have no time, or are missing. Their servers begin with Raft.
         OfAuthor("raft: initial configuration: ", LogEventKind.Started),
         OfAuthor("raft: Initial configuration (", LogEventKind.Started),
         OfAuthor("\"initial configuration\"", LogEventKind.Started),
-        OfAuthor("started state syncer", LogEventKind.Started),
-        OfAuthor("Using memberlist cluster label and node name", LogEventKind.Started),
+        OfAuthor(LateStart, LogEventKind.Started),
+        OfAuthor("Using memberlist cluster label and node name", LogEventKind.Started) with { Field = "node" },
+        OfAuthor("Using memberlist cluster node name", LogEventKind.Started) with { Field = "name" },
         OfAuthor("Starting Alertmanager", LogEventKind.Started),
         OfAuthor("requesting serf shutdown", LogEventKind.Stopped),
         OfAuthor("requesting shutdown", LogEventKind.Stopped),
         OfAuthor("leaving memberlist cluster", LogEventKind.Stopped),
+        OfAuthor("\"leaving cluster\"", LogEventKind.Stopped),
     ];
 
-    private static readonly SearchValues<string> AllTexts =
-        SearchValues.Create([.. All.Select(phrase => phrase.Text).Distinct()], AnyCase);
+    private static readonly PhraseSearch Search = new([.. All.Select(phrase => phrase.Text)]);
 
     /// <summary>Finds the first known message of a line.</summary>
     /// <param name="line">The line of the log.</param>
@@ -78,18 +123,15 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     /// <returns>Whether the line contains a known message.</returns>
     public static bool TryFind(ReadOnlySpan<char> line, out LogMessage message)
     {
-        for (var start = line.IndexOfAny(AllTexts); start >= 0; start = line.IndexOfAny(AllTexts))
+        for (var start = Search.Next(line, 0); start >= 0; start = Search.Next(line, start + 1))
         {
-            line = line[start..];
-            foreach (var phrase in All)
+            foreach (var index in Search.Candidates(line[start]))
             {
-                if (line.StartsWith(phrase.Text, AnyCase) && phrase.TryRead(line[phrase.Text.Length..], out message))
+                if (line[start..].StartsWith(All[index].Text, AnyCase) && All[index].TryRead(line, start, out message))
                 {
                     return true;
                 }
             }
-
-            line = line[1..];
         }
 
         message = default;
@@ -101,44 +143,99 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
 
     private static LogPhrase OfAuthor(string text, LogEventKind kind) => new(text, kind) { Form = SubjectForm.Author };
 
-    private bool TryRead(ReadOnlySpan<char> text, out LogMessage message)
+    private static LogPhrase OfJoin(string text) =>
+        OfAddress(text, LogEventKind.ConnectionTimeout) with { IsJoin = true };
+
+    private bool TryRead(ReadOnlySpan<char> line, int start, out LogMessage message)
     {
-        var subject = Form switch
+        var text = line[(start + Text.Length)..];
+        var kind = FindKind(line[start..], text);
+        var form = kind == LogEventKind.SendRefused ? SubjectForm.Author : Form;
+        var subject = form switch
         {
             SubjectForm.Author => default,
-            SubjectForm.Address => LogName.FindAddress(text),
-            SubjectForm.Contact => LogName.WithoutPort(text),
-            _ when After.Length == 0 => LogName.At(text),
-            _ => text[..Math.Max(0, text.IndexOf(After, AnyCase))],
+            SubjectForm.Address => LogAddress.FindOtherEnd(line[start..]),
+            SubjectForm.Contact => LogAddress.At(text),
+            SubjectForm.Lookup => text.LastIndexOf("lookup ") is >= 0 and var lookup
+                ? LogAddress.At(text[(lookup + "lookup ".Length)..]) : default,
+            _ => FindName(line, start, text),
         };
-        var kind = Kind == LogEventKind.ConnectionTimeout ? FindKindOfError(text) : Kind;
         message = new LogMessage
         {
             Kind = kind ?? Kind,
-            Form = Form,
+            Form = form,
             Subject = subject,
-            Number = Kind == LogEventKind.DeclaredFailed ? FindNumber(text, "reached (")
-                : Kind == LogEventKind.HealthScore ? FindNumber(text, "': ") : null,
-            Rest = Form == SubjectForm.Name ? text[subject.Length..] : text,
+            IsJoin = IsJoin,
+            Number = FindNumber(line, text),
+            Address = form == SubjectForm.Name ? FindAddress(line, start, text) : subject,
+            OwnName = Kind == LogEventKind.Started && Field.Length > 0 ? LogName.FindField(line, Field) : default,
+            IsLateStart = Text == LateStart,
         };
-        return kind is not null && (Form == SubjectForm.Author || subject.Length is > 0 and <= LogName.MaxLength);
+        return kind is not null && (form == SubjectForm.Author || subject.Length is > 0 and <= LogName.MaxLength)
+            && !(Kind == LogEventKind.JoinSucceeded && message.Number == 0);
     }
+
+    // Docker writes "Node name/address, joined gossip cluster".
+    private static ReadOnlySpan<char> WordBefore(ReadOnlySpan<char> line, int start) =>
+        line[(line[..start].LastIndexOf(' ') + 1)..start];
+
+    private ReadOnlySpan<char> FindName(ReadOnlySpan<char> line, int start, ReadOnlySpan<char> text) =>
+        Field.Length > 0 ? LogName.FindField(line, Field)
+        : Text[0] == ',' ? WordBefore(line, start)[..Math.Max(0, WordBefore(line, start).IndexOf('/'))]
+        : After.Length == 0 ? LogName.At(text.TrimStart('\''))
+        : text[..Math.Max(0, text.IndexOf(After, AnyCase))];
+
+    private ReadOnlySpan<char> FindAddress(ReadOnlySpan<char> line, int start, ReadOnlySpan<char> text) => Kind switch
+    {
+        LogEventKind.UnexpectedPing or LogEventKind.ConnectionTimeout => LogAddress.FindOtherEnd(text),
+        _ when Field.Length > 0 => LogName.FindField(line, "addr"),
+        _ when Text[0] == ',' => WordBefore(line, start)[(WordBefore(line, start).IndexOf('/') + 1)..],
+        _ when After == "/" => LogAddress.At(text[(text.IndexOf('/') + 1)..]),
+        _ when After.Length == 0 => LogAddress.At(text[LogName.At(text).Length..].TrimStart(' ')),
+        _ => default,
+    };
+
+    // Returns null if the rest of the line shows that it is another message.
+    private LogEventKind? FindKind(ReadOnlySpan<char> message, ReadOnlySpan<char> text) => Kind switch
+    {
+        LogEventKind.ConnectionTimeout => FindKindOfError(message),
+        LogEventKind.FailedPing when Form == SubjectForm.Address && text.ContainsAny(Refusals) =>
+            LogEventKind.SendRefused,
+        LogEventKind.SendRefused => text.ContainsAny(Refusals) ? Kind : null,
+
+        // The first letters of CONNECT, GET, HEAD, OPTIONS and POST.
+        LogEventKind.HttpRequest => NumberAt(text.StartsWith("byte=") ? text["byte=".Length..] : text)
+            is 67 or 71 or 72 or 79 or 80 ? Kind : null,
+        _ => Kind,
+    };
 
     // A ping fits into the buffer of a new connection, so its write times out only if the process itself is late.
     private LogEventKind? FindKindOfError(ReadOnlySpan<char> text) =>
         text.ContainsAny(AllKeyErrors) ? LogEventKind.KeyMismatch
         : text.Contains("refused", AnyCase) ? LogEventKind.ConnectionRefused
         : text.Contains("dial tcp", AnyCase) ? LogEventKind.ConnectionTimeout
-        : Text.Contains("ping", AnyCase) && text.Contains("write tcp", AnyCase) && text.Contains("i/o timeout", AnyCase)
-            ? LogEventKind.LateWrite
+        : text.Contains("expected pushPullMsg", AnyCase) ? LogEventKind.ConnectionSilent // Another protocol answers.
+        : !text.Contains("i/o timeout", AnyCase) ? null
+        : Text.Contains("ping", AnyCase) && text.Contains("write tcp", AnyCase) ? LogEventKind.LateWrite
         : text.Contains("read tcp", AnyCase) || text.Contains("write tcp", AnyCase) ? LogEventKind.ConnectionSilent
         : null;
 
-    private static byte? FindNumber(ReadOnlySpan<char> text, string before)
+    private byte? FindNumber(ReadOnlySpan<char> line, ReadOnlySpan<char> text) => Kind switch
     {
-        text = text.IndexOf(before, AnyCase) is >= 0 and var start ? text[(start + before.Length)..] : default;
+        LogEventKind.DeclaredFailed => NumberAfter(text, "reached ("),
+        LogEventKind.HealthScore => NumberAfter(text, "': "),
+        LogEventKind.Counted or LogEventKind.JoinSucceeded when Field.Length > 0 =>
+            NumberAt(LogName.FindField(line, Field)),
+        _ => null,
+    };
+
+    private static byte? NumberAfter(ReadOnlySpan<char> text, string before) =>
+        text.IndexOf(before, AnyCase) is >= 0 and var start ? NumberAt(text[(start + before.Length)..]) : null;
+
+    private static byte? NumberAt(ReadOnlySpan<char> text)
+    {
         text = text.IndexOfAnyExceptInRange('0', '9') is >= 0 and var end ? text[..end] : text;
-        return byte.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : null;
+        return uint.TryParse(text, CultureInfo.InvariantCulture, out var number) ? byte.CreateSaturating(number) : null;
     }
 }
 
@@ -153,6 +250,9 @@ internal enum SubjectForm
 
     /// <summary>The address of the member follows the phrase.</summary>
     Contact,
+
+    /// <summary>The rest of the message has the DNS name that was looked up.</summary>
+    Lookup,
 
     /// <summary>The message is about the author itself.</summary>
     Author,
@@ -170,9 +270,18 @@ internal readonly ref struct LogMessage
     /// <summary>Name or address of the member that the message is about; empty if it is the author.</summary>
     public ReadOnlySpan<char> Subject { get; init; }
 
-    /// <summary>The peer confirmations of a declared failure, or a health score; null if the line has none.</summary>
+    /// <summary>Peer confirmations, a health score or a number of members; null if the line has none.</summary>
     public byte? Number { get; init; }
 
-    /// <summary>The text after the name.</summary>
-    public ReadOnlySpan<char> Rest { get; init; }
+    /// <summary>The address that the subject announces, or the other end of a connection; may be empty.</summary>
+    public ReadOnlySpan<char> Address { get; init; }
+
+    /// <summary>The name under which the author starts; empty if the line does not have it.</summary>
+    public ReadOnlySpan<char> OwnName { get; init; }
+
+    /// <summary>Whether the message is the result of an attempt to join.</summary>
+    public bool IsJoin { get; init; }
+
+    /// <summary>Whether the author reports its start only after it has listed itself.</summary>
+    public bool IsLateStart { get; init; }
 }

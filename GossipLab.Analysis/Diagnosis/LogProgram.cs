@@ -22,6 +22,10 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
         "Loki, Mimir or Cortex", DefaultsOf(GossipProgram.Loki),
         ["memberlist_logger.go", "memberlist_client.go", "tcp_transport.go", "[pod/loki-", "[pod/mimir-"]);
 
+    internal static LogProgram Alertmanager { get; } = new(
+        "Alertmanager", DefaultsOf(GossipProgram.Alertmanager),
+        ["Starting Alertmanager", "component=cluster", "\"component\":\"cluster\""]);
+
     /// <summary>The programs with marks. Of two that fit equally well, the first is chosen.</summary>
     public static IReadOnlyList<LogProgram> All { get; } =
     [
@@ -33,7 +37,7 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
         new("Serf agent", MembershipOptions.Lan, ["Serf agent starting"]),
         Tempo,
         Loki,
-        new("Alertmanager", DefaultsOf(GossipProgram.Alertmanager), ["Starting Alertmanager", "component=cluster"]),
+        Alertmanager,
     ];
 
     private static MembershipOptions DefaultsOf(GossipProgram program, GossipPool pool = GossipPool.Lan) =>
@@ -49,7 +53,31 @@ internal sealed class ProgramMarks
     private static readonly SearchValues<string> Texts =
         SearchValues.Create([.. Marks.Select(mark => mark.Text)], StringComparison.Ordinal);
 
+    // Programs with other protocols. The first that fits is chosen.
+    private static readonly (string Program, string[] Marks)[] Others =
+    [
+        ("Redis Cluster", ["Cluster state changed", "as failing (quorum", "FAIL message received", "Clear FAIL state"]),
+        ("Redis Sentinel", ["+sdown ", "+odown "]),
+        ("ScyllaDB", ["] gossip - "]),
+        ("Cassandra", ["Gossiper.java", "GossipStage", "GossipTasks", "FailureDetector.java"]),
+        ("Akka Cluster", ["akka://", "akka.tcp://", "akka.cluster"]),
+        ("Apache Pekko", ["pekko://"]),
+        ("Elasticsearch", ["[o.e.", "org.elasticsearch"]),
+        ("OpenSearch", ["[o.o.", "org.opensearch"]),
+        ("etcd", ["etcdserver", "rafthttp"]),
+        ("CockroachDB", ["gossip/gossip.go", "gossip/client.go"]),
+        ("Hazelcast", ["com.hazelcast"]),
+        ("Corosync", ["[TOTEM ]", "[KNET  ]"]),
+        ("RabbitMQ", ["rabbit@"]),
+        ("Orleans", ["Orleans.Runtime"]),
+        ("ZooKeeper", ["QuorumPeer"]),
+    ];
+
     private readonly Dictionary<string, long> _problems = []; // By the names of the programs that were seen.
+
+    /// <summary>Returns the program with another protocol that wrote a line; null if none is recognized.</summary>
+    public static string? FindOther(string line) => Array.Find(
+        Others, other => Array.Exists(other.Marks, mark => line.Contains(mark, StringComparison.Ordinal))).Program;
 
     /// <summary>Looks for a mark in a line.</summary>
     public void Add(ReadOnlySpan<char> line, bool isProblem)

@@ -10,7 +10,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Nodes">The node that stands for each member, by index of the member; null if it was left out.</param>
 public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
 {
-    /// <summary>Maximum number of nodes. Members that the cause does not concern are left out first.</summary>
+    /// <summary>Maximum number of nodes. A larger cluster is scaled down.</summary>
     public const int MaxNodes = 200;
 
     /// <summary>Time of the fault.</summary>
@@ -28,16 +28,23 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
         ArgumentNullException.ThrowIfNull(cause);
-        var count = diagnosis.Log.Members.Count;
-        int[] members = [.. cause.Members.Concat(Enumerable.Range(0, count)).Distinct().Take(MaxNodes).Order()];
-        var nodes = new NodeId?[count];
+        var count = diagnosis.Log.MemberCount;
+        var share = (int)Math.Ceiling((double)MaxNodes * cause.Members.Count / Math.Max(MaxNodes, count));
+        int[] members =
+        [
+            .. cause.Members.Where(member => member < count).Take(share)
+                .Concat(Enumerable.Range(0, count).Except(cause.Members)).Take(MaxNodes).Order(),
+        ];
+        var nodes = new NodeId?[diagnosis.Log.Members.Count];
         foreach (var (node, member) in members.Index())
         {
             nodes[member] = new NodeId(node);
         }
 
         NodeId[] concerned = [.. cause.Members.Select(member => nodes[member]).OfType<NodeId>()];
-        var commands = Commands(cause, concerned, delay, diagnosis.Restarts.Count > 0).ToList();
+        var commands = concerned.Length == 0 && cause.Members.Count > 0 ? []
+            : cause is { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Downtimes.Count: > 0 }
+                ? [.. Ends(cause, nodes).OrderBy(command => command.At)] : Commands(cause, concerned, delay).ToList();
         var scenario = new Scenario
         {
             Name = "logs",
@@ -49,20 +56,33 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
             ? new LogReplay(scenario, nodes) : null;
     }
 
-    private static IEnumerable<TimedCommand> Commands(
-        LikelyCause cause, NodeId[] nodes, TimeSpan delay, bool isRestarted)
+    private static IEnumerable<TimedCommand> Ends(LikelyCause cause, NodeId?[] nodes)
+    {
+        var first = cause.Downtimes.Min(down => down.From);
+        foreach (var (member, from, restart) in cause.Downtimes)
+        {
+            // Members that restart at the same time ended at the same time, however late each was missed.
+            var end = cause.Kind == FaultKind.MassRestart && restart - first < MaxDuration / 10 ? first : from;
+            if (nodes[member] is { } node && end - first < MaxDuration)
+            {
+                yield return At(FaultAt + (end - first), new KillNode(node));
+                if (restart is { } at && at - first < MaxDuration)
+                {
+                    yield return At(FaultAt + ((at > end ? at : end) - first), new RestartNode(node, KeepDisk: true));
+                }
+            }
+        }
+    }
+
+    private static IEnumerable<TimedCommand> Commands(LikelyCause cause, NodeId[] nodes, TimeSpan delay)
     {
         var duration = cause.To - cause.From;
         duration = duration < MinDuration ? MinDuration : duration > MaxDuration ? MaxDuration : duration;
         var end = FaultAt + duration;
         return cause.Kind switch
         {
-            FaultKind.FrozenProcess => [At(FaultAt, new PauseNode(nodes[0], duration))],
-            FaultKind.StoppedProcess or FaultKind.MassRestart =>
-            [
-                .. nodes.Select(node => At(FaultAt, new KillNode(node))),
-                .. isRestarted ? nodes.Select(node => At(end, new RestartNode(node, KeepDisk: true))) : [],
-            ],
+            FaultKind.FrozenProcess => nodes.Select(node => At(FaultAt, new PauseNode(node, duration))),
+            FaultKind.StoppedProcess => nodes.Select(node => At(FaultAt, new KillNode(node))),
             FaultKind.NameConflict =>
             [
                 At(FaultAt, new KillNode(nodes[0])),

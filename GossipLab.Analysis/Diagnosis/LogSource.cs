@@ -1,26 +1,47 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>The lines that one member wrote: their times and the longest times without a line.</summary>
-internal sealed class LogSource(int index, string name)
+/// <summary>The lines that one member wrote: their times, and what they tell about their author.</summary>
+/// <param name="index">Number of the source.</param>
+/// <param name="path">Path of the file without its ending, or the name that a collector wrote before the lines.</param>
+internal sealed class LogSource(int index, string path)
 {
     private const int MaxSilences = 10_000;
+    private const int MaxOwnNames = 1_000;
+
+    // Threads write their lines slightly out of order.
+    private static readonly TimeSpan MaxDisorder = TimeSpan.FromSeconds(5);
+
     private readonly List<LogSilence> _silences = [];
+    private readonly List<string> _ownNames = [];
     private TimeSpan _minSilence = TimeSpan.FromSeconds(2);
+    private TimeSpan? _lastEvent;
+    private bool _hasAdvanced;
+    private bool _hasYear;
 
-    /// <summary>Number of the source.</summary>
-    public int Index { get; } = index;
+    public int Index => index;
 
-    /// <summary>Name of the file or name that a log collector wrote before the lines.</summary>
-    public string Name { get; } = name;
+    public string Path => path;
 
-    /// <summary>The member's own name, which it wrote when it started; null if the log does not contain it.</summary>
-    public string? OwnName { get; set; }
+    /// <summary>The path without its folders.</summary>
+    public string Name { get; } = path[(path.LastIndexOfAny(['/', '\\']) + 1)..];
 
-    /// <summary>Whether the member has just started, so that it lists itself as the first member.</summary>
-    public bool IsStarting { get; set; }
+    /// <summary>The names under which the member started. Some programs draw a new one at each start.</summary>
+    public IReadOnlyList<string> OwnNames => _ownNames;
 
-    /// <summary>The member that the latest line about a join names, and the time of the line.</summary>
-    public (TimeSpan At, string? Name) LastJoin { get; set; }
+    /// <summary>The address of the member's machine, from an error of a connection; null if there is none.</summary>
+    public string? OwnHost { get; set; }
+
+    /// <summary>Whether the log has lines of level DEBUG about the cluster.</summary>
+    public bool IsVerbose { get; set; }
+
+    /// <summary>Time of the start after which the member has yet to list itself; null if there is none.</summary>
+    public TimeSpan? StartingSince { get; set; }
+
+    /// <summary>The first of the members that were listed in quick succession, and the time of the last.</summary>
+    public (string? First, TimeSpan Last) Joins { get; set; }
+
+    /// <summary>Time of the latest stored join and of the latest stored failure.</summary>
+    public TimeSpan[] LastStored { get; } = new TimeSpan[2];
 
     /// <summary>Time of the latest line that has a time; null at the start of a file.</summary>
     public TimeSpan? Now { get; private set; }
@@ -31,15 +52,50 @@ internal sealed class LogSource(int index, string name)
     /// <summary>Time of the last line.</summary>
     public TimeSpan Last { get; private set; } = TimeSpan.MinValue;
 
+    /// <summary>Whether a line has a time.</summary>
+    public bool HasTimes => First <= Last;
+
     /// <summary>The times without a line, from 2 s on. If there are too many, only the longer ones.</summary>
     public IReadOnlyList<LogSilence> Silences => _silences;
 
     /// <summary>Starts a new file, which may be older than the previous one.</summary>
     public void BeginFile() => Now = null;
 
+    public void AddOwnName(string name)
+    {
+        if (_ownNames.Count < MaxOwnNames && !_ownNames.Contains(name))
+        {
+            _ownNames.Add(name);
+        }
+    }
+
+    /// <summary>Returns whether an event goes back in time, so that it begins another log in the same text.</summary>
+    public bool IsBefore(TimeSpan time) =>
+        _hasAdvanced && time < _lastEvent - MaxDisorder && LogTime.HasYear(time) == _hasYear;
+
+    /// <summary>Records that the latest line has a known message.</summary>
+    public void OnEvent()
+    {
+        _hasAdvanced |= Now > _lastEvent; // A log with the newest line first never advances.
+        _lastEvent = Now ?? _lastEvent;
+    }
+
     /// <summary>Records the time of a line.</summary>
     public void Advance(TimeSpan time)
     {
+        // A journal mixes lines of the program, which have a year, with lines of systemd, which have none.
+        if (LogTime.HasYear(time) != _hasYear)
+        {
+            if (_hasYear)
+            {
+                return;
+            }
+
+            _hasYear = true;
+            (First, Last, Now) = (TimeSpan.MaxValue, TimeSpan.MinValue, null);
+            _silences.Clear();
+        }
+
         if (Now is { } before && time - before >= _minSilence)
         {
             _silences.Add(new LogSilence(before, time));

@@ -10,6 +10,7 @@ internal static class LogTime
 {
     private const string Months = "JanFebMarAprMayJunJulAugSepOctNovDec";
     private const int YearOfSyslog = 2000; // Syslog has no year. This one has a February 29.
+    private const int FirstDayWithYear = 730_485; // January 1, 2001.
 
     /// <summary>Finds the first time with a full date; otherwise the first time without year or date.</summary>
     public static bool TryFind(ReadOnlySpan<char> line, out TimeSpan time)
@@ -39,6 +40,9 @@ internal static class LogTime
             partial ??= TimeSpan.FromDays(SyslogDate(line, from - 9) ?? 0) + ofDay;
         }
     }
+
+    /// <summary>Returns whether a time comes from a line with a year.</summary>
+    public static bool HasYear(TimeSpan time) => time.Days >= FirstDayWithYear;
 
     /// <summary>Formats the time of day, as in the logs.</summary>
     public static string Write(TimeSpan time) => time.ToString(@"hh\:mm\:ss", CultureInfo.InvariantCulture);
@@ -78,10 +82,11 @@ internal static class LogTime
     }
 
     private static int? Day(int year, int month, int day) =>
-        year is > 1900 and < 9999 && month is >= 1 and <= 12 && day >= 1 && day <= DateOnlyDays(year, month)
+        year is > 1900 and < 9999 && month is >= 1 and <= 12 && day >= 1
+            && (day <= 28 || day <= DaysOf(year, month))
             ? new DateOnly(year, month, day).DayNumber : null;
 
-    private static int DateOnlyDays(int year, int month) =>
+    private static int DaysOf(int year, int month) =>
         new DateOnly(year, month, 1).AddMonths(1).DayNumber - new DateOnly(year, month, 1).DayNumber;
 
     // Z, +hh:mm or +hhmm after the optional fraction of a second.

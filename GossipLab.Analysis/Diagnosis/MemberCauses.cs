@@ -1,8 +1,12 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Finds members with an address that changed or with a wrong key.</summary>
+/// <summary>Finds members with an address that changed, a wrong key, or errors of their own.</summary>
 internal static class MemberCauses
 {
+    private const int MinRefusals = 2;
+    private const int MinEmptyConnections = 3;
+    private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(30);
+
     /// <summary>Finds a member that returned at a new address under its old name.</summary>
     public static Explanation? NameConflict(LogFacts facts)
     {
@@ -16,6 +20,7 @@ internal static class MemberCauses
         var name = facts.NameOf(member);
         return new Explanation(new LikelyCause(FaultKind.NameConflict, [member])
         {
+            IsStated = true,
             Title = $"Two addresses claim the name {name}: it returned at a new address, or the name is used twice.",
             Advice = $"Let {name} leave before it moves, or give each member a name of its own. After a "
                 + "failure, the others accept a new address after 30 s at the earliest (LAN default).",
@@ -30,7 +35,7 @@ internal static class MemberCauses
     /// <summary>Finds members whose encryption key or label differs.</summary>
     public static Explanation? KeyMismatch(LogFacts facts)
     {
-        var refused = facts.Problems.Where(found => found.Kind == LogEventKind.KeyMismatch).ToList();
+        var refused = facts.Problems.Where(IsMismatch).ToList();
         if (refused.Count == 0)
         {
             return null;
@@ -52,12 +57,89 @@ internal static class MemberCauses
             [
                 facts.Cite("A wrong or missing key or label is reported in "
                     + $"{LogFacts.Count(refused.Count(Concerns), "line")}.",
-                    found => found.Kind == LogEventKind.KeyMismatch && Concerns(found)),
+                    found => IsMismatch(found) && Concerns(found)),
             ],
         }, Concerns);
 
         // Other problems of a member that only received such packets have another cause.
         bool Concerns(LogEvent found) => (found.Subject == member && (isRefused || peers.Contains(found.Author)))
             || (found.Author == member && peers.Contains(found.Subject));
+
+        static bool IsMismatch(LogEvent found) => found.Kind is LogEventKind.KeyMismatch or LogEventKind.Unencrypted;
+    }
+
+    /// <summary>Finds members whose operating system refuses to send.</summary>
+    public static Explanation? SendRefused(LogFacts facts)
+    {
+        var refusals = facts.Problems.Where(found => found.Kind == LogEventKind.SendRefused).ToList();
+        if (refusals.Count < MinRefusals)
+        {
+            return null;
+        }
+
+        var times = refusals.GroupBy(found => found.Author)
+            .ToDictionary(own => own.Key, own => (From: own.First().At - Aftermath, To: own.Last().At + Aftermath));
+        int[] members = [.. times.Keys.Order()];
+        return new Explanation(new LikelyCause(FaultKind.SendRefused, members)
+        {
+            Title = $"The operating system of {facts.NamesOf(members)} refuses to send packets.",
+            Advice = "The end of the line has the reason. \"Operation not permitted\": a local firewall rule, a full "
+                + "conntrack table, or a bind address on the wrong interface. \"Invalid argument\" or \"no buffer "
+                + "space\": a full neighbor table (raise net.ipv4.neigh.default.gc_thresh3), or a loopback bind "
+                    + "address.",
+            For =
+            [
+                facts.Cite($"{LogFacts.Count(refusals.Count, "packet")} did not leave the machine.",
+                    found => found.Kind == LogEventKind.SendRefused),
+            ],
+        }, found => IsDuring(found.Author, found.At) || IsDuring(found.Subject, found.At));
+
+        bool IsDuring(int member, TimeSpan at) => times.TryGetValue(member, out var time) && at >= time.From
+            && at <= time.To;
+    }
+
+    /// <summary>Finds members whose queue of joins and leaves overflows.</summary>
+    public static Explanation? IntentQueue(LogFacts facts)
+    {
+        int[] members = [.. facts.Problems.Where(IsDropped).Select(found => found.Author).Distinct().Order()];
+        return members.Length == 0 ? null : new Explanation(new LikelyCause(FaultKind.IntentQueueFull, members)
+        {
+            Title = $"Serf's queue of joins and leaves overflows on {facts.NamesOf(members)}.",
+            Advice = "Look for members that join and leave in a loop, for mass removals, and for old leaves that "
+                + "circulate (\"messageLeaveType\" at level DEBUG). Members that miss a leave list it as a failure.",
+            For = [facts.Cite("The queue is above its limit, and messages are dropped.", IsDropped)],
+        }, IsDropped);
+
+        static bool IsDropped(LogEvent found) => found.Kind == LogEventKind.IntentsDropped;
+    }
+
+    /// <summary>Finds health checks and scanners. It is for logs without problems.</summary>
+    public static LikelyCause? StrayTraffic(LogFacts facts)
+    {
+        var strays = facts.Log.Events.Where(IsStray).ToList();
+        var isHttp = strays.Exists(found => found.Kind == LogEventKind.HttpRequest);
+        if ((!isHttp && strays.Count < MinEmptyConnections) || LogHealth.HasWarnings(facts.Log))
+        {
+            return null;
+        }
+
+        int[] senders = [.. strays.Select(found => found.Subject).Distinct().Order()];
+        var what = isHttp ? "sends HTTP to a port of the cluster" : "opens and closes connections to the gossip port";
+        return new LikelyCause(FaultKind.StrayTraffic, senders)
+        {
+            Title = $"A health check or scanner at {facts.NamesOf(senders)} {what}. That is harmless.",
+            Advice = "To end the messages, point the check at the HTTP port of the program, or exclude the gossip port "
+                + "from scraping and scanning.",
+            From = strays[0].At,
+            To = strays[^1].At,
+            Share = 1,
+            For =
+            [
+                facts.Cite($"{LogFacts.Count(strays.Count, "connection")} had no message of the protocol"
+                    + (isHttp ? "; byte 71 is the G of GET." : ".") + " No member was suspected.", IsStray),
+            ],
+        };
+
+        static bool IsStray(LogEvent found) => found.Kind is LogEventKind.HttpRequest or LogEventKind.EmptyConnection;
     }
 }

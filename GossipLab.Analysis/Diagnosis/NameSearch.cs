@@ -1,8 +1,8 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds the names that a text contains, in upper or lower case. It uses a prefix tree, so the time does not depend on
-/// the number of names.
+/// Finds the names that a text contains as words, in upper or lower case. It uses a prefix tree, so the time does not
+/// depend on the number of names.
 /// </summary>
 /// <param name="names">The names. The list may grow between two searches.</param>
 internal sealed class NameSearch(IReadOnlyList<string> names)
@@ -21,7 +21,9 @@ internal sealed class NameSearch(IReadOnlyList<string> names)
             _ends.TryAdd(names[_added].Aggregate(Root, AddChild), names[_added]);
         }
 
-        return Enumerable.Range(0, text.Length).SelectMany(start => FindAt(text, start)).Distinct();
+        return Enumerable.Range(0, text.Length)
+            .Where(start => start == 0 || !char.IsAsciiLetterOrDigit(text[start - 1]))
+            .SelectMany(start => FindAt(text, start)).Distinct();
     }
 
     private int AddChild(int parent, char letter)
@@ -36,7 +38,8 @@ internal sealed class NameSearch(IReadOnlyList<string> names)
         var node = Root;
         while (at < text.Length && _children.TryGetValue((node, char.ToUpperInvariant(text[at++])), out node))
         {
-            if (_ends.TryGetValue(node, out var name))
+            // n1 is not the member of n10.log.
+            if (_ends.TryGetValue(node, out var name) && !(at < text.Length && char.IsAsciiLetterOrDigit(text[at])))
             {
                 yield return name;
             }

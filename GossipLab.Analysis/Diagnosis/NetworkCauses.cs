@@ -1,111 +1,135 @@
 namespace GossipLab.Analysis.Diagnosis;
 
-/// <summary>Finds faults of the network: unreachable machines, blocked UDP, single links, and loss
-/// everywhere.</summary>
+/// <summary>Finds blocked UDP and single faulty links.</summary>
 internal static class NetworkCauses
 {
     private const int MinCount = 5;
     private const double Most = 0.8;
-    private static readonly TimeSpan Detection = TimeSpan.FromSeconds(30);
+    private const double MaxSilent = 0.1; // More connections without an answer show a slow process.
 
-    /// <summary>Finds members whose machines could not be reached, if their own logs are missing.</summary>
-    public static Explanation? Unreachable(LogFacts facts)
-    {
-        var outages = facts.Outages
-            .Where(outage => outage.IsFailed && !facts.Log.Members[outage.Member].HasLog).ToList();
-        var unreachable = outages.Where(outage => outage.IsUnreachable).ToList();
-        if (unreachable.Count == 0)
-        {
-            return null;
-        }
+    private const string OpenUdp = "Allow UDP on the gossip port in both directions: in firewalls, security groups and "
+        + "network policies. In Docker and Kubernetes, publish the port for UDP too (8301:8301/udp, protocol: UDP).";
 
-        // Only some failed members are tried again, so those that failed at the same time belong to them.
-        var (first, last) = (unreachable.Min(outage => outage.From), unreachable.Max(outage => outage.End));
-        int[] members = [.. outages.Where(one => one.From <= last && one.End >= first - Detection)
-            .Select(one => one.Member).Distinct().Order()];
-        if (!facts.Problems.Any(found => members.Contains(found.Subject)))
-        {
-            return null;
-        }
+    private const string Conntrack = " After the restart of a container, stale conntrack entries on its host can "
+        + "misdirect UDP: delete them with conntrack -D -p udp.";
 
-        return new Explanation(new LikelyCause(FaultKind.Partition, members)
-        {
-            Title = $"The network to {facts.NamesOf(members)} was interrupted, or the machine was down.",
-            Advice = "Look at this time for changes of routes, firewall rules and switches, and for a restart of the "
-                + "machine.",
-            For = [facts.Cite("Connections failed, but were not refused: no machine answered.",
-                found => found.Kind == LogEventKind.ConnectionTimeout && members.Contains(found.Subject))],
-            Against =
-            [
-                new LogEvidence("Its own log is missing. If it reports failures of the others at this time, it was "
-                    + "the network.",
-                    []),
-            ],
-        }, found => members.Contains(found.Subject));
-    }
+    private static readonly TimeSpan AfterRestart = TimeSpan.FromSeconds(30);
 
     /// <summary>Finds members that answer over TCP only.</summary>
     public static Explanation? BlockedUdp(LogFacts facts)
     {
-        var answers = facts.Problems.Count(found => found.Kind == LogEventKind.OnlyTcpAnswered);
+        var answers = facts.Problems.Where(found => found.Kind == LogEventKind.OnlyTcpAnswered).ToList();
         var pings = facts.Problems.Count(found => found.Kind == LogEventKind.FailedPing);
         var suspicions = facts.Problems.Count(found => found.Kind == LogEventKind.Suspicion);
-        if (answers < MinCount || answers < Most * pings || suspicions > (1 - Most) * answers)
+        if (answers.Count < MinCount || answers.Count < Most * pings || suspicions > (1 - Most) * answers.Count
+            || facts.Log.Events.Count(found => found.Kind == LogEventKind.ConnectionSilent) > MaxSilent * answers.Count
+            || FindBlocked(facts, answers) is not { } members)
         {
             return null;
         }
 
-        var (member, share) = facts.MostInvolved();
-        (member, var isOne) = share >= Most && facts.MemberCount > 2 ? (member, true)
-            : (facts.OnlyAuthor, facts.OnlyAuthor >= 0);
-        var cause = new LikelyCause(FaultKind.BlockedUdp, isOne ? [member] : [])
+        var isRestart = members is [var one] && facts.Restarts.Any(found => found.Author == one
+            && found.At <= answers[0].At && answers[0].At - found.At <= AfterRestart);
+        var cause = new LikelyCause(FaultKind.BlockedUdp, members)
         {
-            Title = isOne ? $"UDP between {facts.NameOf(member)} and the others is blocked, while TCP is open."
-                : "UDP is blocked between the members, while TCP is open.",
-            Advice = "Allow UDP on the gossip port in both directions: in firewalls, security groups and network "
-                + "policies.",
+            Title = members switch
+            {
+                [] => "UDP is blocked between the members, while TCP is open.",
+                [_] when isRestart =>
+                    $"Since its restart, {facts.NamesOf(members)} answers over TCP only: UDP is lost.",
+                [var only] when only == facts.OnlyAuthor =>
+                    $"UDP is blocked at {facts.NamesOf(members)}, or between all members, while TCP is open.",
+                [_] => $"UDP between {facts.NamesOf(members)} and the others is blocked, while TCP is open.",
+                _ when facts.OnlyAuthor >= 0 => $"{facts.NameOf(answers[0].Subject)} answers over TCP only: UDP "
+                    + "between it and the author of this log is blocked.",
+                _ => $"UDP between {facts.NamesOf(members)} is blocked, while TCP is open.",
+            },
+            Advice = isRestart ? $"{Conntrack.TrimStart()} {OpenUdp}" : OpenUdp + Conntrack,
+            Rivals = pings == 0 ? [FaultKind.PacketLoss] : [], // With loss, other members would answer some pings.
+            IsStated = isRestart,
             For =
             [
-                facts.Cite($"{LogFacts.Count(answers, "time")} a member answered over TCP, but not over UDP.",
+                facts.Cite($"{LogFacts.Count(answers.Count, "time")} a member answered over TCP, but not over UDP.",
                     found => found.Kind == LogEventKind.OnlyTcpAnswered),
             ],
+            Against = members.Length == 2 || members.Contains(facts.OnlyAuthor)
+                ? [new LogEvidence("These logs cannot tell which end blocks. The log of a third member can.", [])] : [],
         };
-        return new Explanation(cause, found => !isOne || found.Subject == member || found.Author == member);
+        return new Explanation(cause, found => !found.IsJoin && (members is [] || members.Any(found.Concerns)));
     }
 
     /// <summary>Finds two members that cannot reach each other.</summary>
     public static Explanation? FaultyLink(LogFacts facts)
     {
         var pings = facts.Problems.Where(found => found.Kind == LogEventKind.FailedPing).ToList();
-        if (facts.MemberCount < 4 || pings.Count < MinCount)
+        if (facts.MemberCount < 3 || pings.Count < MinCount)
         {
             return null;
         }
 
         // If others reach both, they answer the indirect pings, and nobody is suspected.
-        var worst = pings.GroupBy(found =>
-            (Math.Min(found.Author, found.Subject), Math.Max(found.Author, found.Subject)))
-            .MaxBy(pair => pair.Count())!; // There are pings.
-        if (worst.Count() < Most * facts.Problems.Count)
+        var worst = pings.GroupBy(PairOf).MaxBy(pair => pair.Count())!; // There are pings.
+        var (left, right) = worst.Key;
+
+        // Each end must be seen to reach others: in its own log, or in that of a third member.
+        var witnesses = facts.Authors.Where(member => facts.Log.Members[member] is { IsVerbose: true } log
+            && log.First <= worst.Last().At && !LogClocks.AreApart(log, facts.Log.Members[worst.First().Author]));
+        if (worst.Count() < Most * facts.Problems.Count || witnesses.Count() < 2 || right >= facts.MemberCount)
         {
             return null;
         }
 
-        var (left, right) = worst.Key;
         var (a, b) = (facts.NameOf(left), facts.NameOf(right));
         return new Explanation(new LikelyCause(FaultKind.FaultyLink, [left, right])
         {
             Title = $"The connection between {a} and {b} is faulty.",
             Advice = $"Check routes, firewall rules and the path between the two machines: send pings from {a} to {b}.",
+            Rivals = [FaultKind.PacketLoss],
             For =
             [
                 facts.Cite($"{worst.Count()} of {pings.Count} pings without an answer are between these two. Other "
-                    + "members reached both, so nobody was suspected.",
-                    found => IsBetween(found)),
+                    + "members reached both, so nobody was suspected.", IsBetween),
             ],
         }, IsBetween);
 
-        bool IsBetween(LogEvent found) => (found.Author, found.Subject) == (left, right)
-            || (found.Author, found.Subject) == (right, left);
+        bool IsBetween(LogEvent found) => PairOf(found) == (left, right);
     }
+
+    private static (int, int) PairOf(LogEvent found) =>
+        (Math.Min(found.Author, found.Subject), Math.Max(found.Author, found.Subject));
+
+    // Returns the member without UDP, the only pair, or none for all. Returns null if blocked UDP does not fit.
+    private static int[]? FindBlocked(LogFacts facts, List<LogEvent> answers)
+    {
+        var counts = answers.SelectMany(found => new[] { found.Author, found.Subject }).CountBy(member => member)
+            .OrderByDescending(one => one.Value).ThenBy(one => one.Key).Take(2).ToList();
+        int[] ends = [.. counts.Where(one => one.Value >= Most * answers.Count).Select(one => one.Key).Order()];
+        if (ends is [var left, var right])
+        {
+            // An indirect ping would pass a block between two members. So one of them has no UDP at all.
+            int[] blocked =
+                [.. ends.Where(end => !facts.Log.Members[end].HasLog || facts.Restarts.Any(one => one.Author == end))];
+            ends = blocked.Length == 1 && facts.MemberCount > 2 ? blocked : [left, right];
+        }
+
+        // With TCP open in both directions, nobody fails and nobody has to refute.
+        if (ends.Any(end => facts.By(end).Any(found => found.Kind == LogEventKind.OnlyTcpAnswered)
+            && !facts.About(end).Any(found => found.Kind == LogEventKind.OnlyTcpAnswered)
+            && (facts.Problems.Any(found => found.Subject == end && found.IsFailure) || IsOnBridge(facts, end)
+                || facts.By(end, answers[0].At + facts.ProbeInterval, TimeSpan.MaxValue)
+                    .Any(found => found.Kind == LogEventKind.Refutation))))
+        {
+            return null;
+        }
+
+        // A block makes every probe fail. Loss at random makes only some fail.
+        var probes = answers.DistinctBy(found => found.Author)
+            .Count() * ((answers[^1].At - answers[0].At) / facts.ProbeInterval);
+        return ends.Length > 0 || answers.Count >= probes / 4 ? ends : null;
+    }
+
+    // In its own log, a member with a wrong address looks like one without UDP.
+    private static bool IsOnBridge(LogFacts facts, int member) => facts.OnlyAuthor == member
+        && LogAddress.IsOfBridge(WrongAddresses.AddressOf(facts, member))
+        && facts.Log.Members.Any(other => other.Addresses.Any(address => !LogAddress.IsOfBridge(address)));
 }

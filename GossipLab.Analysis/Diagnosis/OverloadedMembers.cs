@@ -12,12 +12,17 @@ internal static class OverloadedMembers
     {
         var (made, received, silent) = Count(facts);
 
+        // A slow member answers in the end. One that failed once and for all hangs, or a proxy accepts in its place.
+        var gone = facts.Outages.GroupBy(outage => outage.Member)
+            .Where(own => own.ToList() is [{ IsFailed: true, ReturnedAt: null }]).Select(own => own.Key).ToHashSet();
+
         // The machine accepts a connection, but the process does not answer. If packets were lost, connections would
         // fail, too.
         int[] slow =
         [
             .. Enumerable.Range(0, facts.MemberCount).Where(member => member != facts.OnlyAuthor
-                    && silent[member] >= MinSilent && silent[member] >= Most * received[member])
+                    && silent[member] >= MinSilent && silent[member] >= Most * received[member]
+                    && !gone.Contains(member))
                 .OrderByDescending(member => made[member] + received[member]).Take(Math.Max(1, facts.MemberCount / 4)),
         ];
         var added = CountAddedProblems(facts, slow);
@@ -44,7 +49,7 @@ internal static class OverloadedMembers
     private static (int[] Made, int[] Received, int[] Silent) Count(LogFacts facts)
     {
         var (made, received, silent) =
-            (new int[facts.MemberCount], new int[facts.MemberCount], new int[facts.MemberCount]);
+            (new int[facts.Log.Members.Count], new int[facts.Log.Members.Count], new int[facts.Log.Members.Count]);
         foreach (var found in facts.Problems.Where(found => found.Kind == LogEventKind.Suspicion))
         {
             made[found.Author]++;
@@ -105,6 +110,9 @@ internal static class OverloadedMembers
             },
             Advice = $"Look at the CPU of {names} and at its limits (cgroup quota, throttled time, steal time of the "
                 + "virtual machine). Give it more CPU or less work; longer timeouts only hide it.",
+            Rivals = facts.Log.Events.Any(found => found.Kind == LogEventKind.LateWrite
+                && members.Contains(found.Author))
+                ? [FaultKind.FrozenProcess] : [FaultKind.PacketLoss, FaultKind.FrozenProcess],
             For = [.. asAccused, .. asAccuser, .. SignsOfDelay(facts, members)],
             Against = members.Contains(facts.OnlyAuthor)
                 ? [new LogEvidence($"Only the log of {names} was read. Other members may have problems, too.", [])]

@@ -15,16 +15,25 @@ internal static class PacketLosses
 
         // If an indirect ping is answered, it was chance. A fault that lasts leaves nearly all without an answer.
         var helpers = Math.Clamp(facts.MemberCount - 2, 1, 3);
-        if (pings < MinSample || unanswered > (1 - (1 - Most) * helpers / 3) * pings)
+        if (pings < MinSample || unanswered > (1 - (1 - Most) * helpers / 3) * pings || facts.MemberCount < 3)
+        {
+            return null;
+        }
+
+        // One log cannot tell its own connection from the network, or a member from the way to it.
+        if (facts.Problems.Where(found => found.Kind == LogEventKind.FailedPing).DistinctBy(found => found.Author)
+            .Count() < 2)
         {
             return null;
         }
 
         var (member, share) = facts.MostInvolved();
-        var rate = Math.Pow((double)unanswered / pings, 1.0 / helpers);
+
+        // If every indirect ping was answered, the rate is below one in this many.
+        var rate = Math.Pow(Math.Max(0.5, unanswered) / pings, 1.0 / helpers);
         var rescued = new LogEvidence(
             $"In {Math.Max(0, pings - unanswered)} of these cases an indirect ping was answered.", []);
-        return share > Most && facts.MemberCount > 3
+        return share > Most && facts.MemberCount > 2
             ? OfMember(facts, member, LossFrom(rate, 2), rescued) : Everywhere(facts, LossFrom(rate, 4), rescued);
     }
 
@@ -43,12 +52,8 @@ internal static class PacketLosses
                     + "stands out.", found => found.Kind == LogEventKind.FailedPing),
                 rescued,
             ],
-            Against = facts.OnlyAuthor < 0 ? [] :
-            [
-                new LogEvidence($"Only the log of {facts.NameOf(facts.OnlyAuthor)} was read. If this member is "
-                    + "overloaded, its log looks the same. The log of another member tells.", []),
-            ],
-        }, _ => true);
+            Rivals = [FaultKind.BlockedUdp],
+        }, found => !found.IsJoin);
     }
 
     private static Explanation OfMember(LogFacts facts, int member, double loss, LogEvidence rescued)
@@ -59,6 +64,7 @@ internal static class PacketLosses
         {
             Loss = loss,
             Title = $"The network connection of {name} loses packets, about {100 * loss:0} % of them.",
+            Rivals = [FaultKind.OverloadedMember, FaultKind.BlockedUdp],
             Advice = Advice($"between {name} and another machine"),
             For =
             [

@@ -5,83 +5,173 @@ using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Analysis.Diagnosis;
 
+/// <summary>Another fault that was simulated in place of the likely cause.</summary>
+/// <param name="Kind">The fault.</param>
+/// <param name="IsMatch">Whether its figures fit the logs, so that these cannot tell it from the cause.</param>
+public sealed record RivalCheck(FaultKind Kind, bool IsMatch)
+{
+    /// <summary>The fault in words.</summary>
+    public string Name => Kind switch
+    {
+        FaultKind.FrozenProcess => "a frozen process",
+        FaultKind.StoppedProcess => "a stopped process",
+        FaultKind.OverloadedMember => "overload",
+        FaultKind.Partition => "a partition",
+        FaultKind.BlockedUdp => "blocked UDP",
+        _ => "packet loss",
+    };
+}
+
 /// <summary>
-/// Compares a replay with the logs while the fault lasted: the rate of failed pings and suspicions, their rhythm, and
-/// who accuses whom.
+/// Compares simulated runs with the logs while the fault lasted: the rate of failed pings and suspicions, their rhythm,
+/// and who accuses whom. It does the same for the faults that no line rules out.
 /// </summary>
-/// <param name="Replay">The replayed run.</param>
-/// <param name="Program">The program whose default settings the run has.</param>
-/// <param name="Figures">The compared figures.</param>
+/// <param name="Replay">The first of the runs.</param>
+/// <param name="Program">The program whose settings the runs have.</param>
+/// <param name="Figures">The compared figures; empty if the cluster is too large to compare.</param>
 public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnlyList<ReplayFigure> Figures)
 {
     // A short fault causes few problems, so a single run can differ by chance.
-    private const int SeedCount = 5;
+    private const int SeedCount = 3;
 
     private static readonly TimeSpan MaxDuration = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
 
-    // Times for which an overloaded member may need for a message. The one that fits the logs best is used.
+    // The logs do not tell how strong these faults are, so the strength that fits best is used.
     private static readonly int[] Delays = [50, 100, 200, 300, 500, 750, 1_000, 1_500, 2_500, 4_000];
+    private static readonly int[] RivalDelays = [300, 1_000, 4_000];
+    private static readonly double[] RivalLosses = [0.2, 0.4, 0.6];
 
-    /// <summary>Whether all figures match.</summary>
-    public bool IsMatch => Figures.All(figure => figure.IsMatch);
+    /// <summary>Whether figures were compared, and all match.</summary>
+    public bool IsMatch => Figures.Count > 0 && Figures.All(figure => figure.IsMatch);
 
-    /// <summary>The result in a sentence.</summary>
-    public string Summary => $"{Replay.Scenario.Nodes} members were simulated with this fault and default settings "
-        + $"({Program.Name}). The closest of {RunCount} runs "
-        + (IsMatch ? "matches the logs in rate, rhythm and who accuses whom."
-            : $"differs from the logs in {string.Join(" and in ", Differences)}. {Reason}");
+    /// <summary>Whether the figures speak against the cause so clearly that it is withdrawn.</summary>
+    public bool IsRefuted { get; private init; }
 
-    private FaultKind Kind { get; init; }
-
-    private int RunCount => Kind == FaultKind.OverloadedMember ? Delays.Length : SeedCount;
-
-    private string Reason => Kind == FaultKind.PacketLoss && Program.Options.UseStreamPing
-        ? "Simulated loss does not affect pings over TCP, so a real cluster has more suspicions."
-        : "The strength of the fault or the settings were different, or there was a second fault.";
-
-    private IEnumerable<string> Differences =>
-        Figures.Where(figure => !figure.IsMatch).Select(figure => figure.Aspect).Distinct();
+    /// <summary>The other faults that were simulated.</summary>
+    public IReadOnlyList<RivalCheck> Rivals { get; private init; } = [];
 
     /// <summary>Estimated time that an overloaded member needs for a message; zero for other causes.</summary>
     public TimeSpan Delay { get; init; }
 
-    /// <summary>Simulates the first cause of a diagnosis.</summary>
+    /// <summary>The result in a few sentences.</summary>
+    public string Summary => Figures.Count == 0
+        ? $"Clusters of more than {LogReplay.MaxNodes} members are not compared with a simulation."
+        : $"{Replay.Scenario.Nodes} members were simulated with this fault ({Program.Name}). The mean of {SeedCount} "
+            + $"runs "
+            + (IsMatch
+                ? "fits the logs." : $"differs from the logs in {string.Join(" and in ", Differences)}. {Result}")
+            + Sentence(" The figures cannot tell it from ", isMatch: true)
+            + Sentence(" The figures speak against ", isMatch: false);
+
+    private bool IsStated { get; init; }
+
+    private string Result => IsRefuted ? "So the cause is withdrawn."
+        : IsStated ? "The cause stands, because lines of the logs state it."
+        : "That neither confirms nor refutes it: the logs may be a part, or the settings may differ.";
+
+    private IEnumerable<string> Differences =>
+        Figures.Where(figure => !figure.IsMatch).Select(figure => figure.Aspect).Distinct();
+
+    /// <summary>Simulates the first cause of a diagnosis and its rivals.</summary>
     /// <param name="diagnosis">The diagnosis.</param>
     /// <returns>The comparison; null if there is no cause or the simulator does not know it.</returns>
     public static ReplayCheck? Run(ClusterDiagnosis diagnosis)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
-        if (diagnosis.Causes is not [var cause, ..])
+        if (diagnosis.Causes is not [var cause, ..]
+            || LogReplay.Build(diagnosis, cause, MinDuration / 10) is not { } any)
         {
             return null;
         }
 
-        var duration = cause.To - cause.From;
-        duration = duration < MinDuration ? MinDuration : duration > MaxDuration ? MaxDuration : duration;
-        var logged = diagnosis.Log.Events.Where(found => found.At >= cause.From && found.At <= cause.From + duration)
-            .Select(found => found with { At = found.At - cause.From }).ToList();
-        var checks = cause.Kind == FaultKind.OverloadedMember
-            ? Delays.Select(delay => Try(TimeSpan.FromMilliseconds(delay), seed: 1))
-            : Enumerable.Range(1, SeedCount).Select(seed => Try(TimeSpan.Zero, seed));
-        return checks.OfType<ReplayCheck>().MinBy(check => check.Figures.Max(figure => figure.Difference));
-
-        ReplayCheck? Try(TimeSpan delay, int seed)
+        if (diagnosis.Log.MemberCount > LogReplay.MaxNodes)
         {
-            if (LogReplay.Build(diagnosis, cause, delay) is not { } replay)
+            return new ReplayCheck(any, diagnosis.Log.Program, []) { Delay = MinDuration / 10 };
+        }
+
+        var trial = new Trial(diagnosis);
+        var delay = cause.Kind != FaultKind.OverloadedMember ? 0
+            : Delays.MinBy(each => trial.Run(cause, each, seeds: 1)?.Figures.Max(figure => figure.Difference));
+        if (trial.Run(cause, delay, SeedCount) is not { } check)
+        {
+            return null;
+        }
+
+        // Rates depend on the size of the cluster, which only a log with its start shows.
+        RivalCheck[] rivals = [.. cause.Rivals.Select(kind => TryRival(trial, cause, kind)).OfType<RivalCheck>()];
+        var isWhole = diagnosis.Log.Events.Any(found => found.Kind == LogEventKind.Started);
+        return check with
+        {
+            Rivals = rivals,
+            IsStated = cause.IsStated,
+            IsRefuted = !cause.IsStated && !check.IsMatch
+                && (check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayFigure.Direction })
+                    || (isWhole && Array.Exists(rivals, rival => rival.IsMatch)
+                        && check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayFigure.Rate }))),
+        };
+    }
+
+    private static RivalCheck? TryRival(Trial trial, LikelyCause cause, FaultKind kind)
+    {
+        var rival = cause with { Kind = kind };
+        var checks = kind switch
+        {
+            FaultKind.OverloadedMember => RivalDelays.Select(delay => trial.Run(rival, delay, seeds: 1)),
+            FaultKind.PacketLoss => RivalLosses.Select(loss => trial.Run(rival with { Loss = loss }, 0, seeds: 1)),
+            _ => [trial.Run(rival, 0, SeedCount)],
+        };
+        return checks.OfType<ReplayCheck>().ToList() is [_, ..] all ? new(kind, all.Exists(one => one.IsMatch)) : null;
+    }
+
+    private string Sentence(string start, bool isMatch) =>
+        Rivals.Where(rival => rival.IsMatch == isMatch).Select(rival => rival.Name).ToList() is [_, ..] names
+            ? $"{start}{LogFacts.List(names)}." : "";
+
+    // The problems of the logs while the first cause lasted, to compare runs with.
+    private sealed class Trial
+    {
+        private readonly ClusterDiagnosis _diagnosis;
+        private readonly TimeSpan _duration;
+        private readonly List<LogEvent> _logged;
+
+        public Trial(ClusterDiagnosis diagnosis)
+        {
+            var cause = diagnosis.Causes[0];
+            var duration = cause.To - cause.From;
+            _diagnosis = diagnosis;
+            _duration = duration < MinDuration ? MinDuration : duration > MaxDuration ? MaxDuration : duration;
+            _logged =
+            [
+                .. diagnosis.Log.Events.Where(found => found.At >= cause.From && found.At <= cause.From + _duration)
+                    .Select(found => found with { At = found.At - cause.From }),
+            ];
+        }
+
+        // Returns null if the fault cannot be simulated, or if no figure can be compared.
+        public ReplayCheck? Run(LikelyCause cause, int delayMs, int seeds)
+        {
+            var delay = TimeSpan.FromMilliseconds(delayMs);
+            if (LogReplay.Build(_diagnosis, cause, delay) is not { } replay)
             {
                 return null;
             }
 
-            replay = replay with { Scenario = replay.Scenario with { Seed = (ulong)seed } };
-            var simulated = new ProblemRecorder(replay, diagnosis.Log);
-            new SimulatedCluster(replay.Scenario, simulated).RunUntil(LogReplay.FaultAt + duration);
-            var figures = ReplayFigure.Compare(diagnosis, logged, simulated.Events, duration);
-            return new ReplayCheck(replay, diagnosis.Log.Program, [.. figures]) { Delay = delay, Kind = cause.Kind };
+            replay = replay with { Scenario = replay.Scenario with { Seed = 1 } };
+            var runs = Enumerable.Range(1, seeds).Select(seed =>
+            {
+                var simulated = new ProblemRecorder(replay, _diagnosis.Log);
+                new SimulatedCluster(replay.Scenario with { Seed = (ulong)seed }, simulated)
+                    .RunUntil(LogReplay.FaultAt + _duration);
+                return simulated.Events;
+            }).ToList();
+            ReplayFigure[] figures = [.. ReplayFigure.Compare(_diagnosis.Log, cause, _logged, runs, _duration)];
+            return figures.Length == 0
+                ? null : new ReplayCheck(replay, _diagnosis.Log.Program, figures) { Delay = delay };
         }
     }
 
-    // Only members whose logs were read count, in the run as well.
+    // Only what the logs that were read can show counts, in the run as well.
     private sealed class ProblemRecorder(LogReplay replay, ClusterLog log) : IClusterObserver
     {
         private readonly int[] _members =
@@ -97,12 +187,23 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
 
         public void OnReported(in TraceStamp stamp, in NodeEvent what)
         {
-            if (what is { Kind: NodeEventKind.Probe, Rule: Rule.ProbeIndirect or Rule.ProbeFailed }
-                && log.Members[_members[stamp.Node.Index]].HasLog)
+            if (what.Kind != NodeEventKind.Probe
+                || log.Members[_members[stamp.Node.Index]] is not { HasLog: true } author)
             {
-                var kind = what.Rule == Rule.ProbeFailed ? LogEventKind.Suspicion : LogEventKind.FailedPing;
+                return;
+            }
+
+            LogEventKind? kind = what.Rule switch
+            {
+                Rule.ProbeFailed => LogEventKind.Suspicion,
+                Rule.ProbeStreamAcked => LogEventKind.OnlyTcpAnswered,
+                Rule.ProbeIndirect when author.IsVerbose => LogEventKind.FailedPing,
+                _ => null,
+            };
+            if (kind is { } known)
+            {
                 Events.Add(new LogEvent(
-                    stamp.At - LogReplay.FaultAt, kind, _members[stamp.Node.Index], _members[what.Subject.Index], -1));
+                    stamp.At - LogReplay.FaultAt, known, _members[stamp.Node.Index], _members[what.Subject.Index], -1));
             }
         }
     }

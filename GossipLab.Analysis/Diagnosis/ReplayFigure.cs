@@ -6,51 +6,74 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Aspect">What the figure describes: "rate", "rhythm" or "who accuses whom".</param>
 /// <param name="Name">Name of the figure, with its unit.</param>
 /// <param name="Logged">The value in the logs.</param>
-/// <param name="Simulated">The value in the replay.</param>
+/// <param name="Simulated">The mean value in the simulated runs.</param>
 public sealed record ReplayFigure(string Aspect, string Name, double Logged, double Simulated)
 {
-    private const string Rate = "rate", Rhythm = "rhythm", Direction = "who accuses whom";
+    internal const string Rate = "rate", Direction = "who accuses whom";
+    private const string Rhythm = "rhythm";
     private const double MaxPoints = 35;
+    private const double ProblemsByChance = 3;
     private const int ProbesPerPeriod = 5;
 
-    /// <summary>Whether rates differ by at most a factor of two, or shares by at most 35 points.</summary>
+    /// <summary>
+    /// Whether rates differ by at most a factor of two, or shares by at most 35 points. Figures from few problems may
+    /// differ more.
+    /// </summary>
     public bool IsMatch => Difference <= 1;
 
-    // In units of the tolerance. One problem per minute more or less makes no difference.
-    internal double Difference => Math.Abs(
-        Aspect == Rate ? Math.Log2((Logged + 1) / (Simulated + 1)) : (Logged - Simulated) / MaxPoints);
+    // In units of the tolerance.
+    internal double Difference => Math.Abs(Aspect == Rate ? Math.Log2((Logged + Chance) / (Simulated + Chance))
+        : (Logged - Simulated) / Math.Max(MaxPoints, Chance));
+
+    // What chance alone can change, in the unit of the figure.
+    private double Chance { get; init; } = 1;
 
     /// <summary>Compares failed pings and suspicions, whose times count from the start of the fault.</summary>
     internal static IEnumerable<ReplayFigure> Compare(
-        ClusterDiagnosis diagnosis, List<LogEvent> logged, List<LogEvent> simulated, TimeSpan duration)
+        ClusterLog log, LikelyCause cause, List<LogEvent> logged, List<List<LogEvent>> runs, TimeSpan duration)
     {
-        // Only logs at level DEBUG have the pings.
-        var hasPings = logged.Exists(found => found.Kind == LogEventKind.FailedPing);
-        var kind = hasPings ? LogEventKind.FailedPing : LogEventKind.Suspicion;
-        if (hasPings)
+        // Only logs at level DEBUG have the pings. Simulated loss spares TCP, so it causes too few suspicions.
+        var hasSuspicions = cause.Kind != FaultKind.PacketLoss || !log.Program.Options.UseStreamPing;
+        var kind = Count(LogEventKind.FailedPing) > 0 ? LogEventKind.FailedPing
+            : Count(LogEventKind.OnlyTcpAnswered) > Count(LogEventKind.Suspicion) ? LogEventKind.OnlyTcpAnswered
+            : LogEventKind.Suspicion;
+        if (Count(kind) == 0)
         {
-            yield return Of(Rate, "Pings without an answer (per minute)", kind, PerMinute);
+            yield break;
         }
 
-        yield return Of(Rate, "Suspicions (per minute)", LogEventKind.Suspicion, PerMinute);
+        if (kind != LogEventKind.Suspicion)
+        {
+            yield return Of(Rate, kind == LogEventKind.FailedPing ? "Pings without an answer (per minute)"
+                : "Answers over TCP only (per minute)", kind, PerMinute);
+        }
 
-        var period = ProbesPerPeriod * diagnosis.Log.Program.Options.ProbeInterval;
+        if (hasSuspicions)
+        {
+            yield return Of(Rate, "Suspicions (per minute)", LogEventKind.Suspicion, PerMinute);
+        }
+
+        if (kind == LogEventKind.Suspicion && !hasSuspicions)
+        {
+            yield break;
+        }
+
+        var period = ProbesPerPeriod * log.Program.Options.ProbeInterval;
         var periods = Math.Ceiling(duration / period);
         yield return Of(Rhythm,
             string.Create(CultureInfo.InvariantCulture, $"Periods of {period.TotalSeconds} s with problems (%)"), kind,
             all => 100 * all.DistinctBy(one => (int)Math.Min(one.At / period, periods - 1)).Count() / periods);
 
-        var members = diagnosis.Causes[0].Members;
-        if (members.Count == 0)
-        {
-            yield return Share("Problems reported by the main accuser (%)", all => Most(all, one => one.Author));
-            yield return Share("Problems with the most accused member (%)", all => Most(all, one => one.Subject));
-            yield break;
-        }
+        var members = cause.Members.ToHashSet();
+        var names = cause.Members is [var only] ? log.Members[only].Name : "the named members";
+        yield return members.Count == 0
+            ? Share("Problems reported by the main accuser (%)", all => Most(all, one => one.Author))
+            : Share($"Problems reported by {names} (%)", all => all.Count(one => members.Contains(one.Author)));
+        yield return members.Count == 0
+            ? Share("Problems with the most accused member (%)", all => Most(all, one => one.Subject))
+            : Share($"Problems with {names} (%)", all => all.Count(one => members.Contains(one.Subject)));
 
-        var names = members is [var only] ? diagnosis.Log.Members[only].Name : "the named members";
-        yield return Share($"Problems reported by {names} (%)", all => all.Count(one => members.Contains(one.Author)));
-        yield return Share($"Problems with {names} (%)", all => all.Count(one => members.Contains(one.Subject)));
+        int Count(LogEventKind which) => logged.Count(found => found.Kind == which);
 
         double PerMinute(List<LogEvent> all) => all.Count / duration.TotalMinutes;
 
@@ -59,7 +82,10 @@ public sealed record ReplayFigure(string Aspect, string Name, double Logged, dou
 
         ReplayFigure Of(string aspect, string name, LogEventKind which, Func<List<LogEvent>, double> measure) => new(
             aspect, name, measure(logged.FindAll(one => one.Kind == which)),
-            measure(simulated.FindAll(one => one.Kind == which)));
+            runs.Average(run => measure(run.FindAll(one => one.Kind == which))))
+        {
+            Chance = aspect == Rate ? ProblemsByChance / duration.TotalMinutes : 100 / Math.Sqrt(Count(which)),
+        };
     }
 
     private static int Most(List<LogEvent> all, Func<LogEvent, int> member) =>

@@ -101,7 +101,9 @@ public sealed record HostileInput(string Page, Action<string> Read, IReadOnlyLis
         Of("", "CONSUL_LOCAL_CONFIG={}\n"), Of("", " -hcl='"), Of("", " -hcl=\"server = true\"\n"), Of("a", " ", ":"),
         Of("", "consul: |\n  {}\n"), Of("", "consul: |\n  {,\n"), Of("a: |\n b: |\n  c: |\n   d: |\n", "    e: f\n"),
         Of("a: |\n", "\n"), Of("", "<<a "), Of("", "cat <<A\n"), Of("", "consul <<A\nserver = true\nA\n"),
-        Of("", "{{ if "), Of("{{", " "), Of("", "{% a %}"), Of("", "{# %{}"), Of("", "${\n"),
+        Of("[unified_alerting]\n", "a§ = 1\n"), Of("", "image: consul "), Of("", "memberlist+: {"),
+        Of("consul agent ", "-p 1:8301 "), Of("", "{{ if "),
+        Of("{{", " "), Of("", "{% a %}"), Of("", "{# %{}"), Of("", "${\n"),
         new("YAML with growing indentation", length => string.Concat(
             Enumerable.Range(0, (int)Math.Sqrt(2 * length) - 6).Select(depth => new string(' ', depth) + "a: |\n"))),
     ];
@@ -120,7 +122,10 @@ public sealed record HostileInput(string Page, Action<string> Read, IReadOnlyLis
         Of("", $"{Time}[DEBUG] memberlist: Failed UDP ping: n§ (timeout reached)\n"),
         Of("", $"{Time}[WARN] memberlist: Refuting a suspect message (from: n§)\n"),
         Of("", $"{Time}{Suspect.Replace('§', '0')}{Later}{Joined.Replace('§', '0')}"),
-        Of(Time, "memberlist: Suspect "),
+        Of(Time, "memberlist: Suspect "), Of("", $"{Time}{Suspect}{Later}{Failed}"),
+        Of("", $"{Time}Failed to join 10.0.§.1: dial tcp 10.0.§.1:1: i/o timeout\n{Later}Failed to join 10.0.§.1: "
+            + "dial tcp 10.0.§.1:1: i/o timeout\n"),
+        Of("", $"m§ | {Time}{Joined}m§ | {Later}memberlist: Got ping for unexpected node 'n§' from=10.0.§.1:1\n"),
     ];
 
     private static InputShape[] MemberLists() =>

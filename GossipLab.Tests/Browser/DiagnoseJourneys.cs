@@ -29,6 +29,23 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_single_pasted_line_is_explained_and_leads_to_all_messages()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/diagnose");
+
+        await visit.PasteAsync("diagnose-text", "memberlist: Refuting a suspect message (from: web-1)");
+        await visit.Find("diagnose-submit").ClickAsync();
+
+        await Expect(visit.Find("diagnose-messages")).ToContainTextAsync("Act on it. Another member got no answer");
+        await visit.Find("diagnose-messages").GetByText("All known messages").ClickAsync();
+        await Expect(visit.Find("diagnose-guide")).ToContainTextAsync("WriteTo failed");
+        Assert.Equal(0, await visit.OverflowAsync());
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task A_visitor_without_logs_sees_an_example()
     {
         await using var visit = await browser.VisitAsync();

@@ -161,6 +161,8 @@ public sealed class CommandLineTests : IDisposable
 
     [Theory]
     [InlineData("Likely cause: n4 is overloaded")]
+    [InlineData("lines, act on it)")]
+    [InlineData("\"withdrawn\": false", "--json")]
     [InlineData("max refutations/min  longest gap (s)")]
     [InlineData("\"kind\": \"overloaded-member\"", "--json")]
     public async Task Logs_are_diagnosed(string words, params string[] options)

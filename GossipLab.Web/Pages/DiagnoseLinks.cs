@@ -39,7 +39,7 @@ internal static class DiagnoseLinks
         var isSlow = cause.Kind == FaultKind.OverloadedMember;
         var values = new Dictionary<string, string?>
         {
-            [TuneForm.NodesKey] = Text(result.Diagnosis.Log.Members.Count),
+            [TuneForm.NodesKey] = Text(result.Diagnosis.Log.MemberCount),
             [TuneForm.SlowKey] = Text(isSlow ? cause.Members.Count : 0),
             [TuneForm.LossKey] = Text(Math.Round(
                 100 * result.Diagnosis.Causes.Max(one => one.Members.Count == 0 ? one.Loss : 0))),

@@ -12,6 +12,7 @@ internal static class PageRoutes
     public const string Sweep = "/sweep";
     public const string Tune = "/tune";
     public const string Diagnose = "/diagnose";
+    public const string Messages = "/diagnose/messages";
     public const string Real = "/real";
     public const string Present = "/present";
     public const string Notes = "/present/notes";

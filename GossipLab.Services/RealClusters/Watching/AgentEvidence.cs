@@ -45,7 +45,8 @@ public sealed class AgentEvidence
     /// <param name="names">The names of the members.</param>
     public (NodeId Observer, NodeEvent What)? OnLogged(AgentLogged logged, MemberNames names)
     {
-        if (logged.Line.Kind == LogEventKind.Joined || names.FindExact(logged.Agent) is not { } author
+        if (logged.Line.Kind is LogEventKind.Joined or LogEventKind.Reconnecting
+            || names.FindExact(logged.Agent) is not { } author
             || names.FindExact(logged.Line.Subject) is not { } subject)
         {
             return null;

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Diagnosis;
-using GossipLab.Tests.TestKit;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
@@ -9,17 +9,24 @@ public sealed class ClusterDiagnosisTests
     private const string Join = "2026/12/24 12:00:00 [INFO] serf: EventMemberJoin: n1 10.0.0.1\n";
 
     [Theory]
-    [InlineData("key-missing", "n1", "10.77.0.19 has another encryption key or label than n1.")]
     [InlineData("key-missing", "n9", "n9 has another encryption key or label than 10.77.0.11 and 10.77.0.12.")]
     [InlineData("key-wrong", "n1", "n3 has another encryption key or label than n1.")]
     public void The_log_of_either_side_shows_a_key_mismatch(string log, string member, string summary) =>
         Assert.Equal(summary, Diagnose(LogOf(log, member)).Summary);
 
+    [Fact]
+    public void One_log_cannot_tell_a_member_without_a_key_from_a_scanner()
+    {
+        var diagnosis = Diagnose(LogOf("key-missing", "n1"));
+
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+        Assert.StartsWith("10.77.0.19 is no known member", diagnosis.Summary, StringComparison.Ordinal);
+    }
+
     [Theory]
-    [InlineData("2026/12/24 12:05:06 [ERR] memberlist: Too many pending push/pull requests")]
-    [InlineData("2026/12/24 12:05:06 [ERR] memberlist: Push/Pull with n2 failed: EOF")]
+    [InlineData("2026/12/24 12:05:06 [ERR] memberlist: Failed to encode ack: short write")]
     [InlineData("ts=2026-12-24T12:05:06Z caller=memberlist_logger.go:74 level=warn msg=\"Got ping for unexpected\"")]
-    [InlineData("""{"@level":"warn","@message":"memberlist: Rejected node n2","@timestamp":"2026-12-24T12:05:06Z"}""")]
+    [InlineData("""{"@level":"warn","@message":"memberlist: Failed to parse","@timestamp":"2026-12-24T12:05:06Z"}""")]
     public void An_unknown_warning_is_shown_and_is_not_healthy(string line)
     {
         var diagnosis = Diagnose(Join + string.Join('\n', Enumerable.Repeat(line, 4)));
@@ -80,13 +87,13 @@ public sealed class ClusterDiagnosisTests
         var diagnosis = Diagnose(LogOf("starved-member", "n4").Replace("write", "read", StringComparison.Ordinal));
 
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
-        Assert.EndsWith("Add the log of n7 from the same time.", diagnosis.Summary, StringComparison.Ordinal);
+        Assert.EndsWith("Add the log of n3 from the same time.", diagnosis.Summary, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_missing_log_is_named_as_evidence_that_is_missing()
     {
-        var diagnosis = Diagnose(LogOf("frozen-process", "n1"));
+        var diagnosis = Diagnose($"{LogOf("frozen-process", "n1")}\n{LogOf("frozen-process", "n2")}");
 
         Assert.Equal(FaultKind.FrozenProcess, diagnosis.Causes[0].Kind);
         Assert.Contains("The log of n4 is missing", diagnosis.Causes[0].Against[0].Text, StringComparison.Ordinal);
@@ -149,6 +156,33 @@ public sealed class ClusterDiagnosisTests
     }
 
     [Fact]
+    public void A_cause_whose_figures_differ_is_withdrawn()
+    {
+        var real = Diagnose(Read("udp-blocked-member"));
+
+        var wrong = (real with { Causes = [real.Causes[0] with { Members = [0] }] }).WithSimulation();
+
+        Assert.Equal(DiagnosisVerdict.Unclear, wrong.Verdict);
+        Assert.Empty(wrong.Causes);
+        Assert.Contains("withdrawn", wrong.Summary, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("deployments/serf-info-udp-unpublished", "cannot tell it from packet loss.")]
+    [InlineData("starved-member", "speak against a frozen process.")]
+    public void Rival_causes_are_simulated(string log, string words) =>
+        Assert.EndsWith(words, Diagnose(Read(log)).WithSimulation().Check?.Summary, StringComparison.Ordinal);
+
+    [Fact]
+    public void UDP_that_is_lost_only_at_times_is_not_called_blocked()
+    {
+        var lines = Read("deployments/serf-info-udp-unpublished").Split('\n')
+            .Where((line, index) => !line.Contains("Was able", StringComparison.Ordinal) || index % 5 == 0);
+
+        Assert.Equal(DiagnosisVerdict.Unclear, Diagnose(string.Join('\n', lines)).WithSimulation().Verdict);
+    }
+
+    [Fact]
     public void The_same_rate_in_one_burst_is_no_match()
     {
         var real = Diagnose(Read("udp-blocked-member"));
@@ -179,15 +213,6 @@ public sealed class ClusterDiagnosisTests
         Assert.Equal(1_500, diagnosis.Log.Members.Count);
         Assert.NotEqual(DiagnosisVerdict.Healthy, diagnosis.Verdict);
     }
-
-    private static ClusterDiagnosis Diagnose(string text)
-    {
-        var reader = new ClusterLogReader();
-        reader.Append(text);
-        return ClusterDiagnosis.Of(reader.Finish());
-    }
-
-    private static string Read(string log) => Repository.Read("GossipLab.Tests", "Assets", "logs", $"{log}.log");
 
     // A recorded file has the logs of all members, each after a line with the name.
     private static string LogOf(string log, string member)

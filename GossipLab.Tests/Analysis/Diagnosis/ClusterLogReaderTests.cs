@@ -73,7 +73,7 @@ public sealed class ClusterLogReaderTests
     [InlineData("Decrypt packet failed: No installed keys could decrypt the message from=10.0.0.2:7946",
         LogEventKind.KeyMismatch)]
     [InlineData("failed to receive: Encryption is configured but remote state is not encrypted from=10.0.0.2:44246",
-        LogEventKind.KeyMismatch)]
+        LogEventKind.Unencrypted)]
     [InlineData("failed to receive: remote state is encrypted and encryption is not configured from=10.0.0.2:44246",
         LogEventKind.KeyMismatch)]
     [InlineData("Failed to join 10.0.0.2: No installed keys could decrypt the message", LogEventKind.KeyMismatch)]
@@ -82,6 +82,16 @@ public sealed class ClusterLogReaderTests
     [InlineData("Was able to reach n2 via TCP but not UDP, network may be misconfigured", LogEventKind.OnlyTcpAnswered)]
     [InlineData("Failed fallback TCP ping: timeout 1s: write tcp 10.0.0.1:46288->10.0.0.2:7946: i/o timeout",
         LogEventKind.LateWrite)]
+    [InlineData("Got ping for unexpected node 'n2' from=[::]:7946", LogEventKind.UnexpectedPing)]
+    [InlineData("msg=\"WriteTo failed\" addr=10.0.0.2:7946 err=\"dial tcp 10.0.0.2:7946: i/o timeout\"",
+        LogEventKind.ConnectionTimeout)]
+    [InlineData("Failed to join 10.0.0.2: received invalid msgType (72), expected pushPullMsg (6) from=10.0.0.2:80",
+        LogEventKind.ConnectionSilent)]
+    [InlineData("Received invalid msgType (71) from=10.0.0.2:44246", LogEventKind.HttpRequest)]
+    [InlineData("msg=NotifyJoin component=cluster node=n2 addr=10.0.0.2:9094", LogEventKind.Joined)]
+    [InlineData("""{"addr":"10.0.0.2:9094","node":"n2","received":"NotifyLeave"}""", LogEventKind.Removed)]
+    [InlineData("msg=\"Node n2/10.0.0.2, joined gossip cluster\"", LogEventKind.Joined)]
+    [InlineData("msg=\"Node leave event for n2/10.0.0.2\"", LogEventKind.Removed)]
     public void Messages_are_recognized(string message, LogEventKind kind)
     {
         var log = Read("n1",
@@ -196,6 +206,7 @@ public sealed class ClusterLogReaderTests
         Assert.Equal(ClusterLogReader.MaxEvents, log.Events.Count);
         Assert.Equal(1_000, log.SkippedEvents);
         Assert.Single(log.Texts);
+        Assert.StartsWith("1,000 lines", ClusterDiagnosis.Of(log).Notes[0], StringComparison.Ordinal);
     }
 
     [Fact]

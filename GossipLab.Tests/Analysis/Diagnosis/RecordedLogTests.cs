@@ -3,7 +3,10 @@ using GossipLab.Benchmarks;
 
 namespace GossipLab.Tests.Analysis.Diagnosis;
 
-/// <summary>The logs in Assets/logs were written by real agents; the script there records them.</summary>
+/// <summary>
+/// The logs in Assets/logs were written by real agents, except for those in the folder reports, which imitate the
+/// situations of bug reports.
+/// </summary>
 public sealed class RecordedLogTests
 {
     public static TheoryData<string, string> Logs =>

@@ -12,7 +12,7 @@ internal static class DiagnoseText
         "Healthy members are marked as failed? Open the logs of your Serf, Consul, Nomad, Loki or Mimir cluster, "
             + "or of any program with memberlist. GossipLab names the likely cause and the lines that show it.";
 
-    public const string Files = "Log files, best one per member (.log, .txt, .json, .gz)";
+    public const string Files = "Log files, best one per member, and the configuration if you have it";
     public const string Text = "Or paste log lines";
     public const string Placeholder =
         "2026/12/24 12:05:06 [INFO] memberlist: Suspect n3 has failed, no acks received";
@@ -60,7 +60,12 @@ internal static class DiagnoseText
     public const string Restarted = "restart";
     public const string Refuted = "refutation";
     public const string Gap = "gap in its log (10 s or more)";
-    public const string Checked = "Checked by simulation";
+    public const string Checked = "Simulation";
+    public const string Messages = "What the messages mean";
+    public const string AllMessages = "All known messages";
+    public const string GuideTitle = "Messages of memberlist, Serf, Consul, Loki, Alertmanager and Docker";
+    public const string GuideLead = "What each message means, and whether it needs action.";
+    public const string GuideLink = "Find the cause in your logs";
     public const string Figure = "Figure";
     public const string InLogs = "Logs";
     public const string InSimulation = "Simulation";
@@ -79,6 +84,7 @@ internal static class DiagnoseText
         ("Consul", "consul monitor -log-level=debug"),
         ("Serf", "serf monitor -log-level=debug"),
         ("Nomad", "nomad monitor -log-level=DEBUG"),
+        ("Alertmanager", "alertmanager --log.level=debug"),
         ("systemd", "journalctl -u consul --since -1h"),
         ("Kubernetes", "kubectl logs -l app=consul --prefix --timestamps --tail=-1"),
     ];
@@ -92,10 +98,13 @@ internal static class DiagnoseText
     public static string Read(ClusterLog log) => string.Create(CultureInfo.InvariantCulture,
         $"{log.Lines:N0} {(log.Lines == 1 ? "line" : "lines")} read, ") + string.Create(
         CultureInfo.InvariantCulture,
-        $"{log.KnownLines:N0} of them about the cluster, {log.Members.Count:N0} members.");
+        $"{log.KnownLines:N0} of them about the cluster, {log.MemberCount:N0} members.");
 
-    public static string Skipped(long events) => string.Create(CultureInfo.InvariantCulture,
-        $"{events:N0} lines about the cluster were not used, because there are too many.");
+    public static string Lines(long count) => string.Create(
+        CultureInfo.InvariantCulture, $"{count:N0} {(count == 1 ? "line" : "lines")}");
+
+    public static string HarmlessMessages(int count) => string.Create(
+        CultureInfo.InvariantCulture, $"{count:N0} harmless {(count == 1 ? "message" : "messages")}");
 
     public static string Pair(string accuser, string accused, Accusations count) => string.Create(
         CultureInfo.InvariantCulture, $"{accuser} suspected {accused} {count.Suspicions:N0} times and got no "
@@ -104,8 +113,8 @@ internal static class DiagnoseText
     public static string Verdict(DiagnosisVerdict verdict) => verdict switch
     {
         DiagnosisVerdict.Healthy => "No problem found",
-        DiagnosisVerdict.Unclear => "The logs do not tell the cause",
-        _ => "This is not a log of a cluster",
+        DiagnosisVerdict.Unclear => "The logs do not tell",
+        _ => "This is not a log that GossipLab reads",
     };
 
     public static string Outages(int outages, int restarts) => string.Create(
@@ -139,6 +148,8 @@ internal static class DiagnoseTestIds
     public const string Timeline = "diagnose-timeline";
     public const string Members = "diagnose-members";
     public const string Check = "diagnose-check";
+    public const string Messages = "diagnose-messages";
+    public const string Guide = "diagnose-guide";
     public const string Replay = "diagnose-replay";
     public const string Tune = "diagnose-tune";
 }

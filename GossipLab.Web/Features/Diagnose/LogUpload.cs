@@ -89,20 +89,19 @@ public sealed record LogUpload(
 
     private static LogResult Explain(LogFileReader reader)
     {
-        var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish());
-        return new LogResult(diagnosis, new AccusationTable(diagnosis.Log), ReplayCheck.Run(diagnosis))
-        {
-            IsTruncated = reader.IsTruncated,
-        };
+        var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish()).WithSimulation();
+        return new LogResult(diagnosis, new AccusationTable(diagnosis.Log)) { IsTruncated = reader.IsTruncated };
     }
 }
 
 /// <summary>What the page shows about logs.</summary>
 /// <param name="Diagnosis">The diagnosis.</param>
 /// <param name="Table">Who accused whom.</param>
-/// <param name="Check">The comparison with a simulation, or null.</param>
-public sealed record LogResult(ClusterDiagnosis Diagnosis, AccusationTable Table, ReplayCheck? Check)
+public sealed record LogResult(ClusterDiagnosis Diagnosis, AccusationTable Table)
 {
+    /// <summary>The comparison with a simulation; null if there was none, or if it refuted the cause.</summary>
+    public ReplayCheck? Check => Diagnosis.Causes.Count > 0 ? Diagnosis.Check : null;
+
     /// <summary>Whether text was left out because it was too long.</summary>
     public bool IsTruncated { get; init; }
 }

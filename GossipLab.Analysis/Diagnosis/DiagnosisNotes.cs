@@ -1,0 +1,63 @@
+using System.Globalization;
+using GossipLab.Analysis.Configuration;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What the reader of a diagnosis has to know about its input.</summary>
+internal static class DiagnosisNotes
+{
+    private const int MaxShifts = 3;
+
+    /// <summary>Returns the notes about a log.</summary>
+    public static IReadOnlyList<string> Of(ClusterLog log) => [.. Find(log)];
+
+    /// <summary>Adds the lines of the configuration that can cause a fault to its evidence.</summary>
+    public static LikelyCause WithConfiguration(LikelyCause cause, ClusterLog log) => cause with
+    {
+        For =
+        [
+            .. cause.For,
+            .. from risk in log.Configuration?.Risks ?? []
+               where (risk.Kind, cause.Kind) is (DeploymentRiskKind.LoopbackAddress, FaultKind.WrongAddress)
+                   or (DeploymentRiskKind.TcpOnly, FaultKind.BlockedUdp)
+               select new LogEvidence(Describe(risk), []),
+        ],
+    };
+
+    private static string Describe(DeploymentRisk risk) => string.Create(
+        CultureInfo.InvariantCulture, $"Line {risk.Note.Line} of the configuration: {risk.Note.Key} {risk.Note.Text}.");
+
+    private static IEnumerable<string> Find(ClusterLog log)
+    {
+        if (log.SkippedEvents > 0)
+        {
+            yield return string.Create(CultureInfo.InvariantCulture,
+                $"{log.SkippedEvents:N0} lines about the cluster were not used: the limits are ")
+                + $"{LogFacts.Count(ClusterLogReader.MaxEvents, "event")} and "
+                + $"{LogFacts.Count(ClusterLogReader.MaxMembers, "member")}. Choose the minutes around the problem.";
+        }
+
+        if (log.UntimedEvents > 0 && log.Events.Count > 0)
+        {
+            yield return string.Create(CultureInfo.InvariantCulture,
+                $"Lines about the cluster that have no time and were not used: {log.UntimedEvents:N0}.");
+        }
+
+        foreach (var zone in log.Members.Where(member => member.Shift != TimeSpan.Zero)
+            .GroupBy(member => member.Shift, member => member.Name).Take(MaxShifts))
+        {
+            yield return $"The log of {LogFacts.List([.. zone])} seems to be in another time zone. " + string.Create(
+                CultureInfo.InvariantCulture, $"Its times were shifted by {zone.Key.TotalHours:+0.##;-0.##} h.");
+        }
+
+        if (log.Configuration is { } configuration)
+        {
+            yield return configuration.IsValid ? "The timing of the configuration among the files is used."
+                : "The configuration among the files has errors, so the default timing is used.";
+            foreach (var risk in configuration.Risks)
+            {
+                yield return Describe(risk);
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Brings logs in different time zones to one clock.</summary>
+internal static class LogClocks
+{
+    private static readonly TimeSpan ZoneStep = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan MaxOffset = TimeSpan.FromHours(26);
+    private static readonly TimeSpan JoinTolerance = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan FailureTolerance = TimeSpan.FromSeconds(45);
+
+    /// <summary>Sorts events by time, then by author, so that the order of the files does not matter.</summary>
+    public static LogEvent[] InOrder(IEnumerable<LogEvent> events)
+    {
+        LogEvent[] all = [.. events];
+        var keys = new (long Ticks, int Author, int Place)[all.Length];
+        for (var place = 0; place < all.Length; place++)
+        {
+            keys[place] = (all[place].At.Ticks, all[place].Author, place);
+        }
+
+        keys.AsSpan().Sort(all.AsSpan());
+        return all;
+    }
+
+    /// <summary>Returns whether two logs are so far apart that they cannot be about the same incident.</summary>
+    public static bool AreApart(LogMember one, LogMember other) =>
+        one.First - other.Last > ZoneStep / 2 || other.First - one.Last > ZoneStep / 2;
+
+    /// <summary>
+    /// Shifts each log that reports the same moment as the first log, but a multiple of 15 minutes earlier or later.
+    /// </summary>
+    public static ClusterLog Align(ClusterLog log)
+    {
+        var authors = log.Members.Index().Where(member => member.Item.HasLog).Select(member => member.Index).ToList();
+        if (authors.Count < 2)
+        {
+            return log;
+        }
+
+        var moments = log.Events.Where(found => found.Kind == LogEventKind.Joined || found.IsFailure)
+            .ToLookup(found => found.Author);
+        var reference = moments[authors[0]].ToLookup(found => (found.IsFailure, found.Subject), found => found.At);
+        var shifts = new TimeSpan[log.Members.Count];
+        foreach (var member in authors.Skip(1))
+        {
+            var isApart = AreApart(log.Members[authors[0]], log.Members[member]);
+            shifts[member] = FindShift(moments[member], reference, authors[0], isApart);
+        }
+
+        return Array.TrueForAll(shifts, shift => shift == TimeSpan.Zero) ? log : log with
+        {
+            Members = [.. log.Members.Select((member, index) => Shifted(member, shifts[index]))],
+            Events = InOrder(log.Events.Select(found => found with { At = found.At + shifts[found.Author] })),
+        };
+    }
+
+    // Two members see each other join at the same moment. Failures are less exact, so they count only for logs that
+    // have no time in common.
+    private static TimeSpan FindShift(IEnumerable<LogEvent> own,
+        ILookup<(bool IsFailure, int Subject), TimeSpan> reference, int first, bool isApart)
+    {
+        const int MaxCompared = 16;
+        var shifts = (
+            from found in own.Where(one => one.IsFailure ? isApart : one.Subject == first).Take(MaxCompared)
+            from time in reference[(found.IsFailure, found.Subject == first ? found.Author : found.Subject)]
+                .Take(MaxCompared)
+            let shift = Math.Round((time - found.At) / ZoneStep) * ZoneStep
+            where (time - found.At - shift).Duration() <= (found.IsFailure ? FailureTolerance : JoinTolerance)
+                && shift.Duration() <= MaxOffset
+            select shift).Distinct().ToList();
+        return shifts is [var only] ? only : TimeSpan.Zero;
+    }
+
+    private static LogMember Shifted(LogMember member, TimeSpan shift) => member with
+    {
+        Shift = shift,
+        First = member.First + shift,
+        Last = member.Last + shift,
+        Silences = [.. member.Silences.Select(silence => new LogSilence(silence.From + shift, silence.To + shift))],
+    };
+}

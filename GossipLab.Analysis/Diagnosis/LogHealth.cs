@@ -1,0 +1,116 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Decides whether logs show a healthy cluster. The absence of problems is not enough for that.</summary>
+internal static class LogHealth
+{
+    public const string AlertmanagerLevel = "At its default level, Alertmanager writes nothing about probes and failed "
+        + "members. Start it with --log.level=debug, or watch the metric alertmanager_cluster_members.";
+
+    // A healthy cluster loses one ping of a hundred, and has a false suspicion now and then.
+    private const double MaxLostPings = 0.01;
+    private const int PingsByChance = 2;
+    private const double MaxAlarmsPerLogHour = 1;
+    private const int MaxAlarmsPerMinute = 2;
+
+    private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MinSpan = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns whether the rate of problems is that of a healthy cluster, in every minute.</summary>
+    public static bool IsQuiet(LogFacts facts)
+    {
+        var pings = facts.Problems.Where(found => found.Kind == LogEventKind.FailedPing).ToList();
+        var alarms = facts.Problems.Where(found => found.Kind != LogEventKind.FailedPing)
+            .Concat(facts.Log.Events.Where(found => IsSymptom(facts, found) && !facts.IsOfLeave(found)
+                && !IsOfRestart(facts, found)))
+            .OrderBy(found => found.At).ToList();
+        var hours = facts.Log.Members.Sum(member => (member.Last - member.First)?.TotalHours ?? 0);
+        var probes = facts.Authors.Count * (Minute / facts.ProbeInterval);
+        return !alarms.Exists(found => found.IsFailure || found.IsJoin || found.Kind is LogEventKind.KeyMismatch
+                or LogEventKind.AddressConflict or LogEventKind.IntentsDropped or LogEventKind.Unroutable)
+            && alarms.Count <= MaxAlarmsPerLogHour * hours && PerMinute(alarms) <= MaxAlarmsPerMinute
+            && PerMinute(pings) <= PingsByChance + MaxLostPings * probes;
+    }
+
+    /// <summary>Returns why logs without problems do not prove health; null if they do.</summary>
+    public static string? FindDoubt(LogFacts facts)
+    {
+        var log = facts.Log;
+        var inCompany = log.Events.Where(FailedJoins.IsCompany)
+            .SelectMany(found => new[] { found.Author, found.Subject })
+            .ToHashSet();
+        int[] alone = [.. facts.Authors.Where(member => !inCompany.Contains(member))];
+        var http = log.Events.Where(found => found.Kind == LogEventKind.HttpRequest).Select(found => found.Subject)
+            .ToHashSet();
+        int[] plain = [.. Subjects(LogEventKind.Unencrypted).Where(sender => !http.Contains(sender))];
+        int[] removed = Subjects(LogEventKind.Removed);
+        return HasWarnings(log) ? "No member was suspected, but the logs have warnings that need attention."
+            : plain.Length > 0 ? OpenQuestions.Unencrypted(facts, plain)
+            : IsBlind(facts) ? $"These logs cannot show whether the cluster is healthy. {AlertmanagerLevel}"
+            : removed.Length > 0
+                ? $"{facts.NamesOf(removed)} left or failed; these logs do not tell which. Add the logs "
+                + "of the other members from the same time."
+            : alone.Length > 0 ? $"No problem is reported, but no line shows that {facts.NamesOf(alone)} saw another "
+                + "member. Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts."
+            : log.SkippedEvents + log.UntimedEvents > 0 ? "No problem was found, but not all lines were used."
+            : log.Events[^1].At - log.Events[0].At < MinSpan
+                && !log.Events.Any(found => found.Kind == LogEventKind.Started)
+                ? "No problem is reported, but these lines cover only some seconds. Use a longer part of the log."
+            : CountGroups(facts) > 1 ? "No problem is reported, but the members form groups that never saw each other. "
+                + "If they should be one cluster, check the lists of contacts."
+            : null;
+
+        int[] Subjects(LogEventKind kind) =>
+            [.. log.Events.Where(found => found.Kind == kind).Select(found => found.Subject).Distinct().Order()];
+    }
+
+    /// <summary>Returns whether logs have warnings that are no events and not known to be harmless.</summary>
+    public static bool HasWarnings(ClusterLog log) => log.UnknownWarnings is not null
+        || log.Messages.Any(seen => !seen.Note.IsHarmless && seen.Unused > 0 && !IsOfStart(seen.Note));
+
+    /// <summary>Returns whether the level of the logs hides failed probes.</summary>
+    public static bool IsBlind(LogFacts facts) => facts.Log.Program.Name == LogProgram.Alertmanager.Name
+        && !facts.Log.Members.Any(member => member.IsVerbose);
+
+    /// <summary>Returns the summary for a healthy cluster.</summary>
+    public static string Describe(LogFacts facts) =>
+        "The members saw each other, and the logs report no more problems than a healthy cluster has."
+        + (facts.OnlyAuthor < 0 ? "" : " Only one log was read; it does not show members that never joined.")
+        + (facts.Log.Members.Any(member => member.IsVerbose) ? ""
+            : " Single lost pings and faulty links appear only at level DEBUG.");
+
+    private static bool IsSymptom(LogFacts facts, LogEvent found) => !found.IsJoin && (found.IsConnectionError
+        || (found.IsReconnect && !facts.HasLeft(found.Subject))
+        || found.Kind is LogEventKind.Refutation or LogEventKind.QueueFull or LogEventKind.LateWrite
+        || (found.Kind == LogEventKind.UnexpectedPing && found.Subject == found.Author));
+
+    // A member that returns refutes its own leave, and gets pings for its earlier name.
+    private static bool IsOfRestart(LogFacts facts, LogEvent found) =>
+        found.Kind is LogEventKind.Refutation or LogEventKind.UnexpectedPing
+        && facts.By(found.Author, found.At - MinSpan, found.At).Take(64).Any(one => one.Kind == LogEventKind.Started);
+
+    // The attempts to join are judged by their results.
+    private static bool IsOfStart(MessageNote note) =>
+        note.Message is "unable to join gossip mesh" or "failed to fast-join the memberlist cluster";
+
+    private static int PerMinute(List<LogEvent> events) =>
+        MemberActivity.MaxPerMinute([.. events.Select(found => found.At)]);
+
+    // Returns the number of groups of members that list each other.
+    private static int CountGroups(LogFacts facts)
+    {
+        var parents = Enumerable.Range(0, facts.Log.Members.Count).ToArray();
+        var joins = facts.Log.Events.Where(found => found.Kind == LogEventKind.Joined).ToList();
+        joins.ForEach(found => parents[Root(found.Author)] = Root(found.Subject));
+        return joins.Select(found => Root(found.Author)).Distinct().Count();
+
+        int Root(int member)
+        {
+            while (parents[member] != member)
+            {
+                member = parents[member] = parents[parents[member]];
+            }
+
+            return member;
+        }
+    }
+}

@@ -1,0 +1,192 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds out which logs, names and addresses belong to the same member.</summary>
+/// <param name="names">The names in the lines.</param>
+/// <param name="addresses">The addresses in the lines.</param>
+/// <param name="events">The events as <see cref="ClusterLogBuilder"/> collects them.</param>
+/// <param name="sources">The logs.</param>
+internal sealed partial class MemberLinks(
+    IReadOnlyList<string> names, IReadOnlyList<string> addresses, List<LogEvent> events,
+    IReadOnlyList<LogSource> sources)
+{
+    private const int MaxSiblings = 16;
+
+    private readonly HashSet<string> _known = [.. names];
+    private readonly NameSearch _search = new(names);
+    private readonly Dictionary<string, string> _aliases = []; // The member for a name that changes with each start.
+    private readonly HashSet<string> _anonymous = [];
+    private readonly ILookup<string, string> _byStem =
+        names.Where(name => LogName.WithoutSuffix(name) != name).ToLookup(LogName.WithoutSuffix);
+
+    private readonly (string Name, string Address)[] _announced =
+    [
+        .. events.Where(found => found.IsAnnouncement).Select(found => (found.Subject, found.Address)).Distinct()
+            .Select(one => (names[one.Subject], addresses[one.Address])),
+    ];
+
+    /// <summary>Returns the members, and the events with their indexes in the order of time.</summary>
+    public ClusterLog Build()
+    {
+        var authors = FindAuthors();
+        var (subjects, owners) = (names.Select(MemberOf).ToArray(), FindOwners(authors));
+        string[] members =
+            [.. subjects.Concat(authors.OfType<string>()).Distinct().OrderBy(Padded, StringComparer.Ordinal)];
+        string[] others =
+        [
+            .. events.Where(found => found.Subject is < 0 and not ClusterLogBuilder.Itself)
+                .Select(found => ~found.Subject).Distinct().Select(address => owners[address]).Except(members)
+                .OrderBy(Padded, StringComparer.Ordinal),
+        ];
+        var places = members.Concat(others).Index().ToDictionary(one => one.Item, one => one.Index);
+        int[] PlacesOf(string?[] all) =>
+            [.. all.Select(name => name is null ? -1 : places.GetValueOrDefault(name, -1))];
+        var (ofSource, ofName, ofAddress) = (PlacesOf(authors), PlacesOf(subjects), PlacesOf(owners));
+        var written = sources.ToLookup(source => authors[source.Index]);
+        var announced = _announced.ToLookup(one => MemberOf(one.Name), one => one.Address);
+        return new ClusterLog
+        {
+            Members =
+            [
+                .. members.Select(name => Describe(name, [.. written[name]]) with
+                {
+                    Addresses = [.. announced[name].Distinct().Order(StringComparer.Ordinal)],
+                }),
+                .. others.Select(name => new LogMember(name) { IsAddress = true }),
+            ],
+            Addresses = addresses,
+            Events = LogClocks.InOrder(events.Select(found => found with
+            {
+                Author = ofSource[found.Author],
+                Subject = found.Subject == ClusterLogBuilder.Itself ? ofSource[found.Author]
+                    : found.Subject < 0 ? ofAddress[~found.Subject] : ofName[found.Subject],
+            })),
+        };
+    }
+
+    // Old versions of Consul do not name the pool, only the member with its data center.
+    private string MemberOf(string name) => _aliases.TryGetValue(name, out var member) ? member
+        : name.LastIndexOf('.') is > 0 and var dot && _known.Contains(name[..dot]) ? name[..dot] : name;
+
+    // Returns the member for each source; null if the source is no log.
+    private string?[] FindAuthors()
+    {
+        var authors = new string?[sources.Count];
+        var logs = sources.Where(source => source.HasTimes).ToList();
+        var (parts, namesakes) =
+            (logs.ToLookup(log => log.Path), logs.DistinctBy(log => log.Path).ToLookup(log => log.Name));
+        string LabelOf(LogSource log) => namesakes[log.Name].Count() > 1 ? log.Path : log.Name;
+        foreach (var log in logs.Where(log => log.OwnNames.Count > 0))
+        {
+            authors[log.Index] = FromOwnNames(log, parts[log.Path].Count() == 1 ? LabelOf(log) : null);
+        }
+
+        var accused = events.Where(found => found.Subject >= 0
+            && (found.Kind == LogEventKind.Suspicion || found.IsFailure))
+            .Select(found => (found.Author, found.Subject)).Distinct()
+            .Select(one => (one.Author, names[one.Subject])).ToHashSet();
+        var byHost = _announced.ToLookup(one => LogAddress.Host(one.Address), one => one.Name);
+        foreach (var log in logs.Where(log => log.OwnNames.Count == 0))
+        {
+            bool CanBe(string name) => !accused.Contains((log.Index, name)); // No member accuses itself.
+            authors[log.Index] = FromFileName(log, CanBe)
+                ?? (byHost[log.OwnHost ?? log.Name].Select(MemberOf).Distinct().Take(2).ToList() is [var only]
+                    && CanBe(only) ? only : null);
+        }
+
+        // Parts of one file that follow each other in time are one log. Parts of the same time are several.
+        foreach (var (number, log) in parts.SelectMany(same => same.Index())
+            .Where(one => authors[one.Item.Index] is null))
+        {
+            var apart = parts[log.Path].Take(MaxSiblings)
+                .Where(other => other != log && authors[other.Index] is not null)
+                .GroupBy(other => authors[other.Index])
+                .FirstOrDefault(same => same.All(other => other.Last < log.First || other.First > log.Last));
+            var label = number == 0 ? LabelOf(log)
+                : string.Create(CultureInfo.InvariantCulture, $"{LabelOf(log)} (part {number + 1})");
+            authors[log.Index] = apart?.Key ?? label;
+            _anonymous.Add(label);
+        }
+
+        return authors;
+    }
+
+    // A random name tells nothing, so the member gets the name of its log.
+    private string FromOwnNames(LogSource log, string? label)
+    {
+        var (own, stem) = (log.OwnNames[0], LogName.WithoutSuffix(log.OwnNames[0]));
+        var isLabeled = label is not (null or "log") && !label.Contains(' ') && !_known.Contains(label);
+        var member = _aliases.GetValueOrDefault(own) ?? (LogName.IsRandom(own) && isLabeled ? label
+            : stem == log.Name || log.OwnNames.Count > 1 ? stem : null) ?? MemberOf(own);
+        foreach (var name in log.OwnNames)
+        {
+            _aliases.TryAdd(name, member);
+        }
+
+        return member;
+    }
+
+    // A file n1.log, or one whose path contains a single known name, is the log of that member.
+    private string? FromFileName(LogSource log, Func<string, bool> canBe)
+    {
+        if (_known.Contains(log.Name) && canBe(log.Name))
+        {
+            return MemberOf(log.Name);
+        }
+
+        if (_byStem[log.Name].Where(name => canBe(name) && !_aliases.ContainsKey(name)).ToList() is [_, ..] suffixed)
+        {
+            suffixed.ForEach(name => _aliases[name] = log.Name);
+            return log.Name;
+        }
+
+        return Contained(log.Name) ?? Contained(log.Path);
+
+        string? Contained(string text)
+        {
+            var found = _search.FindIn(text).Where(canBe).OrderByDescending(name => name.Length).Take(2).ToArray();
+            return found is [_] || (found is [var longest, var next] && longest.Contains(next))
+                ? MemberOf(found[0]) : null;
+        }
+    }
+
+    // Returns for each address its only member. Otherwise its host, or the address if members share the host.
+    private string[] FindOwners(string?[] authors)
+    {
+        var announced = _announced.Select(one => (Member: MemberOf(one.Name), one.Address)).Distinct().ToList();
+        var exact = announced.ToLookup(one => one.Address, one => one.Member);
+        var byHost = announced.Select(one => (one.Member, Host: LogAddress.Host(one.Address)))
+            .Concat(from log in sources
+                    where log.OwnHost is not null && authors[log.Index] is not null
+                    select (Member: authors[log.Index], Host: log.OwnHost))
+            .Distinct().ToLookup(one => one.Host, one => one.Member);
+        var hasLocalPorts = announced.Exists(one => LogAddress.IsLocal(one.Address)
+            && LogAddress.Port(one.Address).Length > 0);
+        return [.. addresses.Select(OwnerOf)];
+
+        string OwnerOf(string address)
+        {
+            var (host, isLocal) = (LogAddress.Host(address), LogAddress.IsLocal(address));
+            return exact[address].Count() == 1 && address != host ? exact[address].First()
+                : byHost[host].Count() == 1 && !(isLocal && hasLocalPorts) ? byHost[host].First()
+                : byHost[host].Any() || isLocal ? address : host;
+        }
+    }
+
+    private LogMember Describe(string name, LogSource[] logs) => logs.Length == 0 ? new(name) : new(name)
+    {
+        First = logs.Min(log => log.First),
+        Last = logs.Max(log => log.Last),
+        Silences = [.. logs.SelectMany(log => log.Silences).OrderBy(silence => silence.From)],
+        IsVerbose = logs.Any(log => log.IsVerbose),
+        IsAnonymous = _anonymous.Contains(name) && !_known.Contains(name),
+    };
+
+    // So that n10 follows n9.
+    private static string Padded(string name) => Digits().Replace(name, number => number.Value.PadLeft(12, '0'));
+
+    [GeneratedRegex("[0-9]+", RegexOptions.NonBacktracking)]
+    private static partial Regex Digits();
+}

@@ -1,0 +1,47 @@
+using System.Buffers;
+
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Counts the messages that have an explanation, and keeps examples of warnings that have none.</summary>
+internal sealed class MessageCounter
+{
+    private const int MaxExamples = 3;
+    private const int MaxLength = 300;
+
+    private static readonly SearchValues<string> Levels = SearchValues.Create(
+        ["[WARN]", "[ERR]", "[ERROR]", "level=warn", "level=error", "level\":\"warn", "level\":\"error"],
+        StringComparison.OrdinalIgnoreCase);
+
+    private static readonly SearchValues<string> Libraries = SearchValues.Create(
+        ["memberlist", "serf: ", "component=cluster"], StringComparison.OrdinalIgnoreCase);
+
+    private readonly (long All, long Unused)[] _counts = new (long, long)[MessageGuide.All.Count];
+    private readonly List<string> _examples = [];
+    private int _unknownCount;
+
+    /// <summary>The messages with an explanation: those to act on first, then the frequent ones.</summary>
+    public IReadOnlyList<SeenMessage> Seen =>
+    [
+        .. MessageGuide.All.Zip(_counts, (note, count) => new SeenMessage(note, count.All) { Unused = count.Unused })
+            .Where(seen => seen.Count > 0).OrderBy(seen => seen.Note.IsHarmless).ThenByDescending(seen => seen.Count),
+    ];
+
+    /// <summary>The number of other warnings as a sentence, with the first lines; null if there are none.</summary>
+    public LogEvidence? Unknown => _unknownCount == 0 ? null : new LogEvidence(
+        $"The diagnosis does not know {LogFacts.Count(_unknownCount, "line")} with a warning or error about gossip.",
+        _examples);
+
+    /// <summary>Counts the message of a line, or the line as an unknown warning.</summary>
+    public void Add(ReadOnlySpan<char> line, bool isEvent)
+    {
+        if (MessageGuide.Find(line) is >= 0 and var note)
+        {
+            _counts[note].All++;
+            _counts[note].Unused += isEvent ? 0 : 1;
+        }
+        else if (!isEvent && line.ContainsAny(Levels) && line.ContainsAny(Libraries) && ++_unknownCount <= MaxExamples)
+        {
+            _examples.Add(line[..Math.Min(line.Length, MaxLength)].Trim().ToString());
+        }
+    }
+}

@@ -1,0 +1,58 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What a message of a log means.</summary>
+/// <param name="Source">The library or program that writes it.</param>
+/// <param name="Message">The message, with its variable parts in angle brackets.</param>
+/// <param name="IsHarmless">Whether it needs no action.</param>
+/// <param name="Meaning">What it means and what to do, in plain sentences.</param>
+public sealed record MessageNote(string Source, string Message, bool IsHarmless, string Meaning)
+{
+    /// <summary>"harmless" or "act on it".</summary>
+    public string Rating => IsHarmless ? "harmless" : "act on it";
+
+    /// <summary>The longest constant part of the message, by which it is recognized.</summary>
+    internal string Key => Message.Split('<').Select(part => part[(part.IndexOf('>') + 1)..])
+        .MaxBy(part => part.Length) ?? Message;
+}
+
+/// <summary>A message that the logs contain.</summary>
+/// <param name="Note">What it means.</param>
+/// <param name="Count">Number of lines with it.</param>
+public sealed record SeenMessage(MessageNote Note, long Count)
+{
+    /// <summary>Number of these lines that are no event, so that no cause can explain them.</summary>
+    internal long Unused { get; init; }
+}
+
+/// <summary>Explains the common messages of memberlist and of the programs that use it.</summary>
+public static class MessageGuide
+{
+    /// <summary>All notes. If a line has several of the messages, the first of this list is chosen.</summary>
+    public static IReadOnlyList<MessageNote> All { get; } = [.. MemberlistMessages.All, .. ProgramMessages.All];
+
+    private static readonly string[] Keys = [.. All.Select(note => note.Key)];
+    private static readonly PhraseSearch Search = new(Keys);
+
+    /// <summary>Returns the notes as a page in Markdown, one heading for each message.</summary>
+    public static string ToMarkdown() => "# Messages of memberlist, Serf, Consul, Loki, Alertmanager and Docker\n\n"
+        + "What each message means, and whether it needs action. `gossiplab diagnose FILE` and the page `/diagnose`\n"
+        + "show the same texts for the messages of your logs, and look for the cause.\n"
+        + string.Concat(All.GroupBy(note => note.Source).Select(notes => $"\n## {notes.Key}\n"
+            + string.Concat(notes.Select(note => $"\n### `{note.Message}`\n**{note.Rating}**: {note.Meaning}\n"))));
+
+    /// <summary>Returns the index of the note for a line; -1 if there is none.</summary>
+    internal static int Find(ReadOnlySpan<char> line)
+    {
+        var first = int.MaxValue;
+        for (var start = Search.Next(line, 0); start >= 0; start = Search.Next(line, start + 1))
+        {
+            foreach (var index in Search.Candidates(line[start]))
+            {
+                first = index < first && line[start..].StartsWith(Keys[index], StringComparison.OrdinalIgnoreCase)
+                    ? index : first;
+            }
+        }
+
+        return first == int.MaxValue ? -1 : first;
+    }
+}

@@ -1,0 +1,110 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Says what logs show if they do not tell the cause, and what would help to find it.</summary>
+internal static class OpenQuestions
+{
+    private const int MinRepeats = 2;
+
+    /// <summary>Returns the result for a text that has no known message with a time.</summary>
+    public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log) =>
+        log.OtherProgram is { } other && log.KnownLines == 0
+            ? (DiagnosisVerdict.NoLog, $"This is a log of {other}, which has another protocol and is not read. "
+                + "GossipLab reads the logs of programs with memberlist, such as Serf, Consul, Loki and Alertmanager.")
+        : log is { Configuration: not null, KnownLines: 0, Messages.Count: 0 }
+            ? (DiagnosisVerdict.NoLog, "This is a configuration. Add the logs of the members to find a cause.")
+        : log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0
+            ? (DiagnosisVerdict.Unclear, "These lines alone do not tell the state of the cluster. To find a cause, use "
+                + "some minutes of the logs of several members, with the time of each line.")
+        : (DiagnosisVerdict.NoLog, "The text has no line with a time and a message of memberlist or Serf. Use the log "
+            + "of a Serf, Consul or Nomad agent, or of a program with memberlist.");
+
+    /// <summary>Returns the summary for logs with problems, before any cause has explained them.</summary>
+    public static string Describe(LogFacts facts)
+    {
+        var accused = facts.Problems.Where(found => found.Subject < facts.MemberCount && found.Subject != found.Author)
+            .CountBy(found => found.Subject).OrderByDescending(one => one.Value).ThenBy(one => one.Key)
+            .Select(one => one.Key).ToList();
+        return "The logs report problems, but do not tell the cause. "
+            + (Apart(facts) ?? (accused is [var member, ..] ? OfMember(facts, member) : OfJoins(facts)))
+            + NextStep(facts, accused);
+    }
+
+    /// <summary>Returns the summary for addresses that send unencrypted data.</summary>
+    public static string Unencrypted(LogFacts facts, int[] senders) =>
+        $"{facts.NamesOf(senders)} is no known member and sends unencrypted data. If it should be a member, give it "
+        + "the encryption key. If it is a health check or a scanner, this is harmless.";
+
+    private static string? Apart(LogFacts facts)
+    {
+        var logs = facts.Authors.Select(member => facts.Log.Members[member]).ToList();
+        return logs.MinBy(log => log.Last) is { } early && logs.MaxBy(log => log.First) is { } late
+            && LogClocks.AreApart(early, late)
+                ? $"The logs of {early.Name} and {late.Name} do not overlap in time: check their time zones. " : null;
+    }
+
+    private static string OfFormerMember(LogFacts facts) =>
+        facts.Log.Events.Where(found => found.IsReconnect).Take(1)
+            .Select(found =>
+                $"{facts.NameOf(found.Subject)} failed or left before, and is still tried at its last address. ")
+            .FirstOrDefault("");
+
+    private static string OfJoins(LogFacts facts) => facts.Joins.All is not [var first, ..] ? OfFormerMember(facts)
+        : $"{facts.AuthorOf(first.Last)} cannot reach {facts.AddressOf(first.Last)}: "
+            + $"{FailedJoins.Reason(first.Last.Kind)}. " + (first.IsFromStart == false
+                ? "It was reached before, so it is down or cut off. "
+                : "That is normal while members start; if it lasts, check the address and the port. ");
+
+    private static string OfMember(LogFacts facts, int member)
+    {
+        var (name, about) = (facts.NameOf(member), facts.About(member).Where(found => found.Author != member).ToList());
+        var returns = about.SkipWhile(found => !found.IsFailure).Where(found => found.Kind == LogEventKind.Joined)
+            .ToList();
+        var isFlapping = returns.CountBy(found => found.Author).Any(one => one.Value >= MinRepeats);
+        var isSuspected = about.Exists(found => found.Kind == LogEventKind.Suspicion || found.IsFailure);
+        var isOnlyOutbound = Count(facts.By(member), LogEventKind.OnlyTcpAnswered) >= MinRepeats
+            && Count(about, LogEventKind.OnlyTcpAnswered) == 0;
+        return WrongAddresses.IsNeverReached(facts, member) || (isSuspected && isOnlyOutbound)
+                ? $"{name} runs, but the others do not reach it. Check the address and port that it announces, then "
+                    + $"its "
+                    + "inbound firewall. "
+            : isSuspected && Count(facts.By(member), LogEventKind.Refutation) >= MinRepeats
+                ? $"{name} runs and hears the accusations, but its answers do not arrive in time, or it cannot be "
+                    + "reached. Check its announced address, its firewall and its CPU. "
+            : isFlapping
+                ? $"{name} fails and returns again and again. Check UDP to its announced address, its CPU, and "
+                + "whether it restarts. "
+            : about.Exists(found => found.IsFailure) ? $"{name} was declared failed. "
+                + (Count(about, LogEventKind.ConnectionSilent) > 0
+                    ? "Its machine accepted connections, but the process did not answer: it was frozen or "
+                        + "overloaded, or a proxy accepts in its place. "
+                    : Count(about, LogEventKind.ConnectionTimeout) > 0
+                    ? "Its machine did not answer: it was down or cut off, or the address is wrong. " : "")
+            : isSuspected ? $"{name} was suspected. "
+            : Count(about, LogEventKind.UnexpectedPing) > 0
+                ? $"Pings for {name} arrive at another member, which has its old address or announces the same. "
+            : Count(about, LogEventKind.OnlyTcpAnswered) > 0 ? $"At times {name} answers over TCP only: UDP is lost. "
+            : facts.OnlyAuthor >= 0 ? $"Pings to {name} are lost. One log cannot tell whether {name}, "
+                + $"{facts.NameOf(facts.OnlyAuthor)} or the way between them is at fault. "
+            : "";
+
+        static int Count(IEnumerable<LogEvent> events, LogEventKind kind) => events.Count(found => found.Kind == kind);
+    }
+
+    // A log under another name may be the one that seems to be missing.
+    private static string NextStep(LogFacts facts, List<int> accused)
+    {
+        int[] anonymous = [.. facts.Authors.Where(member => facts.Log.Members[member].IsAnonymous)];
+        int[] missing = [.. accused.Where(member => !facts.Log.Members[member].HasLog).Take(1)];
+        var isOnlyPings = facts.Problems.Count > 0
+            && facts.Problems.All(found => found.Kind == LogEventKind.FailedPing);
+        return LogHealth.IsBlind(facts) ? LogHealth.AlertmanagerLevel
+            : facts.OnlyAuthor >= 0 && isOnlyPings ? "Add the log of a third member from the same time."
+            : missing.Length > 0 && anonymous.Length > 0 && facts.OnlyAuthor < 0
+                ? $"No line tells which member wrote {facts.NamesOf(anonymous)}: name each file after its member."
+            : missing.Length > 0 ? $"Add the log of {facts.NamesOf(missing)} from the same time."
+            : facts.OnlyAuthor >= 0 ? "Add the log of another member from the same time."
+            : facts.Authors.All(member => facts.Log.Members[member].IsVerbose)
+                ? "A longer part of the logs, from before the first problem on, may tell it."
+            : "Logs at level DEBUG also have the pings without an answer, and may tell it.";
+    }
+}

@@ -1,0 +1,184 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds members that run, but that announce an address at which the others cannot reach them.</summary>
+internal static class WrongAddresses
+{
+    private const string SetAddress = "Set the advertise address (-advertise, advertise_addr, "
+        + "--cluster.advertise-address) to one that all members can reach.";
+
+    // A new member is probed by somebody within a few intervals, and declared failed some intervals later.
+    private const int ProbesToFail = 12;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns the members with the same mistake.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var involved = facts.Problems.SelectMany(found => new[] { found.Author, found.Subject }).Distinct()
+            .Where(member => member < facts.MemberCount).Order().ToList();
+        return Loopback(facts, involved) ?? Warned(facts) ?? Shared(facts) ?? Unreachable(facts, involved)
+            ?? Misdirected(facts);
+    }
+
+    /// <summary>Returns whether a member runs while others miss it from the moment of its join.</summary>
+    public static bool IsNeverReached(LogFacts facts, int member)
+    {
+        var about = facts.About(member).Where(found => found.Author != member).ToList();
+        var missed = about.FindIndex(IsMissed);
+        if (missed < 0
+            || about.Exists(found => found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.ConnectionSilent))
+        {
+            return false;
+        }
+
+        var since = about[missed].At;
+        var joins = facts.About(member).Where(found => found.Kind == LogEventKind.Joined).ToList();
+        var isAtOnce = joins.Exists(found => found.At <= since
+            && since - found.At <= ProbesToFail * facts.ProbeInterval);
+        var returns = about.Where(found => found.Kind == LogEventKind.Joined && found.At > since).ToList();
+        var own = facts.By(member, since - 2 * facts.ProbeInterval, TimeSpan.MaxValue)
+            .TakeWhile(found => found.Kind != LogEventKind.Started || found.At <= since);
+        var isRunning = facts.Log.Members[member].HasLog
+            ? own.Any(found => found.Kind == LogEventKind.OnlyTcpAnswered) : Returns(about, missed) >= 2;
+        return isAtOnce && isRunning && 2 * returns.Count(found => IsReconnect(facts, found)) <= returns.Count;
+    }
+
+    /// <summary>Returns whether a join is the result of a connection to the member's address.</summary>
+    public static bool IsReconnect(LogFacts facts, LogEvent join) =>
+        facts.About(join.Subject, join.At - Moment, join.At + Moment).Take(64)
+            .Any(found => found.Kind == LogEventKind.Reconnecting);
+
+    /// <summary>Returns the address that a member announces, with its port if that is known.</summary>
+    public static string AddressOf(LogFacts facts, int member) =>
+        facts.Log.Members[member].Addresses.MaxBy(address => address.Length) ?? "";
+
+    private static bool IsMissed(LogEvent found) => found.Kind == LogEventKind.Suspicion || found.IsFailure;
+
+    // The number of times that one author lists the member again after its failure.
+    private static int Returns(List<LogEvent> about, int missed) => about.Skip(missed)
+        .Where(found => found.Kind == LogEventKind.Joined).CountBy(found => found.Author)
+        .Select(one => one.Value).DefaultIfEmpty().Max();
+
+    // All members of a test cluster on one machine announce a loopback address, and rightly so.
+    private static Explanation? Loopback(LogFacts facts, List<int> involved)
+    {
+        var isSpread = facts.Log.Members.Any(member => member.Addresses.Any(address => !LogAddress.IsLocal(address)));
+        int[] members =
+        [
+            .. involved.Where(member => facts.Log.Members[member].Addresses is [_, ..] addresses
+                && addresses.All(address => LogAddress.IsLocal(address)) && isSpread),
+        ];
+        return members.Length == 0 ? null : Describe(facts, members,
+            $"{Announce(facts, members)}, which leads every other machine to itself.", SetAddress);
+    }
+
+    private static Explanation? Warned(LogFacts facts) =>
+        facts.Problems.Where(found => found.Kind == LogEventKind.Unroutable).Select(found => found.Author).Distinct()
+            .Order().ToArray() is [_, ..] members
+                ? Describe(facts, members, LeadsToItself(facts, members), SetAddress) : null;
+
+    private static string LeadsToItself(LogFacts facts, int[] members) =>
+        $"The address that {facts.NamesOf(members)} announce{(members.Length == 1 ? "s" : "")} leads every other "
+            + $"machine to itself.";
+
+    // Members on one machine can share an address if their ports differ. Then no ping reaches the wrong one.
+    private static Explanation? Shared(LogFacts facts)
+    {
+        var hosts =
+            facts.Log.Members.Select(member => member.Addresses.Select(LogAddress.Host).Distinct().Take(2).ToList()
+            is [var only] ? only : null).ToList();
+        var misdirected = facts.Problems.Where(found => found.Kind == LogEventKind.UnexpectedPing
+                && hosts[found.Subject] is { } host && found.Address >= 0 && facts.AddressOf(found) == host
+                && (hosts[found.Author] == host || !facts.Log.Members[found.Author].Addresses.Any()))
+            .DistinctBy(found => found.Subject).Where(found => IsRunningAfter(facts, found)).ToList();
+        if (misdirected.Count == 0)
+        {
+            return null;
+        }
+
+        var shared = hosts[misdirected[0].Subject];
+        int[] members = [.. Enumerable.Range(0, facts.MemberCount).Where(member => hosts[member] == shared)];
+        return members.Length < 2 ? null : Describe(facts, members,
+            $"{facts.NamesOf(members)} announce the same address, {shared}, so each gets its own pings.",
+            "The address belongs to a NAT, a container bridge or the loopback interface. " + SetAddress);
+    }
+
+    // After a restart under a new name, pings for the old one arrive too. But the old one writes and joins no more.
+    private static bool IsRunningAfter(LogFacts facts, LogEvent ping) => facts.Log.Members[ping.Subject].HasLog
+        ? facts.By(ping.Subject, ping.At + Moment, TimeSpan.MaxValue).FirstOrDefault() is
+            { At.Ticks: > 0, Kind: not LogEventKind.Started }
+        : facts.About(ping.Subject, ping.At - ProbesToFail * facts.ProbeInterval, TimeSpan.MaxValue)
+            .Any(found => found.Kind == LogEventKind.Joined && !LogName.IsRandom(facts.NameOf(ping.Subject)));
+
+    // An inbound firewall causes the same lines, so the address itself must stand out.
+    private static Explanation? Unreachable(LogFacts facts, List<int> involved)
+    {
+        var unreached = involved.Where(member => IsNeverReached(facts, member) || IsOnlyOutbound(facts, member))
+            .ToHashSet();
+        var others = Enumerable.Range(0, facts.MemberCount).Where(member => !unreached.Contains(member))
+            .SelectMany(member => facts.Log.Members[member].Addresses).ToList();
+        var networks = others.Select(LogAddress.NetworkOf).Distinct().ToList();
+        var ports = facts.Log.Events.Where(found => found.Address >= 0 && !unreached.Contains(found.Subject))
+            .Select(found => LogAddress.Port(facts.AddressOf(found))).Where(port => port.Length > 0).ToHashSet();
+        int[] members = [.. unreached.Where(member => IsOdd(AddressOf(facts, member))).Order()];
+        return members.Length == 0 ? null : Describe(facts, members,
+            $"{Announce(facts, members)}, where the others get no answer, neither over UDP nor over TCP.",
+            "Check the announced address and port first: behind a container bridge or a NAT they must be those of the "
+            + "host. " + SetAddress + " If they are right, check the inbound firewall.");
+
+        bool IsOdd(string address) => address.Length > 0 && (
+            (!networks.Contains(LogAddress.NetworkOf(address))
+                && (LogAddress.IsOfBridge(address) || (networks.Count == 1 && others.Count > 1)))
+            || (!LogAddress.IsLocal(address) && LogAddress.Port(address) is { Length: > 0 } port
+                && !ports.Contains(port) && !IsUsualPort(port) && ports.Count <= 1));
+    }
+
+    private static bool IsUsualPort(string port) => port is "7946" or "8301" or "8302" or "4648" or "9094";
+
+    // The log of the member alone: it reaches the others over TCP, but they suspect it, so TCP does not reach it.
+    private static bool IsOnlyOutbound(LogFacts facts, int member) => facts.OnlyAuthor == member
+        && facts.By(member).Any(found => found.Kind == LogEventKind.Refutation)
+        && facts.By(member).Count(found => found.Kind == LogEventKind.OnlyTcpAnswered)
+            > 2 * facts.By(member).Count(found => found.Kind == LogEventKind.Suspicion) + 1;
+
+    // Without lines about joins: a member gets its own pings for several others.
+    private static Explanation? Misdirected(LogFacts facts)
+    {
+        var pings = facts.Problems.Where(found => found.Kind == LogEventKind.UnexpectedPing && found.Address >= 0
+            && LogAddress.IsLocal(facts.AddressOf(found))).ToList();
+        var isUnspecified = pings.Exists(found => LogAddress.IsUnspecified(facts.AddressOf(found)));
+        int[] members =
+        [
+            .. pings.Select(found => found.Subject).Distinct()
+                .Where(member => facts.Log.Members[member].Addresses.Count == 0).Order(),
+        ];
+        return members.Length < (isUnspecified ? 1 : 2)
+            ? null : Describe(facts, members, LeadsToItself(facts, members), SetAddress);
+    }
+
+    private static string Announce(LogFacts facts, int[] members) =>
+        $"{facts.NamesOf(members)} announce{(members.Length == 1 ? "s" : "")} "
+        + LogFacts.List([.. members.Select(member => AddressOf(facts, member)).Distinct()]);
+
+    private static Explanation Describe(LogFacts facts, int[] members, string title, string advice)
+    {
+        var named = members.ToHashSet();
+        LogEvidence[] evidence =
+        [
+            facts.Cite("The lines about joins have the announced address.",
+                found => found.IsAnnouncement && named.Contains(found.Subject)),
+            facts.Cite("The program warns of it.",
+                found => found.Kind == LogEventKind.Unroutable && named.Contains(found.Author)),
+            facts.Cite("Pings arrive at the wrong member.",
+                found => found.Kind == LogEventKind.UnexpectedPing && named.Contains(found.Subject)),
+            facts.Cite("Others get no answer.", found => IsMissed(found) && named.Contains(found.Subject)),
+            facts.Cite("The process runs: it reaches others over TCP, or refutes their suspicions.", found =>
+                found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.Refutation && named.Contains(found.Author)),
+        ];
+        return new Explanation(new LikelyCause(FaultKind.WrongAddress, members)
+        {
+            Title = title,
+            Advice = advice,
+            For = [.. evidence.Where(one => one.Lines.Count > 0)],
+        }, found => named.Contains(found.Subject) || named.Contains(found.Author));
+    }
+}
