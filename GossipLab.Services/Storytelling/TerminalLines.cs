@@ -15,8 +15,6 @@ public static class TerminalLines
     /// <summary>The port of n0 in a terminal; each further node has the next one.</summary>
     public const int FirstPort = 8080;
 
-    private const int MaxStarts = 2;
-
     /// <summary>Returns the lines for the commands of the step that is shown, and for its reads once it is done.</summary>
     public static IReadOnlyList<TerminalLine> Of(StoryPlayer player)
     {
@@ -26,10 +24,10 @@ public static class TerminalLines
         var starts = player.Step.NewCluster is { } cluster
             ? Enumerable.Range(0, cluster.Nodes).ToList()
             : [.. player.Commands.OfType<AddNode>().Select(_ => added++)];
-        var lines = starts.Take(MaxStarts).Select(index => Start(player, new NodeId(index), settings)).ToList();
-        if (starts.Count > MaxStarts)
+        var lines = starts.Take(1).Select(index => Start(player, new NodeId(index), settings)).ToList();
+        if (starts.Count > 1)
         {
-            lines.Add(FormattableString.Invariant($"# and {starts.Count - MaxStarts} more nodes"));
+            lines.Add(FormattableString.Invariant($"# and {starts.Count - 1} more, each with --join"));
         }
 
         // Sets at the same time are sent by background jobs of the shell.
@@ -50,14 +48,15 @@ public static class TerminalLines
         var node = CommandValidator.NodeOf(command);
         var access = node.IsValid ? player.AccessTo(node) : new NodeAccess("");
         var token = access.TokenFile is { } file ? $"-H \"Authorization: Bearer $(cat {file})\" " : "";
-        var process = access.ProcessId?.ToString(CultureInfo.InvariantCulture) ?? $"$(pgrep -f 'name[ ]{node} ')";
+        string Signal(string name) => access.ProcessId is { } id
+            ? FormattableString.Invariant($"kill -{name} {id}") : $"pkill -{name} -f 'GossipLab.Node.*name {node} '";
         return command switch
         {
             SetValue set => FormattableString.Invariant($"curl {token}{access.Address}/set/{set.Value}{suffix}"),
-            KillNode => $"kill -9 {process}",
-            PauseNode => $"kill -STOP {process}",
-            ResumeNode => $"kill -CONT {process}",
-            LeaveNode => $"kill {process}",
+            KillNode => Signal("KILL"),
+            PauseNode => Signal("STOP"),
+            ResumeNode => Signal("CONT"),
+            LeaveNode => Signal("TERM"),
             _ => null,
         };
     }
