@@ -21,7 +21,6 @@ public sealed partial class LabScreen(
     private LabView _view = null!; // Set before the first render.
     private LabScreenState _state = null!; // Set before the first render.
     private IDisposable? _subscription;
-    private string? _keptPanels;
 
     [Parameter, EditorRequired]
     public Lab Lab { get; set; } = null!;
@@ -63,16 +62,7 @@ public sealed partial class LabScreen(
             _state.Show(ScreenLayout.Of(panels) with { PhonePanel = PhonePanel.None });
         }
 
-        _keptPanels = _state.Layout.Panels;
         _subscription = Lab.Subscribe(() => InvokeAsync(Refresh), visitor);
-    }
-
-    protected override async Task OnAfterRenderAsync(bool firstRender)
-    {
-        if (_keptPanels != _state.Layout.Panels)
-        {
-            await Preferences.KeepPanelsAsync(_keptPanels = _state.Layout.Panels);
-        }
     }
 
     private static string Invariant(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
