@@ -138,8 +138,11 @@ internal sealed class ChaosRun(ChaosCluster cluster, ProgramNetwork network, Ran
     private bool Conclude(TimeSpan elapsed)
     {
         var memory = cluster.Reports[0].Memory.ToArray();
-        var halves = memory.Chunk(Math.Max(1, (memory.Length + 1) / 2))
-            .Select(half => (Heap: half.Max(one => one.Heap), Resident: half.Max(one => one.Resident))).ToArray();
+
+        // A leak raises the median. The largest sample can fall into a state exchange, whose lists are freed after it.
+        var halves = memory.Chunk(Math.Max(1, (memory.Length + 1) / 2)).Select(half => (
+            Heap: half.Select(one => one.Heap).Order().ElementAt(half.Length / 2),
+            Resident: half.Max(one => one.Resident))).ToArray();
         output.WriteLine($"""
 
             {elapsed.TotalMinutes:0.0} minutes: {string.Join(", ", _rounds.Select(one => $"{one.Value} × {one.Key}"))}
@@ -147,7 +150,8 @@ internal sealed class ChaosRun(ChaosCluster cluster, ProgramNetwork network, Ran
             rounds that failed: {_failures} of {_rounds.Values.Sum()}
             events: {_events} sent, {_lost} lost, {_doubled} doubled
             "Healthy" while cut off (s): {_healthyWhileCut.TotalSeconds:0.0}, limit {MaxHealthyWhileCut.Seconds}
-            largest heap in each half (MB): {string.Join(", ", halves.Select(half => $"{half.Heap / 1e6:0.0}"))}
+            heap after each round (MB): {string.Join(" ", memory.Select(one => $"{one.Heap / 1e6:0.0}"))}
+            median heap in each half (MB): {string.Join(", ", halves.Select(half => $"{half.Heap / 1e6:0.0}"))}
             largest resident memory (MB): {string.Join(", ", halves.Select(half => $"{half.Resident / 1e6:0}"))}
             """);
         return _failures + _lost + _doubled == 0 && _healthyWhileCut <= MaxHealthyWhileCut
