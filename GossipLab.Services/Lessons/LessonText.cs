@@ -14,6 +14,7 @@ internal static class LessonText
     public const string More = "More";
     public const string InLab = "Open in the lab";
     public const string Present = "Present";
+    public const string PresentSimulated = "Present with simulated nodes";
     public const string Runs = "Run on the stage";
     public const string AnswerFirst = "Answer the question, and the run plays.";
     public const string Beliefs = "Each row is what one node believes about the others.";

@@ -63,6 +63,29 @@ public abstract class StoryPlayer(Story story) : IAsyncDisposable
     /// <summary>The commands of the step, for its node.</summary>
     public IReadOnlyList<ClusterCommand> Commands => [.. Step.Commands.Select(given => given.For(Before.Node))];
 
+    /// <summary>
+    /// What the reader chose, for addresses: <c>7,8n0</c> means that the optional step 7 was taken, and that step 8 is
+    /// about n0. Empty for the suggested run. The setter ignores parts that do not fit the story.
+    /// </summary>
+    public string Choices
+    {
+        get => string.Join(',', story.Steps.Index()
+            .Where(one => one.Item.IsOptional ? _isTaken[one.Index] : _chosen[one.Index] != one.Item.SuggestedNode)
+            .Select(one => FormattableString.Invariant($"{one.Index + 1}{_chosen[one.Index]}")));
+        set
+        {
+            var parts = (value ?? "").Split(',', story.Steps.Count + 1);
+            foreach (var (index, step) in story.Steps.Index())
+            {
+                var number = FormattableString.Invariant($"{index + 1}");
+                var node = step.SuggestedNode is null ? null : Enumerable.Range(0, Story.MaxNodes)
+                    .Select(other => (NodeId?)new NodeId(other)).FirstOrDefault(id => parts.Contains($"{number}{id}"));
+                _chosen[index] = node ?? step.SuggestedNode;
+                _isTaken[index] = !step.IsOptional || node is not null || parts.Contains(number);
+            }
+        }
+    }
+
     /// <summary>The state at the end of the previous step.</summary>
     protected abstract StoryState StateBefore { get; }
 
@@ -93,14 +116,6 @@ public abstract class StoryPlayer(Story story) : IAsyncDisposable
         {
             _chosen[Index] = node;
         }
-    }
-
-    /// <summary>Takes over the nodes and optional steps that the reader chose with another player.</summary>
-    public void Inherit(StoryPlayer other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        other._chosen.CopyTo(_chosen, 0);
-        other._isTaken.CopyTo(_isTaken, 0);
     }
 
     /// <summary>Returns how a terminal reaches a node.</summary>

@@ -61,9 +61,13 @@ public static class TerminalLines
         };
     }
 
-    // The line starts a node of the reader's own, so it does not depend on the ports of the story's processes.
     private static string Start(StoryPlayer player, NodeId node, Scenario settings)
     {
+        if (player is RealStoryPlayer)
+        {
+            return $"# GossipLab starts the process of {node}"; // With the secret of the cluster, on a free port.
+        }
+
         var contact = node.Index > 0 ? 0 : player.Step.NewCluster is null ? 1 : (int?)null;
         var (own, usual) = (settings.Node, new NodeSettings().Protocol);
         FormattableString?[] parts =

@@ -64,6 +64,13 @@ public sealed class PublishedImages : IAsyncLifetime
         else
         {
             Copy(new DirectoryInfo(path), to, Ignored());
+
+            // A line with "!" names a file that is copied although its folder is ignored.
+            foreach (var kept in Ignored().Where(line => line[0] == '!').Select(line => line[1..])
+                .Where(file => File.Exists(Path.Join(path, file))))
+            {
+                Copy(Path.Join(path, kept), Path.Join(to, Path.GetDirectoryName(kept)));
+            }
         }
     }
 

@@ -59,6 +59,10 @@ public sealed partial class StoryScreen(
     [Parameter]
     public EventCallback<int> Finished { get; set; }
 
+    /// <inheritdoc cref="StoryPlayer.Choices"/>
+    [SupplyParameterFromQuery(Name = PageRoutes.ChoicesKey)]
+    public string? Choices { get; set; }
+
     private Story Story => Lesson.Story!; // The page shows this screen only for a story.
 
     private bool IsReal => _player is RealStoryPlayer;
@@ -72,7 +76,7 @@ public sealed partial class StoryScreen(
     private IReadOnlyList<StepLink> Chapters =>
     [
         .. Story.Chapters.Select((title, index) => new StepLink(
-            title, PageRoutes.StoryStep(Lesson.Slug, Story.FirstStepOf(index)),
+            title, PageRoutes.StoryStep(Lesson.Slug, Story.FirstStepOf(index), _player.Choices),
             $"{LessonText.ChapterName(index + 1)}: {title}")
         {
             TestId = LessonTestIds.StoryChapterPrefix + (index + 1),
@@ -108,13 +112,13 @@ public sealed partial class StoryScreen(
         _player = isReal ? new RealStoryPlayer(Story, clusters, visitor, time) : new SimulatedStoryPlayer(Story, Lab);
         _subscription ??= Lab.Subscribe(() => InvokeAsync(RefreshAsync), visitor);
         _player.Changed = () => InvokeAsync(RefreshAsync);
-        if (previous is not null)
+        _player.Choices = previous?.Choices ?? Choices ?? "";
+        await PlayAsync(() => _player.GoToAsync(Index)); // First, so that no render shows the player's first step.
+        if (isReal)
         {
-            _player.Inherit(previous);
+            await PlayAsync(() => Lab.PauseAsync().AsTask());
         }
 
-        await PlayAsync(() => Lab.PauseAsync().AsTask());
-        await PlayAsync(() => _player.GoToAsync(Index));
         await (previous?.DisposeAsync() ?? default);
     }
 

@@ -25,6 +25,7 @@ internal static class PageRoutes
     public const string Health = "/healthz";
     public const string SignIn = "/sign-in";
     public const string SignInWithAccount = "/sign-in/account";
+    public const string ChoicesKey = "chose";
     public const string WatchedLab = "/watch/{Id}";
     public const string StageHub = "/hub/stage";
 
@@ -90,8 +91,9 @@ internal static class PageRoutes
     /// <summary>Returns the path of a step of a story.</summary>
     /// <param name="slug">The slug of the story.</param>
     /// <param name="index">The zero-based index of the step.</param>
-    public static string StoryStep(string slug, int index) =>
-        FormattableString.Invariant($"{Story}/{slug}/{index + 1}");
+    /// <param name="choices">The nodes and optional steps that the reader chose; empty for the suggested ones.</param>
+    public static string StoryStep(string slug, int index, string choices = "") =>
+        FormattableString.Invariant($"{Story}/{slug}/{index + 1}{(choices is "" ? "" : $"?{ChoicesKey}={choices}")}");
 
     /// <summary>Returns the path of a step of a lesson.</summary>
     /// <param name="slug">The slug of the lesson.</param>

@@ -82,8 +82,8 @@ chapters:
         result: "{node} answered no ping, so it is suspected."
       - title: Suspect first, dead later
         text: >-
-          {node} may only be slow, so it gets a few seconds to refute the suspicion. If it stays silent, it is declared
-          dead.
+          {node} may only be slow, so it gets time to refute the suspicion. Each node that confirms it shortens that
+          time. Then {node} is declared dead.
         until: dead
         read: true
         result: All {running} running nodes believe {node} dead. Reads still work at each of them.
@@ -95,10 +95,11 @@ chapters:
         button: Restart {node}
         do: [ { do: restart-node, keepDisk: false } ]
         read: true
-        result: "{node} runs again. Until gossip reaches it, its clients read an old value."
+        result: "{node} runs again and has {value}. It keeps 42 only until gossip reaches it."
       - title: It joins and catches up
         text: >-
-          {node} joins, hears that it is believed dead, and refutes that. Gossip then brings it the new value.
+          {node} joins and hears that it is believed dead. It refutes that with a higher incarnation, a counter that
+          only it may raise. Gossip brings it the new value.
         until: informed
         read: true
         result: All believe {node} alive, and it has {value} again. Nobody had to repair it.

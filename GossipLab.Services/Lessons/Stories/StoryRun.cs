@@ -58,7 +58,7 @@ public sealed class StoryRun
 
         _node = chosen ?? _node;
         var start = _cluster.Now;
-        var problem = Post(step) ?? RunTo(step);
+        var problem = _node.Index >= _cluster.NodeCount ? $"the cluster has no {_node}" : Post(step) ?? RunTo(step);
         var state = Observe();
         var outcome = new StoryOutcome(state, problem)
         {

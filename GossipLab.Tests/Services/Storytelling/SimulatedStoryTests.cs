@@ -49,7 +49,7 @@ public sealed class SimulatedStoryTests
             n3 answered no ping, so it is suspected.
             All 3 running nodes believe n3 dead. Reads still work at each of them. (7, 7, 7, no answer)
             $ dotnet run --project GossipLab.Node -- --name n3 --port 8083 --join 127.0.0.1:8080 --tie-break keep-mine
-            n3 runs again. Until gossip reaches it, its clients read an old value. (7, 7, 7, 42)
+            n3 runs again and has 42. It keeps 42 only until gossip reaches it. (7, 7, 7, 42)
             All believe n3 alive, and it has 7 again. Nobody had to repair it. (7, 7, 7, 7)
             $ curl 127.0.0.1:8080/set/5 &
             $ curl 127.0.0.1:8082/set/9 &
@@ -92,6 +92,33 @@ public sealed class SimulatedStoryTests
         await player.GoToAsync(KillStep);
 
         Assert.Equal(4, lab.View.Nodes);
+    }
+
+    [Theory]
+    [InlineData("7,8n6", "7,8n6", 8)]
+    [InlineData("8n0,x,99n1,2n1,8n77", "8n0", 4)]
+    public async Task An_address_keeps_the_choices_of_the_reader(string given, string kept, int nodes)
+    {
+        await using var lab = LabRig.Open();
+        await using var player = new SimulatedStoryPlayer(Story, lab) { Choices = given };
+
+        await player.GoToAsync(KillStep + 2);
+
+        Assert.Equal((kept, nodes), (player.Choices, lab.View.Nodes));
+        Assert.Equal(kept[^2..], lab.View.NodeRows.Single(node => !node.IsUp).Id.ToString());
+    }
+
+    [Fact]
+    public async Task A_node_that_the_cluster_does_not_have_fails_the_step_in_words()
+    {
+        await using var lab = LabRig.Open();
+        await using var player = new SimulatedStoryPlayer(Story, lab) { Choices = "8n9" };
+
+        await player.GoToAsync(KillStep);
+        await player.ActAsync();
+
+        Assert.Equal(StoryPhase.Failed, player.Phase);
+        Assert.Contains("n9", player.Outcome!.Problem, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -47,7 +47,8 @@ public sealed partial class StoryPanel(IJSRuntime js)
 
     private bool IsLast => Player.Index + 1 == Lesson.StepCount;
 
-    private string NextAddress => IsLast ? PageRoutes.Learn : PageRoutes.StoryStep(Lesson.Slug, Player.Index + 1);
+    private string NextAddress =>
+        IsLast ? PageRoutes.Learn : PageRoutes.StoryStep(Lesson.Slug, Player.Index + 1, Player.Choices);
 
     private string Place => LessonText.Stories.Place(Player.Step.Chapter + 1,
         Player.Index - Player.Story.FirstStepOf(Player.Step.Chapter) + 1,

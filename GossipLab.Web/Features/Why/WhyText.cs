@@ -45,7 +45,7 @@ internal static class WhyText
     public static string NotDead(string node, string subject) => $"Why does {node} not believe {subject} dead?";
 
     public static string NotCleared(string node, string subject) =>
-        $"Why does {node} not accept the refutation of {subject}?";
+        $"Why does {node} not believe {subject} alive?";
 
     public static string AskedAt(string moment) =>
         $"Asked at {moment}. The run is replayed separately from the lab.";
