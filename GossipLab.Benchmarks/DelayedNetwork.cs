@@ -84,6 +84,10 @@ public sealed class DelayedNetwork : IDisposable
                 await parts.WriteAsync((Stopwatch.GetTimestamp(), buffer[..count]), cancel);
             }
         }
+        catch (SocketException)
+        {
+            // The other direction has closed the connection.
+        }
         finally
         {
             parts.Complete();

@@ -127,7 +127,8 @@ internal static class Screenshots
         }
 
         await page.GetByTestId("lesson-check").ClickAsync();
-        await page.GetByTestId("lesson-skip").ClickAsync();
+        await page.GetByTestId("lesson-skip").Or(page.GetByTestId("lesson-outcome")).WaitForAsync();
+        await page.EvaluateAsync("() => document.querySelector('[data-testid=lesson-skip]')?.click()");
         await Expect(page.GetByTestId("lesson-outcome")).ToContainTextAsync(
             "200 other random runs", new() { Timeout = 120_000 });
     }

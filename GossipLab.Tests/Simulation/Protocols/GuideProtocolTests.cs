@@ -86,7 +86,7 @@ public sealed class GuideProtocolTests
         var scene = SceneText.Of(new StageScene(8, 1) { Protocol = _crash.Protocol });
 
         Assert.Equal(["call", "answer", "notice"], legend.Where(one => one.Shape is not null).Select(one => one.Text));
-        Assert.Contains("""{"kind":49,"points":[[1,0],[0,1],[-1,0],[0,-1]],"letter":"!",""", scene);
+        Assert.Contains("""{"kind":49,"name":"notice","points":[[1,0],[0,1],[-1,0],[0,-1]],"letter":"!",""", scene);
     }
 
     [Fact]
