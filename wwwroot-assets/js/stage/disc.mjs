@@ -200,7 +200,8 @@ function drawTexts(ctx, palette, disc) {
     write(ctx, palette, Signs[belief.ring], { x, y, size: r * 1.1, weight: 700 });
   } else if (disc.fill & FillBit.NoValue) {
     // The node has not reported a value. That it answers is known unless its ring says otherwise.
-    write(ctx, palette, disc.ring === Ring.Unknown ? '?' : 'up', { x, y, size: Math.max(9, r * 0.55), weight: 600 });
+    const isUp = disc.ring === Ring.None || disc.ring === Ring.Alive;
+    write(ctx, palette, isUp ? 'up' : '?', { x, y, size: Math.max(9, r * 0.55), weight: 600 });
   } else if (disc.text !== '') {
     const size = r * (TextShare[hasWords ? 0 : 1][disc.text.length] ?? 0.36);
     write(ctx, palette, disc.text, { x, y: y - (hasWords ? r * 0.16 : 0), size, weight: 700 });

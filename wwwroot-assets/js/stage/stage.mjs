@@ -234,6 +234,11 @@ class Stage {
 
   #resize() {
     Object.assign(this.#picture, { size: this.#surface.size, dpr: this.#surface.dpr });
+    if (this.#hasFrame && this.#surface.isVisible) {
+      // A new size clears the canvases. Waiting for the next frame would show an empty stage once.
+      this.#renderer.invalidate();
+      this.#renderer.draw({ isMoving: false });
+    }
     this.#redraw();
   }
 
