@@ -162,8 +162,8 @@ steps:
         when: incarnation(n3) > 1
         percent: 80
       - says: Incarnations order the statements ... its own incarnation
-        when: strength('alive', 2) > strength('suspect', 1) && suspecting(n3) == 0 && burying(n3) == 0
-        until: now >= 19
+        when: strength('alive', 2) > strength('suspect', 1) && suspecting(n3) == 0 && false_deaths == 0
+        percent: 95
   - title: A long pause
     text: >-
       Now n3 pauses for 20 seconds. That is longer than most suspicions last in a cluster of {nodes} nodes.
