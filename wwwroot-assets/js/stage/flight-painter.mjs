@@ -17,8 +17,8 @@ const MinLabeledMs = 250;
 /** How far a label may move along its link to find room while the run is paused, in order of preference. */
 const Shifts = [0, 0.07, -0.07, 0.14, -0.14, 0.22, -0.22, 0.3, -0.3, 0.4, -0.4];
 
-/** Returns the number of messages up to which they have labels. @param {number} radius the radius of a disc */
-export const maxLabeled = radius => Math.max(3, Math.min(10, Math.floor(radius / 3.5)));
+/** Returns the number of messages up to which they have labels. Small discs or a small stage allow fewer. */
+const maxLabeled = ({ r, width, height }) => Math.max(3, Math.floor(Math.min(10, r / 3.5, width / 70, height / 80)));
 
 const sizeOf = ({ layout }) => Math.max(5, Math.min(9, layout.r * 0.26));
 const isRedundant = flight => (flight.traits & Trait.Redundant) !== 0;
@@ -32,11 +32,11 @@ const isRedundant = flight => (flight.traits & Trait.Redundant) !== 0;
 export function drawFlights(ctx, picture, legend) {
   const marks = collect(picture);
   const useful = marks.filter(mark => !isRedundant(mark.flight));
-  if (useful.length <= maxLabeled(picture.layout.r)) {
+  if (useful.length <= maxLabeled(picture.layout) * (picture.isPlaying ? 1 : 2)) {
     const board = picture.board?.copy();
     for (const mark of useful) if (mark.flight.isSlow) placeLabel(ctx, picture, mark, board);
   }
-  const withWays = marks.length <= maxLabeled(picture.layout.r) ? marks : marks.length <= MaxLettered ? useful : [];
+  const withWays = marks.length <= maxLabeled(picture.layout) ? marks : marks.length <= MaxLettered ? useful : [];
   for (const mark of withWays) drawWay(ctx, picture, mark);
   for (const mark of marks.filter(one => !one.box)) {
     const { flight } = mark;
@@ -57,7 +57,7 @@ export function drawFlights(ctx, picture, legend) {
 }
 
 function collect(picture) {
-  const { flights, playheadMs, layout, speed } = picture;
+  const { flights, playheadMs, layout, speed, cluster } = picture;
   const marks = [];
   for (const flight of flights.inFlight) {
     if (flight.departsMs > playheadMs || flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
@@ -66,9 +66,12 @@ function collect(picture) {
     const share = picture.isReduced ? 0.5 : shareAt(flight, playheadMs);
     flight.seen++;
 
-    // Another message may have been faster.
+    // A message of another node may have been faster. That of a real node is drawn after it has arrived.
     const isValue = flight.color >= Color.A && flight.color <= Color.C;
-    if (isValue && picture.cluster.slotOf(flight.to) === flight.color) flight.traits |= Trait.Redundant;
+    const isKnown = isValue && cluster.slotOf(flight.to) === flight.color;
+    if (isKnown && cluster.labels[flight.to]?.informedBy !== flight.from) {
+      flight.traits |= Trait.Redundant;
+    }
     flight.isSlow ||= !picture.isPlaying || (speed > 0 && flight.arrivesMs - flight.departsMs > MinLabeledMs * speed);
 
     // A symbol that touched its disc would look like a part of it.

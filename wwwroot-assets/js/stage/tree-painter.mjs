@@ -66,9 +66,10 @@ export function drawTree(ctx, picture, board) {
     const light = { width: Math.max(1, width * 0.65), head: head * 0.8, dash: isDashed ? [7, 6] : [] };
     drawLink(ctx, link, isDashed || isThin ? light : { width, head });
   }
+  const isTight = layout.r < 19 || layout.height < 400; // A label is then not repeated.
   const said = new Set();
-  for (const { link, color, text, to, isDashed } of arrows) {
-    if (text === '' || (isDashed && layout.r < 24 && said.has(text))) continue;
+  for (const { link, color, text, to } of arrows) {
+    if (text === '' || (isTight && said.has(text))) continue;
     const size = measurePill(ctx, picture, text);
     const box = link.length > size.width * 0.6 + 2 * head
       && board.place(LabelShares.map(share => ({ ...pointOn(link, share), ...size })));
