@@ -70,6 +70,7 @@ public static class CommandLine
             WatchCommand.Create(terminal),
             JoinCommand.Create(terminal),
             DiagnoseCommand.Create(terminal),
+            Challenges.ChallengeCommand.Create(terminal),
             version,
         };
         root.Options.Remove(root.Options.Single(option => option is VersionOption));

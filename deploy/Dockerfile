@@ -17,6 +17,7 @@ COPY GossipLab.Node/GossipLab.Node.csproj GossipLab.Node/
 COPY GossipLab.Workers/GossipLab.Workers.csproj GossipLab.Workers/
 COPY GossipLab.Simulation/GossipLab.Simulation.csproj GossipLab.Simulation/
 COPY GossipLab.Analysis/GossipLab.Analysis.csproj GossipLab.Analysis/
+COPY GossipLab.Programs/GossipLab.Programs.csproj GossipLab.Programs/
 COPY GossipLab.Services/GossipLab.Services.csproj GossipLab.Services/
 COPY GossipLab.Web/GossipLab.Web.csproj GossipLab.Web/StaticAssets.targets GossipLab.Web/
 RUN dotnet restore GossipLab.Web/GossipLab.Web.csproj

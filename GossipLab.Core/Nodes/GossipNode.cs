@@ -104,7 +104,21 @@ public sealed partial class GossipNode
         }
 
         _swim?.Receive(turn, from, message);
-        _optional?.Protocol?.Receive(turn, from, message);
+        if (_optional?.Protocol is { } protocol)
+        {
+            protocol.Receive(turn, from, message);
+            ShowValue(turn, Rule.ValueAccepted, from);
+        }
+    }
+
+    /// <summary>Gives a request to a protocol that is not built in. Other nodes ignore it.</summary>
+    /// <param name="turn">The turn.</param>
+    /// <param name="request">The request of a client.</param>
+    public void Call<TEffects>(in Turn<TEffects> turn, ClientRequest.Call request)
+        where TEffects : struct, IEffects
+    {
+        _optional?.Protocol?.Execute(turn, request);
+        ShowValue(turn, Rule.ValueSet, Id);
     }
 
     /// <summary>Handles a timer that the node requested.</summary>
@@ -224,7 +238,7 @@ public sealed partial class GossipNode
     {
         (_options, _optional) = (options, null);
         var incarnation = kept?.Incarnation ?? default;
-        _store = new ValueStore(id, options.Value, kept?.Value);
+        _store = new ValueStore(id, options.Value, options.MembershipKind.HandlesWrites ? null : kept?.Value);
         _disseminator = new Disseminator(options.Dissemination);
         _swim?.Reset(NodeAddress.Of(id), options.Membership, table);
         _swim = options.MembershipKind == MembershipKind.Swim
@@ -264,6 +278,16 @@ public sealed partial class GossipNode
 
         _roster = _swim?.Roster ?? Detector?.Roster ?? _roster;
         _optional?.Neighbors?.Members = _roster;
+    }
+
+    private void ShowValue<TEffects>(in Turn<TEffects> turn, Rule rule, NodeId from)
+        where TEffects : struct, IEffects
+    {
+        if (Protocol?.Value is { } value && value.Generation > _store.Current.Generation)
+        {
+            _store.Take(value, from, turn.Now);
+            turn.Report(NodeEvent.OfValue(NodeEventKind.ValueChanged, rule, from, value));
+        }
     }
 
     // Other protocols choose their peers themselves: a detector might consider a silent member dead.

@@ -15,6 +15,12 @@ public interface INode
     /// </summary>
     object? Stored => null;
 
+    /// <summary>
+    /// The value that the stage shows for a protocol that handles writes. It is read after each message and each
+    /// <see cref="ClientRequest.Call"/>, and counts if its generation has risen. Default null.
+    /// </summary>
+    VersionedValue? Value => null;
+
     /// <summary>Starts the node. It is the first call.</summary>
     /// <param name="turn">The turn.</param>
     /// <param name="known">All members if they start as a formed cluster, the node included; otherwise none.</param>
@@ -72,4 +78,10 @@ public abstract record ClientRequest
     /// <summary>Asks the node to set the value; only if <see cref="MembershipKind.HandlesWrites"/>.</summary>
     /// <param name="Value">The new value.</param>
     public sealed record Write(long Value) : ClientRequest;
+
+    /// <summary>A request in the protocol's own words.</summary>
+    /// <param name="Body">The request as a JSON object.</param>
+    /// <param name="Number">Distinguishes the requests of a run; above 0.</param>
+    /// <param name="Value">The value that the request writes, if the stage follows it; otherwise null.</param>
+    public sealed record Call(string Body, long Number, VersionedValue? Value) : ClientRequest;
 }

@@ -55,6 +55,7 @@ internal sealed class CommandRunner
         CommandValidator.Validate(command, _nodes.Count) ?? command switch
         {
             SetValue set => ErrorIfNotAwake(set.Node),
+            SendRequest request => ErrorIfNotAwake(request.Node),
             KillNode kill => ErrorIfDown(kill.Node),
             RestartNode restart => _nodes[restart.Node.Index].IsUp ? $"{restart.Node} is running already" : null,
             PauseNode pause => ErrorIfDown(pause.Node)
@@ -181,6 +182,10 @@ internal sealed class CommandRunner
     {
         switch (command)
         {
+            case SendRequest request: Call(request.Node, request.Body, request.Follows); break;
+            case SetValue set when _cluster.Protocol?.RequestOf(set.Value) is { } body:
+                Call(set.Node, body, set.Value);
+                break;
             case SetValue set: Set(_nodes[set.Node.Index], set.Value); break;
             case KillNode kill: Kill(_nodes[kill.Node.Index]); break;
             case RestartNode restart: Restart(_nodes[restart.Node.Index], restart); break;
@@ -207,6 +212,13 @@ internal sealed class CommandRunner
     {
         var effects = new SimulationEffects(_cluster, node.Id.Index);
         node.Process.Set(_cluster.TurnOf(node.Id.Index, ref effects), value);
+    }
+
+    private void Call(NodeId node, string body, long? followed)
+    {
+        VersionedValue? value = followed is { } number ? new(number, _cluster.Census.Newest.Next, node) : null;
+        var effects = new SimulationEffects(_cluster, node.Index);
+        _nodes.ProcessOf(node.Index).Call(_cluster.TurnOf(node.Index, ref effects), new(body, DoneCount, value));
     }
 
     private void Kill(SimulatedNode node)

@@ -12,7 +12,7 @@ namespace GossipLab.Simulation.Protocols;
 /// <param name="name">The name in files and links: lowercase words with dashes.</param>
 /// <param name="label">The name in forms.</param>
 /// <param name="create">Creates a node that has not started.</param>
-public sealed class ProtocolDefinition(string name, string label, Func<NodeContext, INode> create)
+public class ProtocolDefinition(string name, string label, Func<NodeContext, INode> create)
     : MembershipKind(name, label)
 {
     /// <summary>Maximum number of nodes of a run. Default 1,000.</summary>
@@ -73,6 +73,10 @@ public sealed class ProtocolDefinition(string name, string label, Func<NodeConte
     /// <summary>Returns the protocol's own timer with a number; null for a named timer.</summary>
     /// <param name="kind">The number in a timer.</param>
     public TimerType? FindTimer(TimerKind kind) => Timers.FirstOrDefault(timer => timer.Kind == kind);
+
+    /// <summary>Returns the request that stands for the set of a value; null if the node takes the set.</summary>
+    /// <param name="value">The value that a client sets.</param>
+    public virtual string? RequestOf(long value) => null;
 
     /// <inheritdoc/>
     public override bool Uses(RunSetting setting) => SharedSettings.Contains(setting.Name);

@@ -10,6 +10,18 @@ public abstract record ClusterCommand;
 /// <summary>Sets the value at a node, as a client does.</summary>
 public sealed record SetValue(NodeId Node, long Value) : ClusterCommand;
 
+/// <summary>Gives a node the request of a client, without latency. Only nodes that run a program answer it.</summary>
+/// <param name="Node">The node that receives the request.</param>
+/// <param name="Body">A JSON object with a type. The place of the command in the run becomes its <c>msg_id</c>.</param>
+public sealed record SendRequest(NodeId Node, string Body) : ClusterCommand
+{
+    /// <summary>The number in the request that the stage follows from node to node. Default none.</summary>
+    public long? Follows { get; init; }
+
+    /// <summary>Whether it is one of the last reads, after all faults have ended. Default false.</summary>
+    public bool IsFinal { get; init; }
+}
+
 /// <summary>Ends the node's process at once (kill -9).</summary>
 public sealed record KillNode(NodeId Node) : ClusterCommand;
 

@@ -117,7 +117,15 @@ public static class ScenarioJson
 
         fields.PutSection(
             "dissemination", DisseminationSettings.All, scenario.Node.Dissemination, Defaults.Node.Dissemination);
-        ScenarioJsonMembership.Write(fields, scenario.Node);
+        if (scenario.Program is { } program)
+        {
+            Programs.ScenarioJsonProgram.Write(fields, program);
+        }
+        else
+        {
+            ScenarioJsonMembership.Write(fields, scenario.Node);
+        }
+
         fields.PutObject("network", part =>
         {
             part.PutSection("latency", NetworkSettings.Latency, scenario.Network.Latency, Defaults.Network.Latency);
@@ -197,6 +205,7 @@ public static class ScenarioJson
             Commands = ScenarioJsonCommands.Read(root),
             Branches = ScenarioJsonBranches.Read(root),
         };
+        scenario = Programs.ScenarioJsonProgram.Read(root, scenario);
         root.Finish();
         CheckEngine(root, scenario.Engine);
         CheckRanges(root, scenario, errors);

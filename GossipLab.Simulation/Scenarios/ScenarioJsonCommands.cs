@@ -25,6 +25,11 @@ internal static class ScenarioJsonCommands
     private static readonly (string Word, Func<ScenarioJsonObject, ClusterCommand> Read)[] Readers =
     [
         ("set-value", json => new SetValue(json.Node("node"), json.Whole("value", 0))),
+        ("send-request", json => new SendRequest(json.Node("node"), json.Text("body", ""))
+        {
+            Follows = json.Has("follows") ? json.Whole("follows", 0) : null,
+            IsFinal = json.Has("final") && json.Flag("final", false),
+        }),
         ("kill-node", json => new KillNode(json.Node("node"))),
         ("restart-node", json => new RestartNode(json.Node("node"), json.Flag("keepDisk", true))
         {
@@ -84,6 +89,7 @@ internal static class ScenarioJsonCommands
         switch (timed.Command)
         {
             case SetValue set: json.Put("node", set.Node); json.Put("value", set.Value); break;
+            case SendRequest request: WriteRequest(json, request); break;
             case KillNode kill: json.Put("node", kill.Node); break;
             case RestartNode restart:
                 json.Put("node", restart.Node);
@@ -144,6 +150,17 @@ internal static class ScenarioJsonCommands
     public static SetLink ReadLink(ScenarioJsonObject json) => new(
         json.Node("from"), json.Node("to"), json.Flag("bothWays", true),
         json.ChanceOrNull("loss"), json.SpanOrNull("extraLatencyMs"));
+
+    private static void WriteRequest(ScenarioJsonFields json, SendRequest request)
+    {
+        json.Put("node", request.Node);
+        json.Put("body", request.Body);
+        json.Put("final", request.IsFinal, usual: false);
+        if (request.Follows is { } value)
+        {
+            json.Put("follows", value);
+        }
+    }
 
     private static void WriteAdd(ScenarioJsonFields json, AddNode add)
     {

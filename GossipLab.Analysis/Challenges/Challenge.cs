@@ -1,0 +1,160 @@
+using GossipLab.Analysis.Challenges.Workloads;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Analysis.Challenges;
+
+/// <summary>A task for a node that a user writes: the requests of its clients, its faults and its goals.</summary>
+/// <param name="Name">The name in addresses and on the command line.</param>
+/// <param name="Title">The name in lists.</param>
+/// <param name="Workload">The requests, and the rule for their replies.</param>
+/// <param name="Nodes">Number of nodes.</param>
+public sealed record Challenge(string Name, string Title, Workload Workload, int Nodes)
+{
+    /// <summary>Time of the first request. All nodes have started by then.</summary>
+    public static readonly Instant Begin = Instant.FromMilliseconds(200);
+
+    /// <summary>Time without requests and faults before the final reads, as in Maelstrom.</summary>
+    public static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(10);
+
+    /// <summary>The task in paragraphs. Code stands between backticks.</summary>
+    public IReadOnlyList<string> Task { get; init; } = [];
+
+    /// <summary>Hints, from the vaguest to the clearest.</summary>
+    public IReadOnlyList<string> Hints { get; init; } = [];
+
+    /// <summary>The challenge whose solution this one starts from. Default none.</summary>
+    public string? Continues { get; init; }
+
+    /// <summary>Time in which clients send requests. Default 20 s.</summary>
+    public TimeSpan Duration { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>Mean number of requests per second, of all clients together. Default 10.</summary>
+    public int Rate { get; init; } = 10;
+
+    /// <summary>Latency between nodes. Default 1 to 5 ms, so that messages overtake each other.</summary>
+    public LatencyOptions Latency { get; init; } =
+        new() { Base = TimeSpan.FromMilliseconds(1), Spread = TimeSpan.FromMilliseconds(4) };
+
+    /// <summary>The faults of each run. Default none.</summary>
+    public FaultKind Faults { get; init; }
+
+    /// <summary>The neighbors that a broadcast node is told. Default a grid.</summary>
+    public NeighborShape Topology { get; init; }
+
+    /// <summary>Whether runs have the services from the start. Others get them when a program asks.</summary>
+    public bool HasServices { get; init; }
+
+    /// <summary>Upper limits for the figures of each run. Default none.</summary>
+    public IReadOnlyList<FigureGoal> Goals { get; init; } = [];
+
+    /// <summary>Number of seeds of a check. Default 20.</summary>
+    public int Seeds { get; init; } = 20;
+
+    /// <summary>How Maelstrom's verdict on the same program can differ, as sentences.</summary>
+    public string Maelstrom { get; init; } = "Maelstrom has no such test.";
+
+    /// <summary>Returns the run of one seed. Its nodes have no program yet.</summary>
+    /// <param name="seed">Decides requests, faults, latencies and the random numbers of the programs.</param>
+    public Scenario Draw(ulong seed)
+    {
+        var rng = new Rng(KeyedRandom.Mix(seed));
+        var end = Begin + Duration;
+        var faults = FaultSchedule.Draw(this, ref rng);
+        List<TimedCommand> commands = [.. Workload.DrawRequests(this, ref rng), .. faults];
+        if (Workload.FinalRead is { } read)
+        {
+            commands.AddRange(Enumerable.Range(0, Nodes).Select(node => new TimedCommand(
+                end + QuietTime + TimeSpan.FromMilliseconds(node),
+                new SendRequest(new NodeId(node), read) { IsFinal = true })));
+        }
+
+        var scenario = new Scenario
+        {
+            Name = Name,
+            Seed = seed,
+            Network = new NetworkOptions { Latency = Latency },
+            Commands = [.. commands.OrderBy(timed => timed.At)],
+        };
+        return ProgramProtocol.Attach(scenario, Workload.Prepare(
+            this, new ProgramSetup(Name, Nodes) { HasServices = HasServices }));
+    }
+
+    /// <summary>Returns a run with about six requests, which a person can follow.</summary>
+    /// <param name="seed">As for <see cref="Draw"/>.</param>
+    public Scenario DrawExample(ulong seed) =>
+        (Workload is DetectorWorkload ? this : this with { Duration = TimeSpan.FromSeconds(6), Rate = 1 }).Draw(seed);
+}
+
+/// <summary>The faults that the runs of a challenge have.</summary>
+public enum FaultKind
+{
+    /// <summary>Nothing goes wrong in the run.</summary>
+    None,
+
+    /// <summary>Partitions of several shapes come and go.</summary>
+    Partitions,
+
+    /// <summary>One node at a time is killed, and restarts with empty memory.</summary>
+    Restarts,
+
+    /// <summary>A tenth of all messages is lost, and one node is killed for good.</summary>
+    CrashAndLoss,
+}
+
+/// <summary>The topologies that Maelstrom suggests to broadcast nodes.</summary>
+public enum NeighborShape
+{
+    /// <summary>Rows of as many nodes as the square root of their number, rounded up.</summary>
+    Grid,
+
+    /// <summary>Each node has the previous and the next one as neighbors.</summary>
+    Line,
+
+    /// <summary>A tree in which a node has two children.</summary>
+    Tree2,
+
+    /// <summary>A tree in which a node has three children.</summary>
+    Tree3,
+
+    /// <summary>A tree in which a node has four children.</summary>
+    Tree4,
+
+    /// <summary>Each node is a neighbor of all others.</summary>
+    Total,
+}
+
+/// <summary>An upper limit for a figure of a run.</summary>
+/// <param name="Name">The name of the figure; see <see cref="RunFigure"/>.</param>
+/// <param name="Below">The figure must be less than this, in its unit.</param>
+public sealed record FigureGoal(string Name, double Below);
+
+/// <summary>A number that was measured in a run.</summary>
+/// <param name="Name">The label, with its unit.</param>
+/// <param name="Value">The measured number.</param>
+public sealed record RunFigure(string Name, double Value)
+{
+    /// <summary>Messages between nodes and services, lost ones included, per request of a client.</summary>
+    public const string Messages = "Messages per operation";
+
+    /// <summary>Median time from the acknowledgment of a value to the last read that lacks it.</summary>
+    public const string MedianLatency = "Median latency (ms)";
+
+    /// <summary>Maximum time from the acknowledgment of a value to the last read that lacks it.</summary>
+    public const string MaxLatency = "Maximum latency (ms)";
+
+    /// <summary>Time from a crash until all nodes report it.</summary>
+    public const string Detection = "Detection time (ms)";
+
+    /// <summary>Number of replies that list a running node as dead.</summary>
+    public const string FalseDeaths = "False deaths";
+
+    /// <summary>Share of the requests with an error that tells nothing about the data, or without a reply.</summary>
+    public const string Unserved = "Requests not served (%)";
+
+    /// <summary>Whether the figure is a time, which a busy machine distorts in real time.</summary>
+    public bool IsTime => Name.EndsWith("(ms)", StringComparison.Ordinal);
+}

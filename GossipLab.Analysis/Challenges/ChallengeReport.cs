@@ -1,0 +1,109 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Analysis.Challenges;
+
+/// <summary>The verdict on a program, or what is known of it so far.</summary>
+/// <param name="Challenge">The challenge; with services if the program has asked for them.</param>
+/// <param name="PlannedSeeds">Number of runs that must pass.</param>
+public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
+{
+    private const int MaxSteps = 6;
+
+    /// <summary>What the check is doing.</summary>
+    public CheckPhase Phase { get; init; }
+
+    /// <summary>Number of runs that have passed.</summary>
+    public int PassedSeeds { get; init; }
+
+    /// <summary>Number of requests that were judged, in all seeds.</summary>
+    public long Operations { get; init; }
+
+    /// <summary>The worst value of each figure in any seed; empty if a reply was wrong.</summary>
+    public IReadOnlyList<RunFigure> Figures { get; init; } = [];
+
+    /// <summary>The trace hash of the first seed; null before it has ended.</summary>
+    public string? TraceHash { get; init; }
+
+    /// <summary>The first line that differs in two runs of the first seed; null if none does.</summary>
+    public string? Difference { get; init; }
+
+    /// <summary>The run that fails, as far as it was shrunk; null if none does.</summary>
+    public ChallengeRun? Run { get; init; }
+
+    /// <summary>The size of the failing run before it was shrunk; null if none fails.</summary>
+    public RunExtent? Found { get; init; }
+
+    /// <summary>The cause of the failure; null if it was not investigated.</summary>
+    public FailureExplanation? Explanation { get; init; }
+
+    /// <summary>What is wrong in <see cref="Run"/>; null if no run fails.</summary>
+    public RunFailure? Failure => Run?.Failure;
+
+    /// <summary>Whether the check has ended and every planned run has passed.</summary>
+    public bool IsPassed => Phase == CheckPhase.Done && PassedSeeds == PlannedSeeds;
+
+    /// <summary>The requests and faults of the failing run as sentences; empty if it has more than six.</summary>
+    public IReadOnlyList<string> Steps =>
+        Run?.Scenario is not { } scenario || RunExtent.Of(scenario) is var size && size.Requests + size.Faults > MaxSteps
+        ? [] :
+        [
+            .. scenario.Commands.Where(FailureShrinker.IsRequest).Select(timed => (timed.At, Text: TextOf(timed)))
+                .Concat(InjectedFault.Of(scenario.Commands).Select(fault => (fault.At, Text: fault.ToString())))
+                .OrderBy(step => step.At).Select(step => step.Text),
+        ];
+
+    /// <summary>Returns the run to watch, and the moment at which to pause it.</summary>
+    /// <param name="script">The source of the program, which the scenario then contains; null for none.</param>
+    /// <returns>The failing run; or a short example without a pause, if no single run shows what is wrong.</returns>
+    public (Scenario Scenario, Instant? PauseAt) ToScenario(string? script)
+    {
+        var failed = Failure is { CanShrink: true } ? Run?.Scenario : null;
+        var scenario = failed ?? Challenge.DrawExample(1);
+        var setup = scenario.Program! with { Script = script, Record = null }; // Runs of challenges have a program.
+        if (Failure?.Missing is var (value, _))
+        {
+            scenario = scenario with
+            {
+                Commands = [.. scenario.Commands.Select(timed =>
+                    timed.Command is SendRequest { Follows: { } other } request && other != value
+                        ? timed with { Command = request with { Follows = null } } : timed)],
+            };
+        }
+
+        return (ProgramProtocol.Attach(scenario, setup), failed is null ? null : Explanation?.PauseAt ?? Instant.Zero);
+    }
+
+    private static string TextOf(TimedCommand timed) => timed.Command is SendRequest request
+        ? $"A client sends {NodeLine.Shorten(request.Body)} to {request.Node} at {timed.At}."
+        : $"At {timed.At}: {CommandText.Of(timed.Command)}.";
+}
+
+/// <summary>What a check is doing.</summary>
+public enum CheckPhase
+{
+    /// <summary>It plays one seed after the other.</summary>
+    Searching,
+
+    /// <summary>It makes a failing run smaller, and explains it.</summary>
+    Shrinking,
+
+    /// <summary>It has ended with a verdict.</summary>
+    Done,
+}
+
+/// <summary>The size of a run.</summary>
+/// <param name="Requests">Number of requests, without the final reads.</param>
+/// <param name="Faults">Number of faults; see <see cref="InjectedFault"/>.</param>
+public sealed record RunExtent(int Requests, int Faults)
+{
+    /// <summary>Counts the requests and faults of a run.</summary>
+    /// <param name="scenario">A run of a challenge.</param>
+    public static RunExtent Of(Scenario scenario) =>
+        new(scenario.Commands.Count(FailureShrinker.IsRequest), InjectedFault.Of(scenario.Commands).Count);
+
+    /// <summary>Returns both numbers in words, such as <c>1 request and 2 faults</c>.</summary>
+    public override string ToString() => FormattableString.Invariant(
+        $"{Requests:N0} request{(Requests == 1 ? "" : "s")} and {Faults} fault{(Faults == 1 ? "" : "s")}");
+}

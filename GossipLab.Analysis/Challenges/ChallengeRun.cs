@@ -1,0 +1,190 @@
+using System.Text.Json;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Analysis.Challenges;
+
+/// <summary>
+/// Plays one scenario of a challenge with a program, and judges it. It stands between the simulator and the program,
+/// where it sees all that clients ask and are told.
+/// </summary>
+public sealed class ChallengeRun : INodeProgram, IClusterObserver
+{
+    private readonly Challenge _challenge;
+    private readonly INodeProgram _program;
+    private readonly SimulatedCluster _cluster;
+    private readonly TraceHash _hash = new();
+    private readonly List<ProgramTurn> _turns = [];
+    private readonly List<ClientOperation> _operations = [];
+    private readonly Dictionary<(string Client, long Id), int> _open = [];
+    private readonly Instant _lastCommand;
+    private (NodeId Node, Instant At)? _stopped;
+    private bool _isJudged;
+
+    /// <summary>Starts a run at time zero.</summary>
+    /// <param name="challenge">The challenge that judges the run.</param>
+    /// <param name="scenario">A run of this challenge; see <see cref="Challenge.Draw"/>.</param>
+    /// <param name="program">The program of the nodes.</param>
+    /// <param name="observers">Further observers of the run.</param>
+    /// <exception cref="ArgumentException">The scenario is invalid, or its nodes run no program.</exception>
+    public ChallengeRun(Challenge challenge, Scenario scenario, INodeProgram program, params IClusterObserver[] observers)
+    {
+        (_challenge, _program, Scenario) = (challenge, program, scenario);
+        var setup = scenario.Program ?? throw new ArgumentException("the nodes run no program", nameof(scenario));
+        _lastCommand = scenario.Commands is [.., var last] ? last.At : Instant.Zero;
+        _cluster = new SimulatedCluster(ProgramProtocol.Attach(scenario, setup, this), [this, _hash, .. observers]);
+    }
+
+    /// <summary>The scenario that is played.</summary>
+    public Scenario Scenario { get; }
+
+    /// <summary>What is wrong; null if the run is right. Final when <see cref="Continue"/> returned true.</summary>
+    public RunFailure? Failure { get; private set; }
+
+    /// <summary>What was measured; empty until the run has reached its end.</summary>
+    public IReadOnlyList<RunFigure> Figures { get; private set; } = [];
+
+    /// <summary>The requests that have reached a program, in order.</summary>
+    public IReadOnlyList<ClientOperation> Operations => _operations;
+
+    /// <summary>The turns of all programs, in order.</summary>
+    public IReadOnlyList<ProgramTurn> Turns => _turns;
+
+    /// <summary>The trace hash so far. It covers all messages and replies with their times.</summary>
+    public string Hash => _hash.ToString();
+
+    /// <summary>The simulated time that the run has reached.</summary>
+    public Instant Now => _cluster.Now;
+
+    /// <summary>Plays on, and judges the run at its end.</summary>
+    /// <param name="goesOn">Called before each event; the method returns when it returns false.</param>
+    /// <returns>Whether the run is judged.</returns>
+    public bool Continue(Func<bool> goesOn)
+    {
+        while (!_isJudged && Failure is null && _stopped is null && _cluster.NextDue <= End)
+        {
+            if (!goesOn())
+            {
+                return false;
+            }
+
+            _cluster.Step();
+        }
+
+        if (!_isJudged)
+        {
+            _isJudged = true;
+            Failure ??= FindCrash() ?? Judge();
+        }
+
+        return true;
+    }
+
+    // A program that has not answered init has read no request yet. Its node stops after 10 s.
+    private Instant End => _operations.Count == 0 ? _lastCommand + TimeSpan.FromSeconds(11)
+        : _open.Count == 0 ? _lastCommand : _lastCommand + _challenge.Workload.Timeout;
+
+    /// <inheritdoc/>
+    public ProgramTurn Next(ProgramTurn? previous, TurnInput input)
+    {
+        var turn = _program.Next(previous, input);
+        _turns.Add(turn);
+        if (input.Line is { IsFromClient: true, Source: not ProgramNode.Starter and var client, Id: { } id } line
+            && _open.TryAdd((client, id), _operations.Count))
+        {
+            _operations.Add(new ClientOperation((int)id, input.Node, input.At, JsonElement.Parse(line.Body))
+            {
+                IsFinal = Scenario.Commands[(int)id - 1].Command is SendRequest { IsFinal: true },
+            });
+        }
+
+        foreach (var reply in turn.Output.Where(one => one.IsForClient && one.Destination != ProgramNode.Starter))
+        {
+            Take(input, reply);
+        }
+
+        return turn;
+    }
+
+    /// <inheritdoc/>
+    public void OnCommand(in TraceStamp stamp, ClusterCommand command)
+    {
+    }
+
+    /// <inheritdoc/>
+    public void OnReported(in TraceStamp stamp, in NodeEvent what)
+    {
+        if (what.Rule == ProgramProtocol.Stopped.Id)
+        {
+            _stopped ??= (stamp.Node, stamp.At);
+        }
+    }
+
+    private void Take(TurnInput input, NodeLine line)
+    {
+        if (line.InReplyTo is not { } id)
+        {
+            Failure ??= new RunFailure(FailureKind.InvalidReply, $"{input.Node} writes {NodeLine.Shorten(line.Body)} "
+                + "to a client. A reply needs the msg_id of its request as in_reply_to.");
+        }
+        else if (_open.Remove((line.Destination, id), out var place)
+            && input.At - _operations[place].Start <= _challenge.Workload.Timeout)
+        {
+            var body = JsonElement.Parse(line.Body);
+            var done = _operations[place] = _operations[place] with
+            {
+                End = input.At,
+                Reply = body,
+                ErrorCode = line.Type == "error" ? body.Field("code").AsWhole() ?? 0 : null,
+            };
+            Failure ??= _challenge.Workload.CheckForm(done);
+        }
+    }
+
+    private RunFailure? FindCrash() => _stopped is var (node, at) && ProgramNode.Of(_cluster.Node(node))?.Error is { } error
+        ? new RunFailure(FailureKind.ProgramError, $"{node} stops at {at}. {error}") { Crash = (error, node, at) }
+        : null;
+
+    private RunFailure? Judge()
+    {
+        var workload = _challenge.Workload;
+        var mustSucceed = _challenge.Faults == FaultKind.None || workload.IsAlwaysAvailable;
+        var refused = _operations.Find(one => !one.IsOk && (mustSucceed || one.IsFinal));
+        Figures = _operations.Count == 0 ? [] :
+        [
+            new RunFigure(RunFigure.Messages, (double)_cluster.Counters.Sent / _operations.Count),
+            .. workload.Measure(_operations, Scenario),
+        ];
+        return refused is not null ? new RunFailure(FailureKind.NotAnswered, $"{refused} {refused.Outcome}.", refused)
+        {
+            Maelstrom = workload.IsAlwaysAvailable ? null : "Maelstrom lets single requests fail.",
+        }
+            : workload.Check(_operations, Scenario) ?? FindUntested() ?? FindMissedGoal();
+    }
+
+    private RunFailure? FindUntested()
+    {
+        if (_challenge.Workload.MustSucceed.FirstOrDefault(
+            type => !_operations.Exists(one => one.IsOk && one.Type == type)) is not { } untested)
+        {
+            return null;
+        }
+
+        var example = _operations.Find(one => one.Type == untested) is { } first ? $" {first} {first.Outcome}." : "";
+        return new RunFailure(FailureKind.NothingTested, $"No {untested} succeeded, so the run shows nothing.{example}");
+    }
+
+    private RunFailure? FindMissedGoal() => (
+        from goal in _challenge.Goals
+        join figure in Figures on goal.Name equals figure.Name
+        where figure.Value >= goal.Below
+        select new RunFailure(FailureKind.MissedGoal, FormattableString.Invariant(
+            $"All replies are right. {goal.Name}: {figure.Value:0.#}, and the goal is less than {goal.Below}."))
+        {
+            Maelstrom = "Maelstrom prints its figures, and does not judge them.",
+        }).FirstOrDefault();
+}

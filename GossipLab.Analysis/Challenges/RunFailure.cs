@@ -1,0 +1,89 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Programs;
+
+namespace GossipLab.Analysis.Challenges;
+
+/// <summary>What is wrong in a run.</summary>
+/// <param name="Kind">The kind of failure. Shrinking keeps it.</param>
+/// <param name="Text">The evidence, as sentences.</param>
+/// <param name="Operations">The requests that show the failure; may be empty.</param>
+public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyList<ClientOperation> Operations)
+{
+    /// <summary>The error of a program, and where and when it ended; null for other kinds.</summary>
+    public (ProgramError Error, NodeId Node, Instant At)? Crash { get; init; }
+
+    /// <summary>The value that a node lacks at the end; null for other kinds.</summary>
+    public (long Value, NodeId Node)? Missing { get; init; }
+
+    /// <summary>Why Maelstrom could pass this run, as sentences; null if it would fail it too.</summary>
+    public string? Maelstrom { get; init; }
+
+    /// <summary>The kind of failure as a short heading.</summary>
+    public string Title => Kind switch
+    {
+        FailureKind.ProgramError => "The program stopped",
+        FailureKind.InvalidReply => "A reply has the wrong form",
+        FailureKind.NotAnswered => "A request did not succeed",
+        FailureKind.NothingTested => "Nothing was tested",
+        FailureKind.WrongReply => "A reply is wrong",
+        FailureKind.LostValue => "A value was lost",
+        FailureKind.TooHigh => "The counter is too high",
+        FailureKind.TooLow => "The counter is too low",
+        FailureKind.Disagreement => "The nodes disagree",
+        FailureKind.NotLinearizable => "No order explains a reply",
+        FailureKind.FalseDeath => "A running node was called dead",
+        FailureKind.MissedCrash => "A crash was not detected",
+        FailureKind.MissedGoal => "A goal was missed",
+        _ => "No verdict",
+    };
+
+    /// <summary>Whether a smaller run can show the same. Figures and missing evidence need the whole run.</summary>
+    public bool CanShrink => Kind is not (FailureKind.NothingTested or FailureKind.MissedGoal or FailureKind.Undecided);
+}
+
+/// <summary>The kinds of failure of a run.</summary>
+public enum FailureKind
+{
+    /// <summary>A program ended, reached a limit or broke the protocol.</summary>
+    ProgramError,
+
+    /// <summary>A reply has the wrong type or the wrong fields.</summary>
+    InvalidReply,
+
+    /// <summary>A request that must succeed did not.</summary>
+    NotAnswered,
+
+    /// <summary>Too few requests succeeded to show anything.</summary>
+    NothingTested,
+
+    /// <summary>A reply has a value that it must not have.</summary>
+    WrongReply,
+
+    /// <summary>An acknowledged write is missing at the end.</summary>
+    LostValue,
+
+    /// <summary>A final read exceeds what was added.</summary>
+    TooHigh,
+
+    /// <summary>A final read lacks a part of what was added.</summary>
+    TooLow,
+
+    /// <summary>The final reads of two nodes differ.</summary>
+    Disagreement,
+
+    /// <summary>No order of the requests explains their replies.</summary>
+    NotLinearizable,
+
+    /// <summary>A node lists a running node as dead.</summary>
+    FalseDeath,
+
+    /// <summary>A node does not list a killed node in time.</summary>
+    MissedCrash,
+
+    /// <summary>A figure is above its limit.</summary>
+    MissedGoal,
+
+    /// <summary>The checker could not decide within its limits.</summary>
+    Undecided,
+}

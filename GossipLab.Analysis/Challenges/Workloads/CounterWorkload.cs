@@ -1,0 +1,46 @@
+using System.Text.Json;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Analysis.Challenges.Workloads;
+
+/// <summary>Each final read is the sum of the acknowledged additions and of some whose outcome is unknown.</summary>
+internal sealed class CounterWorkload : Workload
+{
+    internal override IReadOnlyList<string> MustSucceed => ["add", "read"];
+
+    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
+        setup with { Write = $$"""{"type":"add","delta":{{ProgramSetup.ValueMark}}}""" };
+
+    internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)
+    {
+        var adds = operations.Where(one => one is { Type: "add", IsRefused: false }).ToList();
+        var certain = adds.Where(one => one.IsOk).Sum(DeltaOf);
+        HashSet<long> possible = [certain];
+        foreach (var unknown in adds.Where(one => !one.IsOk))
+        {
+            possible.UnionWith([.. possible.Select(sum => sum + DeltaOf(unknown))]);
+        }
+
+        var open = possible.Count > 1 ? $", and with those that got no reply to {possible.Max()}" : "";
+        return (
+            from read in operations
+            where read is { IsFinal: true, IsOk: true }
+            let value = read.Reply.Field("value").AsWhole() ?? 0
+            where !possible.Contains(value)
+            select new RunFailure(value < certain ? FailureKind.TooLow : FailureKind.TooHigh,
+                $"{read} is {value}. The acknowledged additions sum to {certain}{open}.", read)).FirstOrDefault();
+    }
+
+    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) => IsRead(number, ref rng)
+        ? new(node, """{"type":"read"}""") : Request(node, $$"""{"type":"add","delta":{{rng.Below(5)}}}""");
+
+    private protected override string? FieldOf(string type) => type == "read" ? "value" : null;
+
+    private protected override string? FindProblem(JsonElement value) =>
+        value.AsWhole() is null ? "Its value must be a whole number." : null;
+
+    private static long DeltaOf(ClientOperation add) => Math.Clamp(add.Request.Field("delta").AsWhole() ?? 0, 0, 1 << 30);
+}

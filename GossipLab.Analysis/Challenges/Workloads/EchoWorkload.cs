@@ -1,0 +1,31 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Analysis.Challenges.Workloads;
+
+/// <summary>A node returns the text that it is sent.</summary>
+internal sealed class EchoWorkload : Workload
+{
+    internal override string? FinalRead => null;
+
+    internal override bool IsAlwaysAvailable => true;
+
+    internal override IReadOnlyList<string> MustSucceed => ["echo"];
+
+    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
+        setup with { Write = $$"""{"type":"echo","echo":"{{ProgramSetup.ValueMark}}"}""" };
+
+    internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario) => (
+        from one in operations
+        let sent = one.Request.Field("echo").Canonical()
+        where one.IsOk && one.Reply.Field("echo").Canonical() != sent
+        select new RunFailure(FailureKind.WrongReply, $"{one} {one.Outcome}. Its echo must be {sent}.", one))
+        .FirstOrDefault();
+
+    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
+        Request(node, $$"""{"type":"echo","echo":"hello {{rng.Below(1_000)}}"}""");
+
+    private protected override string? FieldOf(string type) => "echo";
+}

@@ -1,0 +1,40 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Analysis.Challenges.Workloads;
+
+/// <summary>Nodes generate ids, and none may occur twice.</summary>
+internal sealed class UniqueIdWorkload : Workload
+{
+    internal override string? FinalRead => null;
+
+    internal override bool IsAlwaysAvailable => true;
+
+    internal override IReadOnlyList<string> MustSucceed => ["generate"];
+
+    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
+        setup with { Write = """{"type":"generate"}""" };
+
+    internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)
+    {
+        var seen = new Dictionary<string, ClientOperation>();
+        foreach (var one in operations.Where(one => one.IsOk))
+        {
+            var id = one.Reply.Field("id").Canonical();
+            if (!seen.TryAdd(id, one))
+            {
+                return new RunFailure(FailureKind.WrongReply, $"{one.Node} gives out the id {NodeLine.Shorten(id)} at "
+                    + $"{one.End}. {seen[id].Node} gave out the same id at {seen[id].End}.", seen[id], one);
+            }
+        }
+
+        return null;
+    }
+
+    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
+        new(node, """{"type":"generate"}""");
+
+    private protected override string? FieldOf(string type) => "id";
+}

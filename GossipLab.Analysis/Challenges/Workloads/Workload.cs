@@ -1,0 +1,79 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Analysis.Challenges.Workloads;
+
+/// <summary>What clients ask a program, and the rule that its replies must follow.</summary>
+public abstract class Workload
+{
+    /// <summary>Values begin above this number, so that a message's counter is never taken for one.</summary>
+    internal const long FirstValue = 100_000;
+
+    /// <summary>Time for which a client waits. Default 5 s, as in Maelstrom.</summary>
+    internal virtual TimeSpan Timeout => TimeSpan.FromSeconds(5);
+
+    /// <summary>The request that each node gets at the end; null for none.</summary>
+    internal virtual string? FinalRead => """{"type":"read"}""";
+
+    /// <summary>Whether every request must succeed, also during faults.</summary>
+    internal virtual bool IsAlwaysAvailable => false;
+
+    /// <summary>The types of which one request at least must succeed. Otherwise nothing was tested.</summary>
+    internal abstract IReadOnlyList<string> MustSucceed { get; }
+
+    /// <summary>Returns the setup with the requests that nodes get at their start, and for a set.</summary>
+    internal virtual ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) => setup;
+
+    /// <summary>Draws the requests, at random nodes and with gaps of 0 to twice their mean, as Maelstrom does.</summary>
+    internal virtual List<TimedCommand> DrawRequests(Challenge challenge, ref Rng rng)
+    {
+        var requests = new List<TimedCommand>();
+        var maxGap = 2 * TimeSpan.MicrosecondsPerSecond / challenge.Rate;
+        for (var at = Challenge.Begin + TimeSpan.FromMilliseconds(1); at < Challenge.Begin + challenge.Duration;
+            at += TimeSpan.FromMicroseconds(1 + rng.Below(maxGap)))
+        {
+            var node = new NodeId(rng.Below(challenge.Nodes));
+            requests.Add(new TimedCommand(at, Draw(node, requests.Count + 1, ref rng)));
+        }
+
+        return requests;
+    }
+
+    /// <summary>Judges the requests of a run that has ended.</summary>
+    /// <returns>Null if the rule holds.</returns>
+    internal abstract RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario);
+
+    internal virtual IEnumerable<RunFigure> Measure(IReadOnlyList<ClientOperation> operations, Scenario scenario) => [];
+
+    /// <summary>Checks the type and the fields of a reply. Maelstrom also refuses fields that it does not know.</summary>
+    internal RunFailure? CheckForm(ClientOperation done)
+    {
+        var field = FieldOf(done.Type);
+        var unknown = done.Reply.EnumerateObject().Select(one => one.RawName())
+            .FirstOrDefault(name => name is not ("type" or "msg_id" or "in_reply_to") && name != field);
+        var problem = done.ErrorCode is not null ? null
+            : done.Reply.Field("type").AsText() != $"{done.Type}_ok" ? $"Its type must be {done.Type}_ok or error."
+            : field is not null && done.Reply.Field(field).ValueKind == default ? $"It must have the field {field}."
+            : unknown is not null ? $"It must not have the field {NodeLine.Shorten(unknown)}."
+            : field is null ? null : FindProblem(done.Reply.Field(field));
+        return problem is null ? null
+            : new RunFailure(FailureKind.InvalidReply, $"{done} {done.Outcome}. {problem}", done);
+    }
+
+    /// <summary>Draws one request; the numbers begin at 1.</summary>
+    private protected abstract SendRequest Draw(NodeId node, int number, ref Rng rng);
+
+    /// <summary>Returns the field of the reply to a type of request; null if it has none.</summary>
+    private protected abstract string? FieldOf(string type);
+
+    /// <summary>Returns a sentence if the value of that field has the wrong form.</summary>
+    private protected virtual string? FindProblem(System.Text.Json.JsonElement value) => null;
+
+    /// <summary>Returns whether a request is a read: half of all are, but never the first.</summary>
+    private protected static bool IsRead(int number, ref Rng rng) => rng.Below(2) == 0 && number > 1;
+
+    private protected static SendRequest Request(NodeId node, FormattableString body) =>
+        new(node, FormattableString.Invariant(body));
+}

@@ -1,0 +1,78 @@
+using GossipLab.Programs;
+using GossipLab.Programs.Commands;
+using GossipLab.Programs.Scripts;
+using GossipLab.Simulation.Programs;
+
+namespace GossipLab.Cli.Challenges;
+
+/// <summary>The program that the command line names, and the way in which it is run.</summary>
+internal sealed class UserProgram : IDisposable
+{
+    private const long MaxScriptBytes = 16 << 20;
+    private const long MaxRunBytes = 4L << 30;
+
+    private readonly Func<INodeHost> _createHost;
+    private readonly WasmHost? _module;
+    private readonly ProgramCommand? _command;
+
+    /// <summary>Prepares a file that GossipLab runs itself.</summary>
+    /// <exception cref="FormatException">The file is missing or of another kind.</exception>
+    public UserProgram(string file)
+    {
+        switch (Path.GetExtension(file))
+        {
+            case ".js" or ".cjs":
+                var source = InputFile.Read(file, MaxScriptBytes);
+                Script = source.Length <= ProgramSetup.MaxScriptLength ? source : null;
+                var host = new ScriptHost(source, name => FindModule(file, name));
+                (_createHost, Way) = (() => host, "JavaScript interpreter");
+                break;
+            case ".wasm":
+                _module = File.Exists(file) ? new WasmHost(file) : throw new FormatException($"{file}: file not found");
+                (_createHost, Way) = (_module.CreateHost, "WebAssembly");
+                break;
+            default:
+                throw new FormatException($"{file}: must be a .js or .wasm file; write any other program after --, "
+                    + "as in: gossiplab challenge echo -- python3 node.py");
+        }
+    }
+
+    /// <summary>Prepares a command.</summary>
+    public UserProgram(IReadOnlyList<string> words, bool forcesRealTime)
+    {
+        _command = new ProgramCommand(words, forcesRealTime);
+        (_createHost, Way) = (_command.CreateHost, _command.Shim ?? "process");
+    }
+
+    /// <summary>What runs the program, such as <c>WebAssembly</c>.</summary>
+    public string Way { get; }
+
+    /// <summary>The source if it is one file that the dashboard can run; otherwise null.</summary>
+    public string? Script { get; private set; }
+
+    /// <summary>In real time, the most that the simulator was behind the clock; null in virtual time.</summary>
+    public TimeSpan? MaxDelay => _command is { Shim: null } ? _command.MaxDelay : null;
+
+    /// <summary>Returns the program for one run.</summary>
+    public INodeProgram Open() => new RememberedProgram(_createHost(), MaxRunBytes);
+
+    public void Dispose()
+    {
+        _module?.Dispose();
+        _command?.Dispose();
+    }
+
+    // Only scripts in the folder of the main script and below it.
+    private string? FindModule(string main, string name)
+    {
+        var folder = Path.GetDirectoryName(Path.GetFullPath(main)) + Path.DirectorySeparatorChar;
+        var path = Path.GetFullPath(name, folder);
+        if (!path.StartsWith(folder, StringComparison.Ordinal) || !File.Exists(path))
+        {
+            return null;
+        }
+
+        Script = null;
+        return InputFile.Read(path, MaxScriptBytes);
+    }
+}

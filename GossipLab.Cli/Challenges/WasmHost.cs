@@ -1,0 +1,86 @@
+using System.Security.Cryptography;
+using GossipLab.Core.Protocol;
+using GossipLab.Programs;
+using Wasmtime;
+
+namespace GossipLab.Cli.Challenges;
+
+/// <summary>A compiled WebAssembly module (WASI preview 1), from which nodes are started.</summary>
+internal sealed class WasmHost : IDisposable
+{
+    private readonly Engine _engine;
+    private readonly Module _module;
+
+    /// <summary>Compiles a module. That takes seconds, so the result is kept in the user's cache folder.</summary>
+    /// <exception cref="FormatException">The file is no module.</exception>
+    public WasmHost(string path)
+    {
+        using var config = new Config();
+        _engine = new Engine(config.WithFuelConsumption(true));
+        try
+        {
+            _module = Compile(path);
+        }
+        catch (WasmtimeException error)
+        {
+            _engine.Dispose();
+            throw new FormatException($"{path}: is no WebAssembly module: {error.Message.Split('\n')[0]}", error);
+        }
+    }
+
+    /// <summary>Returns the host for one run.</summary>
+    public INodeHost CreateHost() => new Host(this);
+
+    public void Dispose()
+    {
+        _module.Dispose();
+        _engine.Dispose();
+    }
+
+    private static string HashOf(ReadOnlySpan<byte> bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes), 0, 12);
+
+    // One entry for each path, so the cache does not grow with each build of a program.
+    private Module Compile(string path)
+    {
+        var bytes = File.ReadAllBytes(path);
+        var root = Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is [_, ..] given ? given
+            : OperatingSystem.IsLinux() ? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache")
+            : Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData);
+        var folder = Path.Combine(root, "gossiplab", "wasm", HashOf(System.Text.Encoding.UTF8.GetBytes(Path.GetFullPath(path))));
+        var cached = Path.Combine(folder, HashOf(bytes));
+        try
+        {
+            return Module.Deserialize(_engine, "node", File.ReadAllBytes(cached));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or WasmtimeException)
+        {
+            var module = Module.FromBytes(_engine, "node", bytes);
+            Keep(module, folder, cached);
+            return module;
+        }
+    }
+
+    private static void Keep(Module module, string folder, string cached)
+    {
+        try
+        {
+            Array.ForEach(Directory.CreateDirectory(folder).GetFiles(), old => old.Delete());
+            var unfinished = $"{cached}.{Environment.ProcessId}";
+            File.WriteAllBytes(unfinished, module.Serialize());
+            File.Move(unfinished, cached, overwrite: true);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The next check compiles it again.
+        }
+    }
+
+    private sealed class Host(WasmHost compiled) : INodeHost
+    {
+        public IRunningNode Start(NodeId node, uint seed) => new WasmNode(compiled._engine, compiled._module, seed);
+
+        public void Dispose()
+        {
+        }
+    }
+}

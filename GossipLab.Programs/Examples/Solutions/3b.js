@@ -1,0 +1,34 @@
+const node = createNode();
+const values = new Set();
+let neighbors = [];
+
+// Passes a new number on, but not back to its sender.
+function learn(message, sender) {
+  if (values.has(message)) return;
+  values.add(message);
+  for (const neighbor of neighbors) {
+    if (neighbor !== sender) tell(neighbor, message);
+  }
+}
+
+function tell(neighbor, message) {
+  node.send(neighbor, { type: 'gossip', message });
+}
+
+node.on('broadcast', (request) => {
+  learn(request.body.message, request.src);
+  node.reply(request, { type: 'broadcast_ok' });
+});
+
+node.on('gossip', (request) => {
+  learn(request.body.message, request.src);
+});
+
+node.on('read', (request) => {
+  node.reply(request, { type: 'read_ok', messages: [...values] });
+});
+
+node.on('topology', (request) => {
+  neighbors = request.body.topology[node.id];
+  node.reply(request, { type: 'topology_ok' });
+});

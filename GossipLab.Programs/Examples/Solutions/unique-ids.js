@@ -1,0 +1,8 @@
+const node = createNode();
+let count = 0;
+
+node.on('generate', (request) => {
+  count++;
+  const id = `${node.id}-${count}`;
+  node.reply(request, { type: 'generate_ok', id });
+});

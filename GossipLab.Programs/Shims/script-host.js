@@ -1,0 +1,103 @@
+// As much of Node.js as a node needs. This is the body of a function of `host`, after clock.js; see ScriptNode.cs.
+const clock = createClock(host.seed);
+const listeners = { line: [], data: [] };
+const nothing = () => {};
+
+function emitter(event, more) {
+  const self = {
+    on(name, listener) {
+      if (name === event) listeners[event].push(listener);
+      return self;
+    },
+    ...more,
+  };
+  return self;
+}
+
+function readLines() {
+  const lines = [];
+  let wake = nothing;
+  listeners.line.push((line) => {
+    lines.push(line);
+    wake();
+  });
+  return {
+    async next() {
+      while (lines.length === 0) await new Promise((resolve) => { wake = resolve; });
+      return { value: lines.shift(), done: false };
+    },
+  };
+}
+
+function show(value) {
+  if (typeof value !== "object" || value === null || value instanceof Error) return String(value);
+  try {
+    return JSON.stringify(value, (_, part) => (part instanceof Set || part instanceof Map ? [...part] : part));
+  } catch {
+    return String(value);
+  }
+}
+
+const format = (...values) => values.map(show).join(" ");
+const printer = (write) => (...values) => write(format(...values) + "\n");
+const stream = (write) => emitter(null, { write: (text) => { write(String(text)); return true; } });
+const later = (action, ...values) => { Promise.resolve().then(() => action(...values)); };
+const [out, log] = [printer(host.write), printer(host.log)];
+
+Object.assign(globalThis, {
+  global: globalThis,
+  console: { log: out, info: out, debug: out, warn: log, error: log },
+  performance: { now: () => clock.now() / 1000 },
+  crypto: { randomUUID: clock.randomUUID },
+  queueMicrotask: later,
+  process: emitter(null, {
+    stdin: emitter("data", { resume: nothing, setEncoding: nothing }),
+    stdout: stream(host.write),
+    stderr: stream(host.log),
+    argv: ["node", host.main],
+    env: {},
+    hrtime: clock.hrtime,
+    nextTick: later,
+    exit: (code) => host.exit(code ?? 0),
+  }),
+});
+
+const builtIn = {
+  readline: { createInterface: () => emitter("line", { close: nothing, [Symbol.asyncIterator]: readLines }) },
+  process,
+  crypto,
+  perf_hooks: { performance },
+  timers: clock.timers,
+  "timers/promises": { setTimeout: clock.sleep },
+  util: { format, inspect: show },
+};
+const modules = new Map();
+
+function load(path) {
+  if (!modules.has(path)) {
+    const run = host.load(path);
+    if (!run) throw new Error(`Cannot find module '${path}'. A script in the browser is one file.`);
+    modules.set(path, { exports: {} });
+    const folder = path.slice(0, path.lastIndexOf("/") + 1);
+    const require = (name) => {
+      const plain = String(name).replace(/^node:/, "");
+      if (Object.hasOwn(builtIn, plain)) return builtIn[plain];
+      if (plain.startsWith(".")) return load(folder + plain.replace(/^\.\//, "").replace(/\.js$/, "") + ".js");
+      throw new Error(`Scripts have no module '${name}', only ${Object.keys(builtIn).join(", ")}.`);
+    };
+    require.main = modules.get(host.main);
+    run(modules.get(path).exports, require, modules.get(path));
+  }
+  return modules.get(path).exports;
+}
+
+return {
+  next: clock.next,
+  turn(now, line) {
+    clock.set(now);
+    if (modules.size === 0) return load(host.main);
+    if (line === null) return clock.fire();
+    for (const listener of listeners.line) listener(line);
+    for (const listener of listeners.data) listener(line + "\n");
+  },
+};

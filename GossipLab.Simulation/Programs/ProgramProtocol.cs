@@ -1,0 +1,127 @@
+using System.Globalization;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Simulation.Programs;
+
+/// <summary>
+/// The protocol whose nodes run a user's program. It is not in the catalog, because each run has its own. A scenario
+/// that was read from a file executes nothing: it replays its record, or waits for <see cref="Attach"/>.
+/// </summary>
+public sealed class ProgramProtocol : ProtocolDefinition
+{
+    /// <summary>The kind of membership in scenario files.</summary>
+    public const string KindName = "program";
+
+    /// <summary>Creates the protocol of one run.</summary>
+    /// <param name="setup">How the nodes are started.</param>
+    /// <param name="program">Runs the program; null to replay the record of the setup.</param>
+    public ProgramProtocol(ProgramSetup setup, INodeProgram? program = null)
+        : base(KindName, "your program", Creator(setup, program ?? new RecordedProgram([])))
+    {
+        Setup = setup;
+        MaxNodes = setup.Nodes + (setup.HasServices ? 1 : 0);
+        DetectsFailures = setup.DetectsFailures;
+        HandlesWrites = true;
+        Messages = [ProgramMessage.Request, ProgramMessage.Reply, ProgramMessage.Plain];
+        Timers = [ProgramNode.OwnTimer, ProgramNode.StartTimer];
+        Rules = [Replied, Stopped, Listed];
+    }
+
+    /// <summary>A node writes to a client. The number is that of the request, the value a hash of the reply.</summary>
+    public static ProtocolRule Replied { get; } = new(0, "Program.Replied", "{node} answers request {number}");
+
+    /// <summary>The program of a node ends with an error.</summary>
+    public static ProtocolRule Stopped { get; } = new(1, "Program.Stopped", "{node} stops with an error");
+
+    /// <summary>A failure detector gives a client another list of dead nodes than before.</summary>
+    public static ProtocolRule Listed { get; } =
+        new(2, "Program.Listed", "{node} gives a client a new verdict on {subject}");
+
+    /// <summary>How the nodes are started.</summary>
+    public ProgramSetup Setup { get; }
+
+    /// <summary>Returns a scenario whose nodes run a program.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="setup">How the nodes are started.</param>
+    /// <param name="program">Runs the program; null to replay the record of the setup.</param>
+    public static Scenario Attach(Scenario scenario, ProgramSetup setup, INodeProgram? program = null) => scenario with
+    {
+        Nodes = setup.Nodes + (setup.HasServices ? 1 : 0),
+        NodeNames = setup.HasServices ? [.. Enumerable.Repeat("", setup.Nodes), KeyValueNode.Label] : [],
+        Node = scenario.Node with
+        {
+            MembershipKind = new ProgramProtocol(setup, program ?? RecordedProgram.Read(setup.Record ?? "")),
+        },
+    };
+
+    /// <inheritdoc/>
+    public override string? RequestOf(long value) => Setup.Write?.Replace(
+        ProgramSetup.ValueMark, value.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+
+    private static Func<NodeContext, INode> Creator(ProgramSetup setup, INodeProgram program) => context =>
+        context.Self.Index >= setup.Nodes ? new KeyValueNode()
+        : setup.DetectsFailures ? new ProgramDetectorNode(context, new ProgramNode(setup, program))
+        : new ProgramNode(setup, program);
+}
+
+/// <summary>What a scenario says about the program of its nodes.</summary>
+/// <param name="Challenge">The name of the challenge that judges the run.</param>
+/// <param name="Nodes">Number of nodes that run the program; 1 to 50.</param>
+public sealed record ProgramSetup(string Challenge, int Nodes)
+{
+    /// <summary>Maximum number of nodes that run a program.</summary>
+    public const int MaxNodes = 50;
+
+    /// <summary>Maximum length of a script, in characters.</summary>
+    public const int MaxScriptLength = 65_536;
+
+    /// <summary>The number in <see cref="Write"/> that stands for the value.</summary>
+    public const string ValueMark = "999999";
+
+    /// <summary>Whether one more node hosts <c>seq-kv</c> and <c>lin-kv</c>. Default false.</summary>
+    public bool HasServices { get; init; }
+
+    /// <summary>Whether the list <c>dead</c> in a reply is shown as the node's beliefs. Default false.</summary>
+    public bool DetectsFailures { get; init; }
+
+    /// <summary>The request that follows <c>init</c> at each start, such as the topology. Default none.</summary>
+    public string? AfterInit { get; init; }
+
+    /// <summary>The request with which a client sets a value. Default none: sets have no effect.</summary>
+    public string? Write { get; init; }
+
+    /// <summary>The JavaScript source of the program. Default none.</summary>
+    public string? Script { get; init; }
+
+    /// <summary>The turns of a program that is no script; see <see cref="RecordedProgram"/>. Default none.</summary>
+    public string? Record { get; init; }
+}
+
+/// <summary>A line that one program sends to another.</summary>
+/// <param name="Line">The line as its sender wrote it.</param>
+public sealed record ProgramMessage(NodeLine Line) : MessageBody
+{
+    internal static MessageType Request { get; } = new(0, "request") { Mark = MessageMark.Arrow };
+
+    internal static MessageType Reply { get; } = new(1, "reply") { Mark = MessageMark.Arrow with { IsHollow = true } };
+
+    internal static MessageType Plain { get; } = new(2, "message") { Mark = MessageMark.Diamond };
+
+    /// <summary>The value that the stage follows, if the sender has it and the line contains it.</summary>
+    public VersionedValue? Value { get; init; }
+
+    /// <summary>Whether a chain of messages without a timer leads from a client's request to this one.</summary>
+    public bool ServesClient { get; init; }
+
+    /// <inheritdoc/>
+    public override int Bytes => Line.Body.Length;
+
+    /// <inheritdoc/>
+    public override string Text => Line.Body;
+
+    internal Message ToMessage() =>
+        (Line.InReplyTo is not null ? Reply : Line.Id is not null ? Request : Plain).Create(this);
+}

@@ -1,0 +1,113 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+
+namespace GossipLab.Simulation.Programs;
+
+/// <summary>One input of a program and all that it did until it waited again. Immutable.</summary>
+public sealed class ProgramTurn
+{
+    /// <summary>Creates a turn. A line that is no message ends the output and becomes its error.</summary>
+    /// <param name="previous">The turn before in the same process; null for the first.</param>
+    /// <param name="input">What the program was given.</param>
+    /// <param name="output">What the program wrote.</param>
+    public ProgramTurn(ProgramTurn? previous, TurnInput input, TurnOutput output)
+    {
+        Previous = previous;
+        First = previous?.First ?? this;
+        Number = previous is null ? 0 : previous.Number + 1;
+        Input = input;
+        Log = output.Log;
+        Error = output.Error;
+        var lines = new List<NodeLine>(output.Lines.Count);
+        foreach (var text in output.Lines.Where(text => !string.IsNullOrWhiteSpace(text)))
+        {
+            if (NodeLine.Read(text) is not { } line)
+            {
+                Error = new ProgramError("Standard output is only for messages: one JSON object per line, with src, "
+                    + $"dest and body. Write your log to standard error. The line was: {NodeLine.Shorten(text)}");
+                break;
+            }
+
+            lines.Add(line);
+        }
+
+        Output = lines;
+        Wake = Error is null ? output.Wake : Instant.Max;
+    }
+
+    /// <summary>The turn before in the same process; null for the first.</summary>
+    public ProgramTurn? Previous { get; }
+
+    /// <summary>The turn that started the process.</summary>
+    public ProgramTurn First { get; }
+
+    /// <summary>Number of earlier turns of the process.</summary>
+    public int Number { get; }
+
+    /// <summary>What the program was given.</summary>
+    public TurnInput Input { get; }
+
+    /// <summary>The messages that the program wrote, in order.</summary>
+    public IReadOnlyList<NodeLine> Output { get; }
+
+    /// <summary>The lines that the program wrote to standard error.</summary>
+    public IReadOnlyList<string> Log { get; }
+
+    /// <summary>Time of the program's next timer; <see cref="Instant.Max"/> if it has none.</summary>
+    public Instant Wake { get; }
+
+    /// <summary>Why the program ended in this turn; null if it continues.</summary>
+    public ProgramError? Error { get; }
+
+    /// <summary>Returns how another turn differs from this one, in words; null if it did the same.</summary>
+    /// <param name="again">The corresponding turn of a second run.</param>
+    public string? FindDifference(ProgramTurn again)
+    {
+        for (var place = 0; place < Math.Max(Output.Count, again.Output.Count); place++)
+        {
+            var (first, second) = (Output.ElementAtOrDefault(place), again.Output.ElementAtOrDefault(place));
+            if (first != second)
+            {
+                return $"At {Input.At}, {Input.Node} wrote {Quote(first)} in one run and {Quote(second)} in the other.";
+            }
+        }
+
+        return Input == again.Input && Wake == again.Wake && Error is null == again.Error is null ? null
+            : $"At {Input.At}, {Input.Node} set another timer or ended in only one of two runs.";
+    }
+
+    private static string Quote(NodeLine? line) => line is null ? "nothing" : NodeLine.Shorten(line.ToString());
+}
+
+/// <summary>What a program is given in one turn.</summary>
+/// <param name="Node">The node that runs the program.</param>
+/// <param name="At">The time on its clock.</param>
+/// <param name="Line">The line on its standard input; null at its start and for a timer.</param>
+/// <param name="Seed">The seed of its random numbers; used only by the first turn.</param>
+public readonly record struct TurnInput(NodeId Node, Instant At, NodeLine? Line, uint Seed = 0);
+
+/// <summary>What a program did in one turn, as it was written.</summary>
+/// <param name="Lines">The lines of standard output.</param>
+/// <param name="Log">The lines of standard error.</param>
+/// <param name="Wake">Time of its next timer; <see cref="Instant.Max"/> if it has none.</param>
+/// <param name="Error">Why it ended; null if it continues.</param>
+public sealed record TurnOutput(
+    IReadOnlyList<string> Lines, IReadOnlyList<string> Log, Instant Wake, ProgramError? Error = null)
+{
+    /// <summary>Creates the output of a turn that ends the program.</summary>
+    /// <param name="message">The reason, as sentences.</param>
+    public static TurnOutput Failed(string message) => new([], [], Instant.Max, new ProgramError(message));
+}
+
+/// <summary>Why a program ended or was stopped.</summary>
+/// <param name="Message">The reason, as sentences for its author.</param>
+/// <param name="Line">The line of its source, from 1; null if it is unknown.</param>
+public sealed record ProgramError(string Message, int? Line = null)
+{
+    /// <summary>Whether the program addressed a service in a run without services.</summary>
+    public bool NeedsServices { get; init; }
+
+    /// <summary>Returns the line and the reason.</summary>
+    public override string ToString() =>
+        Line is { } line ? FormattableString.Invariant($"Line {line}: {Message}") : Message;
+}

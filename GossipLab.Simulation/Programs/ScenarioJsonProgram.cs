@@ -1,0 +1,68 @@
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Simulation.Programs;
+
+/// <summary>Reads and writes the member <c>program</c> of a scenario file.</summary>
+internal static class ScenarioJsonProgram
+{
+    private const int MaxRequestLength = 65_536;
+
+    public static void Write(ScenarioJsonFields json, ProgramSetup setup) => json.PutObject("program", fields =>
+    {
+        fields.Put("challenge", setup.Challenge);
+        fields.Put("services", setup.HasServices, usual: false);
+        fields.Put("detectsFailures", setup.DetectsFailures, usual: false);
+        (string Name, string? Text)[] texts =
+            [("afterInit", setup.AfterInit), ("write", setup.Write), ("script", setup.Script), ("record", setup.Record)];
+        foreach (var (name, text) in texts)
+        {
+            if (text is not null)
+            {
+                fields.Put(name, text);
+            }
+        }
+    });
+
+    /// <summary>Returns the scenario with the program of its file; unchanged if the file has none.</summary>
+    public static Scenario Read(ScenarioJsonObject root, Scenario scenario)
+    {
+        if (root.Child("program") is not { } json)
+        {
+            return scenario;
+        }
+
+        string? TextOf(string name, Func<string, bool> isValid, string expected)
+        {
+            var text = json.Has(name) ? json.Text(name, "") : null;
+            if (text is not null && !isValid(text))
+            {
+                json.AddError(name, $"must be {expected}");
+            }
+
+            return text;
+        }
+
+        const string Request = "a JSON object on one line, with a type and without a msg_id";
+        var hasServices = json.Flag("services", false);
+        var nodes = scenario.Nodes - (hasServices ? 1 : 0);
+        var setup = new ProgramSetup(json.Text("challenge", ""), Math.Clamp(nodes, 1, ProgramSetup.MaxNodes))
+        {
+            HasServices = hasServices,
+            DetectsFailures = json.Flag("detectsFailures", false),
+            AfterInit = TextOf("afterInit", IsRequest, Request),
+            Write = TextOf("write", IsRequest, Request),
+            Script = TextOf("script", text => text.Length <= ProgramSetup.MaxScriptLength,
+                $"at most {ProgramSetup.MaxScriptLength} characters long"),
+            Record = TextOf("record", text => RecordedProgram.Read(text) is not null, "written by gossiplab challenge"),
+        };
+        json.Finish();
+        if (nodes != setup.Nodes)
+        {
+            root.AddError("nodes", $"a program runs on 1 to {ProgramSetup.MaxNodes} nodes");
+        }
+
+        return ProgramProtocol.Attach(scenario, setup);
+    }
+
+    public static bool IsRequest(string body) => body.Length <= MaxRequestLength && NodeLine.IsRequest(body);
+}
