@@ -14,8 +14,8 @@ public static class CommandLine
 
         Results go to standard output, progress and errors to standard error.
         Exit codes: 0 success; 1 a lesson has an error; 2 invalid file or option, nothing was run; 3 at the end of
-        simulate a running node is missing in the member list of another, or a watched cluster is not healthy;
-        130 interrupted.
+        simulate a running node is missing in the member list of another, a watched cluster is not healthy, or a
+        challenge is not passed; 130 interrupted.
 
         Try: gossiplab simulate hello
         """;

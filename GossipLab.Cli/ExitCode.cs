@@ -14,7 +14,7 @@ public static class ExitCode
 
     /// <summary>
     /// The cluster is not whole: at the end of a run a running member is missing in the member list of another, or the
-    /// verdict on a watched cluster is not "healthy".
+    /// verdict on a watched cluster is not "healthy". Also a challenge that is not passed.
     /// </summary>
     public const int NotWhole = 3;
 

@@ -25,7 +25,10 @@ public sealed class ChallengeCheck : IDisposable
     public ChallengeCheck(Challenge challenge, Func<INodeProgram> open, CheckOptions options)
     {
         (_challenge, _open, _options) = (challenge, open, options);
-        Report = new ChallengeReport(challenge, options.Replay is null ? options.Seeds ?? challenge.Seeds : 1);
+        Report = new ChallengeReport(challenge, options.Replay is null ? options.Seeds ?? challenge.Seeds : 1)
+        {
+            Replay = options.Replay,
+        };
         _runs = Plan().GetEnumerator();
     }
 
@@ -67,18 +70,22 @@ public sealed class ChallengeCheck : IDisposable
         (_program, _current) = (null, null);
     }
 
-    private ChallengeRun Start(Scenario scenario, params IClusterObserver[] observers) =>
-        new(_challenge, scenario, _program = _open(), observers);
+    private ChallengeRun Start(Scenario scenario) => new(_challenge, scenario, _program = _open());
 
     private IEnumerable<ChallengeRun> Plan()
     {
         while (Report.PassedSeeds < Report.PlannedSeeds && Report.Failure is null)
         {
-            var run = Start(_options.Replay ?? _challenge.Draw(_options.FirstSeed + (ulong)Report.PassedSeeds));
+            var run = Start(Report.Replay ?? _challenge.Draw(_options.FirstSeed + (ulong)Report.PassedSeeds));
             yield return run;
-            if (run.Failure?.Crash?.Error.NeedsServices is true && !_challenge.HasServices && _options.Replay is null)
+            if (run.Failure?.Crash?.Error.NeedsServices is true && run.Scenario.Program is { HasServices: false } setup)
             {
                 _challenge = _challenge with { HasServices = true };
+                Report = Report with
+                {
+                    Replay = Report.Replay is null ? null
+                        : ProgramProtocol.Attach(run.Scenario, setup with { HasServices = true }),
+                };
                 continue;
             }
 
@@ -92,8 +99,7 @@ public sealed class ChallengeCheck : IDisposable
             Take(run);
         }
 
-        var rest = Report is { Run: { } failed, Failure: { CanShrink: true } failure, Difference: null }
-            && _options.IsExact ? Investigate(failed, failure) : [];
+        var rest = Report is { Run: { } failed, Failure: { CanShrink: true } failure } ? Investigate(failed, failure) : [];
         foreach (var run in rest)
         {
             yield return run;
@@ -128,15 +134,16 @@ public sealed class ChallengeCheck : IDisposable
 
     private IEnumerable<ChallengeRun> Investigate(ChallengeRun failed, RunFailure failure)
     {
-        var shrinker = new FailureShrinker(failed, scenario => Start(scenario));
+        var shrinker = new FailureShrinker(failed, Start);
+        var isRepeatable = _options.IsExact && Report.Difference is null;
         Report = Report with { Phase = CheckPhase.Shrinking };
-        foreach (var run in _options.Replay is null ? shrinker.Shrink() : [])
+        foreach (var run in isRepeatable && _options.Replay is null ? shrinker.Shrink() : [])
         {
             Report = Report with { Run = shrinker.Best };
             yield return run;
         }
 
-        var explainer = new FailureExplainer(shrinker.Best, shrinker.Best.Failure ?? failure, Start);
+        var explainer = new FailureExplainer(shrinker.Best, shrinker.Best.Failure ?? failure, isRepeatable ? Start : null);
         foreach (var run in explainer.Explain())
         {
             yield return run;

@@ -14,6 +14,9 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     /// <summary>What the check is doing.</summary>
     public CheckPhase Phase { get; init; }
 
+    /// <summary>The one run that is played in place of seeds; null if seeds are played.</summary>
+    public Scenario? Replay { get; init; }
+
     /// <summary>Number of runs that have passed.</summary>
     public int PassedSeeds { get; init; }
 
@@ -60,8 +63,9 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     public (Scenario Scenario, Instant? PauseAt) ToScenario(string? script)
     {
         var failed = Failure is { CanShrink: true } ? Run?.Scenario : null;
-        var scenario = failed ?? Challenge.DrawExample(1);
-        var setup = scenario.Program! with { Script = script, Record = null }; // Runs of challenges have a program.
+        var scenario = failed ?? Replay ?? Challenge.DrawExample(1);
+        var setup = scenario.Program!; // Runs of challenges have a program.
+        setup = script is null ? setup : setup with { Script = script, Record = null };
         if (Failure?.Missing is var (value, _))
         {
             scenario = scenario with

@@ -14,7 +14,6 @@ namespace GossipLab.Analysis.Challenges;
 /// </summary>
 public sealed class ChallengeRun : INodeProgram, IClusterObserver
 {
-    private readonly Challenge _challenge;
     private readonly INodeProgram _program;
     private readonly SimulatedCluster _cluster;
     private readonly TraceHash _hash = new();
@@ -31,13 +30,17 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     /// <param name="program">The program of the nodes.</param>
     /// <param name="observers">Further observers of the run.</param>
     /// <exception cref="ArgumentException">The scenario is invalid, or its nodes run no program.</exception>
-    public ChallengeRun(Challenge challenge, Scenario scenario, INodeProgram program, params IClusterObserver[] observers)
+    public ChallengeRun(
+        Challenge challenge, Scenario scenario, INodeProgram program, params IClusterObserver[] observers)
     {
-        (_challenge, _program, Scenario) = (challenge, program, scenario);
+        (Challenge, _program, Scenario) = (challenge, program, scenario);
         var setup = scenario.Program ?? throw new ArgumentException("the nodes run no program", nameof(scenario));
         _lastCommand = scenario.Commands is [.., var last] ? last.At : Instant.Zero;
         _cluster = new SimulatedCluster(ProgramProtocol.Attach(scenario, setup, this), [this, _hash, .. observers]);
     }
+
+    /// <summary>The challenge that judges the run.</summary>
+    public Challenge Challenge { get; }
 
     /// <summary>The scenario that is played.</summary>
     public Scenario Scenario { get; }
@@ -86,7 +89,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
 
     // A program that has not answered init has read no request yet. Its node stops after 10 s.
     private Instant End => _operations.Count == 0 ? _lastCommand + TimeSpan.FromSeconds(11)
-        : _open.Count == 0 ? _lastCommand : _lastCommand + _challenge.Workload.Timeout;
+        : _open.Count == 0 ? _lastCommand : _lastCommand + Challenge.Workload.Timeout;
 
     /// <inheritdoc/>
     public ProgramTurn Next(ProgramTurn? previous, TurnInput input)
@@ -132,7 +135,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
                 + "to a client. A reply needs the msg_id of its request as in_reply_to.");
         }
         else if (_open.Remove((line.Destination, id), out var place)
-            && input.At - _operations[place].Start <= _challenge.Workload.Timeout)
+            && input.At - _operations[place].Start <= Challenge.Workload.Timeout)
         {
             var body = JsonElement.Parse(line.Body);
             var done = _operations[place] = _operations[place] with
@@ -141,7 +144,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
                 Reply = body,
                 ErrorCode = line.Type == "error" ? body.Field("code").AsWhole() ?? 0 : null,
             };
-            Failure ??= _challenge.Workload.CheckForm(done);
+            Failure ??= Challenge.Workload.CheckForm(done);
         }
     }
 
@@ -151,10 +154,12 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
 
     private RunFailure? Judge()
     {
-        var workload = _challenge.Workload;
-        var mustSucceed = _challenge.Faults == FaultKind.None || workload.IsAlwaysAvailable;
+        var workload = Challenge.Workload;
+        var mustSucceed = Challenge.Faults == FaultKind.None || workload.IsAlwaysAvailable;
         var refused = _operations.Find(one => !one.IsOk && (mustSucceed || one.IsFinal));
-        Figures = _operations.Count == 0 ? [] :
+
+        // The figures of a run that was shrunk mean nothing.
+        Figures = 2 * _operations.Count < Challenge.Rate * Challenge.Duration.TotalSeconds ? [] :
         [
             new RunFigure(RunFigure.Messages, (double)_cluster.Counters.Sent / _operations.Count),
             .. workload.Measure(_operations, Scenario),
@@ -168,8 +173,10 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
 
     private RunFailure? FindUntested()
     {
-        if (_challenge.Workload.MustSucceed.FirstOrDefault(
-            type => !_operations.Exists(one => one.IsOk && one.Type == type)) is not { } untested)
+        // A run that was shrunk may have no request of some type.
+        if (Challenge.Workload.MustSucceed.FirstOrDefault(type => _operations.Count == 0
+            || (_operations.FindAll(one => one.Type == type) is [_, ..] all && !all.Exists(one => one.IsOk)))
+            is not { } untested)
         {
             return null;
         }
@@ -179,7 +186,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     }
 
     private RunFailure? FindMissedGoal() => (
-        from goal in _challenge.Goals
+        from goal in Challenge.Goals
         join figure in Figures on goal.Name equals figure.Name
         where figure.Value >= goal.Below
         select new RunFailure(FailureKind.MissedGoal, FormattableString.Invariant(

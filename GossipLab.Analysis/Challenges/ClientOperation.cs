@@ -38,5 +38,5 @@ public sealed record ClientOperation(int Number, NodeId Node, Instant Start, Jso
         : $"got the reply {NodeLine.Shorten(Reply.GetRawText())}";
 
     /// <summary>Returns the request with its node and time, for the beginning of a sentence.</summary>
-    public override string ToString() => $"The {(IsFinal ? "final" : "request")} {Type} at {Node} ({Start})";
+    public override string ToString() => $"The {(IsFinal ? "final " : "")}{Type} at {Node} ({Start})";
 }

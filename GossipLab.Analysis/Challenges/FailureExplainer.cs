@@ -9,9 +9,8 @@ namespace GossipLab.Analysis.Challenges;
 /// <summary>Finds the cause of a failure in its messages, and tests it by a run without the fault.</summary>
 /// <param name="failed">The run that failed.</param>
 /// <param name="failure">What is wrong in it.</param>
-/// <param name="start">Creates a run with observers. The caller of <see cref="Explain"/> plays it.</param>
-internal sealed class FailureExplainer(
-    ChallengeRun failed, RunFailure failure, Func<Scenario, IClusterObserver[], ChallengeRun> start)
+/// <param name="start">Creates another run of the program; null if it is not repeatable.</param>
+internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, Func<Scenario, ChallengeRun>? start)
 {
     private const int MaxTestedFaults = 3;
     private const int MaxEvents = 100_000;
@@ -22,7 +21,7 @@ internal sealed class FailureExplainer(
 
     /// <summary>The answer so far.</summary>
     public FailureExplanation Result => new(
-        failure.Missing is var (value, node) ? $"Why does {node} not have {value}?" : "What does it take?",
+        failure.Missing is var (value, node) ? $"Why does {node} not have {value}?" : "Which faults does it take?",
         _sentences,
         new Instant(Math.Max(0, ((_turningPoint ?? failure.Crash?.At ?? FirstCause) - Microsecond).Microseconds)));
 
@@ -42,18 +41,23 @@ internal sealed class FailureExplainer(
                 KeepsReport = static _ => false,
                 KeepsMessage = (_, message) => message.Body is ProgramMessage sent && sent.Line.Contains(value),
             });
-            yield return start(scenario, [trace]);
+            yield return new ChallengeRun(failed.Challenge, scenario, RecordedProgram.Of(failed.Turns), trace);
             Follow([.. trace.Entries], value, node);
         }
 
-        if (faults.Count == 0 && failure.Crash is null)
+        if (faults.Count == 0 && failure.Crash is null && failed.Challenge.Faults != FaultKind.None)
         {
             _sentences.Add("This happens without any fault.");
         }
 
-        foreach (var fault in failure.Kind == FailureKind.MissedCrash ? [] : faults.Take(MaxTestedFaults))
+        if (start is null || failure.Kind == FailureKind.MissedCrash)
         {
-            var run = start(scenario with { Commands = [.. scenario.Commands.Except(fault.Commands)] }, []);
+            yield break;
+        }
+
+        foreach (var fault in faults.Take(MaxTestedFaults))
+        {
+            var run = start(scenario with { Commands = [.. scenario.Commands.Except(fault.Commands)] });
             yield return run;
             var without = $"Checked: in the same run without the {fault.Noun} at {fault.At}";
             _sentences.Add(run.Failure?.Kind == failure.Kind ? $"{without}, it still fails."

@@ -23,7 +23,7 @@ internal sealed class ChallengeCommand
     };
 
     private readonly Option<ulong?> _seed =
-        CommandOptions.WholeNumber("--seed", "The first seed. Default: 1", 0UL, long.MaxValue);
+        CommandOptions.WholeNumber("--seed", "The first seed. Default: 1", 0UL, (ulong)long.MaxValue);
 
     private readonly Option<int?> _seeds = CommandOptions.WholeNumber("--seeds",
         "Number of seeds. Default: 2 to 30 by challenge; 1 with --seed and in real time", 1, MaxSeeds);

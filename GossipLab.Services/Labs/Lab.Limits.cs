@@ -20,7 +20,7 @@ public sealed partial class Lab
     private void WatchMemory(bool isParked)
     {
         _run.History.MaxCheckpointBytes = isParked ? 0 : _memory.HistoryBytes;
-        _full = _memory.Use(RunSize.Of(_run));
+        _full = _memory.Use(RunSize.Of(_run) + _script.Bytes);
         if (_full is not null && !_player.IsTraveling)
         {
             _player.Pause();

@@ -29,6 +29,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     private readonly LabPump _pump;
     private readonly long _bornAt;
     private readonly TimeSpan _maxIntentTime;
+    private readonly LabScript _script;
     private LabRun _run;
     private LabPlayer _player;
     private LabViewBuilder _views = new();
@@ -48,7 +49,12 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         _bornAt = _time.GetTimestamp();
         _maxIntentTime = host.MaxIntentTime;
         _viewers = new FrameViewers(_limits.MaxViewers);
-        _run = new LabRun(scenario, start.Saved?.Played) { Cue = start.Cue };
+        _script = new LabScript(host.Scripts);
+        scenario = _script.Start(scenario);
+        _run = new LabRun(scenario, start.Saved is null ? null : start.Saved.Played with { Node = scenario.Node })
+        {
+            Cue = start.Cue,
+        };
         _player = new LabPlayer(_run, start);
         _repeated = start.RepeatsAfter is null ? null : start;
         if (start.Saved is { } saved)
@@ -213,6 +219,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
         _viewers.Close();
         await _pump.DisposeAsync().ConfigureAwait(false);
         _memory.Dispose();
+        _script.Dispose();
     }
 
     private void Choose(StageSubject? subject)
@@ -224,7 +231,7 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
 
     private void Begin(Scenario scenario, LabStart start)
     {
-        var run = new LabRun(scenario) { Cue = start.Cue };
+        var run = new LabRun(_script.Start(scenario)) { Cue = start.Cue };
         run.Rules.Inherit(_run.Rules);
         _run = run;
         _player = new LabPlayer(run, start with { WaitsForStage = _player.WaitsForStage });

@@ -4,6 +4,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Nodes;
+using GossipLab.Programs.Scripts;
 using GossipLab.Services.Visitors;
 using GossipLab.Simulation.Scenarios;
 
@@ -31,10 +32,11 @@ public sealed class LabDirectory : IAsyncDisposable
     private readonly List<VisitorId?> _reserved = []; // The owners of the labs that are being created.
 
     /// <summary>Creates a directory without labs.</summary>
-    public LabDirectory(LabLimits limits, TimeProvider time, ILogger<LabDirectory> logger)
+    public LabDirectory(
+        LabLimits limits, TimeProvider time, ILogger<LabDirectory> logger, ScriptSandbox? scripts = null)
     {
         _limits = limits;
-        _host = new LabHost(limits, time, logger);
+        _host = new LabHost(limits, time, logger) { Scripts = scripts };
         _look = time.CreateTimer(_ => CloseOld(), null, LookEvery, LookEvery);
     }
 

@@ -35,7 +35,7 @@ public sealed record LabView : ClusterView
 
     /// <inheritdoc/>
     public override bool ExpectsValue =>
-        IsWritten || Scenario.Commands.Any(timed => timed.Command is SetValue);
+        IsWritten || Scenario.Commands.Any(timed => timed.Command is SetValue or SendRequest { Follows: not null });
 
     /// <inheritdoc/>
     public override MembershipKind Membership => Scenario.Node.MembershipKind;
@@ -92,6 +92,9 @@ public sealed record LabView : ClusterView
 
     /// <summary>Number of refutations.</summary>
     public long Refutations { get; init; }
+
+    /// <summary>The last lines of the log of the selected node; null unless it runs a user's program.</summary>
+    public IReadOnlyList<string>? SelectedLog { get; init; }
 
     /// <summary>The selected message in flight.</summary>
     public FlightView? SelectedFlight { get; init; }

@@ -7,6 +7,7 @@ using GossipLab.Services.Labs.Frames;
 using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Services.Labs;
@@ -93,6 +94,7 @@ public sealed class LabViewBuilder
         {
             Selected = state is null ? null : NodeOf(run, state.Id),
             SelectedState = state,
+            SelectedLog = state is null ? null : ProgramNode.Of(run.Cluster.Node(state.Id))?.ReadLog(),
             SelectedBeliefs = state is null ? [] : BeliefsOf(run, state),
             SelectedFlight = SelectedFlight is { } flight ? FindFlight(run, flight) : null,
         };

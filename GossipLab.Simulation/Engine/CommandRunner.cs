@@ -182,10 +182,8 @@ internal sealed class CommandRunner
     {
         switch (command)
         {
-            case SendRequest request: Call(request.Node, request.Body, request.Follows); break;
-            case SetValue set when _cluster.Protocol?.RequestOf(set.Value) is { } body:
-                Call(set.Node, body, set.Value);
-                break;
+            case SendRequest request: Call(request); break;
+            case SetValue set when _cluster.Protocol?.RequestOf(set) is { } request: Call(request); break;
             case SetValue set: Set(_nodes[set.Node.Index], set.Value); break;
             case KillNode kill: Kill(_nodes[kill.Node.Index]); break;
             case RestartNode restart: Restart(_nodes[restart.Node.Index], restart); break;
@@ -214,9 +212,10 @@ internal sealed class CommandRunner
         node.Process.Set(_cluster.TurnOf(node.Id.Index, ref effects), value);
     }
 
-    private void Call(NodeId node, string body, long? followed)
+    private void Call(SendRequest request)
     {
-        VersionedValue? value = followed is { } number ? new(number, _cluster.Census.Newest.Next, node) : null;
+        var (node, body) = request;
+        VersionedValue? value = request.Follows is { } number ? new(number, _cluster.Census.Newest.Next, node) : null;
         var effects = new SimulationEffects(_cluster, node.Index);
         _nodes.ProcessOf(node.Index).Call(_cluster.TurnOf(node.Index, ref effects), new(body, DoneCount, value));
     }

@@ -58,8 +58,10 @@ public sealed class ProgramProtocol : ProtocolDefinition
     };
 
     /// <inheritdoc/>
-    public override string? RequestOf(long value) => Setup.Write?.Replace(
-        ProgramSetup.ValueMark, value.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal);
+    public override SendRequest? RequestOf(SetValue set) => Setup.Write?.Replace(
+        ProgramSetup.ValueMark, set.Value.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal) is { } body
+        && NodeLine.IsRequest(body)
+        ? new SendRequest(set.Node, body) { Follows = Setup.FollowsValues ? set.Value : null } : null;
 
     private static Func<NodeContext, INode> Creator(ProgramSetup setup, INodeProgram program) => context =>
         context.Self.Index >= setup.Nodes ? new KeyValueNode()
@@ -86,6 +88,9 @@ public sealed record ProgramSetup(string Challenge, int Nodes)
 
     /// <summary>Whether the list <c>dead</c> in a reply is shown as the node's beliefs. Default false.</summary>
     public bool DetectsFailures { get; init; }
+
+    /// <summary>Whether the stage follows a value that a client sets from node to node. Default false.</summary>
+    public bool FollowsValues { get; init; }
 
     /// <summary>The request that follows <c>init</c> at each start, such as the topology. Default none.</summary>
     public string? AfterInit { get; init; }

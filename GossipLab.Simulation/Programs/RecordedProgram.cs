@@ -32,12 +32,18 @@ public sealed class RecordedProgram : INodeProgram
         }
     }
 
+    /// <summary>Returns the record of a run.</summary>
+    /// <param name="turns">All turns of the run, in order.</param>
+    public static RecordedProgram Of(IEnumerable<ProgramTurn> turns) =>
+        new(turns.GroupBy(turn => turn.First).Select(Compact));
+
     /// <summary>Packs the turns of a run into a text for a scenario file.</summary>
     /// <param name="turns">All turns of the run up to some time, in order.</param>
     /// <returns>Null if the record would exceed <see cref="MaxBytes"/>.</returns>
     public static string? Write(IEnumerable<ProgramTurn> turns)
     {
-        var bytes = JsonSerializer.SerializeToUtf8Bytes(turns.GroupBy(turn => turn.First).Select(Compact), Json);
+        var bytes = JsonSerializer.SerializeToUtf8Bytes(Of(turns)._processes.OrderBy(one => one.Key)
+            .Select(one => one.Value), Json);
         using var packed = new MemoryStream();
         using (var brotli = new BrotliStream(packed, CompressionLevel.Optimal))
         {

@@ -12,6 +12,7 @@ internal static class ScenarioJsonProgram
         fields.Put("challenge", setup.Challenge);
         fields.Put("services", setup.HasServices, usual: false);
         fields.Put("detectsFailures", setup.DetectsFailures, usual: false);
+        fields.Put("followsValues", setup.FollowsValues, usual: false);
         (string Name, string? Text)[] texts =
             [("afterInit", setup.AfterInit), ("write", setup.Write), ("script", setup.Script), ("record", setup.Record)];
         foreach (var (name, text) in texts)
@@ -49,6 +50,7 @@ internal static class ScenarioJsonProgram
         {
             HasServices = hasServices,
             DetectsFailures = json.Flag("detectsFailures", false),
+            FollowsValues = json.Flag("followsValues", false),
             AfterInit = TextOf("afterInit", IsRequest, Request),
             Write = TextOf("write", IsRequest, Request),
             Script = TextOf("script", text => text.Length <= ProgramSetup.MaxScriptLength,

@@ -75,8 +75,8 @@ public class ProtocolDefinition(string name, string label, Func<NodeContext, INo
     public TimerType? FindTimer(TimerKind kind) => Timers.FirstOrDefault(timer => timer.Kind == kind);
 
     /// <summary>Returns the request that stands for the set of a value; null if the node takes the set.</summary>
-    /// <param name="value">The value that a client sets.</param>
-    public virtual string? RequestOf(long value) => null;
+    /// <param name="set">The command of a client.</param>
+    public virtual Scenarios.SendRequest? RequestOf(Scenarios.SetValue set) => null;
 
     /// <inheritdoc/>
     public override bool Uses(RunSetting setting) => SharedSettings.Contains(setting.Name);

@@ -6,8 +6,8 @@ internal static class Repository
     private static readonly string[] MadeByTools =
         ["bin", "obj", ".git", ".vs", ".idea", "node_modules", "TestResults", "artifacts"];
 
-    // A bundle with few long lines; its README describes how it is built.
-    private static readonly string[] MadeByOthers = ["signalr.mjs"];
+    // Bundles with few long lines; their README describes how they are built.
+    private static readonly string[] MadeByOthers = ["signalr.mjs", "codemirror.mjs"];
 
     /// <summary>The folder that contains the solution.</summary>
     public static string Root { get; } = FindRoot();

@@ -30,6 +30,9 @@ internal static class BrowserKeys
     /// <summary>Local storage: the beginning of the entries of the last 20 labs. Written by saved-labs.mjs.</summary>
     public const string Labs = "gossiplab-lab";
 
+    /// <summary>Local storage: the beginning of the entries of challenges. Written by code-store.mjs.</summary>
+    public const string Code = "gossiplab-code";
+
     /// <summary>Session storage: the fields of the form for a settings search. Written by saved-form.mjs.</summary>
     public const string TuneForm = "gossiplab-tune";
 

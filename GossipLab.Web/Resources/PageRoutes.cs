@@ -7,6 +7,7 @@ internal static class PageRoutes
     public const string Lab = "/lab";
     public const string Learn = "/learn";
     public const string Story = "/story";
+    public const string Build = "/build";
     public const string Design = "/design";
     public const string Compare = "/compare";
     public const string Sweep = "/sweep";
@@ -32,6 +33,9 @@ internal static class PageRoutes
     /// <summary>Returns whether the page with a path shows a stage as soon as it opens.</summary>
     public static bool HasStage(PathString path) => path == Home || (path != Learn
         && new[] { Lab, Learn, Story, Compare, Present, Embed, "/watch" }.Any(page => path.StartsWithSegments(page)));
+
+    /// <summary>Returns the path of a challenge for a node that the visitor writes.</summary>
+    public static string Challenge(string name) => $"{Build}/{name}";
 
     /// <summary>Returns the path that shows a lab view-only.</summary>
     public static string Watch(string watchId) => $"/watch/{watchId}";

@@ -106,6 +106,7 @@ internal static class UiText
     public static class PageNames
     {
         public const string Compare = "Compare";
+        public const string Build = "Write a node";
         public const string Design = "Draw";
         public const string Diagnose = "Diagnose";
         public const string Real = "Real cluster";

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GossipLab.Programs.Scripts;
 using GossipLab.Services.Files;
 using GossipLab.Services.Labs;
 using GossipLab.Services.RealClusters;
@@ -67,6 +68,9 @@ public sealed record ServerOptions
 
     /// <summary>The limits of sweeps and searches.</summary>
     public RunLimits Runs { get; init; } = new();
+
+    /// <summary>The limits of the scripts that visitors write.</summary>
+    public ScriptLimits Scripts { get; init; } = new();
 
     /// <summary>Returns the default settings.</summary>
     /// <param name="isPublic">Whether the server is public.</param>

@@ -19,6 +19,8 @@ internal static partial class ServerServices
         services.AddSingleton(options);
         services.AddSingleton(options.Labs);
         services.AddSingleton(options.Real);
+        services.AddSingleton(options.Scripts);
+        services.AddSingleton<Programs.Scripts.ScriptSandbox>();
         services.Configure<KestrelServerOptions>(
             kestrel => kestrel.Limits.MaxConcurrentUpgradedConnections = options.MaxConnections);
         services.AddVisitors(everybodyIsTeacher: !options.Public && !options.Teacher.IsSet);

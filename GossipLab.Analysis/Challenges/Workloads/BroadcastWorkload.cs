@@ -21,6 +21,7 @@ internal sealed class BroadcastWorkload : Workload
         return setup with
         {
             AfterInit = $"{{\"type\":\"topology\",\"topology\":{{{string.Join(',', lists)}}}}}",
+            FollowsValues = true,
             Write = $$"""{"type":"broadcast","message":{{ProgramSetup.ValueMark}}}""",
         };
     }

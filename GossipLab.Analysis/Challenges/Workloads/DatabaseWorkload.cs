@@ -15,8 +15,11 @@ internal sealed class DatabaseWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["write", "read"];
 
-    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
-        setup with { Write = $$"""{"type":"write","value":{{ProgramSetup.ValueMark}}}""" };
+    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) => setup with
+    {
+        FollowsValues = true,
+        Write = $$"""{"type":"write","value":{{ProgramSetup.ValueMark}}}""",
+    };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)
     {

@@ -3,6 +3,7 @@ using GossipLab.Core.Values;
 using GossipLab.Services.Clusters;
 using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Programs;
 
 namespace GossipLab.Services.Labs.Frames;
 
@@ -35,7 +36,7 @@ public sealed class MessageFilter(RunNarration run)
     {
         var narrator = run.Narrator;
         var subject = narrator.Subject.IsAllMessages ? narrator.Followed : narrator.Subject;
-        return (subject.Member is not null ? !narrator.IsRoutine : message.IsAboutValue)
+        return (subject.Member is not null ? !narrator.IsRoutine : message.IsAboutValue || message.Type is not null)
             && run.NodeCount <= FrameBuilder.MaxWithFlights
             && Judge(subject, flight, message, out _) == Relevance.Decisive;
     }
@@ -63,6 +64,7 @@ public sealed class MessageFilter(RunNarration run)
         {
             // A protocol that handles writes spreads the value by its own messages.
             return message.IsAboutValue ? OfValue(flight, message)
+                : message.Body is ProgramMessage line ? OfProgram(flight, line)
                 : message.Type is { IsPeriodic: false } ? Relevance.Related : Relevance.None;
         }
 
@@ -117,6 +119,10 @@ public sealed class MessageFilter(RunNarration run)
                         ? Relevance.Related : Relevance.None;
         }
     }
+
+    private Relevance OfProgram(in Flight flight, ProgramMessage line) =>
+        (line.Value is { } value ? value.Generation > (run.ValueOf(flight.To)?.Generation ?? Generation.Zero)
+            : line.ServesClient && run.Holders.Newest == Generation.Zero) ? Relevance.Decisive : Relevance.Related;
 
     private Relevance OfValue(in Flight flight, in Message message)
     {

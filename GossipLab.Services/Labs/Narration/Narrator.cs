@@ -113,6 +113,12 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             return; // The first belongs to a what-if run, and the second ends the process of a node that left.
         }
 
+        if (command is SendRequest request)
+        {
+            OnRequest(at, request);
+            return;
+        }
+
         if (command is not (DropMessage or HoldMessage or DeliverMessage or DuplicateMessage))
         {
             (_adopted, _rule) = (0, null);
@@ -188,6 +194,17 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             _isChanged = false;
             _value.Settle(at, Log);
             _member?.Settle(at, Log);
+        }
+    }
+
+    // The clients of a failure detector ask all the time.
+    private void OnRequest(Instant at, SendRequest request)
+    {
+        if (!facts.DetectsFailures)
+        {
+            var body = Simulation.Programs.NodeLine.Shorten(request.Body);
+            var sentence = new StageSentence($"A client asks {request.Node}:", Tone.Plain, body);
+            Log.Add(new Remark(at, request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable, sentence));
         }
     }
 

@@ -7,6 +7,7 @@ using GossipLab.Services.Clusters;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
@@ -55,11 +56,14 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     /// <inheritdoc/>
     public long? ValueMessages => Cluster.Counters.SentAboutValue();
 
+    /// <inheritdoc/>
+    public bool HasGenerations => _scenario.Program is null;
+
     private SimulatedCluster Cluster => _history().Cluster;
 
     /// <inheritdoc/>
     public int? RoundOf(Instant setAt, Instant at) =>
-        (int)new GossipRounds(_scenario.Node.Dissemination, setAt).CountUntil(at);
+        !HasGenerations ? null : (int)new GossipRounds(_scenario.Node.Dissemination, setAt).CountUntil(at);
 
     /// <inheritdoc/>
     public ProcessState ProcessOf(NodeId node) => Cluster.Condition(node) switch
@@ -71,7 +75,8 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     };
 
     /// <inheritdoc/>
-    public VersionedValue? ValueOf(NodeId node) => Cluster.Node(node).Store.Current;
+    public VersionedValue? ValueOf(NodeId node) =>
+        HasGenerations || Cluster.Node(node).Store.IsWritten ? Cluster.Node(node).Store.Current : null;
 
     /// <inheritdoc/>
     public ObservedBelief? BeliefOf(NodeId observer, NodeId member) => Cluster.Condition(observer).IsUp
@@ -89,14 +94,23 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     {
         if (Cluster.ErrorOf(command) is null)
         {
-            Narrator.OnCommand(stamp.At, command);
+            Narrator.OnCommand(stamp.At, (command is SetValue set ? _scenario.Protocol?.RequestOf(set) : null) switch
+            {
+                null when command is SendRequest { Follows: { } value } request => new SetValue(request.Node, value),
+                { Follows: null } request => request,
+                _ => command,
+            });
         }
     }
 
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
-        if (what.Rule is not (Rule.ValueKnown or Rule.ValueOlder or Rule.ProbeStarted)
+        if (!HasGenerations && what.Kind == NodeEventKind.Self && ProgramNode.Of(Cluster.Node(stamp.Node)) is { } program)
+        {
+            OnProgram(stamp, program.Error, program.FindReply(what.Number));
+        }
+        else if (what.Rule is not (Rule.ValueKnown or Rule.ValueOlder or Rule.ProbeStarted)
             && (stamp.At > Instant.Zero || stamp.CauseKind != CauseKind.Start))
         {
             Narrator.OnReported(stamp, what, stamp.Cause == _arrival.Event ? _arrival.Sender : NodeId.None);
@@ -146,6 +160,22 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
         Narrator = ((State)state).Narrator.Copy();
         Narrator.Choice = choice;
         _arrival = (-1, NodeId.None);
+    }
+
+    // Replies are told, except for those that only confirm a followed value, and the many of a detector.
+    private void OnProgram(in TraceStamp stamp, ProgramError? error, NodeLine? reply)
+    {
+        if (error is not null)
+        {
+            var sentence = new StageSentence($"{stamp.Node} stops.", Tone.Dead, NodeLine.Shorten(error.ToString()));
+            Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = stamp.Node }), "error");
+        }
+        else if (!DetectsFailures && reply is not null
+            && (reply.Type == "read_ok" || _scenario.Program?.FollowsValues is false))
+        {
+            var sentence = new StageSentence($"{stamp.Node} answers:", Tone.Plain, NodeLine.Shorten(reply.Body));
+            Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }));
+        }
     }
 
     private static Instant LastOf(ImmutableList<Moment> moments) => moments.IsEmpty ? Instant.Zero : moments[^1].At;

@@ -83,6 +83,11 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             OnRequested(stamp.At, set, log); // A client of a real node, or a set that waited for a majority.
         }
 
+        if (!facts.HasGenerations)
+        {
+            return;
+        }
+
         var isTie = isNewest && _sets.Count > 1 && facts.TieBreak != TieBreak.Sum;
         log.Amend(isTie
             ? new StageSentence(

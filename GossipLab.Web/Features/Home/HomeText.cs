@@ -18,6 +18,7 @@ internal static class HomeText
     public const string RealTitle = "Run real processes";
     public const string RealLine = "The same code over HTTP, beside its simulation.";
     public const string Learn = "Lessons";
+    public const string Build = "Write your own node";
     public const string Design = "Design a cluster";
     public const string SetValue = "Set a value";
     public const string AllControls = "Open in the lab";
@@ -44,6 +45,7 @@ internal static class HomeText
 /// <summary>The test ids of the home page.</summary>
 internal static class HomeTestIds
 {
+    public const string Build = "home-build";
     public const string Design = "home-design";
     public const string Diagnose = "home-diagnose";
     public const string Hero = "hero";

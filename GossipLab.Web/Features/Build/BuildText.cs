@@ -1,0 +1,87 @@
+using GossipLab.Analysis.Challenges;
+using GossipLab.Services.Clusters;
+using static System.FormattableString;
+
+namespace GossipLab.Web.Features.Build;
+
+/// <summary>The texts of the page on which visitors write a node.</summary>
+internal static class BuildText
+{
+    public const string Challenge = "Challenge";
+    public const string Task = "Task";
+    public const string Code = "JavaScript of your node. Tab indents; press Escape and then Tab to leave the editor.";
+    public const string Run = "Run";
+    public const string RunHint = "Checks your code with many seeds (Ctrl+Enter)";
+    public const string RunAgain = "Run the same failure again";
+    public const string Cancel = "Cancel";
+    public const string More = "Files and solution";
+    public const string SaveCode = "Save code as a file";
+    public const string OpenRun = "Open a failure or a run";
+    public const string OpenRunText = "Choose a file that gossiplab challenge wrote, or a run that was saved here.";
+    public const string SaveRun = "Save this run";
+    public const string Reset = "Replace code with the starter";
+    public const string Solution = "Replace code with a solution";
+    public const string Replaced = "The code was replaced. Ctrl+Z in the editor brings yours back.";
+    public const string NotKept = "This browser does not keep your code. Save it as a file before you leave.";
+    public const string TooLong = "The code must be at most 65,536 bytes long.";
+    public const string NoProgram = "The nodes of this file run no program. Open it in the lab.";
+    public const string Verdict = "Verdict";
+    public const string Waiting = "Press Run. Your code is checked with many seeds, and one run appears here.";
+    public const string Canceled = "The check was canceled, so there is no verdict.";
+    public const string Passed = "Passed";
+    public const string Fixed = "This run is right now";
+    public const string FixedText = "One run is no verdict. Press Run to check all seeds.";
+    public const string Worst = "Each figure is the worst of all seeds.";
+    public const string Example = "The stage plays a short example. Try your own faults there.";
+    public const string Paused = "The stage shows this run, paused before it goes wrong. Press Play.";
+    public const string FileScript = "This run uses the script of the file, not the code in the editor.";
+    public const string FileRecord = "This is the record of a program. It can be rewound, but not changed.";
+    public const string UseScript = "Copy it into the editor";
+    public const string NotRepeatable = "The program is not repeatable, so nothing is shrunk.";
+    public const string Finished = "That was the last challenge.";
+
+    public static string TitleOf(Challenge challenge, bool isPassed) =>
+        Invariant($"{PlaceOf(challenge) + 1}. {challenge.Title}{(isPassed ? " (passed)" : "")}");
+
+    public static int PlaceOf(Challenge challenge) =>
+        ChallengeCatalog.All.TakeWhile(other => other.Name != challenge.Name).Count();
+
+    public static string Hint(int number, int count) => Invariant($"Show hint {number} of {count}");
+
+    public static string Next(Challenge next) => $"Next: {next.Title}";
+
+    public static string GoTo(int line) => Invariant($"Go to line {line}");
+
+    public static string Progress(ChallengeReport report) => report.Run is { } run
+        ? $"A run fails. Shrinking it: {RunExtent.Of(run.Scenario)}."
+        : Invariant($"Checking: {report.PassedSeeds} of {Quantity.Of(report.PlannedSeeds, "seed")} passed.");
+
+    public static string Evidence(ChallengeReport report) =>
+        Invariant($"All {report.PassedSeeds} seeds are right, with {report.Operations:N0} requests.");
+
+    public static string Extent(ChallengeReport report, ChallengeRun run) => RunExtent.Of(run.Scenario) is var size
+        && size == report.Found ? Invariant($"Seed {run.Scenario.Seed}: {size}")
+        : Invariant($"Seed {run.Scenario.Seed}, shrunk from {report.Found}");
+
+    public static string Figure(RunFigure figure, FigureGoal? goal) => Invariant($"{figure.Value:#,0.#}")
+        + (goal is null ? "" : Invariant($" (goal: below {goal.Below:N0}{(figure.Value < goal.Below ? "" : ", missed")})"));
+
+    public static string Unknown(string name) => $"There is no challenge \"{name}\". This is the first one.";
+}
+
+/// <summary>The test ids of that page.</summary>
+internal static class BuildTestIds
+{
+    public const string Challenge = "build-challenge";
+    public const string Editor = "build-editor";
+    public const string Hint = "build-hint";
+    public const string Run = "build-run";
+    public const string RunAgain = "build-run-again";
+    public const string Cancel = "build-cancel";
+    public const string More = "build-more";
+    public const string SaveCode = "build-save-code";
+    public const string OpenRun = "build-open-run";
+    public const string Solution = "build-solution";
+    public const string Verdict = "build-verdict";
+    public const string Next = "build-next";
+}

@@ -1,0 +1,107 @@
+// The editor of the page /build. Every change is kept in the browser at once; the server reads the code for a run.
+
+import {
+  EditorState, EditorView, HighlightStyle, autocompletion, bracketMatching, closeBrackets, closeBracketsKeymap,
+  defaultKeymap, drawSelection, highlightActiveLine, history, historyKeymap, indentOnInput, indentWithTab, javascript,
+  keymap, lineNumbers, setDiagnostics, syntaxHighlighting, tags,
+} from "../vendor/codemirror.mjs";
+import { findCode, keep } from "./code-store.mjs";
+
+const tint = (share) => `color-mix(in srgb, var(--accent) ${share}%, transparent)`;
+
+const colors = HighlightStyle.define([
+  { tag: [tags.keyword, tags.null, tags.bool], color: "var(--word-second-value)" },
+  { tag: [tags.string, tags.regexp], color: "var(--word-alive)" },
+  { tag: tags.number, color: "var(--word-suspect)" },
+  { tag: [tags.function(tags.variableName), tags.function(tags.propertyName)], color: "var(--word-value)" },
+  { tag: tags.comment, color: "var(--text-secondary)", fontStyle: "italic" },
+]);
+
+const theme = EditorView.theme({
+  "&": { height: "100%", color: "var(--text)", fontSize: "0.8125rem" },
+  "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "-2px" },
+  ".cm-content:focus-visible": { outline: "none" },
+  ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.5" },
+  ".cm-gutters": { background: "var(--surface)", color: "var(--text-secondary)", border: "none" },
+  ".cm-lineNumbers .cm-gutterElement": { padding: "0 8px 0 12px" },
+  ".cm-cursor": { borderLeftColor: "var(--text)" },
+  ".cm-activeLine": { background: tint(5) },
+  "&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground":
+    { background: tint(22) },
+  ".cm-tooltip": { background: "var(--surface)", border: "1px solid var(--line-strong)" },
+  ".cm-lintRange-error": { backgroundColor: "color-mix(in srgb, var(--error) 16%, transparent)" },
+});
+
+let current = null;
+
+/** Returns the code of the open editor as bytes. */
+export function read() {
+  return new TextEncoder().encode(current?.state.doc.toString() || "\n");
+}
+
+/**
+ * @param {HTMLElement} parent
+ * @param {{prefix: string, name: string, before: ?string, starter: string, label: string}} challenge
+ * @param {object} component implements RunPressed() and StorageFailed()
+ */
+export function create(parent, { prefix, name, before, starter, label }, component) {
+  const tell = (method) => component.invokeMethodAsync(method).catch(() => {});
+  let isKept = true;
+
+  function onUpdate(update) {
+    if (!update.docChanged) return;
+    const wasKept = isKept;
+    isKept = keep(`${prefix}-${name}`, update.state.doc.toString());
+    if (wasKept && !isKept) tell("StorageFailed");
+  }
+
+  const run = { key: "Mod-Enter", run: () => Boolean(tell("RunPressed")) };
+  const view = new EditorView({
+    parent,
+    state: EditorState.create({
+      doc: findCode(prefix, name, before) ?? starter,
+      extensions: [
+        lineNumbers(), history(), drawSelection(), highlightActiveLine(), indentOnInput(), bracketMatching(),
+        closeBrackets(), autocompletion({ activateOnTyping: false }), javascript(), syntaxHighlighting(colors), theme,
+        keymap.of([run, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+        EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
+        EditorView.updateListener.of(onUpdate),
+      ],
+    }),
+  });
+  current = view;
+
+  const lineAt = (number) => view.state.doc.line(Math.min(number, view.state.doc.lines));
+
+  return {
+    /** Replaces the code. Undo brings the old one back. */
+    replace(code) {
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: code }, selection: { anchor: 0 } });
+      view.dispatch({ effects: EditorView.scrollIntoView(0) });
+      view.focus();
+    },
+
+    /** Marks a line with an error and shows it; without a line, removes the mark. */
+    mark(number, message) {
+      const line = number ? lineAt(number) : null;
+      const marks = line ? [{ from: line.from + Math.max(0, line.text.search(/\S/)), to: line.to }] : [];
+      view.dispatch(setDiagnostics(view.state, marks.map((range) => ({ ...range, severity: "error", message }))));
+      if (line) view.dispatch({ effects: EditorView.scrollIntoView(line.from, { y: "center" }) });
+    },
+
+    goTo(number) {
+      view.dispatch({ selection: { anchor: lineAt(number).from }, scrollIntoView: true });
+      view.focus();
+    },
+
+    dispose() {
+      if (current === view) current = null;
+      view.destroy();
+    },
+  };
+}
+
+/** Scrolls an element into view, which only a phone needs. */
+export function reveal(element) {
+  element?.scrollIntoView({ block: "nearest" });
+}
