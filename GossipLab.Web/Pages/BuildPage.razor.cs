@@ -39,11 +39,17 @@ public sealed partial class BuildPage(
     private ElementReference _outcome;
 
     /// <summary>The name of the challenge; null for the first one that the visitor has not passed.</summary>
-    [Parameter] public string? Name { get; set; }
+    [Parameter]
+    public string? Name { get; set; }
 
-    [Inject] private Visitor Visitor { get; set; } = null!;
-    [Inject] private IDialogService Dialogs { get; set; } = null!;
-    [Inject] private BrowserPreferences Preferences { get; set; } = null!;
+    [Inject]
+    private Visitor Visitor { get; set; } = null!;
+
+    [Inject]
+    private IDialogService Dialogs { get; set; } = null!;
+
+    [Inject]
+    private BrowserPreferences Preferences { get; set; } = null!;
 
     private CodeEditor Editor { get; set; } = null!; // Set by the first render.
 

@@ -29,6 +29,10 @@ public sealed partial class LabScreen(
     [Parameter, EditorRequired]
     public LabLink Link { get; set; } = null!;
 
+    /// <summary>Whether the page around it chooses the runs. The screen then has no menu of scenarios.</summary>
+    [Parameter]
+    public bool IsEmbedded { get; set; }
+
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
 

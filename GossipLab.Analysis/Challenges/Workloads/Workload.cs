@@ -9,7 +9,7 @@ namespace GossipLab.Analysis.Challenges.Workloads;
 public abstract class Workload
 {
     /// <summary>Values begin above this number, so that a message's counter is never taken for one.</summary>
-    internal const long FirstValue = 100_000;
+    internal const long FirstValue = 7_000;
 
     /// <summary>Time for which a client waits. Default 5 s, as in Maelstrom.</summary>
     internal virtual TimeSpan Timeout => TimeSpan.FromSeconds(5);

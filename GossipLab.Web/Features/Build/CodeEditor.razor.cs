@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Challenges;
+using GossipLab.Core.Hosting;
 using GossipLab.Programs;
 using GossipLab.Simulation.Programs;
 using GossipLab.Web.Resources;
@@ -18,10 +19,12 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
     private readonly TaskCompletionSource _created = new();
     private ElementReference _element;
 
-    [Parameter, EditorRequired] public Challenge Challenge { get; set; } = null!;
+    [Parameter, EditorRequired]
+    public Challenge Challenge { get; set; } = null!;
 
     /// <summary>Raised for Ctrl+Enter.</summary>
-    [Parameter] public EventCallback RunWanted { get; set; }
+    [Parameter]
+    public EventCallback RunWanted { get; set; }
 
     /// <summary>Returns the code; null, after a message to the visitor, if it is too long.</summary>
     public async Task<string?> ReadAsync()

@@ -21,6 +21,8 @@ internal static class NodeFacts
     public static IEnumerable<(string Name, string Text)> Of(ClusterView view) => view switch
     {
         { Selected: null } => [],
+        { Membership: Simulation.Programs.ProgramProtocol, SelectedState: { } state } =>
+            state.Facts.Select(fact => (fact.Name, fact.Text)),
         { Selected: { } node, SelectedState: { } state } =>
             state.Facts.Select(fact => (fact.Name, fact.Text)).Concat(OfState(node, state)),
         { Selected: { } node } => OfReports(node, view),

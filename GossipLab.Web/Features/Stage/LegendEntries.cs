@@ -91,7 +91,8 @@ internal static class LegendEntries
 
     private static IEnumerable<LegendEntry> Values(ClusterView view) =>
     [
-        new("none", view.Capabilities.HasValues ? StageText.Initial : StageText.Member, StageFilter.OfSlot(0)),
+        new("none", view.Capabilities.HasValues && view.Membership is not Simulation.Programs.ProgramProtocol
+            ? StageText.Initial : StageText.Member, StageFilter.OfSlot(0)),
         .. from held in view.IsWritten ? view.Values.DistinctBy(held => held.Slot) : []
            orderby held.Slot
            let slot = Math.Clamp(held.Slot, 1, 3)

@@ -204,8 +204,9 @@ function drawTexts(ctx, palette, disc) {
     write(ctx, palette, isUp ? 'up' : '?', { x, y, size: Math.max(9, r * 0.55), weight: 600 });
   } else if (disc.text !== '') {
     const size = r * (TextShare[hasWords ? 0 : 1][disc.text.length] ?? 0.36);
-    write(ctx, palette, disc.text, { x, y: y - (hasWords ? r * 0.16 : 0), size, weight: 700 });
-    if (!hasWords) return;
+    const hasLine = hasWords && (disc.generation !== null || disc.badges & Badge.Paused);
+    write(ctx, palette, disc.text, { x, y: y - (hasLine ? r * 0.16 : 0), size, weight: 700 });
+    if (!hasLine) return;
     const below = disc.badges & Badge.Paused ? 'paused' : `gen ${shortValue(BigInt(disc.generation))}`;
     write(ctx, palette, below, { x, y: y + r * 0.42, size: Math.max(9, r * 0.29), weight: 500, maxWidth: r * 1.5 });
   }

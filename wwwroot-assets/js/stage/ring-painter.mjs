@@ -28,8 +28,8 @@ export function discOf(picture, index, place) {
     ringShown: picture.ringShown(index),
     badges: cluster.badges[index],
     share: cluster.shareOfBelievers(index),
-    text: label?.text ?? '',
-    generation: label?.generation ?? 0,
+    text: cluster.scene.hasGenerations || label?.generation > 0 ? label?.text ?? '' : '',
+    generation: cluster.scene.hasGenerations ? label?.generation ?? 0 : null,
     hasArc: false,
   };
 }

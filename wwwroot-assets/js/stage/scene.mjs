@@ -18,6 +18,7 @@
  * @property {{ slot: number, text: string }[]} values
  * @property {Map<number, import('./message-marks.mjs').Mark>} marks the symbols of a protocol's own messages, by kind
  * @property {number} generation     of the values
+ * @property {boolean} hasGenerations false for a user's program, whose nodes show only a value that reached them
  * @property {number | null} member  the member that is the subject
  * @property {string[]} words        the protocol's words for alive, suspect, dead and left
  * @property {{ from: number, to: number, text: string, isDirect: boolean }[]} pastMessages  stay as arrows
@@ -36,7 +37,7 @@ const Words = ['alive', 'suspect', 'dead', 'left'];
 export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
   zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
-  generation: 0, member: null, words: Words, pastMessages: [],
+  generation: 0, hasGenerations: true, member: null, words: Words, pastMessages: [],
 });
 
 /**
@@ -68,6 +69,7 @@ export function toScene(raw) {
       .filter(mark => list(mark?.points).length > 2 && mark.points.every(point => areNumbers(point, 2)))
       .map(mark => [mark.kind, toMark(mark)])),
     generation: Number(raw.generation) || 0,
+    hasGenerations: raw.hasGenerations !== false,
     member: isNode(raw.member) ? raw.member : null,
     words: list(raw.words).length === Words.length ? raw.words.map(String) : Words,
     pastMessages: list(raw.pastMessages).filter(message => isNode(message?.from) && isNode(message.to))

@@ -18,7 +18,7 @@ export const LabelShares = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
  * @returns {Arrow[]} the infection tree of the subject
  */
 export function treeOf(cluster) {
-  const { member, generation } = cluster.scene;
+  const { member, generation, hasGenerations } = cluster.scene;
   const arrows = [];
   cluster.labels.forEach((label, to) => {
     if (!label || cluster.badges[to] & (Badge.Down | Badge.Left)) return;
@@ -28,7 +28,7 @@ export function treeOf(cluster) {
       if (label.toldBy >= 0) arrows.push({ from: label.toldBy, to, color: color ?? 'left', round: 0, isThin: true });
     } else if (label.informedBy >= 0 && slot >= Fill.A && slot <= Fill.C) {
       const round = member === null ? label.round : 0;
-      const text = round > 0 ? `round ${round}` : `${label.text} · gen ${generation}`;
+      const text = round > 0 ? `round ${round}` : hasGenerations ? `${label.text} · gen ${generation}` : label.text;
       arrows.push({ from: label.informedBy, to, color: 'abc'[slot - Fill.A], round, text });
     }
   });
