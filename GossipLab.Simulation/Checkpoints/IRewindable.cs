@@ -17,6 +17,12 @@ public interface IRewindable : IClusterObserver
     /// <param name="state">A state that <see cref="Save"/> of this observer returned.</param>
     void Restore(ObserverState state);
 
+    /// <summary>Called before the first step, and before the next step after <see cref="Restore"/>.</summary>
+    /// <param name="cluster">The cluster that takes these steps.</param>
+    void OnAttached(SimulatedCluster cluster)
+    {
+    }
+
     /// <summary>Called after each step, when all its immediate effects have happened.</summary>
     /// <param name="cluster">The cluster after the step.</param>
     void OnStep(SimulatedCluster cluster)

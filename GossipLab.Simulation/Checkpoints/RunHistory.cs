@@ -63,6 +63,7 @@ public sealed partial class RunHistory
 
         SetParents(0, Branch);
         Cluster = new SimulatedCluster(ScenarioOf(Branch), _observers);
+        AttachObservers();
     }
 
     /// <summary>The simulated cluster. A jump may replace it by another object.</summary>
@@ -196,6 +197,8 @@ public sealed partial class RunHistory
         {
             _observers[index].Restore(checkpoint.Observers[index]);
         }
+
+        AttachObservers();
     }
 
     private void ReturnToStart(Branch branch)
@@ -207,5 +210,8 @@ public sealed partial class RunHistory
 
         (_step, _cost, _keptAt, _nextCheckpointAt) = (0, 0, 0, _checkpointInterval);
         Cluster = new SimulatedCluster(ScenarioOf(branch), _observers);
+        AttachObservers();
     }
+
+    private void AttachObservers() => Array.ForEach(_observers, observer => observer.OnAttached(Cluster));
 }

@@ -15,7 +15,7 @@ public sealed class AcceptedWriteIsVisible : ICheck
     public const int MaxWrites = 64;
 
     private TouchedNodes _touched = new();
-    private List<(VersionedValue Write, bool IsReplaced)> _open = [];
+    private List<(long Value, VersionedValue Write, bool IsReplaced)> _open = [];
     private SimulatedCluster? _cluster;
 
     /// <inheritdoc/>
@@ -57,9 +57,17 @@ public sealed class AcceptedWriteIsVisible : ICheck
         }
 
         _touched.Add(stamp.Node);
-        if (what.Rule == Rule.ValueSet && Violation is null && _open.Count < MaxWrites)
+        if (what.Rule == Rule.ValueSet && Violation is null && _open.Count < MaxWrites && _cluster is { } cluster)
         {
-            _open.Add((new VersionedValue(what.Value, new Generation(what.Number), stamp.Node), false));
+            // A sum stores the change as the part of its writer, and not the value.
+            foreach (var stored in cluster.Node(stamp.Node).Store.Siblings)
+            {
+                if (stored.Writer == stamp.Node)
+                {
+                    _open.Add((what.Value, stored, false));
+                    break;
+                }
+            }
         }
     }
 
@@ -73,12 +81,12 @@ public sealed class AcceptedWriteIsVisible : ICheck
 
         for (var index = _open.Count - 1; index >= 0; index--)
         {
-            var (write, isReplaced) = _open[index];
+            var (value, write, isReplaced) = _open[index];
             if (!IsHeld(cluster, write))
             {
                 _open.RemoveAt(index);
                 Violation ??= isReplaced ? null : new Violation(cluster.Now,
-                    $"{write.Value}, set at {write.Writer} as generation {write.Generation}, is not held by any "
+                    $"{value}, set at {write.Writer} as generation {write.Generation}, is not held by any "
                     + "running node, and no client that could read it replaced it");
             }
         }

@@ -28,7 +28,6 @@ public sealed class RuleWatch(Scenario scenario, Func<RunHistory?> history) : IR
     private readonly Evaluator _evaluator = new();
     private ICheck[] _checks = scenario.Nodes > MaxNodes ? []
         : [.. CheckedCluster.ExpectedToBreak(), .. CheckedCluster.All(scenario)];
-    private bool _isAttached;
     private int _numbered;
 
     /// <summary>The data that custom rules query; set before the first step.</summary>
@@ -115,9 +114,11 @@ public sealed class RuleWatch(Scenario scenario, Func<RunHistory?> history) : IR
     }
 
     /// <inheritdoc/>
+    public void OnAttached(SimulatedCluster cluster) => Array.ForEach(_checks, check => check.OnStarted(cluster));
+
+    /// <inheritdoc/>
     public void OnStep(SimulatedCluster cluster)
     {
-        Attach(cluster);
         foreach (var check in _checks)
         {
             check.OnStepped();
@@ -176,33 +177,14 @@ public sealed class RuleWatch(Scenario scenario, Func<RunHistory?> history) : IR
     }
 
     /// <inheritdoc/>
-    public ObserverState Save() => new State(Array.ConvertAll(_checks, check => check.Copy()), _isAttached, Size());
+    public ObserverState Save() => new State(Array.ConvertAll(_checks, check => check.Copy()), Size());
 
     /// <inheritdoc/>
-    public void Restore(ObserverState state)
-    {
-        var saved = (State)state;
-        _checks = Array.ConvertAll(saved.Checks, check => check.Copy());
-        _isAttached = false;
-
-        // At the start, the cluster is about to be created again; otherwise it already exists.
-        if (saved.IsAttached && history()?.Cluster is { } cluster)
-        {
-            Attach(cluster);
-        }
-    }
+    public void Restore(ObserverState state) =>
+        _checks = Array.ConvertAll(((State)state).Checks, check => check.Copy());
 
     // Estimated size of the state that the checks keep for nodes and for messages in flight, in bytes.
     private long Size() => 400 + (long)scenario.Nodes * scenario.Nodes * (_checks.Length > 0 ? 16 : 0);
-
-    private void Attach(SimulatedCluster cluster)
-    {
-        if (!_isAttached)
-        {
-            _isAttached = true;
-            Array.ForEach(_checks, check => check.OnStarted(cluster));
-        }
-    }
 
     private void CheckCustomRules()
     {
@@ -224,7 +206,7 @@ public sealed class RuleWatch(Scenario scenario, Func<RunHistory?> history) : IR
         }
     }
 
-    private sealed record State(ICheck[] Checks, bool IsAttached, long Size) : ObserverState(Size);
+    private sealed record State(ICheck[] Checks, long Size) : ObserverState(Size);
 }
 
 /// <summary>A rule written by a visitor: a condition that should always hold as soon as it can be evaluated.</summary>

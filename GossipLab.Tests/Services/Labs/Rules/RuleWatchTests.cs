@@ -13,6 +13,8 @@ public sealed class RuleWatchTests
 {
     private const string Tie = "equal-generation-equal-value";
 
+    public static TheoryData<TieBreak> TieBreaks => [.. Enum.GetValues<TieBreak>()];
+
     [Fact]
     public void A_rule_is_violated_from_one_moment_on_and_holds_before_it()
     {
@@ -133,6 +135,23 @@ public sealed class RuleWatchTests
     public void Large_runs_are_not_checked_and_show_the_reason() => Assert.Equal(
         "Invariants are checked after every step in runs of up to 256 nodes; this one has 300.",
         new LabRun(ClusterRig.Calm(300)).Rules.SkipReason);
+
+    [Theory]
+    [MemberData(nameof(TieBreaks))]
+    public void A_set_in_the_very_first_step_is_checked_like_any_other(TieBreak tieBreak)
+    {
+        var calm = ClusterRig.Calm(4);
+        var run = new LabRun(calm with
+        {
+            Node = calm.Node with { Value = new ValueOptions { TieBreak = tieBreak } },
+            Commands = [new TimedCommand(Instant.Zero, new SetValue(new NodeId(0), 5))],
+        });
+
+        run.RunWhile(Seconds(1), static () => true);
+        Travel(run, 0.5);
+
+        Assert.All(run.Rules.View(), rule => Assert.Null(rule.Violation));
+    }
 
     private static RuleView Rule(LabRun run, string name) => run.Rules.View().Single(rule => rule.Name == name);
 
