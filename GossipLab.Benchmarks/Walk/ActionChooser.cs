@@ -6,12 +6,13 @@ namespace GossipLab.Benchmarks.Walk;
 
 /// <summary>
 /// Chooses random actions. It prefers controls that it has seldom used, and controls that the last action has made
-/// appear, such as "Apply" after a change.
+/// appear, such as "Apply" after a change. It follows links seldom, so that it tries a page before it leaves.
 /// </summary>
 /// <param name="seed">The seed of all choices.</param>
 internal sealed class ActionChooser(int seed)
 {
     private const double NewControlWeight = 12;
+    private const double LinkWeight = 0.3;
 
     private static readonly string[] Keys = [.. Shortcut.All.Select(shortcut => shortcut.Chord), "Tab", "ArrowRight"];
 
@@ -63,7 +64,8 @@ internal sealed class ActionChooser(int seed)
         // The smallest of these exponential draws chooses each group in proportion to its weight.
         var chosen = controls.GroupBy(GroupOf).MinBy(group =>
             -Math.Log(1 - _random.NextDouble()) * Math.Sqrt(1 + _uses.GetValueOrDefault(group.Key))
-            / (group.Any(control => control.Kind == "Node" || !before.Contains(control.Name)) ? NewControlWeight : 1))!;
+            / group.Max(control => control.Kind == "Link" ? LinkWeight
+                : control.Kind == "Node" || !before.Contains(control.Name) ? NewControlWeight : 1))!;
         _uses[chosen.Key] = _uses.GetValueOrDefault(chosen.Key) + 1;
         return Any([.. chosen]);
     }

@@ -22,5 +22,7 @@ public sealed record PageClock(double Ms, string Says);
 
 /// <summary>A control of a page.</summary>
 /// <param name="Name">Its test id or label, with a number if several controls have the same.</param>
-/// <param name="Kind">"Button", "Field", "Select", "Node" (an entry of the stage's list) or "Area" (a drawing).</param>
+/// <param name="Kind">
+/// "Button", "Link", "Field", "Select", "Node" (an entry of the stage's list) or "Area" (a drawing).
+/// </param>
 public sealed record PageControl(string Name, string Kind);

@@ -22,6 +22,9 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
     /// <summary>Maximum number of visits that shorten the actions of one violation. Default 12.</summary>
     public int MaxReplays { get; init; } = 12;
 
+    /// <summary>The address at which every visit starts. Default null: a random page.</summary>
+    public string? Start { get; init; }
+
     /// <summary>Walks, and goes on with a new visit after a violation.</summary>
     /// <param name="seed">The seed of all choices.</param>
     /// <param name="actionCount">Number of actions. Attempts to use a covered control do not count.</param>
@@ -59,7 +62,8 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
         var actions = new List<WalkAction>();
         while (actions.Count < count)
         {
-            var action = visit.Reading is { } page ? chooser.Choose(page) : chooser.ChooseStart();
+            var action = visit.Reading is { } page ? chooser.Choose(page)
+                : Start is null ? chooser.ChooseStart() : new(WalkActionKind.Open, Text: Start);
             var (isDone, violation) = await visit.DoAsync(action);
             if (isDone)
             {

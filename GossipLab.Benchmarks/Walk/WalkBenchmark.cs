@@ -18,17 +18,19 @@ internal static class WalkBenchmark
         var seeds = CommandOptions.WholeNumber("--seeds", "Number of walks. Default 5", 1, 64);
         var replays = CommandOptions.WholeNumber(
             "--replays", "Maximum number of visits that shorten a violation. Default 12", 0, 1_000);
+        var start = new Option<string?>("--start") { Description = "First page of all visits. Default: random" };
         var command = new Command("walk", "Uses random controls of the pages and checks the page after each action. "
             + "Needs a Chromium (CHROMIUM_PATH). Exits with code 1 after a violation.")
         {
-            actions, seed, seeds, replays,
+            actions, seed, seeds, replays, start,
         };
         command.SetAction(async (given, _) => await RunAsync(given.GetValue(seed) ?? 1, given.GetValue(seeds) ?? 5,
-            given.GetValue(actions) ?? 2_000, given.GetValue(replays) ?? 12) ? 0 : 1);
+            given.GetValue(actions) ?? 2_000, given.GetValue(replays) ?? 12, given.GetValue(start))
+            ? 0 : 1);
         return command;
     }
 
-    private static async Task<bool> RunAsync(int firstSeed, int seedCount, int actionCount, int maxReplays)
+    private static async Task<bool> RunAsync(int firstSeed, int seedCount, int actionCount, int maxReplays, string? start)
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await StageBenchmark.LaunchAsync(playwright);
@@ -41,7 +43,7 @@ internal static class WalkBenchmark
                 new() { ViewportSize = new() { Width = width, Height = height } });
             context.SetDefaultTimeout(4 * (float)Patience.TotalMilliseconds);
             await SlowFrames.AddToAsync(context, perSecond: 3);
-            return await new RandomWalk(context, dashboard, Patience) { MaxReplays = maxReplays }
+            return await new RandomWalk(context, dashboard, Patience) { MaxReplays = maxReplays, Start = start }
                 .WalkAsync(seed, actionCount, Console.Out);
         }));
         return violations.Sum() == 0;

@@ -18,7 +18,8 @@
     || element.origin !== location.origin || !walkedPages.test(element.pathname));
 
   const kindOf = (element) => element.matches("[data-node]") ? "Node" : element.matches(areas) ? "Area"
-    : element.matches("select") ? "Select" : element.matches("[role=combobox]") ? "Button"
+    : element.matches("a[href]") ? "Link" : element.matches("select") ? "Select"
+    : element.matches("[role=combobox]") ? "Button"
     : element.matches("textarea, input:not([type=checkbox], [type=radio], [type=button])") ? "Field" : "Button";
 
   /** Returns the usable controls by name. An open menu or dialog covers the rest of the page. */
