@@ -38,6 +38,17 @@ internal sealed class ClusterLogBuilder
             return;
         }
 
+        // dskit reports the address with which the member lists itself in a line without its name.
+        if (message is { Kind: LogEventKind.Joined, Form: SubjectForm.Author })
+        {
+            if (source.OwnNames is not [.., var own])
+            {
+                return;
+            }
+
+            message = message with { Form = SubjectForm.Name, Subject = own };
+        }
+
         if (_events.Count == ClusterLogReader.MaxEvents || SubjectOf(message, line) is not { } subject)
         {
             _skipped++;
@@ -154,6 +165,8 @@ internal sealed class ClusterLogBuilder
             return -1;
         }
 
+        // Evidence is pasted into bug reports, and the settings with which a member starts can have secrets.
+        line = line.IndexOf(" with config:") is >= 0 and var settings ? line[..settings] : line;
         _lastTexts[key] = at;
         _texts.Add(line[..Math.Min(line.Length, MaxTextLength)].Trim().ToString());
         return _texts.Count - 1;

@@ -1,4 +1,4 @@
-using System.Buffers;
+using System.Runtime.CompilerServices;
 using System.Text;
 using GossipLab.Analysis.Configuration;
 
@@ -23,21 +23,23 @@ public sealed class ClusterLogReader
     /// <summary>Maximum length of a line. The rest of a longer line is skipped.</summary>
     public const int MaxLine = 4_000;
 
-    /// <summary>Number of lines at the start that pass no filter: pasted messages can lack their prefix.</summary>
-    public const int UnfilteredLines = 100;
-
     /// <summary>Maximum number of files without times that are tried as a configuration.</summary>
     public const int MaxConfigurations = 8;
 
-    // Lines with metrics have the time of their measurement, not that of their writing.
-    private static readonly SearchValues<string> Metrics =
-        SearchValues.Create(["][G] '", "][C] '", "][S] '", "][P] '"], StringComparison.Ordinal);
+    // Another program is recognized by the start of its log.
+    private const int LinesOfStart = 100;
 
-    private static readonly SearchValues<string> Debug = SearchValues.Create(
-        ["[DEBUG]", "level=debug", "level\":\"debug"], StringComparison.OrdinalIgnoreCase);
+    // Most lines of a real log have none of these phrases, and only their time is read.
+    private static readonly PhraseSearch OfCluster = new(
+    [
+        .. LogPhrase.All.Select(phrase => phrase.Text), .. MessageGuide.All.Select(note => note.Parts[0]),
+        .. LogProgram.All.SelectMany(program => program.Marks), .. LogName.BeforeOwnName, .. MessageCounter.Libraries,
+    ]);
+
+    private static readonly PhraseSearch Debug = new(["[DEBUG]", "level=debug", "level\":\"debug"]);
 
     private readonly char[] _line = new char[MaxLine];
-    private readonly char[] _second = new char["2006-01-02T15:04:05".Length]; // The start of the latest line.
+    private readonly char[] _second = new char[MaxLine]; // The latest line up to the seconds of its time.
     private readonly NameTable _paths = new(MaxMembers);
     private readonly List<LogSource> _latest = []; // By path: a text can have the logs of several members.
     private readonly List<LogSource> _sources = [];
@@ -48,7 +50,7 @@ public sealed class ClusterLogReader
     private GossipConfiguration? _configuration;
     private int _configurations;
     private string? _otherProgram;
-    private bool _isInSecond;
+    private int _secondLength;
     private long _unread;
     private int _length;
     private int? _file;
@@ -77,12 +79,11 @@ public sealed class ClusterLogReader
     /// <param name="text">The piece.</param>
     public void Append(ReadOnlySpan<char> text)
     {
-        var distances = ClusterLineFilter.Start();
         while (text.IndexOf('\n') is >= 0 and var end)
         {
             if (_length == 0)
             {
-                ReadLine(text[..Math.Min(end, MaxLine)], ClusterLineFilter.Passes(text, end, distances));
+                ReadLine(text[..Math.Min(end, MaxLine)]);
             }
             else
             {
@@ -127,7 +128,7 @@ public sealed class ClusterLogReader
         _length = 0;
         if (line.Length > 0)
         {
-            ReadLine(line, ClusterLineFilter.Passes(line));
+            ReadLine(line);
         }
     }
 
@@ -140,11 +141,11 @@ public sealed class ClusterLogReader
             _configuration = read;
         }
 
-        _untimed = new StringBuilder();
-        _isInSecond = false;
+        (_untimed, _secondLength) = (new StringBuilder(), 0);
     }
 
-    private void ReadLine(ReadOnlySpan<char> line, bool hasWord)
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Called for each line.
+    private void ReadLine(ReadOnlySpan<char> line)
     {
         line = line.TrimEnd('\r');
         if (line.Length >= 8 && line.StartsWith("==> ") && line.EndsWith(" <=="))
@@ -153,31 +154,30 @@ public sealed class ClusterLogReader
             return;
         }
 
-        if (++Lines <= UnfilteredLines)
+        if (++Lines <= LinesOfStart)
         {
             _otherProgram ??= ProgramMarks.FindOther(line.ToString());
-            hasWord = true;
         }
 
         // A further line of the same second that is about something else tells nothing new.
-        if (!hasWord && _isInSecond && line.StartsWith(_second))
+        var isOfCluster = OfCluster.IsIn(line);
+        if (!isOfCluster && _secondLength > 0 && line.StartsWith(_second.AsSpan(0, _secondLength)))
         {
             return;
         }
 
         var prefix = LogName.FindPrefix(line);
         var path = prefix.Length > 0 ? PathOf(prefix) : _file ??= PathOf("log");
-        TimeSpan? time = LogTime.TryFind(line, out var found) && !line.ContainsAny(Metrics) ? found : null;
+        TimeSpan? time = LogTime.TryFind(line, out var found, out var end) && !IsMetric(line) ? found : null;
+        _secondLength = prefix.IsEmpty || line[..end].Overlaps(prefix) ? end : 0; // The author's name can follow.
+        line[.._secondLength].CopyTo(_second);
         _untimed = time is null && _untimed?.Length + line.Length < GossipConfiguration.MaxLength
             ? _untimed?.Append(line).Append('\n') : null;
-        _isInSecond = prefix.Length == 0 && time is { } at && LogTime.HasYear(at) && line.Length >= _second.Length
-            && line[13] == ':' && line[16] == ':';
-        line[..(_isInSecond ? _second.Length : 0)].CopyTo(_second);
         if (path < 0)
         {
-            _unread += hasWord && LogPhrase.TryFind(line, out _) ? 1 : 0;
+            _unread += isOfCluster && LogPhrase.TryFind(line, out _) ? 1 : 0;
         }
-        else if (hasWord)
+        else if (isOfCluster)
         {
             ReadMessage(path, time, line);
         }
@@ -208,7 +208,7 @@ public sealed class ClusterLogReader
             source.AddOwnName(own.ToString());
         }
 
-        source.IsVerbose = source.IsVerbose || line.ContainsAny(Debug);
+        source.IsVerbose = source.IsVerbose || Debug.IsIn(line);
         _messages.Add(line, isKnown);
         _marks.Add(line, isKnown && message.Kind is LogEventKind.FailedPing or LogEventKind.Suspicion);
         if (isKnown)
@@ -219,6 +219,10 @@ public sealed class ClusterLogReader
             _found.Add(source, message, line);
         }
     }
+
+    // "[time][G] 'name': value" has the time of the measurement, not that of its writing.
+    private static bool IsMetric(ReadOnlySpan<char> line) => line.IndexOf('\'') is >= 0 and var quote
+        && line[..quote] is [.., ']', '[', 'G' or 'C' or 'S' or 'P', ']', ' '];
 
     private static bool IsOfAnother(LogSource source, ReadOnlySpan<char> own) =>
         own.Length > 0 && source.OwnNames is [var first, ..] && !LogName.IsRandom(first)

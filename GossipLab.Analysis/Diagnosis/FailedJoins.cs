@@ -7,9 +7,13 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="IsFromStart">Whether they began with the start of the member; null if the log lacks the start.</param>
 internal sealed record FailedAttempts(LogEvent First, LogEvent Last, bool IsAlone, bool? IsFromStart)
 {
+    /// <summary>Whether the program reports only its first attempt, and makes it when the contact runs.</summary>
+    public bool IsReportedOnce { get; init; }
+
     /// <summary>Whether they last longer than a start. A contact that is still starting refuses connections.</summary>
-    public bool IsRepeated => (Last.At - First.At).TotalSeconds
-        >= (Last.Kind == LogEventKind.ConnectionRefused && IsFromStart != false ? 40 : 10);
+    public bool IsRepeated => (IsReportedOnce && IsAlone && Last.Kind == LogEventKind.ConnectionTimeout)
+        || (Last.At - First.At).TotalSeconds
+            >= (Last.Kind == LogEventKind.ConnectionRefused && IsFromStart != false ? 40 : 10);
 }
 
 /// <summary>Finds members that never joined. While a cluster starts, failed attempts are normal.</summary>
@@ -190,7 +194,10 @@ internal sealed class FailedJoins
             if (!hasEnded && (isAlone ? start >= 0 || _facts.Log.Members[author].Last - last.At < MaxPause
                 : last.At > inCompany || last.At - first.At > 2 * Retry))
             {
-                yield return new FailedAttempts(first, last, isAlone, isFromStart);
+                yield return new FailedAttempts(first, last, isAlone, isFromStart)
+                {
+                    IsReportedOnce = _facts.Log.Program.Name == LogProgram.Docker.Name && isFromStart == true,
+                };
             }
         }
     }

@@ -168,8 +168,8 @@ internal sealed class LogFacts
         _ => Joins.IsLasting(found),
     };
 
-    // The first start in a log is a restart only if the member was listed before. Some agents report a start with two
-    // messages.
+    // The first start in a log is a restart only if the member was listed before, by a log in the same time zone.
+    // Some agents report a start with two messages.
     private static IEnumerable<LogEvent> FindRestarts(ClusterLog log)
     {
         var knownSince = new TimeSpan?[log.Members.Count];
@@ -188,7 +188,8 @@ internal sealed class LogFacts
             }
 
             knownSince[found.Author] ??= found.At;
-            knownSince[found.Subject] ??= found.IsJoin ? null : found.At;
+            knownSince[found.Subject] ??= found.IsJoin
+                || LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]) ? null : found.At;
         }
     }
 }

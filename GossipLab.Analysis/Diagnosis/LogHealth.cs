@@ -6,6 +6,9 @@ internal static class LogHealth
     public const string AlertmanagerLevel = "At its default level, Alertmanager writes nothing about probes and failed "
         + "members. Start it with --log.level=debug, or watch the metric alertmanager_cluster_members.";
 
+    private const string OfDskit = "These programs write nothing when others join them: look at the page /memberlist "
+        + "of that member, or at the metric memberlist_client_cluster_members_count.";
+
     // A healthy cluster loses one ping of a hundred, and has a false suspicion now and then.
     private const double MaxLostPings = 0.01;
     private const int PingsByChance = 2;
@@ -50,7 +53,8 @@ internal static class LogHealth
                 ? $"{facts.NamesOf(removed)} left or failed; these logs do not tell which. Add the logs "
                 + "of the other members from the same time."
             : alone.Length > 0 ? $"No problem is reported, but no line shows that {facts.NamesOf(alone)} saw another "
-                + "member. Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts."
+                + "member. " + (log.Program.SendsOverTcp ? OfDskit
+                    : "Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts.")
             : log.SkippedEvents + log.UntimedEvents > 0 ? "No problem was found, but not all lines were used."
             : log.Events[^1].At - log.Events[0].At < MinSpan
                 && !log.Events.Any(found => found.Kind == LogEventKind.Started)
@@ -74,7 +78,8 @@ internal static class LogHealth
     /// <summary>Returns the summary for a healthy cluster.</summary>
     public static string Describe(LogFacts facts) =>
         "The members saw each other, and the logs report no more problems than a healthy cluster has."
-        + (facts.OnlyAuthor < 0 ? "" : " Only one log was read; it does not show members that never joined.")
+        + (facts.OnlyAuthor < 0 ? "" : " Only one log was read. It shows neither members that never joined, nor "
+            + "whether its own process ended after the last line.")
         + (facts.Log.Members.Any(member => member.IsVerbose) ? ""
             : " Single lost pings and faulty links appear only at level DEBUG.");
 
@@ -90,7 +95,8 @@ internal static class LogHealth
 
     // The attempts to join are judged by their results.
     private static bool IsOfStart(MessageNote note) =>
-        note.Message is "unable to join gossip mesh" or "failed to fast-join the memberlist cluster";
+        note.Message is "unable to join gossip mesh"
+            or "failed to fast-join the memberlist cluster" or "fast-join failed to reach minimum required seed nodes";
 
     private static int PerMinute(List<LogEvent> events) =>
         MemberActivity.MaxPerMinute([.. events.Select(found => found.At)]);

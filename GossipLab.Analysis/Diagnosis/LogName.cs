@@ -10,9 +10,12 @@ internal static class LogName
 
     private static readonly SearchValues<char> Ends = SearchValues.Create(" \t\"',;\\)]|");
 
-    private static readonly string[] BeforeOwnName = ["Node name: '", "Node name: \"", "Node name: "];
+    private static readonly PhraseSearch OwnNameSearch = new(BeforeOwnName);
 
     private static readonly SearchValues<char> Hexadecimal = SearchValues.Create("0123456789abcdef");
+
+    /// <summary>What agents write before their own name. Docker's statistics have "host(id)".</summary>
+    public static string[] BeforeOwnName => ["Node name: ", "NetworkDB stats "];
 
     /// <summary>Returns the text up to the first character that no name contains.</summary>
     public static ReadOnlySpan<char> At(ReadOnlySpan<char> text) =>
@@ -47,17 +50,17 @@ internal static class LogName
     /// <summary>Finds the author's own name in the text that an agent prints when it starts.</summary>
     public static ReadOnlySpan<char> FindOwn(ReadOnlySpan<char> line)
     {
-        foreach (var before in BeforeOwnName)
+        foreach (var (phrase, start) in OwnNameSearch.In(line))
         {
-            if (line.IndexOf(before) is >= 0 and var start)
+            var text = line[(start + BeforeOwnName[phrase].Length)..];
+            if (line[start] == 'N')
             {
-                return At(line[(start + before.Length)..]);
+                return At(phrase == 0 ? text.TrimStart("'\"") : text.IndexOf('(') is >= 0 and var open
+                    ? text[(open + 1)..] : default);
             }
         }
 
-        // Docker: "NetworkDB stats host(id)".
-        return line.IndexOf("NetworkDB stats ") is >= 0 and var stats && line[stats..].IndexOf('(') is > 0 and var open
-            ? At(line[(stats + open + 1)..]) : default;
+        return default;
     }
 
     /// <summary>

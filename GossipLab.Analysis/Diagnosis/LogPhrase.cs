@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Globalization;
 
 namespace GossipLab.Analysis.Diagnosis;
@@ -17,6 +16,9 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     // Consul writes this after it has listed itself.
     private const string LateStart = "started state syncer";
 
+    // The name of the member follows.
+    private const string DockerStart = "will use memberlist nodeID:";
+
     // The receiver of a message logs these errors with the sender's address, the sender as the result of a connection.
     private static readonly string[] KeyErrors =
     [
@@ -24,11 +26,10 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         "with unacceptable label", "unexpected double packet label", "unexpected double stream label",
     ];
 
-    private static readonly SearchValues<string> AllKeyErrors =
-        SearchValues.Create([.. KeyErrors, "Encryption is configured but remote"], AnyCase);
+    private static readonly PhraseSearch AllKeyErrors = new([.. KeyErrors, "Encryption is configured but remote"]);
 
-    private static readonly SearchValues<string> Refusals = SearchValues.Create(
-        ["operation not permitted", "invalid argument", "no buffer space available"], AnyCase);
+    private static readonly PhraseSearch Refusals =
+        new(["operation not permitted", "invalid argument", "no buffer space available"]);
 
     /// <summary>How the message names its subject.</summary>
     public SubjectForm Form { get; init; }
@@ -108,14 +109,18 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         OfAuthor(LateStart, LogEventKind.Started),
         OfAuthor("Using memberlist cluster label and node name", LogEventKind.Started) with { Field = "node" },
         OfAuthor("Using memberlist cluster node name", LogEventKind.Started) with { Field = "name" },
+        OfAuthor(DockerStart, LogEventKind.Started),
+        OfAuthor("FinalAdvertiseAddr", LogEventKind.Joined),
         OfAuthor("Starting Alertmanager", LogEventKind.Started),
         OfAuthor("requesting serf shutdown", LogEventKind.Stopped),
         OfAuthor("requesting shutdown", LogEventKind.Stopped),
+        OfAuthor("Processing signal 'terminated'", LogEventKind.Stopped),
+        OfAuthor("Processing signal 'interrupt'", LogEventKind.Stopped),
         OfAuthor("leaving memberlist cluster", LogEventKind.Stopped),
         OfAuthor("\"leaving cluster\"", LogEventKind.Stopped),
     ];
 
-    private static readonly PhraseSearch Search = new([.. All.Select(phrase => phrase.Text)]);
+    private static readonly PhraseSearch Search = new(All.Select(phrase => phrase.Text));
 
     /// <summary>Finds the first known message of a line.</summary>
     /// <param name="line">The line of the log.</param>
@@ -123,19 +128,19 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     /// <returns>Whether the line contains a known message.</returns>
     public static bool TryFind(ReadOnlySpan<char> line, out LogMessage message)
     {
-        for (var start = Search.Next(line, 0); start >= 0; start = Search.Next(line, start + 1))
+        message = default;
+        var first = (Start: int.MaxValue, Phrase: 0);
+        foreach (var (phrase, start) in Search.In(line))
         {
-            foreach (var index in Search.Candidates(line[start]))
+            if ((start < first.Start || (start == first.Start && phrase < first.Phrase))
+                && All[phrase].TryRead(line, start, out var read))
             {
-                if (line[start..].StartsWith(All[index].Text, AnyCase) && All[index].TryRead(line, start, out message))
-                {
-                    return true;
-                }
+                message = read;
+                first = (start, phrase);
             }
         }
 
-        message = default;
-        return false;
+        return first.Start != int.MaxValue;
     }
 
     private static LogPhrase OfAddress(string text, LogEventKind kind) =>
@@ -167,13 +172,20 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
             Subject = subject,
             IsJoin = IsJoin,
             Number = FindNumber(line, text),
-            Address = form == SubjectForm.Name ? FindAddress(line, start, text) : subject,
-            OwnName = Kind == LogEventKind.Started && Field.Length > 0 ? LogName.FindField(line, Field) : default,
+            Address = form == SubjectForm.Name ? FindAddress(line, start, text)
+                : Kind == LogEventKind.Joined ? FindOwnAddress(line) : subject,
+            OwnName = Text == DockerStart ? LogName.At(text)
+                : Kind == LogEventKind.Started && Field.Length > 0 ? LogName.FindField(line, Field) : default,
             IsLateStart = Text == LateStart,
         };
         return kind is not null && (form == SubjectForm.Author || subject.Length is > 0 and <= LogName.MaxLength)
             && !(Kind == LogEventKind.JoinSucceeded && message.Number == 0);
     }
+
+    private static string FindOwnAddress(ReadOnlySpan<char> line) =>
+        LogName.FindField(line, "advertiseAddr") is var host && host.Contains(':')
+            ? $"[{host}]:{LogName.FindField(line, "advertisePort")}"
+            : $"{host}:{LogName.FindField(line, "advertisePort")}";
 
     // Docker writes "Node name/address, joined gossip cluster".
     private static ReadOnlySpan<char> WordBefore(ReadOnlySpan<char> line, int start) =>
@@ -199,19 +211,19 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private LogEventKind? FindKind(ReadOnlySpan<char> message, ReadOnlySpan<char> text) => Kind switch
     {
         LogEventKind.ConnectionTimeout => FindKindOfError(message),
-        LogEventKind.FailedPing when Form == SubjectForm.Address && text.ContainsAny(Refusals) =>
+        LogEventKind.FailedPing when Form == SubjectForm.Address && Refusals.IsIn(text) =>
             LogEventKind.SendRefused,
-        LogEventKind.SendRefused => text.ContainsAny(Refusals) ? Kind : null,
+        LogEventKind.SendRefused => Refusals.IsIn(text) ? Kind : null,
 
-        // The first letters of CONNECT, GET, HEAD, OPTIONS and POST.
-        LogEventKind.HttpRequest => NumberAt(text.StartsWith("byte=") ? text["byte=".Length..] : text)
-            is 67 or 71 or 72 or 79 or 80 ? Kind : null,
+        // The first letters of CONNECT, GET, HEAD, OPTIONS and POST, as a number or as a letter.
+        LogEventKind.HttpRequest => (NumberAt(text.StartsWith("byte=") ? text["byte=".Length..] : text)
+            ?? (text is [var letter, ' ', ..] ? letter : 0)) is 'C' or 'G' or 'H' or 'O' or 'P' ? Kind : null,
         _ => Kind,
     };
 
     // A ping fits into the buffer of a new connection, so its write times out only if the process itself is late.
     private LogEventKind? FindKindOfError(ReadOnlySpan<char> text) =>
-        text.ContainsAny(AllKeyErrors) ? LogEventKind.KeyMismatch
+        AllKeyErrors.IsIn(text) ? LogEventKind.KeyMismatch
         : text.Contains("refused", AnyCase) ? LogEventKind.ConnectionRefused
         : text.Contains("dial tcp", AnyCase) ? LogEventKind.ConnectionTimeout
         : text.Contains("expected pushPullMsg", AnyCase) ? LogEventKind.ConnectionSilent // Another protocol answers.

@@ -1,4 +1,3 @@
-using System.Buffers;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Programs;
 using GossipLab.Analysis.Configuration.Syntax;
@@ -12,15 +11,27 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Marks">Texts by which its lines are recognized.</param>
 public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnlyList<string> Marks)
 {
+    /// <summary>
+    /// Whether each packet is a TCP connection, as with dskit. An answer is a new connection to the announced address,
+    /// and of a connection that fails only a timeout is reported.
+    /// </summary>
+    internal bool SendsOverTcp { get; private init; }
+
     /// <summary>The program that is assumed if no other is recognized.</summary>
     public static LogProgram Memberlist { get; } = new("memberlist, LAN", MembershipOptions.Lan, []);
 
     internal static LogProgram Tempo { get; } =
-        new("Tempo", DefaultsOf(GossipProgram.Tempo), ["Starting Tempo", "[pod/tempo-"]);
+        new("Tempo", DefaultsOf(GossipProgram.Tempo), ["Starting Tempo", "[pod/tempo-"]) { SendsOverTcp = true };
 
     internal static LogProgram Loki { get; } = new(
         "Loki, Mimir or Cortex", DefaultsOf(GossipProgram.Loki),
-        ["memberlist_logger.go", "memberlist_client.go", "tcp_transport.go", "[pod/loki-", "[pod/mimir-"]);
+        ["memberlist_logger.go", "memberlist_client.go", "tcp_transport.go", "[pod/loki-", "[pod/mimir-"])
+    {
+        SendsOverTcp = true,
+    };
+
+    internal static LogProgram Docker { get; } =
+        new("Docker Swarm", MembershipOptions.Lan, ["New memberlist node", " gossip cluster", "NetworkDB stats"]);
 
     internal static LogProgram Alertmanager { get; } = new(
         "Alertmanager", DefaultsOf(GossipProgram.Alertmanager),
@@ -38,6 +49,7 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
         Tempo,
         Loki,
         Alertmanager,
+        Docker,
     ];
 
     private static MembershipOptions DefaultsOf(GossipProgram program, GossipPool pool = GossipPool.Lan) =>
@@ -50,8 +62,7 @@ internal sealed class ProgramMarks
     private static readonly (string Text, string Program)[] Marks =
         [.. LogProgram.All.SelectMany(program => program.Marks.Select(mark => (mark, program.Name)))];
 
-    private static readonly SearchValues<string> Texts =
-        SearchValues.Create([.. Marks.Select(mark => mark.Text)], StringComparison.Ordinal);
+    private static readonly PhraseSearch Search = new(Marks.Select(mark => mark.Text));
 
     // Programs with other protocols. The first that fits is chosen.
     private static readonly (string Program, string[] Marks)[] Others =
@@ -73,7 +84,7 @@ internal sealed class ProgramMarks
         ("ZooKeeper", ["QuorumPeer"]),
     ];
 
-    private readonly Dictionary<string, long> _problems = []; // By the names of the programs that were seen.
+    private readonly long?[] _problems = new long?[Marks.Length]; // By mark; null if it was not seen.
 
     /// <summary>Returns the program with another protocol that wrote a line; null if none is recognized.</summary>
     public static string? FindOther(string line) => Array.Find(
@@ -82,27 +93,27 @@ internal sealed class ProgramMarks
     /// <summary>Looks for a mark in a line.</summary>
     public void Add(ReadOnlySpan<char> line, bool isProblem)
     {
-        if (line.IndexOfAny(Texts) is not (>= 0 and var start))
+        var first = (Start: int.MaxValue, Mark: -1);
+        foreach (var (mark, start) in Search.In(line))
         {
-            return;
+            first = start < first.Start && line[start..].StartsWith(Marks[mark].Text) ? (start, mark) : first;
         }
 
-        foreach (var (text, program) in Marks)
+        if (first.Mark >= 0)
         {
-            if (line[start..].StartsWith(text))
-            {
-                _problems[program] = _problems.GetValueOrDefault(program) + (isProblem ? 1 : 0);
-            }
+            _problems[first.Mark] = _problems[first.Mark].GetValueOrDefault() + (isProblem ? 1 : 0);
         }
     }
 
     /// <summary>Returns the program that fits the lines best.</summary>
     public LogProgram Choose()
     {
-        var best = LogProgram.All.Where(one => _problems.ContainsKey(one.Name)).MaxBy(one => _problems[one.Name]);
+        var seen = Marks.Zip(_problems).Where(one => one.Second is not null)
+            .ToLookup(one => one.First.Program, one => one.Second);
+        var best = LogProgram.All.Where(one => seen.Contains(one.Name)).MaxBy(one => seen[one.Name].Sum());
 
         // After its start, Tempo writes the same lines as Loki.
-        return best == LogProgram.Loki && _problems.ContainsKey(LogProgram.Tempo.Name)
+        return best == LogProgram.Loki && seen.Contains(LogProgram.Tempo.Name)
             ? LogProgram.Tempo : best ?? LogProgram.Memberlist;
     }
 }

@@ -10,7 +10,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Nodes">The node that stands for each member, by index of the member; null if it was left out.</param>
 public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
 {
-    /// <summary>Maximum number of nodes. A larger cluster is scaled down.</summary>
+    /// <summary>Default maximum number of nodes, which keeps the run small enough to watch.</summary>
     public const int MaxNodes = 200;
 
     /// <summary>Time of the fault.</summary>
@@ -23,17 +23,19 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
     /// <param name="diagnosis">The diagnosis.</param>
     /// <param name="cause">One of its causes.</param>
     /// <param name="delay">Time that an overloaded member needs for a message.</param>
+    /// <param name="maxNodes">Maximum number of nodes. A larger cluster is scaled down.</param>
     /// <returns>The run; null if the simulator does not know this fault.</returns>
-    public static LogReplay? Build(ClusterDiagnosis diagnosis, LikelyCause cause, TimeSpan delay)
+    public static LogReplay? Build(
+        ClusterDiagnosis diagnosis, LikelyCause cause, TimeSpan delay, int maxNodes = MaxNodes)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
         ArgumentNullException.ThrowIfNull(cause);
         var count = diagnosis.Log.MemberCount;
-        var share = (int)Math.Ceiling((double)MaxNodes * cause.Members.Count / Math.Max(MaxNodes, count));
+        var share = (int)Math.Ceiling((double)maxNodes * cause.Members.Count / Math.Max(maxNodes, count));
         int[] members =
         [
             .. cause.Members.Where(member => member < count).Take(share)
-                .Concat(Enumerable.Range(0, count).Except(cause.Members)).Take(MaxNodes).Order(),
+                .Concat(Enumerable.Range(0, count).Except(cause.Members)).Take(maxNodes).Order(),
         ];
         var nodes = new NodeId?[diagnosis.Log.Members.Count];
         foreach (var (node, member) in members.Index())

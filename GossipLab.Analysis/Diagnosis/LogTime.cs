@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -13,8 +14,13 @@ internal static class LogTime
     private const int FirstDayWithYear = 730_485; // January 1, 2001.
 
     /// <summary>Finds the first time with a full date; otherwise the first time without year or date.</summary>
-    public static bool TryFind(ReadOnlySpan<char> line, out TimeSpan time)
+    /// <param name="line">The line.</param>
+    /// <param name="time">The time.</param>
+    /// <param name="end">Where the seconds of a time with a full date end; otherwise 0.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Called for most lines.
+    public static bool TryFind(ReadOnlySpan<char> line, out TimeSpan time, out int end)
     {
+        end = 0;
         TimeSpan? partial = null;
         for (var from = 0; ; from++)
         {
@@ -33,7 +39,8 @@ internal static class LogTime
 
             if (FullDate(line, from - 13) is { } day)
             {
-                time = TimeSpan.FromDays(day) + ofDay - Offset(line, from + 6);
+                end = from + 6;
+                time = TimeSpan.FromDays(day) + ofDay - Offset(line, end);
                 return true;
             }
 
@@ -111,6 +118,7 @@ internal static class LogTime
         return line[start] == '-' ? -offset : offset;
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static int Number(ReadOnlySpan<char> line, int start, int digits)
     {
         var number = 0;

@@ -23,7 +23,9 @@ internal sealed partial class MemberLinks(
 
     private readonly (string Name, string Address)[] _announced =
     [
-        .. events.Where(found => found.IsAnnouncement).Select(found => (found.Subject, found.Address)).Distinct()
+        .. events.Where(found => found.IsAnnouncement
+                || found is { IsConnectionError: true, Subject: >= 0, Address: >= 0 })
+            .Select(found => (found.Subject, found.Address)).Distinct()
             .Select(one => (names[one.Subject], addresses[one.Address])),
     ];
 

@@ -69,7 +69,7 @@ internal static class MemberlistMessages
         new(Library, "discarding <packet or stream> with unacceptable label", ActOnIt,
             "The sender has another cluster label. If it belongs to another cluster that once had this address, "
             + "the label does its job. Otherwise give both the same label."),
-        new(Library, "Failed to resolve <name>: no such host", ActOnIt,
+        new(Library, "Failed to resolve <name>", ActOnIt,
             "The name of a contact is not in DNS. In Kubernetes that is normal for the first seconds. If it "
             + "lasts, check the name and the namespace, and set publishNotReadyAddresses on the headless service."),
         new(Library, "Failed to join <address>", ActOnIt,

@@ -1,5 +1,3 @@
-using System.Buffers;
-
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>Counts the messages that have an explanation, and keeps examples of warnings that have none.</summary>
@@ -8,16 +6,17 @@ internal sealed class MessageCounter
     private const int MaxExamples = 3;
     private const int MaxLength = 300;
 
-    private static readonly SearchValues<string> Levels = SearchValues.Create(
-        ["[WARN]", "[ERR]", "[ERROR]", "level=warn", "level=error", "level\":\"warn", "level\":\"error"],
-        StringComparison.OrdinalIgnoreCase);
+    private static readonly PhraseSearch Levels = new(
+        ["[WARN]", "[ERR] ", "[ERROR]", "level=warn", "level=error", "level\":\"warn", "level\":\"error"]);
 
-    private static readonly SearchValues<string> Libraries = SearchValues.Create(
-        ["memberlist", "serf: ", "component=cluster"], StringComparison.OrdinalIgnoreCase);
+    private static readonly PhraseSearch LibrarySearch = new(Libraries);
 
     private readonly (long All, long Unused)[] _counts = new (long, long)[MessageGuide.All.Count];
     private readonly List<string> _examples = [];
     private int _unknownCount;
+
+    /// <summary>What the libraries write into each of their lines.</summary>
+    public static string[] Libraries => ["memberlist", "serf: ", "component=cluster"];
 
     /// <summary>The messages with an explanation: those to act on first, then the frequent ones.</summary>
     public IReadOnlyList<SeenMessage> Seen =>
@@ -39,7 +38,7 @@ internal sealed class MessageCounter
             _counts[note].All++;
             _counts[note].Unused += isEvent ? 0 : 1;
         }
-        else if (!isEvent && line.ContainsAny(Levels) && line.ContainsAny(Libraries) && ++_unknownCount <= MaxExamples)
+        else if (!isEvent && Levels.IsIn(line) && LibrarySearch.IsIn(line) && ++_unknownCount <= MaxExamples)
         {
             _examples.Add(line[..Math.Min(line.Length, MaxLength)].Trim().ToString());
         }

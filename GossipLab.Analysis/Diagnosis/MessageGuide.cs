@@ -10,9 +10,9 @@ public sealed record MessageNote(string Source, string Message, bool IsHarmless,
     /// <summary>"harmless" or "act on it".</summary>
     public string Rating => IsHarmless ? "harmless" : "act on it";
 
-    /// <summary>The longest constant part of the message, by which it is recognized.</summary>
-    internal string Key => Message.Split('<').Select(part => part[(part.IndexOf('>') + 1)..])
-        .MaxBy(part => part.Length) ?? Message;
+    /// <summary>The constant parts of the message, the longest first. A line must have all.</summary>
+    internal string[] Parts { get; } =
+        [.. Message.Split('<').Select(part => part[(part.IndexOf('>') + 1)..]).OrderByDescending(part => part.Length)];
 }
 
 /// <summary>A message that the logs contain.</summary>
@@ -30,8 +30,7 @@ public static class MessageGuide
     /// <summary>All notes. If a line has several of the messages, the first of this list is chosen.</summary>
     public static IReadOnlyList<MessageNote> All { get; } = [.. MemberlistMessages.All, .. ProgramMessages.All];
 
-    private static readonly string[] Keys = [.. All.Select(note => note.Key)];
-    private static readonly PhraseSearch Search = new(Keys);
+    private static readonly PhraseSearch Search = new(All.Select(note => note.Parts[0]));
 
     /// <summary>Returns the notes as a page in Markdown, one heading for each message.</summary>
     public static string ToMarkdown() => "# Messages of memberlist, Serf, Consul, Loki, Alertmanager and Docker\n\n"
@@ -44,15 +43,14 @@ public static class MessageGuide
     internal static int Find(ReadOnlySpan<char> line)
     {
         var first = int.MaxValue;
-        for (var start = Search.Next(line, 0); start >= 0; start = Search.Next(line, start + 1))
+        foreach (var (note, _) in Search.In(line))
         {
-            foreach (var index in Search.Candidates(line[start]))
-            {
-                first = index < first && line[start..].StartsWith(Keys[index], StringComparison.OrdinalIgnoreCase)
-                    ? index : first;
-            }
+            first = note < first && HasAll(line, All[note].Parts.AsSpan(1)) ? note : first;
         }
 
         return first == int.MaxValue ? -1 : first;
     }
+
+    private static bool HasAll(ReadOnlySpan<char> line, ReadOnlySpan<string> parts) => parts.IsEmpty
+        || (line.Contains(parts[0], StringComparison.OrdinalIgnoreCase) && HasAll(line, parts[1..]));
 }

@@ -12,9 +12,9 @@ internal static class OverloadedMembers
     {
         var (made, received, silent) = Count(facts);
 
-        // A slow member answers in the end. One that failed once and for all hangs, or a proxy accepts in its place.
+        // A slow member comes and goes. One that failed only once was frozen, or a proxy accepts in its place.
         var gone = facts.Outages.GroupBy(outage => outage.Member)
-            .Where(own => own.ToList() is [{ IsFailed: true, ReturnedAt: null }]).Select(own => own.Key).ToHashSet();
+            .Where(own => own.ToList() is [{ IsFailed: true }]).Select(own => own.Key).ToHashSet();
 
         // The machine accepts a connection, but the process does not answer. If packets were lost, connections would
         // fail, too.

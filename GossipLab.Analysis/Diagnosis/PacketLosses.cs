@@ -20,6 +20,12 @@ internal static class PacketLosses
             return null;
         }
 
+        // A ping that arrives at another member was not lost.
+        if (facts.Problems.Count(found => found.Kind == LogEventKind.UnexpectedPing) > (1 - Most) * pings)
+        {
+            return null;
+        }
+
         // One log cannot tell its own connection from the network, or a member from the way to it.
         if (facts.Problems.Where(found => found.Kind == LogEventKind.FailedPing).DistinctBy(found => found.Author)
             .Count() < 2)

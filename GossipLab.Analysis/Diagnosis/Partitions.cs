@@ -16,11 +16,13 @@ internal static class Partitions
     public static Explanation? Find(LogFacts facts) => Incidents(facts)
         .Select(losses => FindIn(facts, losses)).FirstOrDefault(found => found is not null);
 
-    // Losses with less than 90 s between them, the largest group first.
+    // Losses with less than 90 s between them, the largest group first. With the timing of dskit a suspicion can last
+    // for minutes, so it counts as a loss.
     private static IEnumerable<List<LogEvent>> Incidents(LogFacts facts)
     {
         var incidents = new List<List<LogEvent>>();
-        foreach (var found in facts.Problems.Where(found => found.IsFailure))
+        foreach (var found in facts.Problems.Where(found => found.IsFailure
+            || (found.Kind == LogEventKind.Suspicion && facts.Log.Program.SendsOverTcp)))
         {
             if (incidents.Count == 0 || found.At - incidents[^1][^1].At > Pause)
             {
@@ -51,12 +53,18 @@ internal static class Partitions
         // Members that meet again and again in between, or that never reached each other, have another problem.
         return !IsDivided([.. events.Where(found => found.Kind != LogEventKind.Suspicion), .. suspicions], side)
             || across.DistinctBy(found => side.Contains(found.Author)).Count() < 2
-            || across.CountBy(found => (found.Kind, found.Author, found.Subject))
+            || (facts.Log.Program.SendsOverTcp && !HaveBothTimeouts(events, side))
+            || across.Where(found => found.IsFailure).CountBy(found => (found.Kind, found.Author, found.Subject))
                 .Any(one => one.Value > MaxFailuresOfPair)
             || HaveJustMet(facts, suspicions[0])
                 ? null : new Explanation(Describe(facts, side, from, to),
                     found => found.At >= from && found.At <= to + Aftermath && !found.IsJoin);
     }
+
+    // If only one side cannot connect, both suspect each other all the same, because each answer is a connection.
+    private static bool HaveBothTimeouts(List<LogEvent> events, HashSet<int> side) =>
+        events.Where(found => found is { Kind: LogEventKind.ConnectionTimeout, IsJoin: false })
+            .DistinctBy(found => side.Contains(found.Author)).Count() == 2;
 
     private static bool HaveJustMet(LogFacts facts, LogEvent suspicion) =>
         facts.By(suspicion.Author, suspicion.At - ProbesToMeet * facts.ProbeInterval, suspicion.At)
@@ -105,8 +113,9 @@ internal static class Partitions
                     + "other.",
             Advice = "Look at this time for changes of routes, firewall rules and switches between the two sides.",
 
-            // Pings over TCP show whether a machine can be reached. Without them, only the figures can.
-            Rivals = facts.Log.Program.Options.UseStreamPing ? [] : [FaultKind.OverloadedMember, FaultKind.PacketLoss],
+            // TCP connections show whether a machine can be reached. Without them, only the figures can.
+            Rivals = facts.Log.Program.Options.UseStreamPing || facts.Log.Program.SendsOverTcp
+                ? [] : [FaultKind.OverloadedMember, FaultKind.PacketLoss],
             For =
             [
                 facts.Cite($"{facts.NamesOf(larger)} got no answer from the other side.",

@@ -61,14 +61,23 @@ internal static class ProgramMessages
             "The list of members cannot be written to disk. Check free space and permissions of the data folder."),
         new(Serf, "unrecognized RPC byte: <number>", Harmless,
             "Something that is no agent connected to the RPC port. 71 is the G of an HTTP GET."),
+        new(Dskit, "WriteTo failed to acquire a writer", ActOnIt,
+            "Only three packets are sent at a time, and all three wait for a connection. So a member that cannot be "
+            + "reached also costs packets to healthy ones. The other lines with WriteTo have its address."),
         new(Dskit, "WriteTo failed", ActOnIt,
             "A gossip packet, which these programs send over TCP, did not arrive. For a minute after a pod ended "
             + "that is normal. If it lasts, check network policies, the service mesh and the announced address."),
         new(Dskit, "joining memberlist cluster: failed to reach any nodes", ActOnIt,
             "No contact in join_members answered. The member tries again, and until then has a ring of its own."),
+        new(Dskit, "re-joining memberlist cluster failed", ActOnIt,
+            "The periodic attempt to join reached no contact. The member keeps its cluster, but could not heal a "
+            + "split. Check join_members."),
         new(Dskit, "joining memberlist cluster failed", ActOnIt,
             "All attempts to join failed. Check join_members, and that the service lists pods that are not ready."),
         new(Dskit, "failed to fast-join the memberlist cluster", ActOnIt,
+            "The first attempt to join failed. That is normal for the first pod; a later line tells whether the "
+            + "next attempt worked."),
+        new(Dskit, "fast-join failed to reach minimum required seed nodes", ActOnIt,
             "The first attempt to join failed. That is normal for the first pod; a later line tells whether the "
             + "next attempt worked."),
         new(Dskit, "joining memberlist cluster succeeded", Harmless,
@@ -99,6 +108,11 @@ internal static class ProgramMessages
         new(Alertmanager, "unable to join gossip mesh", ActOnIt,
             "No peer answered at the start. Alertmanager runs alone and keeps trying; until it succeeds, each "
             + "instance sends its own notifications."),
+        new(Alertmanager, "Found conflicting peer IDs", ActOnIt,
+            "Two members have the same name. Give each its own --cluster.peer-name, or leave the flag out."),
+        new(Alertmanager, "unknown state key", ActOnIt,
+            "A member sent data that this one has no use for. Two clusters may have merged: give each its own "
+            + "--cluster.label."),
         new(Alertmanager, "msg=refresh result=failure", ActOnIt,
             "A peer of the command line is not in the cluster and does not answer. Check that it runs, and that "
             + "its port is open for TCP and UDP."),
@@ -124,6 +138,15 @@ internal static class ProgramMessages
         new(Docker, "Bulk sync to node <id> timed out", ActOnIt,
             "The exchange of overlay network tables over TCP port 7946 got no answer. The node is overloaded or "
             + "cannot connect back."),
+        new(Docker, "bulk sync to node <id> failed", ActOnIt,
+            "The exchange of overlay network tables could not connect. The node is down, or TCP port 7946 is closed."),
+        new(Docker, "Error in joining gossip cluster", ActOnIt,
+            "The engine is in the swarm, but not in its gossip cluster, so overlay networks do not reach it. Open "
+            + "port 7946 for TCP and UDP. At the default level, later attempts are not reported."),
+        new(Docker, "node: <id> is unknown to memberlist", Harmless,
+            "News of a node arrived before the node was listed, or after it was removed."),
+        new(Docker, "Node <id>, is the new incarnation of the <state> node", Harmless,
+            "An engine has restarted. It has a new id at the same address, and replaces the old entry."),
         new(Docker, "healthscore:<number> (connectivity issues)", ActOnIt,
             "Pings of this node stay without an answer. Check port 7946 for TCP and UDP, and the load of the "
             + "machine."),

@@ -26,9 +26,9 @@ public sealed record RivalCheck(FaultKind Kind, bool IsMatch)
 /// Compares simulated runs with the logs while the fault lasted: the rate of failed pings and suspicions, their rhythm,
 /// and who accuses whom. It does the same for the faults that no line rules out.
 /// </summary>
-/// <param name="Replay">The first of the runs.</param>
+/// <param name="Replay">The first of the runs, scaled down if the cluster is too large to watch.</param>
 /// <param name="Program">The program whose settings the runs have.</param>
-/// <param name="Figures">The compared figures; empty if the cluster is too large to compare.</param>
+/// <param name="Figures">The compared figures.</param>
 public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnlyList<ReplayFigure> Figures)
 {
     // A short fault causes few problems, so a single run can differ by chance.
@@ -42,8 +42,8 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     private static readonly int[] RivalDelays = [300, 1_000, 4_000];
     private static readonly double[] RivalLosses = [0.2, 0.4, 0.6];
 
-    /// <summary>Whether figures were compared, and all match.</summary>
-    public bool IsMatch => Figures.Count > 0 && Figures.All(figure => figure.IsMatch);
+    /// <summary>Whether all figures match.</summary>
+    public bool IsMatch => Figures.All(figure => figure.IsMatch);
 
     /// <summary>Whether the figures speak against the cause so clearly that it is withdrawn.</summary>
     public bool IsRefuted { get; private init; }
@@ -55,16 +55,16 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     public TimeSpan Delay { get; init; }
 
     /// <summary>The result in a few sentences.</summary>
-    public string Summary => Figures.Count == 0
-        ? $"Clusters of more than {LogReplay.MaxNodes} members are not compared with a simulation."
-        : $"{Replay.Scenario.Nodes} members were simulated with this fault ({Program.Name}). The mean of {SeedCount} "
-            + $"runs "
-            + (IsMatch
+    public string Summary =>
+        $"{LogFacts.Count(MemberCount, "member")} were simulated with this fault ({Program.Name}). "
+            + $"The mean of {SeedCount} runs " + (IsMatch
                 ? "fits the logs." : $"differs from the logs in {string.Join(" and in ", Differences)}. {Result}")
             + Sentence(" The figures cannot tell it from ", isMatch: true)
             + Sentence(" The figures speak against ", isMatch: false);
 
     private bool IsStated { get; init; }
+
+    private int MemberCount { get; init; }
 
     private string Result => IsRefuted ? "So the cause is withdrawn."
         : IsStated ? "The cause stands, because lines of the logs state it."
@@ -79,21 +79,16 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     public static ReplayCheck? Run(ClusterDiagnosis diagnosis)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
-        if (diagnosis.Causes is not [var cause, ..]
-            || LogReplay.Build(diagnosis, cause, MinDuration / 10) is not { } any)
+        if (diagnosis.Causes is not [var cause, ..])
         {
             return null;
-        }
-
-        if (diagnosis.Log.MemberCount > LogReplay.MaxNodes)
-        {
-            return new ReplayCheck(any, diagnosis.Log.Program, []) { Delay = MinDuration / 10 };
         }
 
         var trial = new Trial(diagnosis);
         var delay = cause.Kind != FaultKind.OverloadedMember ? 0
             : Delays.MinBy(each => trial.Run(cause, each, seeds: 1)?.Figures.Max(figure => figure.Difference));
-        if (trial.Run(cause, delay, SeedCount) is not { } check)
+        if (trial.Run(cause, delay, SeedCount) is not { } check
+            || LogReplay.Build(diagnosis, cause, check.Delay) is not { } shown)
         {
             return null;
         }
@@ -103,6 +98,8 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         var isWhole = diagnosis.Log.Events.Any(found => found.Kind == LogEventKind.Started);
         return check with
         {
+            Replay = shown with { Scenario = shown.Scenario with { Seed = 1 } },
+            MemberCount = diagnosis.Log.MemberCount,
             Rivals = rivals,
             IsStated = cause.IsStated,
             IsRefuted = !cause.IsStated && !check.IsMatch
@@ -140,7 +137,10 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
             var cause = diagnosis.Causes[0];
             var duration = cause.To - cause.From;
             _diagnosis = diagnosis;
-            _duration = duration < MinDuration ? MinDuration : duration > MaxDuration ? MaxDuration : duration;
+
+            // A large cluster is simulated at its full size, for a shorter time.
+            var longest = MaxDuration * Math.Min(1, (double)LogReplay.MaxNodes / diagnosis.Log.MemberCount);
+            _duration = duration < MinDuration ? MinDuration : duration > longest ? longest : duration;
             _logged =
             [
                 .. diagnosis.Log.Events.Where(found => found.At >= cause.From && found.At <= cause.From + _duration)
@@ -152,12 +152,11 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         public ReplayCheck? Run(LikelyCause cause, int delayMs, int seeds)
         {
             var delay = TimeSpan.FromMilliseconds(delayMs);
-            if (LogReplay.Build(_diagnosis, cause, delay) is not { } replay)
+            if (LogReplay.Build(_diagnosis, cause, delay, ClusterLogReader.MaxMembers) is not { } replay)
             {
                 return null;
             }
 
-            replay = replay with { Scenario = replay.Scenario with { Seed = 1 } };
             var runs = Enumerable.Range(1, seeds).Select(seed =>
             {
                 var simulated = new ProblemRecorder(replay, _diagnosis.Log);

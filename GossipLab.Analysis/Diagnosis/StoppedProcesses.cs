@@ -149,6 +149,12 @@ internal static class StoppedProcesses
             yield return facts.Cite($"{LogFacts.Count(restarts.Count, "restart")} in the logs.", restarts.Contains);
         }
 
+        if (facts.Problems.Any(IsInherited))
+        {
+            yield return facts.Cite("Its pings now arrive at another member, which has got its address. If that one "
+                + "belongs to another cluster, the two merge: give each its own key or label.", IsInherited);
+        }
+
         var ended = ends.FindAll(end => end is { Restart: null, Outage: { } outage } && IsEndOfLog(facts, outage));
         foreach (var member in ended.Take(MaxCitedEnds).Select(end => end.Member))
         {
@@ -163,6 +169,9 @@ internal static class StoppedProcesses
             yield return new LogEvidence(
                 $"The same holds for {LogFacts.Count(ended.Count - MaxCitedEnds, "more log")}.", []);
         }
+
+        bool IsInherited(LogEvent found) =>
+            found.Kind == LogEventKind.UnexpectedPing && found.Subject != found.Author && periods.Explain(found);
 
         bool IsRefused(LogEvent found) => found.Kind == LogEventKind.ConnectionRefused && periods.Explain(found);
     }

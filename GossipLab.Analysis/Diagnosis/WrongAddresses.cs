@@ -16,7 +16,7 @@ internal static class WrongAddresses
         var involved = facts.Problems.SelectMany(found => new[] { found.Author, found.Subject }).Distinct()
             .Where(member => member < facts.MemberCount).Order().ToList();
         return Loopback(facts, involved) ?? Warned(facts) ?? Shared(facts) ?? Unreachable(facts, involved)
-            ?? Misdirected(facts);
+            ?? Misdirected(facts) ?? Scattered(facts);
     }
 
     /// <summary>Returns whether a member runs while others miss it from the moment of its join.</summary>
@@ -30,15 +30,17 @@ internal static class WrongAddresses
             return false;
         }
 
-        var since = about[missed].At;
-        var joins = facts.About(member).Where(found => found.Kind == LogEventKind.Joined).ToList();
+        var (since, isOverTcp) = (about[missed].At, facts.Log.Program.SendsOverTcp);
+        var joins = facts.About(member)
+            .Where(found => found.Kind == LogEventKind.Joined || (isOverTcp && found.Kind == LogEventKind.Started))
+            .ToList();
         var isAtOnce = joins.Exists(found => found.At <= since
             && since - found.At <= ProbesToFail * facts.ProbeInterval);
         var returns = about.Where(found => found.Kind == LogEventKind.Joined && found.At > since).ToList();
         var own = facts.By(member, since - 2 * facts.ProbeInterval, TimeSpan.MaxValue)
             .TakeWhile(found => found.Kind != LogEventKind.Started || found.At <= since);
-        var isRunning = facts.Log.Members[member].HasLog
-            ? own.Any(found => found.Kind == LogEventKind.OnlyTcpAnswered) : Returns(about, missed) >= 2;
+        var isRunning = !facts.Log.Members[member].HasLog ? Returns(about, missed) >= 2
+            : isOverTcp ? SendsInVain(own, about) : own.Any(found => found.Kind == LogEventKind.OnlyTcpAnswered);
         return isAtOnce && isRunning && 2 * returns.Count(found => IsReconnect(facts, found)) <= returns.Count;
     }
 
@@ -52,6 +54,17 @@ internal static class WrongAddresses
         facts.Log.Members[member].Addresses.MaxBy(address => address.Length) ?? "";
 
     private static bool IsMissed(LogEvent found) => found.Kind == LogEventKind.Suspicion || found.IsFailure;
+
+    // Its connections succeed, but the answers of several members do not arrive, and these get none either.
+    private static bool SendsInVain(IEnumerable<LogEvent> own, List<LogEvent> about)
+    {
+        var events = own.ToList();
+        return !events.Exists(found => found.IsConnectionError && !found.IsJoin)
+            && events.Where(IsSuspicion).DistinctBy(found => found.Subject).Count() >= 2
+            && about.Where(IsSuspicion).DistinctBy(found => found.Author).Count() >= 2;
+
+        static bool IsSuspicion(LogEvent found) => found.Kind == LogEventKind.Suspicion;
+    }
 
     // The number of times that one author lists the member again after its failure.
     private static int Returns(List<LogEvent> about, int missed) => about.Skip(missed)
@@ -153,6 +166,23 @@ internal static class WrongAddresses
         ];
         return members.Length < (isUnspecified ? 1 : 2)
             ? null : Describe(facts, members, LeadsToItself(facts, members), SetAddress);
+    }
+
+    // The pings for a running member arrive at several others at the same time. An old address has only one new owner.
+    private static Explanation? Scattered(LogFacts facts)
+    {
+        int[] members =
+        [
+            .. from ping in facts.Problems
+               where ping.Kind == LogEventKind.UnexpectedPing && facts.Log.Members[ping.Subject].HasLog
+               group ping by ping.Subject into pings
+               let first = pings.First()
+               where IsRunningAfter(facts, first) && pings.Any(other => other.Author != first.Author
+                   && other.At - first.At <= ProbesToFail * facts.ProbeInterval)
+               orderby pings.Key
+               select pings.Key,
+        ];
+        return members.Length == 0 ? null : Describe(facts, members, LeadsToItself(facts, members), SetAddress);
     }
 
     private static string Announce(LogFacts facts, int[] members) =>

@@ -57,6 +57,28 @@ public sealed class DiagnosisPropertyTests
         Assert.Equal(Enumerable.Range(0, side), diagnosis.Causes[0].Members);
     }
 
+    [Theory]
+    [InlineData(24)]
+    [InlineData(600)]
+    public void A_simulation_of_any_size_confirms_the_true_cause_and_withdraws_another(int members)
+    {
+        // Each second, m0 pings another member and is pinged by one.
+        var diagnosis = Diagnose(
+            from member in Enumerable.Range(0, members)
+            from line in Enumerable.Range(0, 60).Where(second => member == 0 || member == 1 + second % (members - 1))
+                .Select(second => $"2026/12/24 12:05:{second:00} [WARN] memberlist: Was able to connect to "
+                    + $"m{(member == 0 ? 1 + second % (members - 1) : 0)} but other probes failed\n")
+                .Prepend($"==> m{member} <==\n2026/12/24 12:00:00 [INFO] serf: EventMemberJoin: m{member}\n")
+            select line);
+        var another = diagnosis with { Causes = [diagnosis.Causes[0] with { Members = [5] }] };
+
+        var check = diagnosis.WithSimulation().Check;
+
+        Assert.Equal((true, Math.Min(members, LogReplay.MaxNodes)), (check?.IsMatch, check?.Replay.Scenario.Nodes));
+        Assert.StartsWith($"{members} members were simulated", check?.Summary, StringComparison.Ordinal);
+        Assert.Empty(another.WithSimulation().Causes);
+    }
+
     // Each member suspects a few of the other side, and learns of the failure of up to 30.
     private static string Partitioned(int member, int members, int side)
     {

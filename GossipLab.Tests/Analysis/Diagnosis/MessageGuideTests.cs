@@ -20,29 +20,44 @@ public sealed class MessageGuideTests
         MessageGuide.ToMarkdown(), Repository.Read("docs", "reference", "MESSAGES.md").ReplaceLineEndings("\n"));
 
     [Fact]
-    public void The_filter_passes_each_phrase_of_an_event() => Faults.AssertNone(
-        LogPhrase.All.Select(phrase => phrase.Text + phrase.After).Where(text => !ClusterLineFilter.Passes(text)));
+    public void A_line_with_only_a_part_of_a_message_is_another_message() =>
+        Assert.Empty(Diagnose("n1(071d414acf53): Bulk sync to node 2984c7b8fd93 took 1.2ms").Log.Messages);
 
-    // The libraries write their name into each line. Docker does not.
     [Fact]
-    public void The_filter_passes_each_explained_message() => Faults.AssertNone(
-        from note in MessageGuide.All
-        let prefix = note.Source[0] switch
+    public void The_search_finds_each_phrase_at_each_place_and_in_any_case()
+    {
+        string[] phrases = [.. LogPhrase.All.Select(phrase => phrase.Text), "serf: ", "aaaaaa"];
+        var search = new PhraseSearch(phrases);
+
+        Faults.AssertNone(
+            from phrase in phrases
+            from before in Enumerable.Range(0, 3)
+            from line in new[] { phrase, phrase.ToUpperInvariant(), phrase[..^1], $"{phrase}µ{phrase}a" }
+            let text = new string('.', before) + line
+            where !Found(text).SetEquals(
+                from other in phrases.Index()
+                from start in Enumerable.Range(0, text.Length)
+                where text.AsSpan(start).StartsWith(other.Item, StringComparison.OrdinalIgnoreCase)
+                select (other.Index, start))
+            select text);
+
+        HashSet<(int, int)> Found(string line)
         {
-            'S' => "serf: ",
-            'A' => "component=cluster ",
-            'D' => "",
-            _ => "memberlist ",
+            var all = new HashSet<(int, int)>();
+            foreach (var match in search.In(line))
+            {
+                all.Add(match);
+            }
+
+            return all;
         }
-        where !ClusterLineFilter.Passes(prefix + note.Message)
-        select note.Message);
+    }
 
     [Fact]
     public void The_filter_loses_no_known_line_of_the_recordings() => Faults.AssertNone(
         from log in RecordedLog.All()
         let text = Read(log.Name)
-        let filtered = Diagnose([new string('\n', ClusterLogReader.UnfilteredLines),
-            .. text.Chunk(1_000).Select(piece => new string(piece))]).Log
+        let filtered = Diagnose(text.Chunk(1_000).Select(piece => new string(piece))).Log
         let lines = text.Split('\n')
         where filtered.KnownLines != lines.Count(line => LogLine.TryRead(line) is not null)
             || filtered.Messages.Sum(seen => seen.Count) != lines.Count(line => MessageGuide.Find(line) >= 0)

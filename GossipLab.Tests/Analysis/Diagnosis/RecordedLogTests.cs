@@ -23,6 +23,19 @@ public sealed class RecordedLogTests
     }
 
     [Fact]
+    public void The_settings_in_the_first_line_of_Docker_are_never_cited()
+    {
+        var log = LogSamples.Diagnose(LogSamples.Read("deployments/docker-info-rolling-crashes")).Log;
+
+        Assert.Contains(log.Texts, text => text.Contains("New memberlist node", StringComparison.Ordinal));
+        Assert.DoesNotContain(log.Texts, text => text.Contains("Keys", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void One_witness_cannot_tell_a_single_freeze_from_overload() => Assert.Equal(DiagnosisVerdict.Unclear,
+        LogSamples.Diagnose(LogSamples.PartsOf("deployments/docker-debug-frozen")[0]).Verdict);
+
+    [Fact]
     public void Packets_of_other_clusters_do_not_hide_the_cause_at_their_receiver()
     {
         const string Stray = "2026/12/24 13:06:40 [ERR] memberlist: Decrypt packet failed: No installed keys could "

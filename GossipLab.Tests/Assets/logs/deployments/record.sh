@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Records the logs of real clusters with the mistakes of real deployments. Each member has a network namespace.
-# Needs root, ip, nft, curl, python3 and the program: serf, consul or prometheus-alertmanager.
+# Needs root, ip, nft, curl, python3 and the program: serf, consul, prometheus-alertmanager, dockerd with docker, or
+# dskit-member. The last is any program that gives its flags and its log to dskit's memberlist client, as Loki does.
 # Usage: record.sh PROGRAM-LEVEL-FAULT, for example consul-info-loopback. Writes CASE.log into the current folder.
 set -euo pipefail
 case=$1
 IFS=- read -r program level fault <<< "$case"
 logs=$(mktemp -d) members=4
 pid=() address=() announce=() contacts=()
-declare -A ports=([serf]=7946 [consul]=8301 [alertmanager]=9094)
+declare -A ports=([serf]=7946 [consul]=8301 [alertmanager]=9094 [docker]=7946 [dskit]=7946)
 port=${ports[$program]}
 
 in_member() { local n=$1; shift; ip netns exec "$case-n$n" "$@"; }
@@ -45,14 +46,36 @@ command_of() {
       echo "prometheus-alertmanager --config.file=$logs/alertmanager.yml --storage.path=$logs/$name.d"
       echo "--cluster.listen-address=0.0.0.0:$port --cluster.advertise-address=$own --log.level=$level"
       for peer in ${contacts[n]}; do echo "--cluster.peer=$peer:$port"; done ;;
+    docker)
+      echo "unshare --mount --uts --pid --mount-proc --kill-child bash $logs/swarm.sh $name $own $level $logs" ;;
+    dskit)
+      echo "dskit-member -memberlist.nodename=$name -memberlist.advertise-addr=${own%:*} -log.level=$level"
+      [[ $own != *:* ]] || echo "-memberlist.advertise-port=${own#*:}"
+      for peer in ${contacts[n]}; do echo "-memberlist.join=$peer:$port"; done ;;
   esac
 }
+
+# An engine without containers. n1 is the manager. An engine that restarts is still in its swarm.
+cat > "$logs/swarm.sh" << 'END'
+mount -t tmpfs none /run
+hostname "$1"
+dockerd --iptables=false --bridge=none --storage-driver=vfs --data-root="$4/$1.d" --config-file="$4/docker.json" \
+  --log-level="$3" &
+until docker info; do sleep 1; done &> /dev/null
+if [[ $1 == n1 ]]; then docker swarm init --advertise-addr "$2" && docker swarm join-token -q worker > "$4/token"
+else
+  until [[ -s $4/token ]]; do sleep 1; done
+  docker swarm join --advertise-addr "$2" --token "$(< "$4/token")" 10.77.0.11
+fi &> /dev/null
+wait
+END
+echo '{}' > "$logs/docker.json"
 
 # The priority keeps other work on this machine from adding faults of its own.
 start() {
   local n=$1 name=${2:-n$1}
   # shellcheck disable=SC2046 # The command is words.
-  (exec nice -n -15 ip netns exec "$case-n$n" $(command_of "$n" "$name") >> "$logs/$name.log" 2>&1) &
+  (exec nice -n -15 nsenter --net="/run/netns/$case-n$n" $(command_of "$n" "$name") >> "$logs/$name.log" 2>&1) &
   pid[n]=$!
   disown
 }
@@ -60,6 +83,7 @@ start() {
 start_all() { local n; for n in $(seq $members); do start "$n"; sleep 1; done; }
 settle() { start_all; sleep 20; }
 crash() { kill -KILL "${pid[$1]}"; }
+signal() { ip netns pids "$case-n$2" | xargs kill "-$1"; }
 drop() { in_member "$1" nft add rule inet faults in iifname eth0 "${@:2}" drop; }
 
 # Asks one agent to remove many members, which fills its queue of joins and leaves.
@@ -100,6 +124,9 @@ declare -A faults=(
     drop $n ip saddr 10.77.0.1$m; drop $m ip saddr 10.77.0.1$n; done; done; sleep 60'
   [rolling-crashes]='settle; for n in 2 3 4; do crash $n; sleep 7; start $n; sleep 8; done; sleep 20'
   [late-contacts]='start 3; start 4; sleep 25; start 1; start 2; sleep 50'
+  [frozen]='settle; signal STOP 2; sleep 50; signal CONT 2; sleep 35'
+  [one-leaves]='settle; signal TERM 4; sleep 55'
+  [healthy]='settle; sleep 55'
   [intent-queue]='settle; force_leaves 2; sleep 35'
 )
 
@@ -120,5 +147,7 @@ eval "${faults[$fault]}"
 for file in "$logs"/*.log; do
   echo "==> $(basename "$file" .log) <=="
   grep -vE 'serf: message|agent.ipc|tlsutil|Retry join is supported|xxxxxxxx|^ *$' "$file" |
+    grep -vE '^time=.*(module=|plugin|containerd|Registering|Calling|kernel|cgroup|iptables|docker-init|libnetwork/)' |
+    sed -E '/^time=.*ncryption key/d; s/Keys:\[\[[][0-9 ]*\]\]/Keys:[removed]/; s/SWMTKN[-a-z0-9]*/removed/' |
     sed -E "s|$logs|/data|g; /peers\.invalid/s/[0-9.]+:53\b/10.77.0.53:53/g"
 done > "$case.log"
