@@ -25,6 +25,7 @@ internal static class BenchmarkCommands
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
             Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
             LiveClusterCommands.Verdicts(),
+            Challenges.ChallengeBenchmark.CreateCommand(),
         };
         return root.Parse(words).InvokeAsync();
     }

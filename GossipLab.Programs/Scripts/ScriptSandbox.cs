@@ -34,6 +34,18 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
         }
     }
 
+    /// <summary>Whether a turn is running.</summary>
+    internal bool IsBusy
+    {
+        get
+        {
+            lock (_slots)
+            {
+                return _slots.Exists(slot => slot.IsBusy);
+            }
+        }
+    }
+
     /// <summary>Returns a script as the program of one run and its branches. No process starts yet.</summary>
     /// <param name="script">The source; it is not trusted.</param>
     [System.Diagnostics.CodeAnalysis.SuppressMessage("Reliability", "CA2000", Justification = "The result owns it.")]

@@ -24,7 +24,7 @@ public sealed class ScenarioDocumentTests
     [Fact]
     public void The_example_shows_every_setting_but_those_of_the_membership()
     {
-        var known = Sections.SelectMany(KnownIn);
+        var known = Sections.SelectMany(KnownIn).Except(["program"]); // It replaces the membership.
 
         Faults.AssertNone(known.Where(name => !Example.Contains($"\"{name}\"")).Select(name => $"not shown: {name}"));
     }

@@ -18,6 +18,10 @@ internal sealed record RequiredProgram(string Name, IProgramPackage Package)
 
     public static RequiredProgram Nomad { get; } = new("nomad", new CondaPackage("nomad", "1.11.3"));
 
+    public static RequiredProgram NodeJs { get; } = new("node", new CondaPackage("nodejs", "26.10.0"));
+
+    public static RequiredProgram Python { get; } = new("python3", new CondaPackage("python", "3.15.1"));
+
     public static RequiredProgram Promtool { get; } =
         new("promtool", new DebianPackage("prometheus", "usr/bin/promtool"));
 

@@ -1,0 +1,188 @@
+using GossipLab.Analysis.Challenges;
+using GossipLab.Benchmarks.Challenges;
+using GossipLab.Programs;
+using GossipLab.Simulation.Programs;
+
+namespace GossipLab.Tests.Analysis.Challenges;
+
+/// <summary>Verdicts on scripts. The benchmark "challenges" runs the solutions with 200 seeds.</summary>
+public sealed class ChallengeCheckTests
+{
+    public static TheoryData<string> Names => [.. ChallengeCatalog.All.Select(challenge => challenge.Name)];
+
+    public static TheoryData<string> Bugs => [.. BuggyNode.All.Select(node => node.Bug)];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void The_solution_of_a_challenge_passes_it(string name)
+    {
+        var report = Check(name, ExamplePrograms.SolutionOf(name), new() { Seeds = 1, IsExact = false });
+
+        Assert.True(report.IsPassed, report.Failure?.Text);
+        Assert.Superset(
+            report.Challenge.Goals.Select(goal => goal.Name).ToHashSet(),
+            report.Figures.Select(figure => figure.Name).ToHashSet());
+    }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public void The_starter_of_a_challenge_runs_but_does_not_pass(string name)
+    {
+        var starter = ExamplePrograms.StarterOf(name, ChallengeCatalog.Find(name)!.Continues);
+
+        var failure = Check(name, starter, new() { IsExact = false }).Failure;
+
+        Assert.NotNull(failure);
+        Assert.Null(failure.Crash);
+    }
+
+    [Theory]
+    [MemberData(nameof(Bugs))]
+    public void A_typical_bug_is_found_and_shrunk_to_3_requests_and_2_faults(string bug)
+    {
+        var node = BuggyNode.All.Single(one => one.Bug == bug);
+
+        var report = Check(node.Challenge, node.Script);
+
+        Assert.Equal(node.Kind, report.Failure?.Kind);
+        Assert.True(RunExtent.Of(report.Run!.Scenario) is { Requests: <= 3, Faults: <= 2 }, $"{report.Run.Scenario}");
+    }
+
+    [Fact]
+    public void A_lost_value_is_explained_by_its_message_and_a_run_without_the_fault()
+    {
+        var report = Check("3c", ExamplePrograms.SolutionOf("3b"));
+
+        Assert.Equal("Why does n0 not have 7001?", report.Explanation?.Question);
+        Assert.Equal(
+            [
+                """n1 sent {"type":"gossip","message":7001} to n0 at 0.201 s. The partition stopped it.""",
+                "No node sent 7001 to n0 again.",
+                "Checked: in the same run without the partition at 0.200 s, every node gets the value.",
+            ],
+            report.Explanation!.Answer);
+        Assert.Equal(200_999, report.Explanation.PauseAt.Microseconds);
+        Assert.StartsWith("Maelstrom could pass this run", report.Failure!.Maelstrom, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("3c", "3b")]
+    [InlineData("lin-kv", null)]
+    [InlineData("failure-detector", null)]
+    public void The_same_failure_fails_again_and_passes_with_the_solution(string name, string? continues)
+    {
+        var starter = ExamplePrograms.StarterOf(name, continues);
+        var failed = Check(name, starter).Run!;
+        var again = new CheckOptions { Replay = failed.Scenario };
+
+        Assert.Equal(failed.Hash, Check(name, starter, again).Run?.Hash);
+        Assert.True(Check(name, ExamplePrograms.SolutionOf(name), again).IsPassed);
+    }
+
+    [Theory]
+    [InlineData("3c", "node.reply(request, { type: 'error', code: 11 })", "No broadcast succeeded")]
+    [InlineData("3c", "{}", "No broadcast succeeded")]
+    [InlineData("3b", "{}", "got no reply in time")]
+    [InlineData("3b", "setTimeout(() => node.reply(request, { type: 'broadcast_ok' }), 5001)", "got no reply in time")]
+    [InlineData("3b", "node.reply(request, { type: 'ok' })", "Its type must be broadcast_ok or error")]
+    [InlineData("3b", "node.reply(request, { type: 'broadcast_ok', more: 1 })", "must not have the field more")]
+    [InlineData("3b", "node.send(request.src, { type: 'broadcast_ok' })", "as in_reply_to")]
+    [InlineData("3b", "node.send('n5', {})", "n5, which does not exist")]
+    [InlineData("3b", "console.log('hello')", "The line was: hello")]
+    public void A_node_that_does_not_serve_its_clients_never_passes(string name, string handler, string expected)
+    {
+        var report = Check(name, ExamplePrograms.WithLibrary($$"""
+            const node = createNode();
+            node.on('topology', (request) => node.reply(request, { type: 'topology_ok' }));
+            node.on('read', (request) => node.reply(request, { type: 'read_ok', messages: null }));
+            node.on('broadcast', (request) => { {{handler}} });
+            """), new() { IsExact = false });
+
+        Assert.False(report.IsPassed);
+        Assert.Contains(expected, report.Failure!.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_empty_script_fails_for_lack_of_an_answer_to_init() =>
+        Assert.Contains("did not answer init", Check("echo", "").Failure!.Text, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_value_that_nobody_sent_fails_although_Maelstrom_would_pass_it()
+    {
+        var script = ExamplePrograms.SolutionOf("3a").Replace("new Set()", "new Set([5])", StringComparison.Ordinal);
+
+        Assert.True(Check("3a", script).Failure is { Kind: FailureKind.WrongReply, Maelstrom: not null });
+    }
+
+    [Fact]
+    public void A_program_that_asks_a_service_gets_it_in_any_challenge()
+    {
+        var report = Check("echo", ExamplePrograms.WithLibrary("""
+            const node = createNode();
+            node.on('echo', async (request) => {
+              const key = request.body.msg_id;
+              await node.call('lin-kv', { type: 'write', key, value: request.body.echo });
+              const { value } = await node.call('lin-kv', { type: 'read', key });
+              node.reply(request, { type: 'echo_ok', echo: value });
+            });
+            """));
+
+        Assert.True(report is { IsPassed: true, Challenge.HasServices: true }, report.Failure?.Text);
+    }
+
+    /// <summary>Source: Maelstrom's tutorial, chapter 3, for 25 nodes, 100 requests per second and 100 ms.</summary>
+    [Theory]
+    [InlineData(NeighborShape.Tree4, 12.0, 386, 505)]
+    [InlineData(NeighborShape.Grid, 27.8, 452, 791)]
+    public void Figures_are_within_5_percent_of_those_of_Maelstrom(
+        NeighborShape shape, double messages, double median, double maximum)
+    {
+        var challenge = ChallengeCatalog.Find("3d")! with { Topology = shape, Goals = [] };
+
+        var figures = ChallengeBenchmark.Check(
+            challenge, ExamplePrograms.SolutionOf("3b"), new() { Seeds = 1, IsExact = false }).Figures;
+
+        Assert.All(figures.Zip([messages, median, maximum]),
+            pair => Assert.InRange(pair.First.Value, 0.95 * pair.Second, 1.05 * pair.Second));
+        Assert.Equal(3, figures.Count);
+    }
+
+    [Fact]
+    public void A_program_that_is_not_repeatable_is_reported_with_the_first_line_that_differs()
+    {
+        var runs = 0;
+        using var check = new ChallengeCheck(ChallengeCatalog.Find("echo")!, () => new RememberedProgram(
+            new GossipLab.Programs.Scripts.ScriptHost(ExamplePrograms.SolutionOf("echo").Replace(
+                "'echo_ok',", $"'echo_ok', msg_id: {++runs},", StringComparison.Ordinal)), long.MaxValue), new());
+
+        check.Continue(() => true);
+
+        Assert.Matches("""^At 0.201 s, n0 wrote .*"msg_id":1,.* in one run and .*"msg_id":2,""", check.Report.Difference);
+    }
+
+    [Fact]
+    public void A_record_replays_its_run_without_the_program_and_no_other_run()
+    {
+        var challenge = ChallengeCatalog.Find("failure-detector")!;
+        var run = Check(challenge.Name, ExamplePrograms.StarterOf(challenge.Name, null)).Run!;
+        var record = RecordedProgram.Read(RecordedProgram.Write(run.Turns)!)!;
+
+        var same = new ChallengeRun(challenge, run.Scenario, record);
+        var other = new ChallengeRun(challenge, run.Scenario with { Seed = 99 }, record);
+
+        Assert.True(same.Continue(() => true) && other.Continue(() => true));
+        Assert.Equal((run.Hash, run.Failure!.Text), (same.Hash, same.Failure?.Text));
+        Assert.Contains("The record of the program has no answer", other.Failure!.Text, StringComparison.Ordinal);
+    }
+
+    private static ChallengeReport Check(string name, string script, CheckOptions? options = null)
+    {
+        // The challenges with most requests are shortened.
+        var challenge = ChallengeCatalog.Find(name)!;
+        return ChallengeBenchmark.Check(challenge with
+        {
+            Duration = name is "3d" or "3e" or "unique-ids" ? TimeSpan.FromSeconds(1)
+                : name == "g-counter" ? TimeSpan.FromSeconds(4) : challenge.Duration,
+        }, script, options);
+    }
+}

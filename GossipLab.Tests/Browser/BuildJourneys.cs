@@ -1,0 +1,56 @@
+using GossipLab.Programs;
+using GossipLab.Tests.TestKit;
+using static Microsoft.Playwright.Assertions;
+
+namespace GossipLab.Tests.Browser;
+
+/// <summary>A visitor writes a node, sees it fail, and repairs it.</summary>
+[RealTime]
+public sealed class BuildJourneys(BrowserFixture browser)
+{
+    [Fact]
+    public async Task A_visitor_finds_an_endless_loop_keeps_the_code_and_passes()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/");
+        await visit.Find("home-build").ClickAsync();
+        await visit.Page.WaitForURLAsync("**/build/echo");
+
+        await TypeAsync(visit, "\n\nwhile (true) {}");
+        await visit.Page.Keyboard.PressAsync("Control+Enter");
+
+        await Expect(visit.Find("build-verdict")).ToContainTextAsync("Line 3: The script runs more than");
+        await Expect(visit.Page.Locator(".cm-lintRange-error").First).ToBeVisibleAsync();
+        await TypeAsync(visit, ExamplePrograms.SolutionOf("echo"));
+        await visit.ReloadAsync();
+        await visit.Find("build-run").ClickAsync();
+        await Expect(visit.Find("build-next")).ToContainTextAsync("Unique ids");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task A_lost_value_opens_in_the_lab_and_the_same_failure_passes_after_an_edit()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/build/3c");
+
+        await visit.Find("build-run").ClickAsync();
+
+        await Expect(visit.Find("build-verdict")).ToContainTextAsync("No node sent 7001 to n0 again.");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "200.999");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-status", "paused");
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+        await TypeAsync(visit, ExamplePrograms.SolutionOf("3c"));
+        await visit.Find("build-run-again").ClickAsync();
+        await Expect(visit.Find("build-verdict")).ToContainTextAsync("This run is right now");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-epoch", "2");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    private static async Task TypeAsync(Visit visit, string code)
+    {
+        await visit.Page.Locator(".cm-content").ClickAsync();
+        await visit.Page.Keyboard.PressAsync("ControlOrMeta+a");
+        await visit.Page.Keyboard.InsertTextAsync(code);
+    }
+}
