@@ -39,6 +39,12 @@ internal static class SimulateCommand
         {
             var scenario = WithSettings(Find(given.GetRequiredValue(name)), given.GetValue(settings) ?? []);
             scenario = scenario with { Seed = given.GetValue(seed) ?? scenario.Seed };
+            if (scenario.Program is { } program)
+            {
+                throw new FormatException("the nodes of this file run a program; use gossiplab challenge "
+                    + $"{program.Challenge} PROGRAM --replay FILE");
+            }
+
             terminal.WarnOfVersion(scenario);
             return Task.FromResult(Run(scenario, given.GetValue(until), given.GetValue(json), terminal, interrupt));
         });

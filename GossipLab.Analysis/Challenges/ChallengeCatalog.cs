@@ -220,7 +220,7 @@ public static class ChallengeCatalog
         Hints =
         [
             "A node is probably dead if you have not heard of it for a while. `Date.now()` is the simulated time.",
-            "With one message per second and peer, four losses in a row are common enough. Let others vouch for a node.",
+            "With one message per second and peer, four losses in a row are common. Let others vouch for a node.",
             "Each node counts up a number of its own, and gossips the highest numbers that it knows of all nodes. A "
                 + "number that stops rising belongs to a dead node.",
         ],

@@ -99,7 +99,8 @@ public sealed class ChallengeCheck : IDisposable
             Take(run);
         }
 
-        var rest = Report is { Run: { } failed, Failure: { CanShrink: true } failure } ? Investigate(failed, failure) : [];
+        var rest = Report is { Run: { } failed, Failure: { CanShrink: true } failure }
+            ? Investigate(failed, failure) : [];
         foreach (var run in rest)
         {
             yield return run;
@@ -143,7 +144,8 @@ public sealed class ChallengeCheck : IDisposable
             yield return run;
         }
 
-        var explainer = new FailureExplainer(shrinker.Best, shrinker.Best.Failure ?? failure, isRepeatable ? Start : null);
+        var explainer = new FailureExplainer(shrinker.Best, shrinker.Best.Failure ?? failure, isRepeatable
+            ? Start : null);
         foreach (var run in explainer.Explain())
         {
             yield return run;
@@ -165,6 +167,8 @@ public sealed record CheckOptions
     /// <summary>One run to play in place of seeds, such as an earlier failure. Default none.</summary>
     public Scenario? Replay { get; init; }
 
-    /// <summary>Whether the program runs in virtual time. Otherwise nothing is repeated or shrunk. Default true.</summary>
+    /// <summary>
+    /// Whether the program runs in virtual time. Otherwise nothing is repeated or shrunk. Default true.
+    /// </summary>
     public bool IsExact { get; init; } = true;
 }

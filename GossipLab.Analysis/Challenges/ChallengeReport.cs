@@ -49,7 +49,8 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
 
     /// <summary>The requests and faults of the failing run as sentences; empty if it has more than six.</summary>
     public IReadOnlyList<string> Steps =>
-        Run?.Scenario is not { } scenario || RunExtent.Of(scenario) is var size && size.Requests + size.Faults > MaxSteps
+        Run?.Scenario is not { } scenario || RunExtent.Of(scenario) is var size
+            && size.Requests + size.Faults > MaxSteps
         ? [] :
         [
             .. scenario.Commands.Where(FailureShrinker.IsRequest).Select(timed => (timed.At, Text: TextOf(timed)))

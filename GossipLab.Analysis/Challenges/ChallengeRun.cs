@@ -81,7 +81,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
         if (!_isJudged)
         {
             _isJudged = true;
-            Failure ??= FindCrash() ?? Judge();
+            Failure ??= FindCrash() ?? FindUnfair() ?? Judge();
         }
 
         return true;
@@ -148,9 +148,22 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
         }
     }
 
-    private RunFailure? FindCrash() => _stopped is var (node, at) && ProgramNode.Of(_cluster.Node(node))?.Error is { } error
+    private RunFailure? FindCrash() =>
+        _stopped is var (node, at) && ProgramNode.Of(_cluster.Node(node))?.Error is { } error
         ? new RunFailure(FailureKind.ProgramError, $"{node} stops at {at}. {error}") { Crash = (error, node, at) }
         : null;
+
+    // A visitor can add commands in a lab. A program cannot be blamed for what it had no time to repair.
+    private RunFailure? FindUnfair()
+    {
+        var quiet = Scenario.Commands.FirstOrDefault(timed => timed.Command is SendRequest { IsFinal: true })?.At
+            - Challenge.QuietTime;
+        var isUnfair = Challenge.Workload.FinalRead is not null && (quiet is null
+            || Scenario.Commands.Any(timed => timed.At > quiet && timed.Command is not SendRequest { IsFinal: true })
+            || InjectedFault.Of(Scenario.Commands).Any(fault => fault.Lasts));
+        return !isUnfair ? null : new RunFailure(FailureKind.Undecided, "The final reads need 10 s without requests "
+            + $"and faults before them. End every fault, and send the last request, before {quiet ?? Instant.Zero}.");
+    }
 
     private RunFailure? Judge()
     {
@@ -182,7 +195,8 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
         }
 
         var example = _operations.Find(one => one.Type == untested) is { } first ? $" {first} {first.Outcome}." : "";
-        return new RunFailure(FailureKind.NothingTested, $"No {untested} succeeded, so the run shows nothing.{example}");
+        return new RunFailure(FailureKind.NothingTested,
+            $"No {untested} succeeded, so the run shows nothing.{example}");
     }
 
     private RunFailure? FindMissedGoal() => (

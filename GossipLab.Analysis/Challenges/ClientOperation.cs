@@ -30,7 +30,9 @@ public sealed record ClientOperation(int Number, NodeId Node, Instant Start, Jso
     /// <summary>Whether the request succeeded in time.</summary>
     public bool IsOk => End < Instant.Max && ErrorCode is null;
 
-    /// <summary>Whether the request certainly had no effect. Without this or a success, it may happen any time.</summary>
+    /// <summary>
+    /// Whether the request certainly had no effect. Without this or a success, it may happen any time.
+    /// </summary>
     public bool IsRefused => ErrorCode is 1 or 10 or 11 or 12 or 14 or 20 or 21 or 22 or 30;
 
     /// <summary>What became of a request that did not succeed, for the end of a sentence.</summary>

@@ -26,7 +26,8 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, 
         new Instant(Math.Max(0, ((_turningPoint ?? failure.Crash?.At ?? FirstCause) - Microsecond).Microseconds)));
 
     private Instant FirstCause => failure.Kind is FailureKind.FalseDeath ? failure.Operations[0].Start
-        : failed.Scenario.Commands.FirstOrDefault(timed => FailureShrinker.IsRequest(timed) || timed.Command is KillNode)
+        : failed.Scenario.Commands.FirstOrDefault(timed =>
+            FailureShrinker.IsRequest(timed) || timed.Command is KillNode)
             ?.At ?? Instant.Zero;
 
     /// <summary>Returns the runs to play, each of which must be judged before the next one is taken.</summary>
@@ -74,6 +75,7 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, 
         LossReason.Partition => "The partition stopped it.",
         LossReason.Cut => "The cut link stopped it.",
         LossReason.ReceiverDown => $"{lost.Flight.To} was not running when it arrived.",
+        LossReason.Dropped => "It was dropped.",
         _ => "It was lost.",
     };
 

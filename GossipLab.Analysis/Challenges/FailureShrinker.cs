@@ -103,7 +103,8 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
 
             if (first.At - Margin > fault.At)
             {
-                yield return Commands.Select(one => fault.Starts.Contains(one) ? one with { At = first.At - Margin } : one);
+                yield return Commands.Select(one =>
+                    fault.Starts.Contains(one) ? one with { At = first.At - Margin } : one);
             }
 
             var before = Best;

@@ -14,6 +14,10 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
     /// <summary>The commands that begin and end the fault.</summary>
     public IEnumerable<TimedCommand> Commands => End is null ? Starts : Starts.Append(End);
 
+    /// <summary>Whether the fault still acts at the end of the run.</summary>
+    public bool Lasts => End is null && Starts[0].Command is CreatePartition or CutLink or KillNode or LeaveNode
+        or PauseNode { Duration: null } or HoldMessage or SetNodeLoss or SetLink or SetNetwork { Loss.IsZero: false };
+
     /// <summary>The fault in a word or two, such as <c>partition</c>.</summary>
     public string Noun => Starts[0].Command switch
     {
@@ -21,6 +25,7 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
         CutLink => Starts.Count == 1 ? "cut link" : "partition",
         KillNode => "crash",
         SetNetwork => "message loss",
+        DropMessage => "drop",
         _ => "fault",
     };
 
@@ -31,10 +36,10 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
         var faults = new List<InjectedFault>();
         foreach (var timed in commands.Where(timed => timed.Command is not (SendRequest or SetValue)))
         {
-            var ended = faults.FindLastIndex(fault => fault.End is null && Ends(timed.Command, fault.Starts[0].Command));
-            if (ended >= 0)
+            bool IsEnded(InjectedFault fault) => fault.End is null && Ends(timed.Command, fault.Starts[0].Command);
+            if (faults.Exists(IsEnded))
             {
-                faults[ended] = faults[ended] with { End = timed };
+                faults = faults.ConvertAll(fault => IsEnded(fault) ? fault with { End = timed } : fault);
             }
             else if (timed.Command is CutLink && faults is [.., { Starts: [{ Command: CutLink }, ..] } last]
                 && last.At == timed.At)
@@ -70,6 +75,10 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
     private static bool Ends(ClusterCommand end, ClusterCommand start) => (start, end) switch
     {
         (KillNode kill, RestartNode restart) => kill.Node == restart.Node,
-        _ => start is CreatePartition or CutLink && end is HealNetwork,
+        (PauseNode pause, ResumeNode resume) => pause.Node == resume.Node,
+        (HoldMessage hold, DeliverMessage deliver) => hold.Message == deliver.Message,
+        (CreatePartition created, RemovePartition removed) => created.Name == removed.Name,
+        (SetNetwork, SetNetwork { Loss.IsZero: true }) => true,
+        _ => start is CreatePartition or CutLink or SetLink or SetNodeLoss && end is HealNetwork,
     };
 }

@@ -102,7 +102,8 @@ internal sealed class ChallengeCommand
         if (given.GetValue(_program) is not [_, ..] words)
         {
             _terminal.Notes.WriteLine(string.Join("\n\n", [challenge.Title, .. challenge.Task, ""]).TrimEnd());
-            throw new FormatException("name a .js or .wasm file, or -- and a command; --starter prints one to begin with");
+            throw new FormatException(
+                "name a .js or .wasm file, or -- and a command; --starter prints one to begin with");
         }
 
         var isCommand = given.Tokens.Any(token => token.Type == TokenType.DoubleDash);

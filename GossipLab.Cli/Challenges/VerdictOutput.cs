@@ -33,7 +33,8 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
     public string Verdict => Report.Failure?.Kind == FailureKind.Undecided || HasUnknownLatency ? "unknown"
         : Report.IsPassed ? Passed : "failed";
 
-    private bool HasUnknownLatency => MaxDelay > MaxTrustedDelay && Report.Failure is null or { Kind: FailureKind.MissedGoal }
+    private bool HasUnknownLatency =>
+        MaxDelay > MaxTrustedDelay && Report.Failure is null or { Kind: FailureKind.MissedGoal }
         && Report.Figures.Any(figure => figure.IsTime && GoalOf(figure) is not null)
         && Report.Figures.All(figure => figure.IsTime || !(figure.Value >= GoalOf(figure)));
 
@@ -68,8 +69,9 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
     {
         List<string> lines =
         [
-            Invariant($"{Report.Challenge.Name}: {Verdict} ({Report.PassedSeeds} of {Report.PlannedSeeds} seeds passed, ")
-                + Invariant($"{Report.Operations:N0} requests, {Way}, {(MaxDelay is null ? "virtual" : "real")} time)"),
+            Invariant($"{Report.Challenge.Name}: {Verdict} ({Report.PassedSeeds} of {Report.PlannedSeeds} seeds ")
+                + Invariant($"passed, {Report.Operations:N0} requests, {Way}, ")
+                + $"{(MaxDelay is null ? "virtual" : "real")} time)",
             .. Report.Figures.Select(figure => Invariant($"  {figure.Name}: {figure.Value:0.#}")
                 + (GoalOf(figure) is { } goal ? Invariant($" (goal: less than {goal})") : "")),
         ];

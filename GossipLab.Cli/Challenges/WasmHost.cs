@@ -44,9 +44,11 @@ internal sealed class WasmHost : IDisposable
     {
         var bytes = File.ReadAllBytes(path);
         var root = Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is [_, ..] given ? given
-            : OperatingSystem.IsLinux() ? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache")
+            : OperatingSystem.IsLinux()
+                ? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache")
             : Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData);
-        var folder = Path.Combine(root, "gossiplab", "wasm", HashOf(System.Text.Encoding.UTF8.GetBytes(Path.GetFullPath(path))));
+        var folder = Path.Combine(root, "gossiplab", "wasm",
+            HashOf(System.Text.Encoding.UTF8.GetBytes(Path.GetFullPath(path))));
         var cached = Path.Combine(folder, HashOf(bytes));
         try
         {

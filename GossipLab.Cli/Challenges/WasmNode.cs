@@ -76,7 +76,8 @@ internal sealed class WasmNode : IRunningNode
         {
             AwaitTurn();
             using var linker = new Linker(engine);
-            foreach (var import in module.Imports.OfType<FunctionImport>().DistinctBy(one => (one.ModuleName, one.Name)))
+            foreach (var import in module.Imports.OfType<FunctionImport>()
+                .DistinctBy(one => (one.ModuleName, one.Name)))
             {
                 linker.DefineFunction(import.ModuleName, import.Name,
                     (_, given, results) => results.Fill(Call(import, given)), import.Parameters, import.Results);
@@ -127,7 +128,8 @@ internal sealed class WasmNode : IRunningNode
                 return 0;
             case "args_get" or "environ_get" or "sched_yield" or "fd_fdstat_set_flags" or "fd_close": return 0;
             case "fd_prestat_get": return BadFile;
-            case "proc_exit": throw new OperationCanceledException($"The program has ended with the exit code {word[0]}.");
+            case "proc_exit": throw new OperationCanceledException(
+                $"The program has ended with the exit code {word[0]}.");
             case "clock_time_get": _memory.WriteInt64(word[2], EpochNanoseconds + _now.Microseconds * 1_000); return 0;
             case "random_get":
                 foreach (ref var part in _memory.GetSpan(word[0], word[1]))
@@ -150,7 +152,8 @@ internal sealed class WasmNode : IRunningNode
         }
     }
 
-    private Span<byte> BufferAt(int vector) => _memory.GetSpan(_memory.ReadInt32(vector), _memory.ReadInt32(vector + 4));
+    private Span<byte> BufferAt(int vector) =>
+        _memory.GetSpan(_memory.ReadInt32(vector), _memory.ReadInt32(vector + 4));
 
     private int Write(int file, int vectors, int count)
     {
@@ -218,6 +221,7 @@ internal sealed class WasmNode : IRunningNode
     {
         var microseconds = (long)(((UInt128)(ulong)_memory.ReadInt64(subscription + 24) + 999) / 1_000);
         return new Instant(microseconds
-            + ((_memory.ReadInt16(subscription + 40) & AbsoluteTime) == 0 ? start.Microseconds : -EpochNanoseconds / 1_000));
+            + ((_memory.ReadInt16(subscription + 40) & AbsoluteTime) == 0
+                ? start.Microseconds : -EpochNanoseconds / 1_000));
     }
 }

@@ -62,7 +62,8 @@ public sealed class ProgramCommand : IDisposable
 
     private ProcessStartInfo StartOf(uint seed)
     {
-        var start = new ProcessStartInfo(File.Exists(_words[0]) ? Path.GetFullPath(_words[0]) : _words[0], _words.Skip(1));
+        var start = new ProcessStartInfo(File.Exists(_words[0])
+            ? Path.GetFullPath(_words[0]) : _words[0], _words.Skip(1));
         var variables = start.Environment;
         variables["GOSSIPLAB_SEED"] = $"{seed}";
         if (Shim == "Python")

@@ -33,7 +33,8 @@ internal sealed class ScriptProcess : IDisposable
         };
 
         // The server's environment may have secrets.
-        foreach (var name in start.Environment.Keys.Where(name => name is not ("SystemRoot" or "DOTNET_ROOT")).ToArray())
+        foreach (var name in start.Environment.Keys.Where(name => name is not ("SystemRoot" or "DOTNET_ROOT"))
+            .ToArray())
         {
             start.Environment.Remove(name);
         }
@@ -79,7 +80,8 @@ internal sealed class ScriptProcess : IDisposable
         {
             HasEnded = true;
             return _isTooSlow ? TurnOutput.Failed("The script takes more than 5 s for one message or timer.")
-                : isSent ? TurnOutput.Failed("The process of the script has ended, probably for lack of memory.") : null;
+                : isSent ? TurnOutput.Failed(
+                    "The process of the script has ended, probably for lack of memory.") : null;
         }
         finally
         {
@@ -110,7 +112,7 @@ internal sealed class ScriptProcess : IDisposable
     {
         HasEnded = true;
         Try(_process.Kill);
-        Try(_writer.Dispose);
+        Try(() => _writer.Dispose());
         _reader.Dispose();
         _process.Dispose();
     }

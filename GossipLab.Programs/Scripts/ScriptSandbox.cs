@@ -136,7 +136,7 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
         ThreadPool.SetMinThreads(Math.Max(workers, Environment.ProcessorCount + _slots.Count + 1), ports);
         try
         {
-            _slots.Add(new Slot(new ScriptProcess(limits.MaxMegabytes)));
+            _slots.Add(new Slot(limits.MaxMegabytes));
             return _slots[^1];
         }
         catch (Win32Exception)
@@ -160,19 +160,21 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
         {
             _slots.Remove(slot);
             slot.Tenant = null;
-            slot.Process.Dispose();
+            slot.Dispose();
         }
     }
 
-    private sealed class Slot(ScriptProcess process)
+    private sealed class Slot(int maxMegabytes) : IDisposable
     {
-        public ScriptProcess Process => process;
+        public ScriptProcess Process { get; } = new(maxMegabytes);
 
         public Tenant? Tenant { get; set; }
 
         public bool IsBusy { get; set; }
 
         public long UsedAt { get; set; }
+
+        public void Dispose() => Process.Dispose();
     }
 
     // One run.

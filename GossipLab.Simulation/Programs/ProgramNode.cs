@@ -69,7 +69,8 @@ public sealed class ProgramNode : INode
         for (var turn = _last; turn?.Number > _last?.Number - MaxLogTurns && lines.Count < MaxLogLines;
             turn = turn.Previous)
         {
-            var asked = turn.Input.Line is { IsFromClient: true } line ? [$"← {line.Source} {line.Body}"] : (string[])[];
+            var asked = turn.Input.Line is { IsFromClient: true } line
+                ? [$"← {line.Source} {line.Body}"] : (string[])[];
             var time = turn.Input.At.Seconds.ToString("0.000", CultureInfo.InvariantCulture);
             lines.InsertRange(0, asked.Concat(turn.Log)
                 .Concat(turn.Output.Where(one => one.IsForClient).Select(one => $"→ {one.Destination} {one.Body}"))

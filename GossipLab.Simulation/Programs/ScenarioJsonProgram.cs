@@ -14,7 +14,9 @@ internal static class ScenarioJsonProgram
         fields.Put("detectsFailures", setup.DetectsFailures, usual: false);
         fields.Put("followsValues", setup.FollowsValues, usual: false);
         (string Name, string? Text)[] texts =
-            [("afterInit", setup.AfterInit), ("write", setup.Write), ("script", setup.Script), ("record", setup.Record)];
+        [
+            ("afterInit", setup.AfterInit), ("write", setup.Write), ("script", setup.Script), ("record", setup.Record),
+        ];
         foreach (var (name, text) in texts)
         {
             if (text is not null)

@@ -55,7 +55,8 @@ public sealed class ChallengeCommandTests : IDisposable
 
         Assert.Equal(3, code);
         Assert.Contains("to 1 request and 1 fault", output, StringComparison.Ordinal);
-        Assert.Equal(await File.ReadAllTextAsync(wrong, TestContext.Current.CancellationToken), ReadFailure().Program?.Script);
+        Assert.Equal(await File.ReadAllTextAsync(wrong, TestContext.Current.CancellationToken),
+            ReadFailure().Program?.Script);
         Assert.Equal(0, (await RunAsync("3c", right, "--replay", FailureFile)).Code);
     }
 
@@ -93,7 +94,8 @@ public sealed class ChallengeCommandTests : IDisposable
     {
         var python = await RequiredProgram.Python.FindOrSkipAsync();
         var starter = ExamplePrograms.FindStarterIn("python")!;
-        var script = Save("node.py", starter[..starter.IndexOf("for line in", StringComparison.Ordinal)] + PythonWithThread);
+        var script = Save("node.py", starter[..starter.IndexOf("for line in", StringComparison.Ordinal)]
+            + PythonWithThread);
 
         var verdict = await JudgeAsync("3a", "--seed", "1", "--", python, script);
 
@@ -110,7 +112,8 @@ public sealed class ChallengeCommandTests : IDisposable
         var verdict = await JudgeAsync("echo", "--real-time", "--", python, script);
 
         var scenario = ReadFailure();
-        var again = new ChallengeRun(ChallengeCatalog.All[0], scenario, RecordedProgram.Read(scenario.Program!.Record!)!);
+        var again = new ChallengeRun(ChallengeCatalog.All[0], scenario,
+            RecordedProgram.Read(scenario.Program!.Record!)!);
         again.Continue(() => true);
         Assert.Equal(verdict.GetProperty("failure").GetProperty("text").GetString(), again.Failure?.Text);
         Assert.Contains("the same seed does not give the same run", Fields(verdict, "notes"), StringComparison.Ordinal);
@@ -145,7 +148,8 @@ public sealed class ChallengeCommandTests : IDisposable
     private async Task<JsonElement> JudgeAsync(string name, params string[] words) =>
         JsonElement.Parse((await RunAsync([name, "--json", "--out", FailureFile, .. words])).Out);
 
-    private Scenario ReadFailure() => ScenarioJson.TryRead(File.ReadAllText(FailureFile), out var scenario, out var errors)
+    private Scenario ReadFailure() =>
+        ScenarioJson.TryRead(File.ReadAllText(FailureFile), out var scenario, out var errors)
         ? scenario : throw new FormatException($"{errors[0]}");
 
     private string Save(string name, string text)

@@ -74,7 +74,8 @@ public sealed class ScriptTests
 
         cluster.RunUntil(Instant.FromMilliseconds(9_000));
 
-        Assert.Contains("more than 1 MB", ProgramNode.Of(cluster.Node(new NodeId(0)))?.Error?.Message, StringComparison.Ordinal);
+        Assert.Contains("more than 1 MB", ProgramNode.Of(cluster.Node(new NodeId(0)))?.Error?.Message,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -111,7 +112,8 @@ public sealed class ScriptTests
         cluster.RunUntil(Challenge.Begin);
 
         Assert.Equal(text, ScenarioJson.Write(read));
-        Assert.Contains("gossiplab challenge", ProgramNode.Of(cluster.Node(new NodeId(0)))?.Error?.Message, StringComparison.Ordinal);
+        Assert.Contains("gossiplab challenge", ProgramNode.Of(cluster.Node(new NodeId(0)))?.Error?.Message,
+            StringComparison.Ordinal);
     }
 
     [Theory]

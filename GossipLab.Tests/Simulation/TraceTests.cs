@@ -25,6 +25,7 @@ public sealed class TraceTests
         { new ResumeNode(N0), "resume n0" },
         { new SlowNode(N0, TimeSpan.FromMilliseconds(700)), "slow n0 by 700 ms a message" },
         { new SlowNode(N0, TimeSpan.Zero), "n0 is fast again" },
+        { new SendRequest(N0, """{"type":"read"}"""), """send {"type":"read"} to n0""" },
         { new LeaveNode(N0), "n0 leaves" },
         { new AddNode(N0), "a new node joins through n0" },
         { new AddNode(N0) { OtherContacts = [N1] }, "a new node joins through n0, n1" },

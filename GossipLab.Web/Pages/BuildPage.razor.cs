@@ -17,7 +17,9 @@ using MudBlazor;
 
 namespace GossipLab.Web.Pages;
 
-/// <summary>An editor beside a lab. It checks the visitor's code, and opens a failure or an example in the lab.</summary>
+/// <summary>
+/// An editor beside a lab. It checks the visitor's code, and opens a failure or an example in the lab.
+/// </summary>
 public sealed partial class BuildPage(
     LabDirectory labs, ScriptSandbox sandbox, VisitorRuns runs, NavigationManager navigation, IJSRuntime js)
     : IAsyncDisposable

@@ -42,5 +42,6 @@ internal sealed class CounterWorkload : Workload
     private protected override string? FindProblem(JsonElement value) =>
         value.AsWhole() is null ? "Its value must be a whole number." : null;
 
-    private static long DeltaOf(ClientOperation add) => Math.Clamp(add.Request.Field("delta").AsWhole() ?? 0, 0, 1 << 30);
+    private static long DeltaOf(ClientOperation add) =>
+        Math.Clamp(add.Request.Field("delta").AsWhole() ?? 0, 0, 1 << 30);
 }

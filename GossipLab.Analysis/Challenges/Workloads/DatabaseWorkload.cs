@@ -59,7 +59,8 @@ internal sealed class DatabaseWorkload : Workload
 
     private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
         IsRead(number, ref rng) ? new(node, """{"type":"read"}""")
-        : Request(node, $$"""{"type":"write","value":{{FirstValue + number}}}""") with { Follows = FirstValue + number };
+        : Request(node, $$"""{"type":"write","value":{{FirstValue + number}}}""")
+            with { Follows = FirstValue + number };
 
     private protected override string? FieldOf(string type) => type == "read" ? "value" : null;
 

@@ -44,7 +44,8 @@ internal sealed class DetectorWorkload : Workload
             .Concat(
                 from crash in crashes
                 from status in operations
-                where status.IsOk && status.End - crash.At >= MaxDetection && !DeadOf(status).Contains(crash.Name)
+                where status.IsOk && status.End - crash.At >= MaxDetection && status.End < crash.Until
+                    && !DeadOf(status).Contains(crash.Name)
                 select new RunFailure(FailureKind.MissedCrash, $"{crash.Name} was killed at {crash.At}. At "
                     + $"{status.End}, {status.Node} does not list it as dead; it must do so within 6 s.", status))
             .FirstOrDefault();
@@ -53,11 +54,12 @@ internal sealed class DetectorWorkload : Workload
     internal override IEnumerable<RunFigure> Measure(IReadOnlyList<ClientOperation> operations, Scenario scenario)
     {
         var crashes = CrashesOf(scenario);
-        foreach (var (name, at) in crashes.Take(1))
+        foreach (var (name, at, _) in crashes.Take(1))
         {
             // The last reply without the node is followed by the first one of all that have it.
             var unaware = operations.LastOrDefault(status => status.IsOk && !DeadOf(status).Contains(name));
-            if (operations.FirstOrDefault(one => one.Node == unaware?.Node && one.End > unaware.End) is { IsOk: true } aware)
+            if (operations.FirstOrDefault(one => one.Node == unaware?.Node && one.End > unaware.End)
+                is { IsOk: true } aware)
             {
                 yield return new RunFigure(RunFigure.Detection, Math.Truncate((aware.End - at).TotalMilliseconds));
             }
@@ -74,19 +76,19 @@ internal sealed class DetectorWorkload : Workload
     private protected override string? FindProblem(JsonElement value) =>
         value.AsList()?.All(item => item.AsText() is not null) is true ? null : "Its dead must be a list of names.";
 
-    private static List<(string Name, Instant At)> CrashesOf(Scenario scenario) =>
+    private static List<(string Name, Instant At, Instant Until)> CrashesOf(Scenario scenario) =>
     [
         .. from fault in InjectedFault.Of(scenario.Commands)
            let kill = fault.Starts[0].Command as KillNode
            where kill is not null
-           select (kill.Node.ToString(), fault.At),
+           select (kill.Node.ToString(), fault.At, fault.End?.At ?? Instant.Max),
     ];
 
     private static IEnumerable<string> DeadOf(ClientOperation status) =>
         (status.Reply.Field("dead").AsList() ?? []).Select(name => NodeLine.Shorten(name.AsText() ?? ""));
 
     private static IEnumerable<(ClientOperation Status, string Name)> FalseDeathsOf(
-        IReadOnlyList<ClientOperation> operations, List<(string Name, Instant At)> crashes) =>
+        IReadOnlyList<ClientOperation> operations, List<(string Name, Instant At, Instant Until)> crashes) =>
         from status in operations
         from name in DeadOf(status)
         where !crashes.Exists(crash => crash.Name == name && crash.At <= status.End)

@@ -19,7 +19,9 @@ public static class Linearizability
 
     /// <summary>Returns the first reply that no order explains, or that the check is undecided; else null.</summary>
     /// <param name="key">The name of the register, for the text.</param>
-    /// <param name="history">Its requests <c>read</c>, <c>write</c> and <c>cas</c>, in the order of their start.</param>
+    /// <param name="history">
+    /// Its requests <c>read</c>, <c>write</c> and <c>cas</c>, in the order of their start.
+    /// </param>
     public static RunFailure? Check(string key, IEnumerable<ClientOperation> history)
     {
         Step[] steps = [.. history.Select(StepOf).OfType<Step>()];
@@ -102,7 +104,8 @@ public static class Linearizability
         var possible = string.Join(" or ", states.Select(state => state.Value == Absent ? "absent" : state.Value)
             .Distinct().Order(StringComparer.Ordinal));
         var write = steps.Select(step => step.Operation)
-            .Where(other => other is { IsOk: true, Type: not "read" } && other.End < one.Start).MaxBy(other => other.End);
+            .Where(other => other is { IsOk: true, Type: not "read" } && other.End < one.Start)
+                .MaxBy(other => other.End);
         var latest = write is null ? "" : $" {write.Node} had acknowledged the value "
             + $"{write.Request.Field(write.Type == "cas" ? "to" : "value").Canonical()} at {write.End}.";
         return new RunFailure(FailureKind.NotLinearizable,

@@ -26,7 +26,9 @@ public abstract class Workload
     /// <summary>Returns the setup with the requests that nodes get at their start, and for a set.</summary>
     internal virtual ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) => setup;
 
-    /// <summary>Draws the requests, at random nodes and with gaps of 0 to twice their mean, as Maelstrom does.</summary>
+    /// <summary>
+    /// Draws the requests, at random nodes and with gaps of 0 to twice their mean, as Maelstrom does.
+    /// </summary>
     internal virtual List<TimedCommand> DrawRequests(Challenge challenge, ref Rng rng)
     {
         var requests = new List<TimedCommand>();
@@ -47,7 +49,9 @@ public abstract class Workload
 
     internal virtual IEnumerable<RunFigure> Measure(IReadOnlyList<ClientOperation> operations, Scenario scenario) => [];
 
-    /// <summary>Checks the type and the fields of a reply. Maelstrom also refuses fields that it does not know.</summary>
+    /// <summary>
+    /// Checks the type and the fields of a reply. Maelstrom also refuses fields that it does not know.
+    /// </summary>
     internal RunFailure? CheckForm(ClientOperation done)
     {
         var field = FieldOf(done.Type);

@@ -106,7 +106,8 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
-        if (!HasGenerations && what.Kind == NodeEventKind.Self && ProgramNode.Of(Cluster.Node(stamp.Node)) is { } program)
+        if (!HasGenerations && what.Kind == NodeEventKind.Self
+            && ProgramNode.Of(Cluster.Node(stamp.Node)) is { } program)
         {
             OnProgram(stamp, program.Error, program.FindReply(what.Number));
         }

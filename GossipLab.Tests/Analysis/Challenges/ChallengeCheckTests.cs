@@ -2,6 +2,7 @@ using GossipLab.Analysis.Challenges;
 using GossipLab.Benchmarks.Challenges;
 using GossipLab.Programs;
 using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Analysis.Challenges;
 
@@ -102,6 +103,22 @@ public sealed class ChallengeCheckTests
         Assert.Contains(expected, report.Failure!.Text, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false, FailureKind.LostValue)]
+    [InlineData(true, FailureKind.Undecided)]
+    public void A_run_with_a_fault_of_a_visitor_is_judged_only_if_the_fault_ends(bool lasts, FailureKind expected)
+    {
+        var example = ChallengeCatalog.Find("3b")!.DrawExample(1);
+        TimedCommand[] fault =
+        [
+            new(Challenge.Begin, new CreatePartition("mine", [new(4)])),
+            new(Challenge.Begin + TimeSpan.FromSeconds(lasts ? 9 : 5), new RemovePartition("mine")),
+        ];
+        var changed = example with { Commands = [.. example.Commands.Concat(fault).OrderBy(timed => timed.At)] };
+
+        Assert.Equal(expected, Check("3b", ExamplePrograms.SolutionOf("3b"), new() { Replay = changed }).Failure?.Kind);
+    }
+
     [Fact]
     public void An_empty_script_fails_for_lack_of_an_answer_to_init() =>
         Assert.Contains("did not answer init", Check("echo", "").Failure!.Text, StringComparison.Ordinal);
@@ -157,7 +174,8 @@ public sealed class ChallengeCheckTests
 
         check.Continue(() => true);
 
-        Assert.Matches("""^At 0.201 s, n0 wrote .*"msg_id":1,.* in one run and .*"msg_id":2,""", check.Report.Difference);
+        Assert.Matches("""^At 0.201 s, n0 wrote .*"msg_id":1,.* in one run and .*"msg_id":2,""",
+            check.Report.Difference);
     }
 
     [Fact]

@@ -63,11 +63,13 @@ public sealed class LinearizabilityTests
         Assert.InRange(linearizable, 400, 1_600);
     }
 
-    private static bool HasOrder(List<Call> open, int? held) => open.TrueForAll(call => call.End == Never) || open.Exists(
+    private static bool HasOrder(List<Call> open, int? held) =>
+        open.TrueForAll(call => call.End == Never) || open.Exists(
         call => !open.Exists(other => other.End < call.Start) && (call.Kind, call.End) switch
         {
             ("write", _) => HasOrder(open.FindAll(other => other != call), call.Value),
-            ("cas", _) or ("refused", Never) => held == call.Value && HasOrder(open.FindAll(one => one != call), call.To),
+            ("cas", _) or ("refused", Never) =>
+                held == call.Value && HasOrder(open.FindAll(one => one != call), call.To),
             _ => held == call.Value == (call.Kind == "read") && HasOrder(open.FindAll(other => other != call), held),
         });
 

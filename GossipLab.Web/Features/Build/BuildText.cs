@@ -14,11 +14,12 @@ internal static class BuildText
     public const string RunHint = "Checks your code with many seeds (Ctrl+Enter)";
     public const string RunAgain = "Run the same failure again";
     public const string Cancel = "Cancel";
-    public const string More = "Files and solution";
+    public const string More = "More actions";
     public const string SaveCode = "Save code as a file";
     public const string OpenRun = "Open a failure or a run";
     public const string OpenRunText = "Choose a file that gossiplab challenge wrote, or a run that was saved here.";
     public const string SaveRun = "Save this run";
+    public const string CheckRun = "Judge the run on the stage, with my faults";
     public const string Reset = "Replace code with the starter";
     public const string Solution = "Replace code with a solution";
     public const string Replaced = "The code was replaced. Ctrl+Z in the editor brings yours back.";
@@ -32,7 +33,7 @@ internal static class BuildText
     public const string Fixed = "This run is right now";
     public const string FixedText = "One run is no verdict. Press Run to check all seeds.";
     public const string Worst = "Each figure is the worst of all seeds.";
-    public const string Example = "The stage plays a short example. Try your own faults there.";
+    public const string Example = "The stage plays a short example. Add your own faults there; the menu can judge it.";
     public const string Paused = "The stage shows this run, paused before it goes wrong. Press Play.";
     public const string FileScript = "This run uses the script of the file, not the code in the editor.";
     public const string FileRecord = "This is the record of a program. It can be rewound, but not changed.";
@@ -64,7 +65,8 @@ internal static class BuildText
         : Invariant($"Seed {run.Scenario.Seed}, shrunk from {report.Found}");
 
     public static string Figure(RunFigure figure, FigureGoal? goal) => Invariant($"{figure.Value:#,0.#}")
-        + (goal is null ? "" : Invariant($" (goal: below {goal.Below:N0}{(figure.Value < goal.Below ? "" : ", missed")})"));
+        + (goal is null ? ""
+            : Invariant($" (goal: below {goal.Below:N0}{(figure.Value < goal.Below ? "" : ", missed")})"));
 
     public static string Unknown(string name) => $"There is no challenge \"{name}\". This is the first one.";
 }
@@ -80,6 +82,7 @@ internal static class BuildTestIds
     public const string Cancel = "build-cancel";
     public const string More = "build-more";
     public const string SaveCode = "build-save-code";
+    public const string CheckRun = "build-check-run";
     public const string OpenRun = "build-open-run";
     public const string Solution = "build-solution";
     public const string Verdict = "build-verdict";
