@@ -40,7 +40,7 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
         new() { Base = TimeSpan.FromMilliseconds(1), Spread = TimeSpan.FromMilliseconds(4) };
 
     /// <summary>The faults of each run. Default none.</summary>
-    public FaultKind Faults { get; init; }
+    public ChallengeFaults Faults { get; init; }
 
     /// <summary>The neighbors that a broadcast node is told. Default a grid.</summary>
     public NeighborShape Topology { get; init; }
@@ -80,7 +80,7 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
             Commands = [.. commands.OrderBy(timed => timed.At)],
         };
         return ProgramProtocol.Attach(scenario, Workload.Prepare(
-            this, new ProgramSetup(Name, Nodes) { HasServices = HasServices }));
+            this, new ProgramOptions(Name, Nodes) { HasServices = HasServices }));
     }
 
     /// <summary>Returns a run with about six requests, which a person can follow.</summary>
@@ -90,7 +90,7 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
 }
 
 /// <summary>The faults that the runs of a challenge have.</summary>
-public enum FaultKind
+public enum ChallengeFaults
 {
     /// <summary>Nothing goes wrong in the run.</summary>
     None,

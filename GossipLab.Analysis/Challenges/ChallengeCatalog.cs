@@ -40,7 +40,7 @@ public static class ChallengeCatalog
         ],
         Duration = TimeSpan.FromSeconds(3),
         Rate = 1_000,
-        Faults = FaultKind.Partitions,
+        Faults = ChallengeFaults.Partitions,
         Seeds = 5,
         Maelstrom = "Maelstrom applies the same rule, usually to one run of 30 s. Here each seed runs for 3 s.",
     };
@@ -97,7 +97,7 @@ public static class ChallengeCatalog
                 + "waits for a reply, and throws an error after 1 s.",
             "Repeat the call until it succeeds. Or use `setInterval` to send all your numbers again and again.",
         ],
-        Faults = FaultKind.Partitions,
+        Faults = ChallengeFaults.Partitions,
         Seeds = 20,
     };
 
@@ -160,7 +160,7 @@ public static class ChallengeCatalog
             "An acknowledgment says that a node had a number once. It does not say that the node still has it.",
             "Let a node ask the others when it starts, or let nodes compare what they have from time to time.",
         ],
-        Faults = FaultKind.Restarts,
+        Faults = ChallengeFaults.Restarts,
         Maelstrom = "The usual broadcast challenges of Maelstrom kill no node. " + LastRead,
     };
 
@@ -182,7 +182,7 @@ public static class ChallengeCatalog
             "You can also do without the service: each node counts its own additions and gossips all counts.",
         ],
         Rate = 100,
-        Faults = FaultKind.Partitions,
+        Faults = ChallengeFaults.Partitions,
         HasServices = true,
         Seeds = 10,
         Maelstrom = OneRun + "Its rule for the final reads is the same.",
@@ -204,7 +204,7 @@ public static class ChallengeCatalog
                 + "the writer.",
         ],
         Duration = TimeSpan.FromSeconds(10),
-        Faults = FaultKind.Partitions,
+        Faults = ChallengeFaults.Partitions,
         Seeds = 30,
     };
 
@@ -225,7 +225,7 @@ public static class ChallengeCatalog
                 + "number that stops rising belongs to a dead node.",
         ],
         Duration = TimeSpan.FromSeconds(30),
-        Faults = FaultKind.CrashAndLoss,
+        Faults = ChallengeFaults.CrashAndLoss,
         Goals = [new(RunFigure.Messages, 3)],
     };
 
@@ -249,7 +249,7 @@ public static class ChallengeCatalog
         ],
         Duration = TimeSpan.FromSeconds(15),
         Rate = 20,
-        Faults = FaultKind.Partitions,
+        Faults = ChallengeFaults.Partitions,
         Seeds = 10,
         Maelstrom = OneRun + "It does not check what the errors 20 and 22 say about a key.",
     };

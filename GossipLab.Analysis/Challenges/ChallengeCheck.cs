@@ -35,7 +35,7 @@ public sealed class ChallengeCheck : IDisposable
     /// <summary>What is known so far; immutable.</summary>
     public ChallengeReport Report { get; private set; }
 
-    /// <summary>Continues the check.</summary>
+    /// <summary>Continues the check for a while.</summary>
     /// <param name="goesOn">Called before each event; the method returns when it returns false.</param>
     /// <returns>Whether <see cref="Report"/> is final.</returns>
     public bool Continue(Func<bool> goesOn)

@@ -168,7 +168,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     private RunFailure? Judge()
     {
         var workload = Challenge.Workload;
-        var mustSucceed = Challenge.Faults == FaultKind.None || workload.IsAlwaysAvailable;
+        var mustSucceed = Challenge.Faults == ChallengeFaults.None || workload.IsAlwaysAvailable;
         var refused = _operations.Find(one => !one.IsOk && (mustSucceed || one.IsFinal));
 
         // The figures of a run that was shrunk mean nothing.

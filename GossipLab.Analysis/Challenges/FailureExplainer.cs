@@ -46,7 +46,7 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, 
             Follow([.. trace.Entries], value, node);
         }
 
-        if (faults.Count == 0 && failure.Crash is null && failed.Challenge.Faults != FaultKind.None)
+        if (faults.Count == 0 && failure.Crash is null && failed.Challenge.Faults != ChallengeFaults.None)
         {
             _sentences.Add("This happens without any fault.");
         }

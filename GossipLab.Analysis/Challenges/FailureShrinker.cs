@@ -59,6 +59,7 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
         () => Remove(() => [.. Faults.Select(fault => fault.Commands)], keep: 0),
         () => Remove(() => [.. Faults.Where(fault => fault.Starts.Count > 1)
             .SelectMany(fault => fault.Starts, (_, cut) => new[] { cut })], keep: 1),
+        JoinFaults,
         ShortenFaults,
         EndEarlier,
     }.SelectMany(step => step());
@@ -87,6 +88,22 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
 
                 at += Best == before ? size : 0;
             }
+        }
+    }
+
+    // Several short partitions can act like one long one, for example on a message that is sent a few times.
+    private IEnumerable<IEnumerable<TimedCommand>> JoinFaults()
+    {
+        var (before, faults) = (Best, Faults.Where(fault => fault.End?.Command is HealNetwork).ToList());
+        var others = Commands.Except(faults.SelectMany(fault => fault.Commands)).ToList();
+        for (var place = 0; faults.Count > 1 && place < faults.Count && Best == before; place++)
+        {
+            yield return
+            [
+                .. faults[place].Starts.Select(start => start with { At = faults[0].At }),
+                .. others,
+                faults[^1].End!, // Only faults with an end were chosen.
+            ];
         }
     }
 

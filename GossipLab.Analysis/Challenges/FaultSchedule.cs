@@ -21,7 +21,7 @@ internal static class FaultSchedule
         var longest = TimeSpan.FromSeconds(MaxSeconds[rng.Below(MaxSeconds.Length)]);
         switch (challenge.Faults)
         {
-            case FaultKind.Partitions:
+            case ChallengeFaults.Partitions:
                 for (var at = Challenge.Begin; at < end; at += Below(longest, ref rng))
                 {
                     var start = at;
@@ -31,7 +31,7 @@ internal static class FaultSchedule
                 }
 
                 break;
-            case FaultKind.Restarts:
+            case ChallengeFaults.Restarts:
                 for (var at = Challenge.Begin + Recovery; at < end; at += Recovery + Below(Recovery, ref rng))
                 {
                     var node = new NodeId(rng.Below(challenge.Nodes));
@@ -41,7 +41,7 @@ internal static class FaultSchedule
                 }
 
                 break;
-            case FaultKind.CrashAndLoss:
+            case ChallengeFaults.CrashAndLoss:
                 commands.Add(new TimedCommand(Challenge.Begin, new SetNetwork(Ratio.Percent(10), null)));
                 commands.Add(new TimedCommand(
                     Challenge.Begin + challenge.Duration / 4 + Below(challenge.Duration / 4, ref rng),

@@ -12,6 +12,7 @@ internal sealed class UserProgram : IDisposable
     private const long MaxRunBytes = 4L << 30;
 
     private readonly Func<INodeHost> _createHost;
+    private readonly ScriptHost? _script;
     private readonly WasmHost? _module;
     private readonly ProgramCommand? _command;
 
@@ -23,8 +24,8 @@ internal sealed class UserProgram : IDisposable
         {
             case ".js" or ".cjs":
                 var source = InputFile.Read(file, MaxScriptBytes);
-                Script = source.Length <= ProgramSetup.MaxScriptLength ? source : null;
-                var host = new ScriptHost(source, name => FindModule(file, name));
+                Script = source.Length <= ProgramOptions.MaxScriptLength ? source : null;
+                var host = _script = new ScriptHost(source, name => FindModule(file, name));
                 (_createHost, Way) = (() => host, "JavaScript interpreter");
                 break;
             case ".wasm":
@@ -58,6 +59,7 @@ internal sealed class UserProgram : IDisposable
 
     public void Dispose()
     {
+        _script?.Dispose();
         _module?.Dispose();
         _command?.Dispose();
     }

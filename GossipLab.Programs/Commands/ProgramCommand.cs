@@ -49,11 +49,13 @@ public sealed class ProgramCommand : IDisposable
             reader.Read(start);
         }
 
-        string[] names = start is ['#', '!', ..] ? new string(start).Split('\n')[0].Split(' ') : [program];
-        return names.Select(name => Path.GetFileNameWithoutExtension(name.Trim('\r', '\0')) switch
+        string[] names = [program, .. start is ['#', '!', ..] ? new string(start).Split('\n')[0].Split(' ') : []];
+        return names.Select(name => Path.GetFileName(name.Trim('\r', '\0')) switch
         {
-            "node" or "nodejs" when !name.StartsWith('.') => "Node.js", // ./node is the user's own program.
-            "python" or "python3" => "Python",
+            "node" or "node.exe" or "nodejs" when !name.StartsWith('.') =>
+                "Node.js", // ./node is the user's own program.
+            "python" or "python.exe" or "python3" => "Python",
+            var file when file.StartsWith("python3.", StringComparison.Ordinal) => "Python",
             _ => null,
         }).OfType<string>().FirstOrDefault();
     }

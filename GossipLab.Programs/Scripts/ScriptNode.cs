@@ -91,21 +91,18 @@ internal sealed partial class ScriptNode : IRunningNode
     [GeneratedRegex(ScriptHost.MainName + ":([0-9]{1,6}):", RegexOptions.NonBacktracking)]
     private static partial Regex MainLine();
 
-    // Reads only data properties, because a getter of the script could fail again.
     private static ProgramError ErrorOf(JsValue thrown, string? stack)
     {
         string? TextOf(string name)
         {
-            for (var owner = thrown as Jint.Native.Object.ObjectInstance; owner is JsError or JsObject || owner
-                is Jint.Native.Prototype; owner = owner.Prototype)
+            try
             {
-                if (owner.GetOwnProperty(name).Value is JsString text)
-                {
-                    return text.ToString();
-                }
+                return thrown.IsObject() && thrown.Get(name) is JsString text ? text.ToString() : null;
             }
-
-            return null;
+            catch (Exception error) when (error is JintException or ScriptStoppedException)
+            {
+                return null; // A getter of the script has failed too.
+            }
         }
 
         var message = !thrown.IsObject() ? thrown.ToString()

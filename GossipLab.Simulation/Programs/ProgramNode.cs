@@ -24,7 +24,7 @@ public sealed class ProgramNode : INode
     private const int MaxStartDelayMicroseconds = 100_000;
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly ProgramSetup _setup;
+    private readonly ProgramOptions _setup;
     private readonly INodeProgram _program;
     private ProgramTurn? _last;
     private ImmutableQueue<ProgramMessage> _waiting = [];
@@ -35,7 +35,7 @@ public sealed class ProgramNode : INode
     // Number of requests of the starter that were answered.
     private int _answered;
 
-    internal ProgramNode(ProgramSetup setup, INodeProgram program) => (_setup, _program) = (setup, program);
+    internal ProgramNode(ProgramOptions setup, INodeProgram program) => (_setup, _program) = (setup, program);
 
     /// <summary>Why the program no longer runs; null while it does.</summary>
     public ProgramError? Error { get; private set; }

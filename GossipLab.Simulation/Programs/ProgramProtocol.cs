@@ -18,7 +18,7 @@ public sealed class ProgramProtocol : ProtocolDefinition
     /// <summary>Creates the protocol of one run.</summary>
     /// <param name="setup">How the nodes are started.</param>
     /// <param name="program">Runs the program; null to replay the record of the setup.</param>
-    public ProgramProtocol(ProgramSetup setup, INodeProgram? program = null)
+    public ProgramProtocol(ProgramOptions setup, INodeProgram? program = null)
         : base(KindName, "your program", Creator(setup, program ?? new RecordedProgram([])))
     {
         Setup = setup;
@@ -41,13 +41,14 @@ public sealed class ProgramProtocol : ProtocolDefinition
         new(2, "Program.Listed", "{node} gives a client a new verdict on {subject}");
 
     /// <summary>How the nodes are started.</summary>
-    public ProgramSetup Setup { get; }
+    public ProgramOptions Setup { get; }
 
     /// <summary>Returns a scenario whose nodes run a program.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="setup">How the nodes are started.</param>
     /// <param name="program">Runs the program; null to replay the record of the setup.</param>
-    public static Scenario Attach(Scenario scenario, ProgramSetup setup, INodeProgram? program = null) => scenario with
+    public static Scenario Attach(Scenario scenario, ProgramOptions setup, INodeProgram? program = null) =>
+        scenario with
     {
         Nodes = setup.Nodes + (setup.HasServices ? 1 : 0),
         NodeNames = setup.HasServices ? [.. Enumerable.Repeat("", setup.Nodes), KeyValueNode.Label] : [],
@@ -59,11 +60,12 @@ public sealed class ProgramProtocol : ProtocolDefinition
 
     /// <inheritdoc/>
     public override SendRequest? RequestOf(SetValue set) => Setup.Write?.Replace(
-        ProgramSetup.ValueMark, set.Value.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal) is { } body
+        ProgramOptions.ValueMark, set.Value.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
+            is { } body
         && NodeLine.IsRequest(body)
         ? new SendRequest(set.Node, body) { Follows = Setup.FollowsValues ? set.Value : null } : null;
 
-    private static Func<NodeContext, INode> Creator(ProgramSetup setup, INodeProgram program) => context =>
+    private static Func<NodeContext, INode> Creator(ProgramOptions setup, INodeProgram program) => context =>
         context.Self.Index >= setup.Nodes ? new KeyValueNode()
         : setup.DetectsFailures ? new ProgramDetectorNode(context, new ProgramNode(setup, program))
         : new ProgramNode(setup, program);
@@ -72,7 +74,7 @@ public sealed class ProgramProtocol : ProtocolDefinition
 /// <summary>What a scenario says about the program of its nodes.</summary>
 /// <param name="Challenge">The name of the challenge that judges the run.</param>
 /// <param name="Nodes">Number of nodes that run the program; 1 to 50.</param>
-public sealed record ProgramSetup(string Challenge, int Nodes)
+public sealed record ProgramOptions(string Challenge, int Nodes)
 {
     /// <summary>Maximum number of nodes that run a program.</summary>
     public const int MaxNodes = 50;

@@ -7,7 +7,7 @@ internal static class ScenarioJsonProgram
 {
     private const int MaxRequestLength = 65_536;
 
-    public static void Write(ScenarioJsonFields json, ProgramSetup setup) => json.PutObject("program", fields =>
+    public static void Write(ScenarioJsonFields json, ProgramOptions setup) => json.PutObject("program", fields =>
     {
         fields.Put("challenge", setup.Challenge);
         fields.Put("services", setup.HasServices, usual: false);
@@ -48,21 +48,21 @@ internal static class ScenarioJsonProgram
         const string Request = "a JSON object on one line, with a type and without a msg_id";
         var hasServices = json.Flag("services", false);
         var nodes = scenario.Nodes - (hasServices ? 1 : 0);
-        var setup = new ProgramSetup(json.Text("challenge", ""), Math.Clamp(nodes, 1, ProgramSetup.MaxNodes))
+        var setup = new ProgramOptions(json.Text("challenge", ""), Math.Clamp(nodes, 1, ProgramOptions.MaxNodes))
         {
             HasServices = hasServices,
             DetectsFailures = json.Flag("detectsFailures", false),
             FollowsValues = json.Flag("followsValues", false),
             AfterInit = TextOf("afterInit", IsRequest, Request),
             Write = TextOf("write", IsRequest, Request),
-            Script = TextOf("script", text => text.Length <= ProgramSetup.MaxScriptLength,
-                $"at most {ProgramSetup.MaxScriptLength} characters long"),
+            Script = TextOf("script", text => text.Length <= ProgramOptions.MaxScriptLength,
+                $"at most {ProgramOptions.MaxScriptLength} characters long"),
             Record = TextOf("record", text => RecordedProgram.Read(text) is not null, "written by gossiplab challenge"),
         };
         json.Finish();
         if (nodes != setup.Nodes)
         {
-            root.AddError("nodes", $"a program runs on 1 to {ProgramSetup.MaxNodes} nodes");
+            root.AddError("nodes", $"a program runs on 1 to {ProgramOptions.MaxNodes} nodes");
         }
 
         return ProgramProtocol.Attach(scenario, setup);

@@ -72,7 +72,7 @@ public sealed record Scenario
     public ProtocolDefinition? Protocol => Node.MembershipKind as ProtocolDefinition;
 
     /// <summary>The user's program that the nodes run; null if they run a protocol of GossipLab.</summary>
-    public Programs.ProgramSetup? Program => (Node.MembershipKind as Programs.ProgramProtocol)?.Setup;
+    public Programs.ProgramOptions? Program => (Node.MembershipKind as Programs.ProgramProtocol)?.Setup;
 
     /// <summary>Returns the name of a node; without one, its number.</summary>
     /// <param name="node">The node.</param>

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using GossipLab.Analysis.Challenges;
 using GossipLab.Programs;
 using GossipLab.Programs.Scripts;
@@ -28,11 +29,13 @@ public sealed partial class BuildPage(
 
     private Challenge _challenge = ChallengeCatalog.All[0];
     private HashSet<string> _passed = [];
+
+    [SuppressMessage("Usage", "CA2213", Justification = "The check disposes it when it has stopped.")]
     private CancellationTokenSource? _checking;
     private ChallengeReport? _progress;
     private ChallengeReport? _report;
     private Scenario? _failure;
-    private ProgramSetup? _opened;
+    private ProgramOptions? _opened;
     private string? _problem;
     private Lab? _lab;
     private Lab? _hiddenLab;

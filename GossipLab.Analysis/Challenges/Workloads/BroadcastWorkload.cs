@@ -11,7 +11,7 @@ internal sealed class BroadcastWorkload : Workload
 {
     internal override IReadOnlyList<string> MustSucceed => ["broadcast", "read"];
 
-    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup)
+    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup)
     {
         var nodes = Enumerable.Range(0, challenge.Nodes).ToArray();
         var lists = nodes.Select(node => $"\"{new NodeId(node)}\":[" + string.Join(',',
@@ -22,7 +22,7 @@ internal sealed class BroadcastWorkload : Workload
         {
             AfterInit = $"{{\"type\":\"topology\",\"topology\":{{{string.Join(',', lists)}}}}}",
             FollowsValues = true,
-            Write = $$"""{"type":"broadcast","message":{{ProgramSetup.ValueMark}}}""",
+            Write = $$"""{"type":"broadcast","message":{{ProgramOptions.ValueMark}}}""",
         };
     }
 

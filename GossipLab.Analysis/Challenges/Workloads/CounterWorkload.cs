@@ -11,8 +11,8 @@ internal sealed class CounterWorkload : Workload
 {
     internal override IReadOnlyList<string> MustSucceed => ["add", "read"];
 
-    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
-        setup with { Write = $$"""{"type":"add","delta":{{ProgramSetup.ValueMark}}}""" };
+    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
+        setup with { Write = $$"""{"type":"add","delta":{{ProgramOptions.ValueMark}}}""" };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)
     {

@@ -15,10 +15,10 @@ internal sealed class DatabaseWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["write", "read"];
 
-    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) => setup with
+    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) => setup with
     {
         FollowsValues = true,
-        Write = $$"""{"type":"write","value":{{ProgramSetup.ValueMark}}}""",
+        Write = $$"""{"type":"write","value":{{ProgramOptions.ValueMark}}}""",
     };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)

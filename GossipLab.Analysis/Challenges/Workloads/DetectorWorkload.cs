@@ -20,7 +20,7 @@ internal sealed class DetectorWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["status"];
 
-    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
+    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
         setup with { DetectsFailures = true };
 
     internal override List<TimedCommand> DrawRequests(Challenge challenge, ref Rng rng)

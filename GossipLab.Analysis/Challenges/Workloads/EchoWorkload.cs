@@ -14,8 +14,8 @@ internal sealed class EchoWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["echo"];
 
-    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
-        setup with { Write = $$"""{"type":"echo","echo":"{{ProgramSetup.ValueMark}}"}""" };
+    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
+        setup with { Write = $$"""{"type":"echo","echo":"{{ProgramOptions.ValueMark}}"}""" };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario) => (
         from one in operations

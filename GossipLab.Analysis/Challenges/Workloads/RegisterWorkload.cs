@@ -18,8 +18,8 @@ internal sealed class RegisterWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["write", "read", "cas"];
 
-    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
-        setup with { Write = $$"""{"type":"write","key":0,"value":{{ProgramSetup.ValueMark}}}""" };
+    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
+        setup with { Write = $$"""{"type":"write","key":0,"value":{{ProgramOptions.ValueMark}}}""" };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario) => operations
         .GroupBy(one => one.Request.Field("key").Canonical())

@@ -14,7 +14,7 @@ internal sealed class UniqueIdWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["generate"];
 
-    internal override ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) =>
+    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
         setup with { Write = """{"type":"generate"}""" };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)

@@ -24,7 +24,7 @@ public abstract class Workload
     internal abstract IReadOnlyList<string> MustSucceed { get; }
 
     /// <summary>Returns the setup with the requests that nodes get at their start, and for a set.</summary>
-    internal virtual ProgramSetup Prepare(Challenge challenge, ProgramSetup setup) => setup;
+    internal virtual ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) => setup;
 
     /// <summary>
     /// Draws the requests, at random nodes and with gaps of 0 to twice their mean, as Maelstrom does.

@@ -30,7 +30,7 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
     public async Task<string?> ReadAsync()
     {
         await _created.Task;
-        var code = await js.ReadTextAsync(Module, ProgramSetup.MaxScriptLength);
+        var code = await js.ReadTextAsync(Module, ProgramOptions.MaxScriptLength);
         if (code is null)
         {
             snackbar.Add(BuildText.TooLong, Severity.Warning);
