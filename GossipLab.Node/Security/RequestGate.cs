@@ -156,7 +156,7 @@ public sealed class RequestGate(NodeSettings settings, RequestSigner? signer, Ti
     {
         Interlocked.Increment(ref _refused);
         context.Response.Headers.WWWAuthenticate =
-            new Challenge(_id.Value, _name, time.GetUtcNow().ToUnixTimeMilliseconds(), reason).ToString();
+            new SignatureChallenge(_id.Value, _name, time.GetUtcNow().ToUnixTimeMilliseconds(), reason).ToString();
         await Problems.WriteAsync(context, StatusCodes.Status401Unauthorized, why);
         return false;
     }

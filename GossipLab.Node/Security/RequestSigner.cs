@@ -8,7 +8,7 @@ namespace GossipLab.Node.Security;
 /// Signs requests with the secret of the cluster and verifies signatures: HMAC-SHA256 over receiver, method, path with
 /// query, time, a random number and the hash of the body. The header is
 /// <c>Authorization: GossipLab to=…, t=1764000000000, n=0123456789abcdef, m=…</c>, where <c>to</c> is the receiver's id
-/// (<see cref="Challenge"/>). Version 1 of the program signed without a receiver.
+/// (<see cref="SignatureChallenge"/>). Version 1 of the program signed without a receiver.
 /// </summary>
 public sealed class RequestSigner
 {

@@ -44,7 +44,7 @@ public sealed class SignedClient(HttpClient client, PeerCredentials known)
                 return answer;
             }
 
-            if (attempt == MaxAttempts || NextAfter(receiver, Challenge.TryRead(answer)) is not { } next)
+            if (attempt == MaxAttempts || NextAfter(receiver, SignatureChallenge.TryRead(answer)) is not { } next)
             {
                 return answer;
             }
@@ -62,7 +62,7 @@ public sealed class SignedClient(HttpClient client, PeerCredentials known)
         }
     }
 
-    private Receiver? NextAfter(Receiver? tried, Challenge? challenge)
+    private Receiver? NextAfter(Receiver? tried, SignatureChallenge? challenge)
     {
         // A node of version 1 does not state an id.
         if (challenge is null ? tried is null or { Id: not null } : challenge.Id != tried?.Id)

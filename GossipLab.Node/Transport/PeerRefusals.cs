@@ -43,7 +43,7 @@ public sealed class PeerRefusals(TimeProvider time)
         }
         else if (answer.StatusCode is not HttpStatusCode.TooManyRequests)
         {
-            Note(address, ClockReason(address, Challenge.TryRead(answer))
+            Note(address, ClockReason(address, SignatureChallenge.TryRead(answer))
                 ?? $"{address} rejects the messages of this node: {await DetailOfAsync(answer, cancel)}");
         }
     }
@@ -82,7 +82,7 @@ public sealed class PeerRefusals(TimeProvider time)
         }
     }
 
-    private string? ClockReason(string address, Challenge? challenge)
+    private string? ClockReason(string address, SignatureChallenge? challenge)
     {
         if (challenge is not { Reason: RefusalReason.Clock })
         {
@@ -97,7 +97,7 @@ public sealed class PeerRefusals(TimeProvider time)
 
     private static async Task<string> DetailOfAsync(HttpResponseMessage answer, CancellationToken cancel)
     {
-        if (answer.StatusCode == HttpStatusCode.Unauthorized && Challenge.TryRead(answer) is null)
+        if (answer.StatusCode == HttpStatusCode.Unauthorized && SignatureChallenge.TryRead(answer) is null)
         {
             return "it has version 1; use --accept-version-1 on during an upgrade";
         }

@@ -129,7 +129,7 @@ public sealed class SignatureTests : IAsyncDisposable
     private async Task<Receiver> ReceiverAsync(GossipLab.Node.Running.NodeServer node)
     {
         using var answer = await _servers.Client.PostAsync(NodeServers.AddressOf(node, "/v1/message"), null, Cancel);
-        return new Receiver(Challenge.TryRead(answer)!.Id);
+        return new Receiver(SignatureChallenge.TryRead(answer)!.Id);
     }
 
     private async Task<HttpStatusCode> PostAsync(

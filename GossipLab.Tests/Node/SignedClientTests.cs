@@ -111,7 +111,8 @@ public sealed class SignedClientTests
 
             var answer = new HttpResponseMessage(HttpStatusCode.Unauthorized);
             answer.Headers.TryAddWithoutValidation(
-                "WWW-Authenticate", IsVersion1 ? "GossipLab" : new Challenge(IdOf(), "n1", 0, reason).ToString());
+                "WWW-Authenticate", IsVersion1
+                    ? "GossipLab" : new SignatureChallenge(IdOf(), "n1", 0, reason).ToString());
             return Task.FromResult(answer);
         }
     }

@@ -32,7 +32,7 @@ internal static class ReachText
     };
 
     /// <summary>Returns the reason why a node refused a signed request.</summary>
-    public static string Of(HttpResponseMessage answer) => Challenge.TryRead(answer) switch
+    public static string Of(HttpResponseMessage answer) => SignatureChallenge.TryRead(answer) switch
     {
         { Reason: RefusalReason.Clock } => "the node's clock differs from the dashboard's by more than 30 s (HTTP 401)",
         _ => Of(answer.StatusCode),

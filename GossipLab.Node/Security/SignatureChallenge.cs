@@ -32,7 +32,7 @@ public enum RefusalReason
 /// <param name="Node">Name of the receiver.</param>
 /// <param name="AtMs">Clock of the receiver, in milliseconds since 1970.</param>
 /// <param name="Reason">Reason why the request was rejected.</param>
-public sealed record Challenge(string Id, string Node, long AtMs, RefusalReason Reason)
+public sealed record SignatureChallenge(string Id, string Node, long AtMs, RefusalReason Reason)
 {
     private const string Scheme = "GossipLab";
     private const int MaxIdLength = 64;
@@ -43,7 +43,7 @@ public sealed record Challenge(string Id, string Node, long AtMs, RefusalReason 
 
     /// <summary>Reads the challenge from a response; null if there is none, as with nodes of version 1.</summary>
     /// <param name="answer">The HTTP response.</param>
-    public static Challenge? TryRead(HttpResponseMessage answer)
+    public static SignatureChallenge? TryRead(HttpResponseMessage answer)
     {
         var header = answer.Headers.WwwAuthenticate
             .FirstOrDefault(one => one.Scheme == Scheme && one.Parameter != null);
@@ -57,6 +57,6 @@ public sealed record Challenge(string Id, string Node, long AtMs, RefusalReason 
             && parts.GetValueOrDefault("node") is { } node && AddressBook.IsName(node)
             && long.TryParse(parts.GetValueOrDefault("t"), NumberStyles.None, CultureInfo.InvariantCulture, out var at)
             && Enum.TryParse<RefusalReason>(parts.GetValueOrDefault("why"), ignoreCase: true, out var reason)
-                ? new Challenge(id, node, at, reason) : null;
+                ? new SignatureChallenge(id, node, at, reason) : null;
     }
 }
