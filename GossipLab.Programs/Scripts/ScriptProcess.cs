@@ -46,7 +46,6 @@ internal sealed class ScriptProcess : IDisposable
         _process.BeginErrorReadLine();
         _writer = new BinaryWriter(new BufferedStream(_process.StandardInput.BaseStream), Encoding);
         _reader = new BinaryReader(new BufferedStream(_process.StandardOutput.BaseStream));
-        Try(() => _process.PriorityClass = ProcessPriorityClass.BelowNormal);
     }
 
     /// <summary>UTF-8 that replaces half a surrogate pair instead of refusing it.</summary>

@@ -6,7 +6,7 @@ using GossipLab.Simulation.Programs;
 namespace GossipLab.Programs.Scripts;
 
 /// <summary>
-/// Runs the scripts of visitors in child processes with low priority and limited memory, one run in each. If all are
+/// Runs the scripts of visitors in child processes with limited memory, one run in each. If all are
 /// taken, a run gets the one that has waited longest. Its former owner repeats its inputs when it needs one again.
 /// </summary>
 /// <param name="limits">The limits of this server.</param>
