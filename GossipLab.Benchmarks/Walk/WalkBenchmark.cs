@@ -30,7 +30,8 @@ internal static class WalkBenchmark
         return command;
     }
 
-    private static async Task<bool> RunAsync(int firstSeed, int seedCount, int actionCount, int maxReplays, string? start)
+    private static async Task<bool> RunAsync(
+        int firstSeed, int seedCount, int actionCount, int maxReplays, string? start)
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await StageBenchmark.LaunchAsync(playwright);
