@@ -242,6 +242,20 @@ public sealed record MembershipOptions
     public bool Rejoin { get; init; }
 
     /// <summary>
+    /// Whether the first push/pull exchange comes at a random time within the first interval; default false, as in
+    /// memberlist, where it comes after a whole interval. If true, nodes that start together exchange their state like
+    /// those of a cluster that has grown over time.
+    /// </summary>
+    public bool StaggerSync { get; init; }
+
+    /// <summary>
+    /// Minimum cluster size from which a node computes its number of transmissions, its suspicion timeouts and its
+    /// push/pull interval; 0 to 1,000,000, default 0: only the known members count, as in memberlist. With it, a small
+    /// simulated cluster stands for a part of a large one.
+    /// </summary>
+    public int AssumedMembers { get; init; }
+
+    /// <summary>
     /// Returns the timeout of a suspicion, counted from its start (Lifeguard, LHA-Suspicion; memberlist's
     /// suspicion.go).
     /// </summary>
@@ -255,7 +269,7 @@ public sealed record MembershipOptions
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(members, 1);
         ArgumentOutOfRangeException.ThrowIfNegative(confirmations);
-        return SuspicionTimeout.For(this, members).After(confirmations);
+        return SuspicionTimeout.For(this, Math.Max(members, AssumedMembers)).After(confirmations);
     }
 
     /// <summary>Returns all settings that are out of range; empty for valid options.</summary>

@@ -162,6 +162,13 @@ public static class MembershipSettings
             Label = "Max metadata size",
             Help = "Maximum accepted size of a member's metadata, in bytes.",
         },
+        Count(nameof(MembershipOptions.AssumedMembers), 0, 1_000_000,
+            from => from.AssumedMembers, (to, count) => to with { AssumedMembers = count }) with
+        {
+            Label = "Assumed members",
+            Help = "Minimum cluster size from which a node computes transmissions, suspicion timeouts and the sync "
+                + "interval. With it, a small cluster stands for a part of a large one.",
+        },
         .. MembershipSwitches.All,
     ];
 

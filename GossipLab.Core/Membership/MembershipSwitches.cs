@@ -97,5 +97,12 @@ internal static class MembershipSwitches
             Help = "Whether a node asks its contacts again while it is alone or a contact is not a live member, as "
                 + "real nodes do. If off, as in memberlist, it joins once.",
         },
+        Switch(nameof(MembershipOptions.StaggerSync),
+            from => from.StaggerSync, (to, isOn) => to with { StaggerSync = isOn }) with
+        {
+            Label = "Stagger syncs",
+            Help = "Whether full syncs are spread over time from the start, as in a cluster that has grown over time. "
+                + "If off, as in memberlist, the first one comes after a whole interval.",
+        },
     ];
 }

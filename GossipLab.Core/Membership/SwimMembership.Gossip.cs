@@ -15,7 +15,7 @@ public sealed partial class SwimMembership
 
     private bool HasUpdates => _rumors is { Count: > 0 };
 
-    private int RumorLimit => RumorQueue.LimitFor(_options.RetransmitMultiplier, _table.Count);
+    private int RumorLimit => RumorQueue.LimitFor(_options.RetransmitMultiplier, ClusterSize);
 
     /// <summary>Calls a function for each queued update; see <see cref="RumorQueue.ForEachUpdateNumber"/>.</summary>
     internal void ForEachUpdateNumber(Action<int> see) => _rumors?.ForEachUpdateNumber(see);

@@ -45,7 +45,7 @@ public sealed partial class SwimMembership
     {
         _table.TryFind(suspect.Subject, out var member);
         _table.Set(member with { State = MemberState.Suspect, Incarnation = suspect.Incarnation, Since = turn.Now });
-        var suspicion = new Suspicion(suspect.From, turn.Now, _options, _table.Count) { Token = ++_lastSuspicionToken };
+        var suspicion = new Suspicion(suspect.From, turn.Now, _options, ClusterSize) { Token = ++_lastSuspicionToken };
         _table.AddSuspicion(suspect.Subject, suspicion);
         var lasts = suspicion.Deadline(_options) - turn.Now;
         turn.Report(NodeEvent.OfBelief(Rule.SuspectAccepted, suspect, Microseconds(lasts)));

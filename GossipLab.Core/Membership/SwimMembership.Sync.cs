@@ -22,7 +22,7 @@ public sealed partial class SwimMembership
     internal static int SyncIntervalFactor(int members) =>
         members <= MaxMembersAtBaseInterval ? 1 : BitOperations.Log2((uint)members - 1) - 3;
 
-    private TimeSpan SyncDelay => new(_options.SyncInterval.Ticks * SyncIntervalFactor(_table.Count));
+    private TimeSpan SyncDelay => new(_options.SyncInterval.Ticks * SyncIntervalFactor(ClusterSize));
 
     // The first exchange takes place after a random part of an interval plus a whole interval (memberlist's
     // pushPullTrigger). The length of the whole interval depends on the members that are known when it starts, so that
@@ -30,6 +30,13 @@ public sealed partial class SwimMembership
     private void StartSync<TEffects>(in Turn<TEffects> turn)
         where TEffects : struct, IEffects
     {
+        if (_options.StaggerSync)
+        {
+            _nextSync = turn.Now + Phase(turn, TimerKind.SyncTick, SyncDelay);
+            turn.After(_nextSync - turn.Now, Timer.Of(TimerKind.SyncTick));
+            return;
+        }
+
         var phase = Phase(turn, TimerKind.SyncTick, _options.SyncInterval);
         _nextSync = turn.Now + phase + SyncDelay;
         turn.After(phase, Timer.Of(TimerKind.SyncTick, BeforeFirstSync));

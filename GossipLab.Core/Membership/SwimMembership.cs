@@ -69,6 +69,9 @@ public sealed partial class SwimMembership : IFailureDetector
     /// <summary>The queued membership updates, or null if there were none yet.</summary>
     internal RumorQueue? QueuedUpdates => _rumors;
 
+    // The number of members from which limits and timeouts are computed.
+    private int ClusterSize => Math.Max(_table.Count, _options.AssumedMembers);
+
     private OptionalMembershipState Optional => _optional ??= new OptionalMembershipState();
 
     /// <summary>Returns the state of a member; null if the member is unknown.</summary>

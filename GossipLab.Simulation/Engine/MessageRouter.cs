@@ -211,7 +211,7 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
     {
         var from = new NodeId(sender);
         if (Network.HasMaxDelay && !HasMovedNodes
-            && (Network.IsCalm || message.IsStream || !Network.IsLostAtRandom(from, to, Now, placeInTurn)))
+            && (Network.IsCalm || Network.IsSpared(from, to, Now, placeInTurn, message.Kind)))
         {
             Launch(sender, to, message, Network.DelayWhenCalm(from, to, Now, placeInTurn, message.Kind), null);
             return;
@@ -221,11 +221,11 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
         var reason = FindObstacle(from, to, message.Kind) ?? (outcome.IsLost ? LossReason.Network : null);
         reason = reason is null || cluster.Commands.IsProtected(from, to, Now) ? null : reason;
         Launch(sender, to, message, outcome.Delay, reason);
-        if (reason is not null)
+        if (reason is not (null or LossReason.Network))
         {
             ConnectLater(sender, to, message, _recorder.Cause.Timer);
         }
-        else if (outcome.SecondDelay is { } second)
+        else if (reason is null && outcome.SecondDelay is { } second)
         {
             Launch(sender, to, message, second, null);
         }

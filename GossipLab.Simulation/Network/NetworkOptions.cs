@@ -16,9 +16,15 @@ public sealed record NetworkOptions
     public LatencyOptions Latency { get; init; } = new();
 
     /// <summary>
-    /// Share of datagrams lost at random. Default 0. Streams are not affected, because TCP repeats lost packets.
+    /// Share of datagrams lost at random. Default 0. For streams, see <see cref="LossDelaysStreams"/>.
     /// </summary>
     public Ratio Loss { get; init; } = Ratio.Zero;
+
+    /// <summary>
+    /// Whether random loss also hits the packets of streams, which TCP repeats after a timeout. Default false: streams
+    /// arrive in time whatever the loss, as if only UDP were filtered.
+    /// </summary>
+    public bool LossDelaysStreams { get; init; }
 
     /// <summary>Share of datagrams that arrive twice. Default 0.</summary>
     public Ratio Duplicate { get; init; } = Ratio.Zero;

@@ -67,6 +67,13 @@ public static class NetworkSettings
             LinkKey = "loss",
             IsAlwaysWritten = true,
         },
+        Switch(nameof(NetworkOptions.LossDelaysStreams),
+            from => from.LossDelaysStreams, (to, isOn) => to with { LossDelaysStreams = isOn }) with
+        {
+            Label = "Loss delays streams",
+            Help = "Whether loss also hits the packets of streams (TCP), which are repeated after a timeout: 1 s for "
+                + "a connection, 200 ms for data. If off, streams arrive in time whatever the loss.",
+        },
         Share(nameof(NetworkOptions.Duplicate),
             from => from.Duplicate, (to, share) => to with { Duplicate = share }) with
         {

@@ -204,7 +204,9 @@ public sealed partial class SimulatedNetwork
         var delay = Delay(from, to, now, key, kind) + link.ExtraLatency;
         if (kind.IsStream())
         {
-            return new DeliveryOutcome(delay, false, null);
+            var waited = _options.LossDelaysStreams
+                ? new TcpRetransmission(this, from, to, now, key).Wait(kind) : TimeSpan.Zero;
+            return new DeliveryOutcome(delay + (waited ?? TimeSpan.Zero), waited is null, null);
         }
 
         var isLost = IsLostAtRandom(from, to, now, placeInTurn) || IsLost(now, ~key, link.Loss);
@@ -227,6 +229,16 @@ public sealed partial class SimulatedNetwork
         var key = KeyOf(from, to, placeInTurn);
         return IsLost(now, key, Loss) || (_losesUnevenly && IsLostByPlace(from, to, now, key));
     }
+
+    /// <summary>Returns whether random loss certainly has no effect on a message that is sent now.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal bool IsSpared(NodeId from, NodeId to, Instant now, int placeInTurn, MessageKind kind) =>
+        kind.IsStream() ? !_options.LossDelaysStreams : !IsLostAtRandom(from, to, now, placeInTurn);
+
+    /// <summary>Returns whether one packet of a stream is lost at random.</summary>
+    internal bool IsPacketLost(NodeId from, NodeId to, Instant now, ulong key) =>
+        IsLost(now, key, Loss) || (_losesUnevenly && IsLostByPlace(from, to, now, key))
+        || (_links.TryGetValue((from.Index, to.Index), out var link) && IsLost(now, ~key, link.Loss));
 
     private bool IsLostByPlace(NodeId from, NodeId to, Instant now, ulong key) =>
         IsLostAtNode(from, now, key) || IsLostAtNode(to, now, key + 1)
