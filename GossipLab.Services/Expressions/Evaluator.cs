@@ -18,6 +18,7 @@ public sealed class Evaluator
     private readonly ExpressionLimits _limits;
     private RunObservations? _run;
     private ExpressionException? _error;
+    private List<FunctionCall>? _calls;
 
     /// <summary>Creates an evaluator.</summary>
     /// <param name="limits">The limits for one evaluation; null for the default limits.</param>
@@ -60,6 +61,20 @@ public sealed class Evaluator
             : value.IsBoolean() ? ExpressionValue.Of(value.AsBoolean()) : new ExpressionValue(Finite(value.AsNumber()));
     }
 
+    /// <summary>Returns whether a condition holds, and adds the calls that it made to a list.</summary>
+    internal bool IsTrue(Expression expression, RunObservations run, List<FunctionCall> calls)
+    {
+        _calls = calls;
+        try
+        {
+            return IsTrue(expression, run);
+        }
+        finally
+        {
+            _calls = null;
+        }
+    }
+
     private static double Finite(double number) => double.IsFinite(number) ? number
         : throw new ExpressionException("the result is not a finite number (division by 0, or too large)");
 
@@ -100,7 +115,7 @@ public sealed class Evaluator
             return JsValue.Undefined;
         }
 
-        Span<ExpressionValue> expressionValues = new ExpressionValue[given.Length];
+        var expressionValues = new ExpressionValue[given.Length];
         for (var index = 0; index < given.Length; index++)
         {
             expressionValues[index] = given[index].IsString()
@@ -119,6 +134,7 @@ public sealed class Evaluator
             }
 
             var answer = function.Read(run, expressionValues);
+            _calls?.Add(new FunctionCall(function, expressionValues, answer));
             return function.ResultType switch
             {
                 ExpressionType.Truth => answer.Number != 0 ? JsBoolean.True : JsBoolean.False,

@@ -18,7 +18,7 @@ public sealed class RunStatistics : IRewindable
     /// </summary>
     public const int MaxNodesWithDetails = 1_024;
 
-    private Dictionary<(Rule Rule, int Node, bool IsSubject), Tally> _tallies = [];
+    private Dictionary<int, Tally> _tallies = [];
     private Dictionary<int, Crash> _crashes = [];
     private List<Instant> _reached = [];
     private Generation _newest = Generation.Zero;
@@ -31,13 +31,13 @@ public sealed class RunStatistics : IRewindable
 
     /// <summary>Returns the number of uses and the first use of a rule.</summary>
     /// <param name="rule">The rule.</param>
-    public Tally Of(Rule rule) => _tallies.GetValueOrDefault((rule, -1, false));
+    public Tally Of(Rule rule) => _tallies.GetValueOrDefault(KeyOf(rule, -1, false));
 
     /// <summary>Returns the number of uses and the first use of a rule by a node.</summary>
-    public Tally At(Rule rule, NodeId node) => _tallies.GetValueOrDefault((rule, node.Index, false));
+    public Tally At(Rule rule, NodeId node) => _tallies.GetValueOrDefault(KeyOf(rule, node.Index, false));
 
     /// <summary>Returns the number of uses and the first use of a rule with a node as its subject.</summary>
-    public Tally About(Rule rule, NodeId node) => _tallies.GetValueOrDefault((rule, node.Index, true));
+    public Tally About(Rule rule, NodeId node) => _tallies.GetValueOrDefault(KeyOf(rule, node.Index, true));
 
     /// <summary>
     /// Returns the moment when a number of running nodes first held the newest generation; null if they have not.
@@ -81,16 +81,16 @@ public sealed class RunStatistics : IRewindable
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
-        Count((what.Rule, -1, false), stamp.At);
+        Count(KeyOf(what.Rule, -1, false), stamp.At);
         LastLearner = what.Rule is Rule.ValueAccepted or Rule.ValueCaughtUp ? stamp.Node : LastLearner;
         if (stamp.Node.Index < MaxNodesWithDetails)
         {
-            Count((what.Rule, stamp.Node.Index, false), stamp.At);
+            Count(KeyOf(what.Rule, stamp.Node.Index, false), stamp.At);
         }
 
         if (what.Subject.IsValid && what.Subject.Index < MaxNodesWithDetails)
         {
-            Count((what.Rule, what.Subject.Index, true), stamp.At);
+            Count(KeyOf(what.Rule, what.Subject.Index, true), stamp.At);
         }
 
         if (what is { Kind: NodeEventKind.BeliefChanged, State: MemberState.Dead, Rule: not Rule.MemberReaped }
@@ -128,7 +128,11 @@ public sealed class RunStatistics : IRewindable
         (_newest, NewestSince, ConvergedAt, LastLearner) = saved.Last;
     }
 
-    private void Count((Rule, int, bool) key, Instant at)
+    // Each event is counted three times, and a number is a much faster key than a tuple. Node -1 stands for all.
+    private static int KeyOf(Rule rule, int node, bool isSubject) =>
+        (Math.Min(node, MaxNodesWithDetails) + 1) << 17 | (int)rule << 1 | (isSubject ? 1 : 0);
+
+    private void Count(int key, Instant at)
     {
         ref var tally = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(
             _tallies, key, out var exists);
@@ -149,7 +153,7 @@ public sealed class RunStatistics : IRewindable
     public readonly record struct Crash(Instant At, bool IsDown, Instant? DetectedAt);
 
     private sealed record State(
-        Dictionary<(Rule Rule, int Node, bool IsSubject), Tally> Tallies, Dictionary<int, Crash> Crashes,
+        Dictionary<int, Tally> Tallies, Dictionary<int, Crash> Crashes,
         List<Instant> Reached, (Generation Newest, Instant? Since, Instant? ConvergedAt, NodeId Learner) Last)
         : ObserverState(200 + 48L * Tallies.Count + 40L * Crashes.Count + 8L * Reached.Count);
 }

@@ -12,8 +12,14 @@ namespace GossipLab.Services.Lessons;
 /// <param name="Planned">Number of answers when all runs are complete, as far as known.</param>
 public sealed record LessonBand(IReadOnlyList<LessonAnswer> Answers, int Planned)
 {
-    /// <summary>Number of other seeds that are played.</summary>
+    /// <summary>Number of other seeds that are played, unless the runs are long.</summary>
     public const int Seeds = 200;
+
+    /// <summary>Number of other seeds that are played in any case.</summary>
+    public const int MinSeeds = 50;
+
+    // About a second of work. Events are counted instead of time, so that a band is the same on every machine.
+    private const long MaxEvents = 4_000_000;
 
     private static readonly LessonAnswer NoAnswer = new();
 
@@ -40,21 +46,28 @@ public sealed record LessonBand(IReadOnlyList<LessonAnswer> Answers, int Planned
     public static RunSeries<LessonAnswer, LessonBand> RunsOf(LessonStep step, Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        var evaluator = new Evaluator();
-        return new(Seeds, Measure, Summarize);
+        var (evaluator, seeds) = (new Evaluator(), Seeds);
+        return new(Seeds, Measure, runs => Summarize(runs, seeds));
 
-        LessonAnswer Measure(int index, Func<bool> isCancelled)
+        LessonAnswer? Measure(int index, Func<bool> isCancelled)
         {
+            if (index >= seeds)
+            {
+                return null;
+            }
+
             var other = scenario with { Seed = scenario.Seed + (ulong)index + 1 };
             var run = LessonRun.Play(step, other, evaluator, () => !isCancelled());
-            return (run.IsReached ? step.Question.FindAnswer(run) : null) ?? NoAnswer;
+            var answer = (run.IsReached ? step.Question.FindAnswer(run) : null) ?? NoAnswer;
+            seeds = index > 0 ? seeds : (int)Math.Clamp(MaxEvents / (1 + run.EventCount) / 10 * 10, MinSeeds, Seeds);
+            return answer;
         }
     }
 
-    private static LessonBand Summarize(IReadOnlyList<LessonAnswer> runs)
+    private static LessonBand Summarize(IReadOnlyList<LessonAnswer> runs, int seeds)
     {
         var answers = runs.Where(answer => answer != NoAnswer).ToList();
-        return new LessonBand(answers, Seeds - runs.Count + answers.Count);
+        return new LessonBand(answers, seeds - runs.Count + answers.Count);
     }
 }
 

@@ -25,6 +25,8 @@ public sealed class LessonRun
     private readonly Evaluator _evaluator;
     private readonly Dictionary<LessonOption, ExpressionValue> _optionAnswers = new(ReferenceEqualityComparer.Instance);
     private Func<ScenarioChange, LessonRun>? _playOption;
+    private int _inputs;
+    private long _optionEvents;
 
     private LessonRun(Scenario scenario, Evaluator evaluator, IReadOnlyList<string> invariants)
     {
@@ -46,6 +48,9 @@ public sealed class LessonRun
 
     /// <summary>The moment at which the run ended.</summary>
     public Instant EndedAt => _cluster.Now;
+
+    /// <summary>Number of events of this run, and of the separate runs of options that were asked for.</summary>
+    public long EventCount => _cluster.EventCount + _optionEvents;
 
     /// <summary>Whether the end condition of the step was reached.</summary>
     public bool IsReached { get; private set; }
@@ -125,6 +130,7 @@ public sealed class LessonRun
         if (!_optionAnswers.TryGetValue(option, out var answer))
         {
             var run = _playOption(change);
+            _optionEvents += run.EventCount;
             answer = run.IsReached ? run.Answer(option.Expression)
                 : throw new ExpressionException($"the run for \"{Format(option.Text)}\" does not reach its end");
             _optionAnswers.Add(option, answer);
@@ -143,51 +149,63 @@ public sealed class LessonRun
 
     private void PlayTo(Expression until, Instant end, Func<bool>? goesOn)
     {
-        var next = Instant.Zero;
-        var earliest = EarliestEnd.Of(until, Answer);
+        var (earliest, rest) = EarliestEnd.Of(until, Answer);
         var asksTime = EarliestEnd.AsksTime(until);
-        for (var input = 0; input < MaxInputs && _cluster.NextDue <= end; input++)
+        var condition = new WatchedCondition(until, _evaluator, Observations);
+        var needed = rest is null ? null : new WatchedCondition(rest, _evaluator, Observations);
+        if (!TrySkipTo(earliest < end ? earliest : end, goesOn))
+        {
+            return;
+        }
+
+        for (var (moment, next) = (Instant.Zero, _cluster.NextDue); _inputs < MaxInputs && next <= end;
+            next = _cluster.NextDue)
         {
             // The condition is evaluated after all events of a moment, and once more if it may have become true by time
             // alone.
-            if (_cluster.NextDue > next)
-            {
-                next = _cluster.NextDue;
-                if (next >= earliest
-                    && (IsReached = Holds(until) || (asksTime && AdvanceToBefore(next) && Holds(until))))
-                {
-                    return;
-                }
-            }
-
-            if ((input + 1) % EventsPerPiece == 0 && goesOn?.Invoke() == false)
+            if (next > moment && next >= earliest && needed?.Holds() != false
+                && (IsReached = condition.Holds() || (asksTime && AdvanceToBefore(next) && condition.Holds())))
             {
                 return;
             }
 
+            if (++_inputs % EventsPerPiece == 0 && goesOn?.Invoke() == false)
+            {
+                return;
+            }
+
+            moment = next;
             _cluster.Step();
-            ((IRewindable)_statistics).OnStep(_cluster);
-            Array.ForEach(_checks, check => check.OnStepped());
+            _statistics.OnStep(_cluster);
+            Array.ForEach(_checks, static check => check.OnStepped());
         }
 
-        IsReached = Holds(until);
+        IsReached = condition.Holds();
+    }
+
+    // Invariants and the spread of a value are followed event by event. Without them, the engine's own loop is faster.
+    private bool TrySkipTo(Instant moment, Func<bool>? goesOn)
+    {
+        if (moment == Instant.Zero || _checks.Length > 0
+            || _cluster.Scenario.Commands.Any(timed => timed.Command is SetValue))
+        {
+            return true;
+        }
+
+        while (_inputs < MaxInputs && !_cluster.RunUntil(moment - TimeSpan.FromMicroseconds(1), EventsPerPiece))
+        {
+            _inputs += EventsPerPiece;
+            if (goesOn?.Invoke() == false)
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     // Advances to just before the next event, which is not part of a run that ends by time.
     private bool AdvanceToBefore(Instant next) => _cluster.RunUntil(next - TimeSpan.FromMicroseconds(1), budget: 0);
-
-    private bool Holds(Expression condition)
-    {
-        try
-        {
-            return _evaluator.IsTrue(condition, Observations);
-        }
-        catch (ExpressionException)
-        {
-            // A condition that cannot be evaluated yet counts as false.
-            return false;
-        }
-    }
 }
 
 /// <summary>
@@ -196,14 +214,22 @@ public sealed class LessonRun
 /// </summary>
 internal static partial class EarliestEnd
 {
-    /// <summary>Returns the earliest moment; the start of the run if the condition has no such bound.</summary>
-    public static Instant Of(Expression until, Func<Expression, ExpressionValue> answer)
+    /// <summary>
+    /// Returns the earliest moment, which is the start of the run if the condition has no such bound, and the rest of
+    /// the condition, which is null if there is none or it depends on time.
+    /// </summary>
+    public static (Instant Earliest, Expression? Remainder) Of(Expression until, Func<Expression, ExpressionValue> answer)
     {
         var found = TimeFirst().Match(until.Text);
-        return found.Success && !until.Text.Contains("||", StringComparison.Ordinal)
-            && Expression.Parse(found.Groups["end"].Value, ExpressionType.Number, out var end) is null
-            && answer(end!).Number is > 0 and < 1_000_000 and var seconds
-            ? new Instant((long)(seconds * 1_000_000)) : Instant.Zero;
+        if (!found.Success || until.Text.AsSpan().ContainsAny('|', '?')
+            || Expression.Parse(found.Groups["end"].Value, ExpressionType.Number, out var end) is not null
+            || answer(end!).Number is not (> 0 and < 1_000_000 and var seconds)) // It has no error.
+        {
+            return (Instant.Zero, null);
+        }
+
+        Expression.Parse(until.Text[found.Length..], ExpressionType.Truth, out var rest);
+        return (new Instant((long)(seconds * 1_000_000)), rest is null || AsksTime(rest) ? null : rest);
     }
 
     /// <summary>Returns whether a condition may become true between two events, because it depends on time.</summary>

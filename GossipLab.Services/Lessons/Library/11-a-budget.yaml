@@ -5,7 +5,7 @@ goal: Know the trade-off before you change a setting.
 chapter: Designing with gossip
 why: >-
   Every setting buys speed with traffic or with false alarms. Operators have to choose.
-minutes: 12
+minutes: 14
 takeaway: >-
   There is no best setting, only a trade-off between time, messages and false alarms. Measure the slowest runs, not the
   average one.
@@ -227,6 +227,43 @@ steps:
       - says: That is the suspicion with the ... depend on it
         when: abs(suspicion_time(2) - 2 * {suspicion_time(2)}) < 0.01
         change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
+  - title: 99 or 100 members
+    text: >-
+      n9 pauses, is suspected, and refutes. Each node passes an update on a fixed number of times: a multiplier times
+      the number of digits of the cluster size. Here the multiplier is 1. A node that gets no copy of the refutation
+      will declare n9 dead.
+    change:
+      nodes: 99
+      membership: { kind: swim, preset: lan, retransmitMultiplier: 1 }
+      commands: [ { atMs: 100, do: pause-node, node: 9, durationMs: 5000 } ]
+    show:
+      subject: 9
+      count:
+        Nodes: nodes
+        Suspect n9: suspecting(n9)
+    until: now >= 7.5
+    at_most: 30
+    ask:
+      kind: curve
+      text: Draw how many nodes still suspect n9 when the refutation has stopped spreading.
+      most: "40"
+      along: nodes
+      unit: nodes
+      tolerance: "6"
+      options:
+        - { text: "98", when: suspecting(n9), change: { nodes: 98 } }
+        - { text: "99", when: suspecting(n9) }
+        - { text: "100", when: suspecting(n9), change: { nodes: 100 } }
+    explain: >-
+      99 has two digits and 100 has three, so each node sends one more copy, and far fewer nodes miss them all. With
+      memberlist's multiplier of 4, it is 12 copies instead of 8, and false deaths become about 50 times rarer.
+    claims:
+      - says: 99 has two digits ... miss them all
+        when: suspecting(n9) < {suspecting(n9)}
+        change: { nodes: 100 }
+        percent: 85
+      - says: With memberlist's multiplier ... 50 times rarer
+        when: 4 * ceil(log10(nodes + 1)) == 8 && 4 * ceil(log10(nodes + 2)) == 12 && abs(exp(12 - 8) / 50 - 1) < 0.1
   - title: Three limits
     text: >-
       The limits: a crash is detected within 6 seconds, a node sends at most 500 bytes per second, and no running node

@@ -50,7 +50,7 @@ public sealed class LessonPlayerTests
     public async Task The_subject_of_a_step_stays_although_its_run_has_further_commands()
     {
         await using var lab = LabRig.Open();
-        var player = await ShowAsync(lab, "a-budget", 5);
+        var player = await ShowAsync(lab, "a-budget", 6);
 
         await player.RunAsync(null);
         await player.SkipSceneAsync();

@@ -77,7 +77,8 @@ public sealed class LessonReferenceTests
 
     private static void AssertMean(double expected, LessonBand band, double scale)
     {
-        Assert.Equal(LessonBand.Seeds, band.Answers.Count);
+        Assert.InRange(band.Answers.Count, LessonBand.MinSeeds, LessonBand.Seeds);
+        Assert.Equal(band.Planned, band.Answers.Count);
         var sample = new Sample();
         foreach (var answer in band.Answers)
         {

@@ -104,6 +104,17 @@ public sealed partial class LibraryLessonTests
     }
 
     [Fact]
+    public void A_step_with_long_runs_has_a_complete_band_of_fewer_seeds()
+    {
+        var step = Shelf.All.Single(lesson => lesson.Slug == "why-swim").Steps[1];
+
+        var band = SchedulerRig.Finish(LessonBand.RunsOf(step, step.Scenario));
+
+        Assert.InRange(band.Planned, LessonBand.MinSeeds, 70);
+        Assert.Equal(band.Planned, band.Answers.Count);
+    }
+
+    [Fact]
     public void A_rumor_among_sixteen_nodes_takes_four_to_six_rounds()
     {
         var step = Shelf.Find("rumour")!.Steps[2];
