@@ -3,6 +3,7 @@ using GossipLab.Benchmarks.Inputs;
 using GossipLab.Benchmarks.LiveClusters;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Benchmarks.Trust;
+using GossipLab.Benchmarks.Tuning;
 using GossipLab.Benchmarks.Walk;
 using GossipLab.Benchmarks.Workers;
 using GossipLab.Cli;
@@ -21,10 +22,10 @@ internal static class BenchmarkCommands
     {
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
-            WalkBenchmark.CreateCommand(), FirstFrameBenchmark.CreateCommand(),
-            Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
+            WalkBenchmark.CreateCommand(), FirstFrameBenchmark.CreateCommand(), TuningCommands.Create(),
+            Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Nodes(), Watch(),
             Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
-            LiveClusterCommands.Verdicts(),
+            LiveClusterCommands.Verdicts(), LessonBandBenchmark.CreateCommand(),
         };
         return root.Parse(words).InvokeAsync();
     }
@@ -161,14 +162,6 @@ internal static class BenchmarkCommands
             + "more than one cause is wrong or a limit is exceeded.") { Quick };
         command.SetAction(async (given, _) => RecordedLog.Print(Console.Out)
             && (given.GetValue(Quick) || await LargeLogBenchmark.RunAsync(Console.Out)) ? 0 : 1);
-        return command;
-    }
-
-    private static Command Tune()
-    {
-        var command = new Command("tune", "Measures the default search of /tune: 150 members, 2 threads. Exits with "
-            + "code 1 if the first answer takes more than 5 s or the search more than 20 s.");
-        command.SetAction(async (_, _) => await TuneBenchmark.RunAsync(Console.Out) ? 0 : 1);
         return command;
     }
 

@@ -88,7 +88,7 @@ public static class MetricReport
             ("command line", InWholeRounds(view, metric,
                 metrics.GetProperty(SweepJson.NameOf(metric)) is { ValueKind: JsonValueKind.Number } number
                     ? number.GetDouble() : null)),
-            .. InLab(view, metric), .. InLessons(lab, metric), .. InSearches(tune, metric, sweep),
+            .. InLab(view, metric), .. InLessons(lab, metric), .. InSearches(scenario, tune, metric, sweep),
         ]))];
     }
 
@@ -197,18 +197,19 @@ public static class MetricReport
         }
 
         var watch = new TuningObserver(new TuningCluster { Nodes = scenario.Nodes }, Instant.Zero);
-        return TuningPlan.Measure(scenario, watch, lasts, () => false);
+        return TuningSimulation.Measure(scenario, watch, lasts);
     }
 
     private static IEnumerable<(string Part, double? Value)> InSearches(
-        TuningRun? watch, RunMetric metric, RunResult run) => watch is null ? [] : metric switch
+        Scenario scenario, TuningRun? watch, RunMetric metric, RunResult run) => watch is null ? [] : metric switch
         {
             RunMetric.FalseSuspicionsPerNodeHour =>
                 [("tune", watch.FalseSuspicions / run.Lasted.TotalHours / run.Nodes)],
             RunMetric.FalseDeathsPerNodeHour => [("tune", watch.FalseDeaths / run.Lasted.TotalHours / run.Nodes)],
             RunMetric.SecondsToFirstDetection => [("tune", watch.ToFirst?.TotalSeconds)],
             RunMetric.SecondsToAllDetections => [("tune", watch.ToAll?.TotalSeconds)],
-            RunMetric.BytesPerNodeSecond => [("tune", watch.BytesPerNodeSecond)],
+            RunMetric.BytesPerNodeSecond =>
+                [("tune", watch.DatagramBytes + SteadyTraffic.ExchangedPerSecond(scenario.Node, run.Nodes))],
             RunMetric.SecondsToHalf or RunMetric.SecondsToMost or RunMetric.SecondsToAll or RunMetric.RoundsToHalf
                 or RunMetric.RoundsToMost or RunMetric.RoundsToAll or RunMetric.Messages or RunMetric.WastedShare
                 or RunMetric.Residue or RunMetric.Refutations or RunMetric.Disagreement => [], // Not shown.

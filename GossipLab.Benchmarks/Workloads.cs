@@ -25,11 +25,7 @@ internal static class Workloads
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
     private static readonly ClusterPool Pool = new();
 
-    private static readonly TuningPlan Search = new()
-    {
-        Limits = new TuningLimits(),
-        Cluster = new TuningCluster { Nodes = 150, Loss = Ratio.Percent(2), SlowNodes = 3 },
-    };
+    private static readonly TuningSimulation Search = new(TuningCluster.Default with { SlowNodes = 3 }, Seed: 1);
 
     private static readonly Lazy<LabRun> PlayedLab = new(() =>
     {
@@ -83,8 +79,8 @@ internal static class Workloads
     }
 
     private static long Tune(int number) => (long)(1_000 * (Search.Measure(
-        MembershipOptions.Lan, number, static () => false, Pool)
-        ?? throw new UnreachableException()).BytesPerNodeSecond);
+        new(MembershipOptions.Lan, TrialKind.Steady), number, static () => false, Pool)
+        ?? throw new UnreachableException()).DatagramBytes);
 
     private static long Sweep(Scenario scenario, int seed, TimeSpan atLeast) => (MeasuredRun.Measure(
         scenario with { Seed = (ulong)seed }, Minute, static () => false, atLeast, Pool)

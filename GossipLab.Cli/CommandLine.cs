@@ -14,8 +14,8 @@ public static class CommandLine
 
         Results go to standard output, progress and errors to standard error.
         Exit codes: 0 success; 1 a lesson has an error; 2 invalid file or option, nothing was run; 3 at the end of
-        simulate a running node is missing in the member list of another, or a watched cluster is not healthy;
-        130 interrupted.
+        simulate a running node is missing in the member list of another, a watched cluster is not healthy, or settings
+        break a limit of tune; 4 tune cannot decide; 130 interrupted.
 
         Try: gossiplab simulate hello
         """;
@@ -65,6 +65,7 @@ public static class CommandLine
         {
             SimulateCommand.Create(terminal),
             SweepCommand.Create(terminal),
+            TuneCommand.Create(terminal),
             WorkCommand.Create(terminal),
             LessonCommand.Create(terminal),
             WatchCommand.Create(terminal),

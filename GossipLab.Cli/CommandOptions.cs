@@ -32,6 +32,32 @@ public static class CommandOptions
         },
     };
 
+    /// <summary>Creates an option for a number that may have a fraction.</summary>
+    /// <param name="name">Name with dashes.</param>
+    /// <param name="unit">Name of the value in the help, for example <c>SECONDS</c>.</param>
+    /// <param name="description">Description for the help.</param>
+    /// <param name="min">Minimum.</param>
+    /// <param name="max">Maximum.</param>
+    /// <returns>The option; its value is null if it is not given.</returns>
+    public static Option<double?> Number(string name, string unit, string description, double min, double max) =>
+        new(name)
+        {
+            Description = description,
+            HelpName = unit,
+            CustomParser = given =>
+            {
+                if (double.TryParse(given.Tokens[0].Value, NumberStyles.Float, CultureInfo.InvariantCulture,
+                    out var value) && value >= min && value <= max)
+                {
+                    return value;
+                }
+
+                given.AddError(string.Create(
+                    CultureInfo.InvariantCulture, $"{name}: must be a number from {min} to {max:#,0.###}"));
+                return null;
+            },
+        };
+
     /// <summary>
     /// Creates an option for an output file. Its folder is checked before the command starts, because the command may
     /// run for an hour before it writes the file.

@@ -18,6 +18,12 @@ public static class ExitCode
     /// </summary>
     public const int NotWhole = 3;
 
+    /// <summary>The settings that were checked or recommended break a limit.</summary>
+    public const int BreaksLimit = 3;
+
+    /// <summary>The runs do not show whether the settings are within the limits.</summary>
+    public const int Undecided = 4;
+
     /// <summary>The command was interrupted. Finished runs of a sweep are kept.</summary>
     public const int Interrupted = 130;
 }

@@ -85,7 +85,7 @@ app.MapHub<StageHub>(StageHub.Route);
 app.MapGet(PageRoutes.SweepFile("{id}", "{ending}"), SweepDownloads.Get);
 app.MapGet(PageRoutes.LessonFile("{slug}"), LessonDownloads.Get);
 app.MapGet(PageRoutes.TuneFile("{id}"), TuneLinks.GetTable);
-app.MapGet(PageRoutes.TuneRun("{id}", "{candidate:int}", "{run:int}"), TuneLinks.Open);
+app.MapGet(PageRoutes.TuneRun("{id}", "{point:int}", "{run:int}"), TuneLinks.Open);
 app.MapRazorComponents<App>()
     .AddInteractiveServerRenderMode(mode => mode.ContentSecurityFrameAncestorsPolicy = null);
 

@@ -25,11 +25,13 @@ public static class SteadyTraffic
             return 0;
         }
 
-        var counters = cluster.Counters;
-        var exchanged = counters.BytesOf(MessageKind.SyncRequest) + counters.BytesOf(MessageKind.SyncReply);
-        return (counters.Bytes - exchanged) / lasted.TotalSeconds / cluster.NodeCount
+        return (cluster.Counters.Bytes - ExchangedBytes(cluster)) / lasted.TotalSeconds / cluster.NodeCount
             + ExchangedPerSecond(cluster.Scenario.Node, cluster.NodeCount);
     }
+
+    /// <summary>Returns the bytes of all push/pull exchanges of a run so far.</summary>
+    internal static long ExchangedBytes(SimulatedCluster cluster) =>
+        cluster.Counters.BytesOf(MessageKind.SyncRequest) + cluster.Counters.BytesOf(MessageKind.SyncReply);
 
     /// <summary>
     /// Returns the average cost of push/pull exchanges: each node sends one request and one reply per interval.

@@ -68,20 +68,15 @@ public sealed record RunDefinition
 }
 
 /// <summary>The part of a search that determines its runs.</summary>
-/// <param name="Cluster">The cluster that is simulated.</param>
-/// <param name="Limits">The limits, which determine the duration of the runs.</param>
-/// <param name="Seed">Random seed of the first run of each candidate.</param>
+/// <param name="Simulation">The cluster and the seed.</param>
 /// <param name="Candidates">The settings of each candidate.</param>
-public sealed record SearchedRuns(
-    TuningCluster Cluster, TuningLimits Limits, ulong Seed, IReadOnlyList<MembershipOptions> Candidates)
+public sealed record SearchedRuns(TuningSimulation Simulation, IReadOnlyList<MembershipOptions> Candidates)
 {
-    private TuningPlan Plan => new() { Cluster = Cluster, Limits = Limits, Seed = Seed };
-
     /// <summary>Simulates and measures a run.</summary>
     /// <param name="cell">The run to simulate.</param>
     /// <param name="isCancelled">Returns whether the result is no longer needed; called every 256 events.</param>
     /// <param name="pool">Provides the memory of earlier runs; null for new memory.</param>
     /// <returns>The results, or null if the run was canceled.</returns>
     public TuningRun? Measure(RunCell cell, Func<bool> isCancelled, ClusterPool? pool = null) =>
-        Plan.Measure(Candidates[cell.Point], cell.Run, isCancelled, pool);
+        Simulation.Measure(TuningLedger.TrialOf(cell.Point, index => Candidates[index]), cell.Run, isCancelled, pool);
 }

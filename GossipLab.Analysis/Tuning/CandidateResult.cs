@@ -5,63 +5,60 @@ namespace GossipLab.Analysis.Tuning;
 /// <summary>Whether settings meet a limit.</summary>
 public enum TuningVerdict : byte
 {
-    /// <summary>The limit is met, with 95 % confidence.</summary>
+    /// <summary>The upper bound is within the limit.</summary>
     Holds,
 
-    /// <summary>There are too few runs to decide.</summary>
+    /// <summary>The limit lies between the bounds.</summary>
     Open,
 
-    /// <summary>The limit is violated, with 95 % confidence.</summary>
+    /// <summary>The lower bound is above the limit.</summary>
     Breaks,
 }
 
-/// <summary>Results of all runs of one candidate.</summary>
+/// <summary>Results of all runs of one candidate, for the whole cluster.</summary>
 public sealed record CandidateResult
 {
-    private const double LateShare = 0.05;
-    private const double AsGood = 1.1;
-    private const double MinAdvantage = 1.25;
+    /// <summary>Share of crashes that may be detected later than the limit.</summary>
+    public const double LateShare = 0.05;
+
+    // False deaths change by a factor of 20 where times and bytes change by a quarter.
+    private const double DeathWeight = 0.1;
+
+    // Detection can hardly be shown to hold if its 95th percentile is nearer to the limit than this.
+    private const double DetectionMargin = 1.15;
 
     /// <summary>The settings that were tested.</summary>
     public required TuningCandidate Candidate { get; init; }
 
-    /// <summary>Number of runs behind the result.</summary>
-    public int Runs { get; private init; }
+    /// <summary>Number of steady runs.</summary>
+    public int SteadyRuns { get; private init; }
 
-    /// <summary>Node hours in which false deaths were counted, in simulated time.</summary>
-    public double NodeHours { get; private init; }
-
-    /// <summary>Seconds from the crash until every healthy node believed it.</summary>
+    /// <summary>Seconds from a crash until every healthy node believes it.</summary>
     public required Band Detection { get; init; }
 
-    /// <summary>Seconds from the crash until the first healthy node believed it.</summary>
-    public required Band First { get; init; }
-
-    /// <summary>Share of crashes that were detected later than the limit; null without a limit.</summary>
+    /// <summary>Share of crashes that are detected later than the limit; null without a limit.</summary>
     public Estimate? Late { get; private init; }
 
-    /// <summary>Number of times that a healthy node was believed dead.</summary>
-    public int FalseDeaths { get; private init; }
+    /// <summary>How often a healthy node is believed dead.</summary>
+    public required FalseDeathRate FalseDeaths { get; init; }
 
-    /// <summary>Number of times that a healthy node was believed dead, per day of the whole cluster.</summary>
-    public required Estimate FalseDeathsPerDay { get; init; }
-
-    /// <summary>Number of times that a healthy node was suspected, per day of the whole cluster.</summary>
+    /// <summary>Number of times that a healthy node is suspected and refutes it, per day.</summary>
     public required Estimate FalseSuspicionsPerDay { get; init; }
 
-    /// <summary>Number of times that an overloaded node was believed dead, per day of the whole cluster.</summary>
+    /// <summary>Number of times that an overloaded node is believed dead, per day.</summary>
     public required Estimate SlowDeathsPerDay { get; init; }
 
     /// <summary>Bytes sent per node and second.</summary>
     public required Estimate Bytes { get; init; }
 
-    /// <summary>
-    /// Index of the run with the most false deaths, the first one if there are several; null without false deaths.
-    /// </summary>
-    public int? WorstRun { get; private init; }
+    /// <summary>The comparison with runs of the whole cluster; null if there are none.</summary>
+    public FullSizeCheck? FullSize { get; private init; }
 
-    /// <summary>Time of the first false death in that run; null without false deaths.</summary>
-    public TimeSpan? WorstAt { get; private init; }
+    /// <summary>Number of runs of the whole cluster that a search can afford; 0 if they are too busy.</summary>
+    public int AffordableRuns { get; private init; }
+
+    /// <summary>Index of the steady run with the most false deaths; null without any.</summary>
+    public int? WorstRun { get; private init; }
 
     /// <summary>Whether crashes are detected in time; <see cref="TuningVerdict.Holds"/> without a limit.</summary>
     public TuningVerdict DetectionVerdict { get; private init; }
@@ -77,135 +74,89 @@ public sealed record CandidateResult
     /// <summary>Whether the traffic is low enough; <see cref="TuningVerdict.Holds"/> without a limit.</summary>
     public TuningVerdict TrafficVerdict { get; private init; }
 
+    /// <summary>Whether the sample does not stand for the whole cluster, so that no limit is known to hold.</summary>
+    public bool IsUnconfirmed { get; private init; }
+
     /// <summary>The worst verdict of all limits.</summary>
     public TuningVerdict Verdict =>
         new[] { DetectionVerdict, FalseDeathsVerdict, SlowDeathsVerdict, TrafficVerdict }.Max();
 
-    /// <summary>Measured use of the tightest limit; 1 is the whole limit.</summary>
-    public double LimitUse { get; private init; }
+    /// <summary>How far the figures are beyond their limits: the weighted sum of the logarithms; 0 within.</summary>
+    public double Excess { get; private init; }
 
     /// <summary>Computes the result of a candidate from its runs.</summary>
     /// <param name="plan">The plan of the search.</param>
     /// <param name="candidate">The settings that were tested.</param>
-    /// <param name="runs">Runs of the candidate; at least one.</param>
-    public static CandidateResult Of(TuningPlan plan, TuningCandidate candidate, IReadOnlyList<TuningRun> runs)
+    /// <param name="runs">Returns its runs of a kind; at least one steady run and one with a crash.</param>
+    public static CandidateResult Of(
+        TuningPlan plan, TuningCandidate candidate, Func<TrialKind, IReadOnlyList<TuningRun>> runs)
     {
         ArgumentNullException.ThrowIfNull(plan);
+        ArgumentNullException.ThrowIfNull(candidate);
         ArgumentNullException.ThrowIfNull(runs);
-        var limits = plan.Limits;
-        var days = plan.CountedDuration.TotalDays * runs.Count;
-        var detection = Band.Of([.. runs.Select(run => Seconds(run.ToAll))]);
-        var late = limits.DetectWithin is { } within
-            ? Estimate.OfShare(runs.Count(run => run.ToAll is not { } took || took > within), runs.Count) : null;
-        var deaths = Estimate.OfRate([.. runs.Select(run => run.FalseDeaths)], days);
-        var slowDeaths = Estimate.OfRate([.. runs.Select(run => run.SlowDeaths)], days);
-        var bytes = Estimate.OfMean([.. runs.Select(run => run.BytesPerNodeSecond)]);
-        var worst = Enumerable.Range(0, runs.Count).MaxBy(run => runs[run].FalseDeaths);
+        var (steadyRuns, fullRuns) = (runs(TrialKind.Steady), runs(TrialKind.FullSize));
+        var steady = new SteadyState(plan.Cluster, candidate.Options, steadyRuns);
+        var check = fullRuns.Count > 0 ? FullSizeCheck.Of(steady, runs(TrialKind.Crash), fullRuns) : null;
+        double[] seconds = check is { Agrees: false } ? [.. fullRuns.Select(FullSizeCheck.Seconds)]
+            : [.. runs(TrialKind.Crash).Select(run => FullSizeCheck.Seconds(run) + steady.AddedSeconds)];
+        var worst = Enumerable.Range(0, steadyRuns.Count).MaxBy(run => steadyRuns[run].FalseDeaths);
+        var affordable = FullSizeCheck.AffordableRuns(plan, candidate.Options, steady.Suspicions.Value);
         return new CandidateResult
         {
             Candidate = candidate,
-            Runs = runs.Count,
-            NodeHours = days * 24 * plan.Cluster.Nodes,
-            Detection = detection,
-            First = Band.Of([.. runs.Select(run => Seconds(run.ToFirst))]),
-            Late = late,
-            FalseDeaths = runs.Sum(run => run.FalseDeaths),
-            FalseDeathsPerDay = deaths,
-            FalseSuspicionsPerDay = Estimate.OfRate([.. runs.Select(run => run.FalseSuspicions)], days),
-            SlowDeathsPerDay = slowDeaths,
-            Bytes = bytes,
-            WorstRun = runs[worst].FalseDeaths > 0 ? worst : null,
-            WorstAt = runs[worst].FirstFalseDeathAt,
-            DetectionVerdict = Judge(late, LateShare),
-            FalseDeathsVerdict = Judge(deaths, limits.FalseDeathsPerDay),
-            SlowDeathsVerdict = Judge(slowDeaths, plan.Cluster.SlowNodes > 0 ? limits.SlowDeathsPerDay : null),
-            TrafficVerdict = Judge(bytes, limits.BytesPerNodeSecond),
-            LimitUse = new[]
+            SteadyRuns = steadyRuns.Count,
+            Detection = Band.Of(seconds),
+            Late = plan.Limits.DetectWithin is { } within
+                ? Estimate.OfShare(seconds.Count(took => took > within.TotalSeconds), seconds.Length) : null,
+            FalseDeaths = WithDeathsOf(fullRuns, steady.FalseDeaths()),
+            FalseSuspicionsPerDay = steady.Suspicions,
+            SlowDeathsPerDay = steady.SlowDeaths,
+            Bytes = steady.Bytes.Times(check is { Agrees: false } ? check.Bytes.Measured / check.Bytes.Predicted : 1),
+            FullSize = check,
+            AffordableRuns = affordable,
+            IsUnconfirmed = plan.Cluster.IsSampled && (affordable == 0 || check is { Agrees: false }),
+            WorstRun = steadyRuns[worst].FalseDeaths > 0 ? worst : null,
+        }.JudgedBy(plan.Limits);
+    }
+
+    // Short runs see only a part of the false deaths, so they can raise the rate, but never lower it.
+    private static FalseDeathRate WithDeathsOf(IReadOnlyList<TuningRun> fullRuns, FalseDeathRate rate)
+    {
+        var days = fullRuns.Sum(run => run.Counted.TotalDays);
+        var counts = fullRuns.Select(run => run.FalseDeaths).ToList();
+        return counts.Sum() > 0 && Estimate.OfRate(counts, days) is var counted && counted.Value > rate.PerDay.High
+            ? rate with
             {
-                limits.DetectWithin is { } limit ? detection.Percentile95 / limit.TotalSeconds : 0,
-                deaths.Value / (limits.FalseDeathsPerDay ?? double.PositiveInfinity),
-                slowDeaths.Value / (limits.SlowDeathsPerDay ?? double.PositiveInfinity),
-                bytes.Value / (limits.BytesPerNodeSecond ?? double.PositiveInfinity),
-            }.Max(),
-        };
+                PerDay = counted,
+                Basis = FalseDeathBasis.CountDisagrees,
+                Events = counts.Sum(),
+                Observed = TimeSpan.FromDays(days),
+            }
+            : rate;
     }
 
-    /// <summary>
-    /// Returns whether this candidate is as good in every column (up to a tenth), and clearly better in one: with
-    /// confidence, and by a quarter or more.
-    /// </summary>
-    /// <param name="other">The candidate to compare with.</param>
-    public bool IsClearlyBetterThan(CandidateResult other)
+    private CandidateResult JudgedBy(TuningLimits limits) => this with
     {
-        ArgumentNullException.ThrowIfNull(other);
-        (Estimate Mine, Estimate Others)[] columns =
-        [
-            (FalseDeathsPerDay, other.FalseDeathsPerDay), (FalseSuspicionsPerDay, other.FalseSuspicionsPerDay),
-            (SlowDeathsPerDay, other.SlowDeathsPerDay), (Bytes, other.Bytes),
-        ];
-        return Verdict <= other.Verdict && Detection.Percentile95 <= AsGood * other.Detection.Percentile95
-            && columns.All(column => column.Mine.Value <= AsGood * column.Others.Value)
-            && columns.Any(column => column.Mine.High < column.Others.Low
-                && MinAdvantage * column.Mine.Value < column.Others.Value);
-    }
+        DetectionVerdict = Judge(Late, LateShare),
+        FalseDeathsVerdict = Judge(FalseDeaths.PerDay, limits.FalseDeathsPerDay),
+        SlowDeathsVerdict = Judge(SlowDeathsPerDay, limits.SlowDeathsPerDay),
+        TrafficVerdict = Judge(Bytes, limits.BytesPerNodeSecond),
+        Excess = (Late?.High <= LateShare ? 0
+                : Beyond(DetectionMargin * Detection.Percentile95, limits.DetectWithin?.TotalSeconds))
+            + Beyond(Bytes.High, limits.BytesPerNodeSecond)
+            + DeathWeight * Beyond(FalseDeaths.PerDay.High, limits.FalseDeathsPerDay)
+            + DeathWeight * Beyond(SlowDeathsPerDay.Value, limits.SlowDeathsPerDay),
+    };
 
-    /// <summary>
-    /// Returns whether the runs show that this candidate is better: it uses less of a limit that the other one breaks,
-    /// with confidence, or is clearly better in another column.
-    /// </summary>
-    /// <param name="other">The candidate to compare with.</param>
-    public bool IsShownBetterThan(CandidateResult other)
-    {
-        ArgumentNullException.ThrowIfNull(other);
-        (TuningVerdict Verdict, Estimate? Mine, Estimate? Others)[] limits =
-        [
-            (other.DetectionVerdict, Late, other.Late),
-            (other.FalseDeathsVerdict, FalseDeathsPerDay, other.FalseDeathsPerDay),
-            (other.SlowDeathsVerdict, SlowDeathsPerDay, other.SlowDeathsPerDay),
-            (other.TrafficVerdict, Bytes, other.Bytes),
-        ];
-        return IsClearlyBetterThan(other)
-            || limits.Any(limit => limit.Verdict == TuningVerdict.Breaks && limit.Mine?.High < limit.Others?.Low);
-    }
-
-    private static TuningVerdict Judge(Estimate? estimate, double? limit) => (estimate, limit) switch
+    private TuningVerdict Judge(Estimate? estimate, double? limit) => (estimate, limit) switch
     {
         (null, _) or (_, null) => TuningVerdict.Holds,
-        _ when estimate.High <= limit => TuningVerdict.Holds,
         _ when estimate.Low > limit => TuningVerdict.Breaks,
+        _ when estimate.High <= limit && !IsUnconfirmed => TuningVerdict.Holds,
         _ => TuningVerdict.Open,
     };
 
-    private static double Seconds(TimeSpan? span) => span?.TotalSeconds ?? double.PositiveInfinity;
-}
-
-/// <summary>Results of one run of a search.</summary>
-public sealed record TuningRun
-{
-    /// <summary>Time from the crash until the first healthy node believed it; null if the run ended before.</summary>
-    public TimeSpan? ToFirst { get; init; }
-
-    /// <summary>Time from the crash until every healthy node had believed it; null if the run ended before.</summary>
-    public TimeSpan? ToAll { get; init; }
-
-    /// <summary>
-    /// Number of times that healthy nodes believed a healthy node dead in the counted time. Each episode counts once.
-    /// </summary>
-    public int FalseDeaths { get; init; }
-
-    /// <summary>Time of the first false death in the run; null without any.</summary>
-    public TimeSpan? FirstFalseDeathAt { get; init; }
-
-    /// <summary>
-    /// Number of times that healthy nodes suspected a healthy node in the counted time. Each episode counts once.
-    /// </summary>
-    public int FalseSuspicions { get; init; }
-
-    /// <summary>Number of times that healthy nodes believed an overloaded node dead in the counted time.</summary>
-    public int SlowDeaths { get; init; }
-
-    /// <summary>
-    /// Bytes sent per node and second, without compression. Push/pull exchanges count with their average cost.
-    /// </summary>
-    public double BytesPerNodeSecond { get; init; }
+    // A crash that is never detected counts like one that takes a hundred times the limit.
+    private static double Beyond(double figure, double? limit) =>
+        limit is { } most ? Math.Log(double.IsFinite(figure) ? Math.Max(1, figure / most) : 100) : 0;
 }

@@ -6,7 +6,7 @@ namespace GossipLab.Analysis.Tuning;
 /// <param name="High">Upper bound with 95 % confidence.</param>
 public sealed record Estimate(double Value, double Low, double High)
 {
-    private const double Normal = 1.6449; // 95 % quantile of the normal distribution.
+    internal const double Normal = 1.6449; // 95 % quantile of the normal distribution.
 
     /// <summary>
     /// Estimates the rate of rare events with the Poisson distribution (Byar's approximation). Without any event the
@@ -55,6 +55,22 @@ public sealed record Estimate(double Value, double Low, double High)
         var off = Normal * Math.Sqrt(variance / figures.Count);
         return new Estimate(mean, mean - off, mean + off);
     }
+
+    /// <summary>Returns the estimate multiplied by a number.</summary>
+    /// <param name="factor">At least 0.</param>
+    public Estimate Times(double factor) => new(Value * factor, Low * factor, High * factor);
+
+    /// <summary>Returns the sum of two estimates. Their bounds are added, which errs on the safe side.</summary>
+    internal Estimate Plus(Estimate other) => new(Value + other.Value, Low + other.Low, High + other.High);
+
+    /// <summary>
+    /// Returns the estimate with a further, independent error. The logarithms of both errors add like the sides of a
+    /// right triangle.
+    /// </summary>
+    /// <param name="factor">Factor by which the value may be too high or too low; more than 1.</param>
+    internal Estimate Widen(double factor) => Value == 0 ? new(0, 0, High * factor) : new(Value,
+        Value / Math.Exp(double.Hypot(Math.Log(Value / Low), Math.Log(factor))),
+        Value * Math.Exp(double.Hypot(Math.Log(High / Value), Math.Log(factor))));
 
     // Returns the probability of at most a number of hits.
     private static double AtMost(int hits, int runs, double share)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Scenarios;
@@ -8,8 +9,14 @@ namespace GossipLab.Analysis.Tuning;
 /// <summary>The cluster that is tuned: its size, network and overloaded nodes.</summary>
 public sealed record TuningCluster
 {
+    /// <summary>Minimum number of nodes.</summary>
+    public const int MinNodes = 3;
+
     /// <summary>Maximum number of nodes.</summary>
-    public const int MaxNodes = 2_000;
+    public const int MaxNodes = 10_000;
+
+    /// <summary>Maximum number of nodes in the runs that compare settings; see <see cref="Sample"/>.</summary>
+    public const int MaxSample = 150;
 
     /// <summary>Maximum number of overloaded nodes.</summary>
     public const int MaxSlow = 20;
@@ -20,10 +27,18 @@ public sealed record TuningCluster
     private static readonly TimeSpan MinStall = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan MaxCycle = TimeSpan.FromMinutes(5);
 
-    /// <summary>Number of nodes; 4 to 2,000, default 150.</summary>
+    /// <summary>The cluster of page and command: 150 nodes, 2 % loss, one overloaded, 30 ms between zones.</summary>
+    public static TuningCluster Default { get; } = new()
+    {
+        Loss = Ratio.Percent(2),
+        SlowNodes = 1,
+        LatencyBetweenZones = TimeSpan.FromMilliseconds(30),
+    };
+
+    /// <summary>Number of nodes; 3 to 10,000, default 150.</summary>
     public int Nodes { get; init; } = 150;
 
-    /// <summary>Share of lost datagrams; 0 to 1, default 0.</summary>
+    /// <summary>Share of lost packets, of UDP and TCP alike; 0 to 1, default 0.</summary>
     public Ratio Loss { get; init; } = Ratio.Zero;
 
     /// <summary>Latency of messages; default 0.5 ms to 2 ms, as in a data center.</summary>
@@ -39,7 +54,7 @@ public sealed record TuningCluster
     /// <summary>Additional latency between two zones; 0 to 60 s, default 0.</summary>
     public TimeSpan LatencyBetweenZones { get; init; }
 
-    /// <summary>Number of overloaded nodes; 0 to 20 and at most a quarter of all nodes, default 0.</summary>
+    /// <summary>Number of overloaded nodes; 0 to 20 and at most a third of all nodes, default 0.</summary>
     public int SlowNodes { get; init; }
 
     /// <summary>
@@ -57,14 +72,36 @@ public sealed record TuningCluster
     /// <summary>Time from the start of one pause to the start of the next; up to 5 minutes, default 10 s.</summary>
     public TimeSpan PauseCycle { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>Whether the cluster is larger than its <see cref="Sample"/>.</summary>
+    [JsonIgnore]
+    public bool IsSampled => Nodes > MaxSample;
+
+    /// <summary>Whether the cluster is so small that formulas are rough, and long runs cheap.</summary>
+    internal bool IsTiny => Nodes <= 4;
+
+    internal bool HasPauses => SlowNodes > 0 && PauseDuration > TimeSpan.Zero;
+
+    internal TimeSpan MaxLatency => Latency.Base + Latency.Spread + (Zones > 1 ? LatencyBetweenZones : TimeSpan.Zero);
+
+    /// <summary>
+    /// Returns the cluster on which settings are compared: at most 150 nodes, with the same share of overloaded nodes,
+    /// but at least one if there are any. Its nodes use the limits and timeouts of the whole cluster.
+    /// </summary>
+    public TuningCluster Sample() => !IsSampled ? this : this with
+    {
+        Nodes = MaxSample,
+        SlowNodes = Math.Max(Math.Min(1, SlowNodes), SlowNodes * MaxSample / Nodes),
+    };
+
     /// <summary>
     /// Returns the first error, with the name and range of the field; null if the settings are valid.
     /// </summary>
     public string? FindError()
     {
-        if (Nodes is < 4 or > MaxNodes)
+        if (Nodes is < MinNodes or > MaxNodes)
         {
-            return string.Create(CultureInfo.InvariantCulture, $"nodes: {Nodes} is not within 4 to {MaxNodes}");
+            return string.Create(
+                CultureInfo.InvariantCulture, $"nodes: {Nodes} is not within {MinNodes} to {MaxNodes}");
         }
 
         if (Zones is < 1 or > MaxZones)
@@ -72,11 +109,11 @@ public sealed record TuningCluster
             return string.Create(CultureInfo.InvariantCulture, $"zones: {Zones} is not within 1 to {MaxZones}");
         }
 
-        var mostSlow = Math.Min(MaxSlow, Nodes / 4);
+        var mostSlow = Math.Min(MaxSlow, Nodes / 3);
         if (SlowNodes < 0 || SlowNodes > mostSlow)
         {
             return string.Create(CultureInfo.InvariantCulture,
-                $"overloaded nodes: {SlowNodes} is not within 0 to {mostSlow} (a quarter of all, at most {MaxSlow})");
+                $"overloaded nodes: {SlowNodes} is not within 0 to {mostSlow} (a third of all, at most {MaxSlow})");
         }
 
         return ErrorOfOverload() ?? (ScenarioValidator.Validate(Begin(1)) is [var error, ..] ? error.ToString() : null);
@@ -132,6 +169,7 @@ public sealed record TuningCluster
         {
             Latency = Latency,
             Loss = Loss,
+            LossDelaysStreams = true,
             Zones = Zones,
             ZoneLatency = Zones < 2 || LatencyBetweenZones == TimeSpan.Zero ? [] :
             [

@@ -4,173 +4,129 @@ using GossipLab.Core.Settings;
 namespace GossipLab.Analysis.Tuning;
 
 /// <summary>
-/// Generates the candidates of a search: first a grid around the original settings, then variations of the best one.
-/// Original settings outside of the bounds of the search do not make the grid smaller: it lies around the nearest
+/// Generates the candidates of a search: first a grid around the given settings, then variations of the best one.
+/// Given settings outside of the bounds of the search do not make the grid smaller: it lies around the nearest
 /// settings within the bounds.
 /// </summary>
 internal static class TuningGrid
 {
-    private const int MaxMultiplier = 32;
-
-    private static readonly string[] Names =
-    [
-        nameof(MembershipOptions.ProbeInterval), nameof(MembershipOptions.ProbeTimeout),
-        nameof(MembershipOptions.SuspicionMultiplier), nameof(MembershipOptions.IndirectChecks),
-        nameof(MembershipOptions.GossipNodes), nameof(MembershipOptions.GossipInterval),
-        nameof(MembershipOptions.RetransmitMultiplier),
-    ];
+    private const int Side = 4;
 
     // Shorter times are not useful: many systems have timer ticks of this length.
     private static readonly TimeSpan MinTimeout = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan MinInterval = 2 * MinTimeout;
     private static readonly TimeSpan MaxInterval = TimeSpan.FromSeconds(60);
 
+    // In the order of their effect on false deaths. The first two that a program can change form the grid.
+    private static readonly Range[] Ranges =
+    [
+        new(nameof(MembershipOptions.RetransmitMultiplier), 1, 32),
+        new(nameof(MembershipOptions.SuspicionMultiplier), 2, 32),
+        new(nameof(MembershipOptions.ProbeInterval), Ms(MinInterval), Ms(MaxInterval)),
+        new(nameof(MembershipOptions.SyncInterval), 1_000, 3_600_000),
+        new(nameof(MembershipOptions.GossipInterval), Ms(MinTimeout), Ms(MaxInterval)),
+        new(nameof(MembershipOptions.GossipNodes), 1, MembershipSettings.MaxPeers),
+        new(nameof(MembershipOptions.ProbeTimeout), Ms(MinTimeout), Ms(MaxInterval)),
+        new(nameof(MembershipOptions.IndirectChecks), 1, MembershipSettings.MaxPeers),
+        new(nameof(MembershipOptions.SuspicionMaxMultiplier), 1, 32),
+        new(nameof(MembershipOptions.HealthMaxMultiplier), 1, 64),
+    ];
+
     /// <summary>The settings that the candidates vary, in the order of result files.</summary>
-    public static IReadOnlyList<RunSetting<MembershipOptions>> Varied { get; } = [.. Names.Select(Find)];
+    public static IReadOnlyList<RunSetting<MembershipOptions>> Varied { get; } =
+        [.. Ranges.Select(range => range.Setting)];
 
-    /// <summary>
-    /// Returns the two settings of the grid: the probe interval and the suspicion multiplier, or what the program can
-    /// change instead.
-    /// </summary>
-    public static (RunSetting<MembershipOptions> Column, RunSetting<MembershipOptions> Row) AxesOf(TuningPlan plan)
-    {
-        var hasProbes = plan.CanChange(nameof(MembershipOptions.ProbeInterval));
-        return (
-            Find(hasProbes ? nameof(MembershipOptions.ProbeInterval) : nameof(MembershipOptions.GossipInterval)),
-            Find(plan.CanChange(nameof(MembershipOptions.SuspicionMultiplier))
-                ? nameof(MembershipOptions.SuspicionMultiplier)
-                : hasProbes ? nameof(MembershipOptions.GossipInterval) : nameof(MembershipOptions.GossipNodes)));
-    }
+    /// <summary>Returns the two settings of the grid.</summary>
+    public static (RunSetting<MembershipOptions> Column, RunSetting<MembershipOptions> Row) AxesOf(TuningPlan plan) =>
+        RangesOfAxes(plan) is var (column, row) ? (column.Setting, row.Setting) : default;
 
-    /// <summary>Returns the original settings and 16 settings around them, without duplicates.</summary>
+    /// <summary>Returns the 16 settings of the grid; none if the settings cannot be chosen freely.</summary>
     public static List<MembershipOptions> Around(TuningPlan plan)
     {
-        if (plan.Profiles.Count > 0)
-        {
-            return [.. plan.Profiles.Prepend(plan.Options).Distinct()];
-        }
-
-        var found = new List<MembershipOptions> { plan.Options };
-        var center = WithinBounds(plan.Options);
-        var (column, row) = AxesOf(plan);
-        foreach (var options in Along(column, center).SelectMany(options => Along(row, options)))
-        {
-            Add(found, options);
-        }
-
-        return found;
+        var (column, row) = RangesOfAxes(plan);
+        return plan.IsCheck || plan.Profiles.Count > 0 ? [] :
+        [
+            .. column.Along(WithinBounds(plan, plan.Options)).SelectMany(row.Along)
+                .Where(options => IsUseful(plan, options)),
+        ];
     }
 
-    /// <summary>Returns settings that differ in one other parameter.</summary>
+    /// <summary>Returns settings with a lower and a higher value of each setting that the program can change.</summary>
     /// <param name="plan">The plan, which says what the program can change.</param>
     /// <param name="best">The settings to vary.</param>
     public static List<MembershipOptions> VariationsOf(TuningPlan plan, MembershipOptions best)
     {
-        if (plan.Profiles.Count > 0)
-        {
-            return [];
-        }
-
-        best = WithinBounds(best);
-        var found = new List<MembershipOptions> { best };
-        (string Setting, MembershipOptions Options)[] variations =
+        var center = WithinBounds(plan, best);
+        return plan.IsCheck || plan.Profiles.Count > 0 ? [] :
         [
-            (nameof(best.ProbeTimeout), best with { ProbeTimeout = Whole(best.ProbeTimeout / 2) }),
-            (nameof(best.ProbeTimeout), best with { ProbeTimeout = Whole(best.ProbeTimeout * 3 / 2) }),
-            (nameof(best.GossipInterval), best with { GossipInterval = Whole(best.GossipInterval / 2) }),
-            (nameof(best.GossipInterval), best with { GossipInterval = best.GossipInterval * 2 }),
-            (nameof(best.GossipNodes), best with { GossipNodes = best.GossipNodes + 2 }),
-            (nameof(best.IndirectChecks), best with { IndirectChecks = best.IndirectChecks * 2 }),
-            (nameof(best.IndirectChecks), best with { IndirectChecks = Math.Max(1, best.IndirectChecks / 2) }),
+            .. Changeable(plan).SelectMany(range => range.Beside(center)).Where(options => IsUseful(plan, options)),
         ];
-        foreach (var (setting, options) in variations)
-        {
-            if (plan.CanChange(setting))
-            {
-                Add(found, options);
-            }
-        }
-
-        found.RemoveAt(0);
-        return found;
     }
 
-    /// <summary>Returns the settings if a grid can lie around them, otherwise the nearest ones.</summary>
-    public static MembershipOptions WithinBounds(MembershipOptions options)
+    private static IEnumerable<Range> Changeable(TuningPlan plan) =>
+        Ranges.Where(range => plan.CanChange(range.Setting.Name));
+
+    private static (Range Column, Range Row) RangesOfAxes(TuningPlan plan) =>
+        Changeable(plan).ToList() is [var column, var row, ..] ? (column, row) : (Ranges[0], Ranges[1]);
+
+    // Returns the settings if a grid can lie around them, otherwise the nearest ones.
+    private static MembershipOptions WithinBounds(TuningPlan plan, MembershipOptions options)
     {
-        var interval = Clamp(options.ProbeInterval, MinInterval, MaxInterval);
-        var isUseful = options.ProbeTimeout >= MinTimeout && options.ProbeTimeout < interval;
-        return options with
-        {
-            ProbeInterval = interval,
-            ProbeTimeout = isUseful ? options.ProbeTimeout : Whole(interval / 2),
-            GossipInterval = options.GossipInterval == TimeSpan.Zero ? MembershipOptions.Lan.GossipInterval
-                : Clamp(options.GossipInterval, MinTimeout, MaxInterval),
-            GossipNodes = options.GossipNodes == 0 ? MembershipOptions.Lan.GossipNodes : options.GossipNodes,
-        };
+        options = Changeable(plan).Aggregate(options, (moved, range) => range.Clamp(moved));
+        return options.ProbeTimeout >= options.ProbeInterval && plan.CanChange(nameof(options.ProbeTimeout))
+            ? options with { ProbeTimeout = Whole(options.ProbeInterval / 2) } : options;
     }
 
-    // Returns four values of a setting. The original value is one of them.
-    private static IEnumerable<MembershipOptions> Along(
-        RunSetting<MembershipOptions> setting, MembershipOptions center) => setting.Name switch
-        {
-            nameof(MembershipOptions.ProbeInterval) => Doubled(center.ProbeInterval, MinInterval).Select(interval =>
-                center with
-                {
-                    ProbeInterval = interval,
-                    ProbeTimeout = Clamp(
-                        Whole(interval * (center.ProbeTimeout / center.ProbeInterval)), MinTimeout, interval),
-                }),
-            nameof(MembershipOptions.GossipInterval) => Doubled(center.GossipInterval, MinTimeout).Select(
-                interval => center with { GossipInterval = interval }),
-            nameof(MembershipOptions.SuspicionMultiplier) =>
-                Stepped(center.SuspicionMultiplier, 2, MaxMultiplier).Select(
-                    multiplier => center with { SuspicionMultiplier = multiplier }),
-            _ => Stepped(center.GossipNodes, 1, MembershipSettings.MaxPeers).Select(
-                nodes => center with { GossipNodes = nodes }),
-        };
-
-    // Returns a quarter, half, once and twice the interval; more or less where that is out of bounds.
-    private static IEnumerable<TimeSpan> Doubled(TimeSpan interval, TimeSpan least)
-    {
-        var low = interval / 4;
-        for (; low < least; low *= 2)
-        {
-        }
-
-        for (; low * 8 > MaxInterval; low /= 2)
-        {
-        }
-
-        return Enumerable.Range(0, 4).Select(step => Whole(low * (1 << step)));
-    }
-
-    // Returns one value below the original and two above it, in steps of 2, within the bounds.
-    private static IEnumerable<int> Stepped(int value, int least, int most)
-    {
-        var low = value - 2 >= least ? value - 2 : Math.Max(value, least);
-        for (; low + 6 > most; low -= 2)
-        {
-        }
-
-        return Enumerable.Range(0, 4).Select(step => low + 2 * step);
-    }
-
-    private static RunSetting<MembershipOptions> Find(string name) =>
-        MembershipSettings.All.First(setting => setting.Name == name);
+    private static bool IsUseful(TuningPlan plan, MembershipOptions options) =>
+        options.ProbeTimeout < options.ProbeInterval && options.Errors().Count == 0 && plan.Simulation.Fits(options)
+        && Varied.All(setting => plan.CanChange(setting.Name) || !setting.Differs(options, plan.Options));
 
     // Configurations should not contain fractions of a millisecond.
     private static TimeSpan Whole(TimeSpan span) => TimeSpan.FromMilliseconds(Math.Round(span.TotalMilliseconds));
 
-    private static TimeSpan Clamp(TimeSpan span, TimeSpan least, TimeSpan most) =>
-        span < least ? least : span > most ? most : span;
+    private static decimal Ms(TimeSpan span) => (decimal)span.TotalMilliseconds;
 
-    private static void Add(List<MembershipOptions> found, MembershipOptions options)
+    /// <summary>The values of a setting that a search may try. Times are doubled and halved, counts stepped.</summary>
+    private sealed class Range(string name, decimal least, decimal most)
     {
-        if (options.ProbeTimeout >= MinTimeout && options.GossipInterval >= MinTimeout
-            && options.ProbeTimeout < options.ProbeInterval && options.Errors().Count == 0 && !found.Contains(options))
+        public RunSetting<MembershipOptions> Setting { get; } = MembershipSettings.All.First(one => one.Name == name);
+
+        private bool IsTime => Setting.Unit == SettingUnit.Milliseconds;
+
+        // Returns four values. The given one is the second, unless a bound is near.
+        public IEnumerable<MembershipOptions> Along(MembershipOptions center)
         {
-            found.Add(options);
+            var values = Enumerable.Range(1 - Side, 2 * Side - 1).Select(steps => (Steps: steps, Value: IsTime
+                ? Math.Round(Get(center) * (decimal)Math.Pow(2, steps)) : Get(center) + steps));
+            return values.Where(one => one.Value >= least && one.Value <= most)
+                .OrderBy(one => Math.Abs(one.Steps - 0.4)).Take(Side).OrderBy(one => one.Value)
+                .Select(one => With(center, one.Value));
+        }
+
+        public IEnumerable<MembershipOptions> Beside(MembershipOptions center)
+        {
+            var value = Get(center);
+            var step = Math.Max(1, Math.Floor(value / 4));
+            decimal[] values = name == nameof(center.ProbeTimeout) ? [value / 2, (value + Ms(center.ProbeInterval)) / 2]
+                : IsTime ? [value / 2, value * 2]
+                : name == nameof(center.RetransmitMultiplier) ? [value - step, value + 1, value + 2]
+                : [value - step, value + step];
+            return values.Select(other => With(center, Math.Clamp(Math.Round(other), least, most)));
+        }
+
+        // A value that turns the feature off becomes the default.
+        public MembershipOptions Clamp(MembershipOptions options) =>
+            With(options, Math.Clamp(Get(Get(options) == 0 ? MembershipOptions.Lan : options), least, most));
+
+        private decimal Get(MembershipOptions options) => Setting.GetNumber!(options); // All of them are numbers.
+
+        // The probe timeout keeps its share of the probe interval.
+        private MembershipOptions With(MembershipOptions options, decimal value)
+        {
+            var changed = Setting.WithNumber!(options, value); // See above.
+            var timeout = Whole(options.ProbeTimeout * (changed.ProbeInterval / options.ProbeInterval));
+            return changed.ProbeInterval == options.ProbeInterval ? changed
+                : changed with { ProbeTimeout = timeout < MinTimeout ? MinTimeout : timeout };
         }
     }
 }

@@ -5,194 +5,266 @@ using GossipLab.Simulation.Engine;
 
 namespace GossipLab.Analysis.Tuning;
 
+/// <summary>The stages of a search, in their order.</summary>
+public enum TuningStage : byte
+{
+    /// <summary>A few runs of the given settings and of a grid around them.</summary>
+    Grid,
+
+    /// <summary>Each setting of the best candidate is varied; repeatedly while none is within the limits.</summary>
+    Variations,
+
+    /// <summary>More runs of the given and the best settings, while their verdicts are open.</summary>
+    Decision,
+
+    /// <summary>Runs of the whole cluster with the given and the best settings.</summary>
+    Confirmation,
+
+    /// <summary>The search is complete.</summary>
+    Complete,
+}
+
 /// <summary>
-/// The runs of a search. The first round has three runs of each setting on a grid around the original ones, the second
-/// variations of the best one, the third more runs of the grid. Each further round has more runs of the two best
-/// settings at that time. Candidates are ranked only at the end of a round, so the number of workers does not matter.
+/// The runs of a search. Each round is planned when all runs of the round before are done, so the number of workers
+/// does not matter. Each candidate has one point for each <see cref="TrialKind"/>.
 /// </summary>
 public sealed class TuningLedger : RunLedger<TuningRun>
 {
-    private const int FirstRuns = 3; // A limit that three of three runs break is broken with 95 % confidence.
-    private const int RunsPerGridRun = 160;
-    private const int RunsPerRound = 12;
+    private const int Kinds = (int)TrialKind.FullSize + 1;
+    private const int MaxVariationRounds = 5;
+    private const int MaxDecisionRounds = 5;
+    private const int Finalists = 2;
 
-    // Candidates that use a smaller share of their tightest limit are considered equal.
-    private const double Comfort = 0.7;
+    private const int FirstCrashes = 4; // Two late crashes of four break the limit with 95 % confidence.
+    private const int EnoughCrashes = 59; // None late of 59 holds it.
+    private const int MaxCrashes = 4 * EnoughCrashes;
+    private const int EnoughSteadyRuns = 4;
+    private const int MaxSteadyRuns = 4 * EnoughSteadyRuns;
 
-    // Candidates may cause up to this many times as many deaths of overloaded nodes as the original settings.
-    private const double MaxSlowDeathRatio = 2;
+    // Shares of the work before each stage, for the progress.
+    private static readonly double[] Starts = [0, 0.35, 0.5, 0.7, 1, 1];
 
     private readonly ClusterPool _pool = new();
+    private readonly Dictionary<int, CandidateResult?> _results = [];
     private TuningCandidate[] _candidates = []; // Replaced as a whole, because runs read it on other threads.
+    private int _rounds;
+    private int _doneBeforeRound;
+    private int _center = -1;
 
     /// <summary>Creates a search without results.</summary>
     /// <exception cref="ArgumentException">The plan is invalid; the message names the error.</exception>
     public TuningLedger(TuningPlan plan)
     {
+        ArgumentNullException.ThrowIfNull(plan);
         if (plan.FindError() is { } error)
         {
             throw new ArgumentException(error, nameof(plan));
         }
 
         Plan = plan;
-        foreach (var options in TuningGrid.Around(plan))
+        var grid = TuningGrid.Around(plan);
+        foreach (var options in grid.Concat(plan.IsCheck ? [] : plan.Profiles).Prepend(plan.Options))
         {
-            var isOnGrid = plan.Profiles.Count == 0 && options == TuningGrid.WithinBounds(options);
-            AddRuns(AddCandidate(options, isOnGrid), FirstRuns);
+            AddCandidate(options, grid.Contains(options));
         }
     }
 
     /// <summary>The plan of the search.</summary>
     public TuningPlan Plan { get; }
 
-    /// <summary>All candidates so far, the original settings first.</summary>
+    /// <summary>All candidates so far, the given settings first.</summary>
     public IReadOnlyList<TuningCandidate> Candidates => _candidates;
 
-    /// <summary>Current round of the search; 1 for the first.</summary>
-    public int Round { get; private set; } = 1;
+    /// <summary>Current stage of the search.</summary>
+    public TuningStage Stage { get; private set; }
 
-    /// <inheritdoc/>
-    public override int Needed => Math.Max(Plan.Runs, base.Needed);
-
-    /// <inheritdoc/>
-    public override bool IsComplete => IsRoundDone && Done >= Plan.Runs;
+    /// <summary>Rough share of the work that is done, 0 to 1. It never falls.</summary>
+    public double Progress
+    {
+        get
+        {
+            // Each round of a stage takes two thirds of what is left of it.
+            var done = (double)(Done - _doneBeforeRound) / Math.Max(1, Needed - _doneBeforeRound);
+            var share = Stage is TuningStage.Variations or TuningStage.Decision
+                ? 1 - Math.Pow(3, 1 - _rounds) * (1 - done * 2 / 3) : done;
+            var end = Starts[(int)Stage + 1];
+            var progress = Starts[(int)Stage] + share * (end - Starts[(int)Stage]);
+            return Plan.Cluster.IsSampled ? progress : Math.Min(1, progress / Starts[(int)TuningStage.Confirmation]);
+        }
+    }
 
     /// <inheritdoc/>
     public override RunDefinition Definition => new()
     {
-        Search = new(Plan.Cluster, Plan.Limits, Plan.Seed, [.. _candidates.Select(candidate => candidate.Options)]),
+        Search = new(Plan.Simulation, [.. _candidates.Select(candidate => candidate.Options)]),
     };
 
-    private bool IsRoundDone => Done == base.Needed;
+    /// <summary>Returns the point that has the runs of a kind of a candidate.</summary>
+    /// <param name="candidate">Index of the candidate.</param>
+    /// <param name="kind">The kind of the runs.</param>
+    public static int PointOf(int candidate, TrialKind kind) => candidate * Kinds + (int)kind;
+
+    /// <summary>Returns the trial of a point; null if there is no such point.</summary>
+    /// <param name="point">Index of the point.</param>
+    public TuningTrial? FindTrial(int point) =>
+        point >= 0 && point / Kinds < _candidates.Length ? TrialOf(point, index => _candidates[index].Options) : null;
 
     /// <inheritdoc/>
-    public override TuningRun? Measure(RunCell cell, Func<bool> isCancelled) =>
-        Plan.Measure(_candidates[cell.Point].Options, cell.Run, isCancelled, _pool);
+    public override TuningRun? Measure(RunCell cell, Func<bool> isCancelled) => Plan.Simulation.Measure(
+        TrialOf(cell.Point, index => _candidates[index].Options), cell.Run, isCancelled, _pool);
 
-    /// <summary>Returns an open run. Starts the next round if all runs of this one are done.</summary>
-    /// <returns>The run, or null if all runs of the round are done or in progress.</returns>
-    public override RunCell? Next()
+    /// <summary>Adds a result, and plans the next round if it was the last of this one.</summary>
+    /// <inheritdoc/>
+    public override void Add(RunCell cell, TuningRun result)
     {
-        // Programs with few profiles have no variations, so that a round can be empty.
-        while (IsRoundDone && !IsComplete)
+        base.Add(cell, result);
+        _results.Remove(cell.Point / Kinds);
+        while (Done == Needed && Stage != TuningStage.Complete)
         {
-            BeginRound(Round + 1);
-        }
-
-        return base.Next();
-    }
-
-    /// <summary>
-    /// Returns the results of all candidates with at least one run, best first. Candidates with few runs that do not
-    /// clearly meet the limits come last: their results can be random. The original settings are first unless others
-    /// hold all limits or are shown to be better: nobody should change settings because of chance.
-    /// </summary>
-    public IReadOnlyList<CandidateResult> Ranked()
-    {
-        var promising = Promising();
-        var most = promising.Count > 0 ? promising.Max(finding => finding.Runs) : 0;
-        var ranked = promising
-            .OrderBy(finding => finding.Verdict != TuningVerdict.Holds && 3 * finding.Runs < most).ToList();
-        if (ranked.Find(finding => finding.Candidate.Index == 0) is { } given
-            && ranked[0].Verdict != TuningVerdict.Holds && !ranked[0].IsShownBetterThan(given))
-        {
-            ranked.Remove(given);
-            ranked.Insert(0, given);
-        }
-
-        return ranked;
-    }
-
-    /// <summary>Returns the results of a candidate; null before its first run.</summary>
-    /// <param name="candidate">Index of the candidate.</param>
-    public CandidateResult? Find(int candidate)
-    {
-        var runs = ResultsOf(candidate).OfType<TuningRun>().ToList();
-        return runs.Count > 0 ? CandidateResult.Of(Plan, _candidates[candidate], runs) : null;
-    }
-
-    // Returns the candidates in the order in which more runs are worthwhile.
-    private List<CandidateResult> Promising()
-    {
-        var findings = _candidates.Select(candidate => Find(candidate.Index)).OfType<CandidateResult>().ToList();
-
-        // Settings with short timeouts look good by every limit except one that may not be set: they declare slow but
-        // running nodes dead.
-        var spared = MaxSlowDeathRatio * Find(0)?.SlowDeathsPerDay.High ?? double.PositiveInfinity;
-        return
-        [
-            .. findings.OrderBy(finding => finding.Verdict)
-                .ThenBy(finding => finding.SlowDeathsPerDay.Low > spared)
-                .ThenBy(finding => findings.Any(other => other.IsClearlyBetterThan(finding)))
-                .ThenBy(finding => Math.Max(Comfort, finding.LimitUse))
-                .ThenBy(finding => Changes(finding.Candidate.Options)).ThenBy(finding => finding.LimitUse)
-                .ThenBy(finding => finding.Candidate.Index),
-        ];
-    }
-
-    private void BeginRound(int round)
-    {
-        Round = round;
-        var best = Promising();
-        switch (Round)
-        {
-            case 2: AddVariations(best[0].Candidate.Options); break;
-            case 3: AddRunsOfGrid(Plan.Runs / RunsPerGridRun - FirstRuns); break;
-            default: ShareRuns(best, Math.Min(Plan.Runs / RunsPerRound, Plan.Runs - Done)); break;
-        }
-    }
-
-    // Candidates that already exist get more runs instead of a duplicate.
-    private void AddVariations(MembershipOptions best)
-    {
-        foreach (var options in TuningGrid.VariationsOf(Plan, best))
-        {
-            if (_candidates.All(candidate => candidate.Options != options))
+            _doneBeforeRound = Done;
+            if (!TryPlanRound())
             {
-                AddRuns(AddCandidate(options, isOnGrid: false), FirstRuns);
+                (Stage, _rounds) = (Stage + 1, 0);
             }
         }
     }
 
-    private void AddRunsOfGrid(int more)
+    /// <summary>Returns the results of all candidates that have them, best first.</summary>
+    public IReadOnlyList<CandidateResult> Ranked() => [.. Ranking().ByVerdict()];
+
+    /// <summary>Returns the results of a candidate; null before its first steady run and its first crash.</summary>
+    /// <param name="candidate">Index of the candidate.</param>
+    public CandidateResult? Find(int candidate)
     {
-        foreach (var candidate in _candidates.Where(candidate => candidate.IsOnGrid && more > 0))
+        if (!_results.TryGetValue(candidate, out var result))
         {
-            AddRuns(candidate.Index, more);
+            _results[candidate] = result = RunsOf(TrialKind.Steady).Count > 0 && RunsOf(TrialKind.Crash).Count > 0
+                ? CandidateResult.Of(Plan, _candidates[candidate], RunsOf) : null;
+        }
+
+        return result;
+
+        // A result names runs by their index, so it has none that follow an unfinished one.
+        IReadOnlyList<TuningRun> RunsOf(TrialKind kind) =>
+            [.. ResultsOf(PointOf(candidate, kind)).TakeWhile(run => run is not null).OfType<TuningRun>()];
+    }
+
+    internal static TuningTrial TrialOf(int point, Func<int, MembershipOptions> optionsOf) =>
+        new(optionsOf(point / Kinds), (TrialKind)(point % Kinds));
+
+    private TuningRanking Ranking() =>
+        new(Plan, [.. _candidates.Select(candidate => Find(candidate.Index)).OfType<CandidateResult>()]);
+
+    private bool TryPlanRound()
+    {
+        _rounds++;
+        var ranking = Ranking();
+        if (Stage == TuningStage.Variations && _rounds <= MaxVariationRounds)
+        {
+            Vary(ranking.ByPromise().First());
+        }
+        else if (Stage == TuningStage.Decision)
+        {
+            Decide(ranking);
+        }
+        else if (Stage == TuningStage.Confirmation && _rounds == 1 && Plan.Cluster.IsSampled)
+        {
+            foreach (var result in ranking.Answer())
+            {
+                Raise(result, TrialKind.FullSize, result.AffordableRuns);
+            }
+        }
+
+        return Needed > Done;
+    }
+
+    // The first round is needed even if the best candidate is within the limits: a smaller change may be, too.
+    private void Vary(CandidateResult best)
+    {
+        if (best.Candidate.Index != _center && (_rounds == 1 || best.Excess > 0))
+        {
+            _center = best.Candidate.Index;
+            TuningGrid.VariationsOf(Plan, best.Candidate.Options).ForEach(options => AddCandidate(options, false));
         }
     }
 
-    // The other candidates are compared with the original settings. These get more runs, too, until another candidate
-    // is shown to be better.
-    private void ShareRuns(List<CandidateResult> best, int runs)
+    private void Decide(TuningRanking ranking)
     {
-        int[] given = Find(0) is { } original && best[0].IsShownBetterThan(original) ? [] : [0];
-        var shared = best.Take(2).Select(finding => finding.Candidate.Index).Union(given).ToList();
-        for (var index = 0; index < shared.Count; index++)
+        // The answer compares two candidates. Their figures need enough runs even if the verdicts do not.
+        foreach (var result in ranking.Answer())
         {
-            AddRuns(shared[index], runs / shared.Count + (index < runs % shared.Count ? 1 : 0));
+            Raise(result, TrialKind.Steady, EnoughSteadyRuns * Plan.Effort);
+            Raise(result, TrialKind.Crash, EnoughCrashes * Plan.Effort);
+        }
+
+        if (_rounds > MaxDecisionRounds)
+        {
+            return;
+        }
+
+        // A finalist that more runs cannot decide makes room for the next one.
+        var (places, isAhead) = (Finalists, true);
+        foreach (var result in ranking.ByPromise().Where(result => result.Verdict != TuningVerdict.Breaks))
+        {
+            isAhead &= result.Verdict == TuningVerdict.Open;
+            if ((isAhead && places > 0) || result.Candidate.Index == 0 || Plan.Profiles.Count > 0)
+            {
+                var needed = Needed;
+                Resolve(result);
+                places -= Needed > needed ? 1 : 0;
+            }
         }
     }
 
-    private int AddCandidate(MembershipOptions options, bool isOnGrid)
+    // Doubles the runs of the kinds whose verdicts are open.
+    private void Resolve(CandidateResult result)
     {
-        _candidates = [.. _candidates, new TuningCandidate(_candidates.Length, options, isOnGrid)];
-        AddPoint();
-        return _candidates.Length - 1;
+        if (result.IsUnconfirmed)
+        {
+            return;
+        }
+
+        if (result.DetectionVerdict == TuningVerdict.Open)
+        {
+            Raise(result, TrialKind.Crash,
+                Math.Clamp(2 * result.Detection.Runs, EnoughCrashes, MaxCrashes * Plan.Effort));
+        }
+
+        if (new[] { result.FalseDeathsVerdict, result.SlowDeathsVerdict, result.TrafficVerdict }
+            .Contains(TuningVerdict.Open))
+        {
+            Raise(result, TrialKind.Steady,
+                Math.Clamp(2 * result.SteadyRuns, EnoughSteadyRuns, MaxSteadyRuns * Plan.Effort));
+        }
     }
 
-    private void AddRuns(int candidate, int more) =>
-        SetRuns(candidate, ResultsOf(candidate).Count + more);
+    private void Raise(CandidateResult result, TrialKind kind, int runs)
+    {
+        var point = PointOf(result.Candidate.Index, kind);
+        SetRuns(point, Math.Max(runs, ResultsOf(point).Count));
+    }
 
-    // Candidates with fewer changed settings are preferred.
-    private int Changes(MembershipOptions options) =>
-        MembershipSettings.All.Count(setting => setting.Differs(options, Plan.Options));
+    private void AddCandidate(MembershipOptions options, bool isOnGrid)
+    {
+        if (_candidates.Any(candidate => candidate.Options == options))
+        {
+            return;
+        }
+
+        var index = _candidates.Length;
+        _candidates = [.. _candidates, new TuningCandidate(index, options, isOnGrid)];
+        for (var kind = 0; kind < Kinds; kind++)
+        {
+            AddPoint();
+        }
+
+        SetRuns(PointOf(index, TrialKind.Steady), Plan.Effort);
+        SetRuns(PointOf(index, TrialKind.Crash), FirstCrashes * Plan.Effort);
+    }
 }
 
 /// <summary>Settings that the search tests.</summary>
-/// <param name="Index">Index of the candidate; 0 for the original settings.</param>
+/// <param name="Index">Index of the candidate; 0 for the given settings.</param>
 /// <param name="Options">The settings to test.</param>
-/// <param name="IsOnGrid">
-/// Whether the candidate belongs to the grid of probe intervals and suspicion multipliers.
-/// </param>
+/// <param name="IsOnGrid">Whether the candidate belongs to the grid of <see cref="TuningPlan.Axes"/>.</param>
 public sealed record TuningCandidate(int Index, MembershipOptions Options, bool IsOnGrid);

@@ -14,51 +14,68 @@ internal sealed class TuningObserver : IClusterObserver
 {
     private readonly bool[] _isSlow;
     private readonly int _observers;
-    private readonly Instant _countFrom;
     private readonly BeliefCensus _beliefs;
     private CrashDetectionTimes? _crash;
+    private TimeSpan? _firstFalseDeathAt;
     private int _crashed = -1;
+    private int _falseDeaths;
+    private int _falseSuspicions;
+    private int _slowDeaths;
+    private int _refutations;
+    private int _failedProbes;
+    private int _heard;
+    private int _confirmed;
 
     /// <param name="cluster">The cluster; it determines which nodes are overloaded.</param>
-    /// <param name="countFrom">Time from which false deaths and suspicions are counted.</param>
+    /// <param name="countFrom">Time from which events are counted.</param>
     public TuningObserver(TuningCluster cluster, Instant countFrom)
     {
         _isSlow = [.. Enumerable.Range(0, cluster.Nodes).Select(cluster.IsSlow)];
         _observers = cluster.Nodes - cluster.SlowNodes - 1; // Healthy nodes that run after the crash.
-        _countFrom = countFrom;
+        CountFrom = countFrom;
         _beliefs = new BeliefCensus(member => member.Index != _crashed);
     }
 
     /// <inheritdoc/>
     public bool UsesEventNumbers => false;
 
-    public TimeSpan? ToFirst => _crash?.ToFirst;
+    public Instant CountFrom { get; }
 
     public TimeSpan? ToAll => _crash?.ToAll;
 
-    public int FalseDeaths { get; private set; }
+    /// <summary>Number of counted changes of beliefs. Most of the work of a run is proportional to it.</summary>
+    public long BeliefChanges { get; private set; }
 
-    public TimeSpan? FirstFalseDeathAt { get; private set; }
-
-    public int FalseSuspicions { get; private set; }
-
-    public int SlowDeaths { get; private set; }
+    /// <summary>Returns the results, without time and traffic.</summary>
+    public TuningRun Read() => new()
+    {
+        ToFirst = _crash?.ToFirst,
+        ToAll = ToAll,
+        FalseDeaths = _falseDeaths,
+        FirstFalseDeathAt = _firstFalseDeathAt,
+        FalseSuspicions = _falseSuspicions,
+        SlowDeaths = _slowDeaths,
+        Refutations = _refutations,
+        FailedProbes = _failedProbes,
+        HeardSuspicions = _heard,
+        ConfirmedSuspicions = _confirmed,
+    };
 
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
-        if (what.Kind != NodeEventKind.BeliefChanged || _isSlow[stamp.Node.Index])
+        if (what.Kind == NodeEventKind.BeliefChanged && !_isSlow[stamp.Node.Index])
         {
-            return;
+            NoteBelief(stamp, what);
         }
 
-        var (deaths, suspicions) = (_beliefs.FalseDeaths, _beliefs.FalseSuspicions);
-        _beliefs.OnReported(stamp, what);
-        _crash?.Update(stamp.At, _observers);
-        if (stamp.At >= _countFrom)
+        if (what.Rule is Rule.SuspectAccepted or Rule.SuspectConfirmed or Rule.SelfRefuted or Rule.ProbeFailed
+            && stamp.At >= CountFrom && IsHealthy(stamp.Node) && IsHealthy(what.Subject))
         {
-            Count(stamp.At, _isSlow[what.Subject.Index],
-                _beliefs.FalseDeaths > deaths, _beliefs.FalseSuspicions > suspicions);
+            _heard += what.Rule == Rule.SuspectAccepted ? 1 : 0;
+            _confirmed += what is { Rule: Rule.SuspectConfirmed, Number: 1 } ? 1 : 0;
+            _refutations += what.Rule == Rule.SelfRefuted ? 1 : 0;
+            _failedProbes += what.Rule == Rule.ProbeFailed ? 1 : 0;
         }
     }
 
@@ -74,14 +91,26 @@ internal sealed class TuningObserver : IClusterObserver
         }
     }
 
-    private void Count(Instant at, bool isSlow, bool isDeath, bool isSuspicion)
+    private bool IsHealthy(NodeId node) => !_isSlow[node.Index] && node.Index != _crashed;
+
+    private void NoteBelief(in TraceStamp stamp, in NodeEvent what)
     {
-        SlowDeaths += isDeath && isSlow ? 1 : 0;
-        FalseSuspicions += isSuspicion && !isSlow ? 1 : 0;
+        var (deaths, suspicions) = (_beliefs.FalseDeaths, _beliefs.FalseSuspicions);
+        _beliefs.OnReported(stamp, what);
+        _crash?.Update(stamp.At, _observers);
+        if (stamp.At < CountFrom)
+        {
+            return;
+        }
+
+        BeliefChanges++;
+        var (isSlow, isDeath) = (_isSlow[what.Subject.Index], _beliefs.FalseDeaths > deaths);
+        _slowDeaths += isDeath && isSlow ? 1 : 0;
+        _falseSuspicions += _beliefs.FalseSuspicions > suspicions && !isSlow ? 1 : 0;
         if (isDeath && !isSlow)
         {
-            FalseDeaths++;
-            FirstFalseDeathAt ??= at - Instant.Zero;
+            _falseDeaths++;
+            _firstFalseDeathAt ??= stamp.At - Instant.Zero;
         }
     }
 }

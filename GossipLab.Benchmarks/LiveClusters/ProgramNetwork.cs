@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.NetworkInformation;
+using GossipLab.Core.Primitives;
 
 namespace GossipLab.Benchmarks.LiveClusters;
 
@@ -85,6 +86,11 @@ internal sealed class ProgramNetwork
         return ShellAsync(string.Join("; ", links.Select(
             link => $"{link.Ip} replace {link.To} lladdr 02:00:00:00:00:01 nud permanent")));
     }
+
+    /// <summary>Loses a share of the packets that arrive at the first nodes, of UDP and TCP alike.</summary>
+    public Task LoseAsync(int nodes, Ratio share) => ShellAsync(string.Join("; ", Enumerable.Range(0, nodes).Select(
+        node => $"nsenter --net=/run/netns/{NameOf(node)} iptables -A INPUT -i eth0 -m statistic --mode random "
+            + FormattableString.Invariant($"--probability {share.Value} -j DROP"))));
 
     public async Task HealAsync()
     {

@@ -34,7 +34,4 @@ internal static class JobText
 
     public static string TooManyOfServer(int count) => string.Create(CultureInfo.InvariantCulture,
         $"This server has {count:N0} unfinished sweeps and searches, its maximum. Try again in a few minutes.");
-
-    public static string TooMuchEffort(long most) => string.Create(CultureInfo.InvariantCulture,
-        $"Effort: this server allows at most {most:N0} runs times nodes. Choose fewer runs.");
 }

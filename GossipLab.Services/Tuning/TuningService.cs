@@ -14,9 +14,6 @@ namespace GossipLab.Services.Tuning;
 /// <param name="time">The clock for forecasts.</param>
 public sealed class TuningService(RunScheduler scheduler, TimeProvider time)
 {
-    /// <summary>Maximum number of runs in a search multiplied by the number of nodes.</summary>
-    public const long MaxNodeRuns = 4_000_000;
-
     /// <summary>Maximum number of finished searches that are stored.</summary>
     public const int MaxFinished = 50;
 
@@ -35,8 +32,7 @@ public sealed class TuningService(RunScheduler scheduler, TimeProvider time)
         TuningPlan plan, GossipConfiguration configuration, VisitorId owner, out string? refusal)
     {
         ArgumentNullException.ThrowIfNull(plan);
-        refusal = plan.FindError()
-            ?? ((long)plan.Runs * plan.Cluster.Nodes > MaxNodeRuns ? JobText.TooMuchEffort(MaxNodeRuns) : null);
+        refusal = plan.FindError();
         if (refusal is not null)
         {
             return null;
@@ -90,14 +86,13 @@ public sealed class TuningService(RunScheduler scheduler, TimeProvider time)
 public sealed record TuningSearch(
     string Id, LedgerRunner<TuningLedger, TuningRun> Runner, GossipConfiguration Configuration, VisitorId Owner)
 {
-    private Written? _last; // Pages ask at each render, and writing parses the text several times.
+    private ConfigurationChange? _last; // Pages ask at each render, and writing parses the text several times.
 
     /// <summary>The plan of the search.</summary>
     public TuningPlan Plan { get; } = Runner.Read(static ledger => ledger.Plan);
 
-    /// <inheritdoc cref="GossipConfiguration.Write"/>
-    public string? Write(MembershipOptions options) =>
-        (_last is { } last && last.Options == options ? last : _last = new(options, Configuration.Write(options))).Text;
-
-    private sealed record Written(MembershipOptions Options, string? Text);
+    /// <summary>Returns the change from the given configuration to other settings.</summary>
+    /// <param name="options">The other settings.</param>
+    public ConfigurationChange ChangeTo(MembershipOptions options) =>
+        _last is { } last && last.Options == options ? last : _last = ConfigurationChange.Of(Configuration, options);
 }

@@ -10,14 +10,12 @@ namespace GossipLab.Services.Tuning;
 public static class TuningText
 {
     private static readonly string Heading =
-        $"rank,candidate,{string.Join(',', TuningPlan.Varied.Select(ColumnOf))},verdict,runs,node_hours,"
-        + "detect_all_p5_s,detect_all_p50_s,detect_all_p95_s,late_share,"
-        + "late_share_high,false_deaths,false_deaths_per_day,false_deaths_per_day_low,false_deaths_per_day_high,"
+        $"rank,candidate,{string.Join(',', TuningPlan.Varied.Select(ColumnOf))},verdict,steady_runs,crash_runs,"
+        + "full_size_runs,detect_all_p5_s,detect_all_p50_s,detect_all_p95_s,late_share,late_share_high,counted_hours,"
+        + "false_deaths,false_deaths_basis,false_deaths_per_day,false_deaths_per_day_low,false_deaths_per_day_high,"
         + "false_suspicions_per_day,overloaded_deaths_per_day,bytes_per_node_second";
 
-    /// <summary>
-    /// Returns one CSV line per candidate, the best first. Each confidence bound has 95 % confidence.
-    /// </summary>
+    /// <summary>Returns one CSV line per candidate, the best first.</summary>
     public static string Csv(TuningLedger ledger)
     {
         ArgumentNullException.ThrowIfNull(ledger);
@@ -35,14 +33,16 @@ public static class TuningText
 
     private static void AppendLine(StringBuilder text, int rank, CandidateResult finding)
     {
-        var (options, deaths) = (finding.Candidate.Options, finding.FalseDeathsPerDay);
+        var (options, deaths) = (finding.Candidate.Options, finding.FalseDeaths.PerDay);
         object?[] cells =
         [
             rank, finding.Candidate.Index,
-            .. TuningPlan.Varied.Select(setting => SettingText.Write(setting, options)), finding.Verdict, finding.Runs,
-            Math.Round(finding.NodeHours, 3), Round(finding.Detection.Percentile5), Round(finding.Detection.Median),
+            .. TuningPlan.Varied.Select(setting => SettingText.Write(setting, options)), finding.Verdict,
+            finding.SteadyRuns, finding.Detection.Runs, finding.FullSize?.Runs ?? 0,
+            Round(finding.Detection.Percentile5), Round(finding.Detection.Median),
             Round(finding.Detection.Percentile95), Round(finding.Late?.Value), Round(finding.Late?.High),
-            finding.FalseDeaths, Round(deaths.Value), Round(deaths.Low), Round(deaths.High),
+            Round(finding.FalseDeaths.Observed.TotalHours), finding.FalseDeaths.Events, finding.FalseDeaths.Basis,
+            Round(deaths.Value), Round(deaths.Low), Round(deaths.High),
             Round(finding.FalseSuspicionsPerDay.Value), Round(finding.SlowDeathsPerDay.Value),
             Round(finding.Bytes.Value),
         ];

@@ -6,6 +6,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
+using GossipLab.Tests.Analysis.Tuning;
 
 namespace GossipLab.Tests.Analysis;
 
@@ -38,11 +39,9 @@ public sealed class SteadyTrafficTests
     [Fact]
     public void A_search_for_settings_measures_the_steady_state_bandwidth()
     {
-        var plan = new TuningPlan { Cluster = new TuningCluster { Nodes = 64 }, Limits = new TuningLimits() };
-        var run = plan.Measure(MembershipOptions.Lan, 0, static () => false)!;
+        var plan = TuningRig.Plan(seconds: 30) with { Cluster = new TuningCluster { Nodes = 64 }, IsCheck = true };
 
-        // This run also sends updates about a crash.
-        Assert.InRange(run.BytesPerNodeSecond, 220, 300);
+        Assert.InRange(TuningRig.Finish(plan).Ranked()[0].Bytes.Value, 220, 260);
     }
 
     [Fact]

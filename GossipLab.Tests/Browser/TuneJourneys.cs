@@ -21,15 +21,18 @@ public sealed class TuneJourneys(BrowserFixture browser)
         await visit.Find("tune-text").FillAsync("# ours\ngossip_lan {\n  probe_interval = \"2s\"\n}");
         await visit.Page.GetByLabel("Nodes", new() { Exact = true }).FillAsync("8");
         await visit.Page.GetByLabel("Overloaded nodes", new() { Exact = true }).FillAsync("0");
+        await visit.Find("tune-limits").ClickAsync();
         await visit.Page.GetByLabel("Detect crashes within (s)").FillAsync("6.5");
         await visit.Find("tune-submit").ClickAsync();
 
-        await Expect(visit.Find("tune-progress")).ToContainTextAsync("240 runs measured");
-        await Expect(visit.Find("tune-snippet")).ToContainTextAsync("# ours");
-        await Expect(visit.Find("tune-snippet")).Not.ToContainTextAsync("\"2s\"");
-        await Expect(visit.Page.GetByRole(AriaRole.Main)).ToContainTextAsync("Compression is not included");
+        await Expect(visit.Find("tune-progress")).ToContainTextAsync("runs measured");
+        await Expect(visit.Find("tune-sentence")).ToContainTextAsync("crashes are detected within");
+        await Expect(visit.Find("tune-diff").Locator("del")).ToContainTextAsync(["\"2s\""]);
+        await Expect(visit.Find("tune-comparison")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await visit.Find("tune-method").Locator("summary").ClickAsync();
+        await Expect(visit.Page.GetByText("Compression is not included")).ToBeVisibleAsync();
         Assert.Empty(await Axe.FindBarriersAsync(visit));
-        await visit.Find("tune-answer").GetByText("Open the median run").ClickAsync();
+        await visit.Find("tune-comparison").GetByRole(AriaRole.Link).First.ClickAsync();
 
         await Expect(visit.Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex("/lab\\?.*&lab="));
         Faults.AssertNone(visit.Errors);

@@ -42,15 +42,12 @@ public sealed class ClusterPoolTests
     [Fact]
     public void Runs_of_a_search_give_the_same_results_with_and_without_a_pool()
     {
-        var plan = new TuningPlan
-        {
-            Limits = new TuningLimits(),
-            Cluster = new TuningCluster { Nodes = 40, Loss = Ratio.Percent(2), SlowNodes = 2 },
-        };
+        var simulation = new TuningSimulation(TuningCluster.Default with { Nodes = 40, SlowNodes = 2 }, Seed: 1);
         MembershipOptions[] candidates = [MembershipOptions.Lan, MembershipOptions.Local, MembershipOptions.Wan];
 
         Assert.All(candidates, (options, run) => Assert.Equal(
-            plan.Measure(options, run, static () => false), plan.Measure(options, run, static () => false, _pool)));
+            simulation.Measure(new(options, (TrialKind)run), run, static () => false),
+            simulation.Measure(new(options, (TrialKind)run), run, static () => false, _pool)));
     }
 
     [Theory]

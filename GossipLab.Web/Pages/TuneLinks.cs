@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Tuning;
@@ -18,18 +19,17 @@ internal static class TuneLinks
     /// <summary>Redirects to the lab with a run, shortly before its crash or its first false death.</summary>
     public static IResult Open([AsParameters] RunRoute route, TuningService service, LabDirectory labs, Visitor visitor)
     {
-        var (id, candidate, run) = route;
-        if (service.Find(id) is not { } search || candidate < 0 || run < 0 || run >= search.Plan.Runs
-            || search.Runner.Read(ledger => candidate < ledger.Candidates.Count) is false)
+        var (id, point, run) = route;
+        if (service.Find(id) is not { } search || search.Runner.Read(ledger => ledger.FindTrial(point)) is not { } trial
+            || search.Runner.Read(ledger => ledger.Result(new(point, run))) is not { } result)
         {
             return Results.NotFound();
         }
 
-        var (options, finding) = search.Runner.Read(
-            ledger => (ledger.Candidates[candidate].Options, ledger.Find(candidate)));
-        var scenario = search.Plan.ScenarioOf(options, run);
-        var crash = search.Plan.CountingStart(options);
-        var standAt = (finding?.WorstRun == run && finding.WorstAt is { } death ? death : crash) - Before;
+        var scenario = search.Plan.Simulation.ScenarioOf(trial, run);
+        var at = trial.Kind == TrialKind.Steady && result.FirstFalseDeathAt is { } death
+            ? death : search.Plan.Simulation.WarmUp(trial);
+        var standAt = at > Before ? at - Before : TimeSpan.Zero;
         if (LabLinkWriter.Share(scenario, Instant.Zero + standAt) is { } link)
         {
             return Results.Redirect(link);
@@ -54,7 +54,7 @@ internal static class TuneLinks
 
     /// <summary>The parts of the address of a run.</summary>
     /// <param name="Id">The id of the search.</param>
-    /// <param name="Candidate">The index of the candidate.</param>
-    /// <param name="Run">The index of the candidate's run.</param>
-    internal sealed record RunRoute(string Id, int Candidate, int Run);
+    /// <param name="Point">The point of the ledger: a candidate and a kind of run.</param>
+    /// <param name="Run">The index of the run.</param>
+    internal sealed record RunRoute(string Id, int Point, int Run);
 }

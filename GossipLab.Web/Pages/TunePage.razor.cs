@@ -1,4 +1,3 @@
-using System.Globalization;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Services.Scheduling;
@@ -47,19 +46,12 @@ public sealed partial class TunePage : IDisposable
     [Inject]
     private TimeProvider Time { get; set; } = null!;
 
-    private RunProgress Progress => _search!.Runner.Progress; // Used only while there is a search.
-
-    private string ProgressText => _watch.IsRunning
-        ? TuneText.Progress(
-            Progress.Done, Progress.Needed, _watch.IsMeasured ? Progress.Left : null)
-        : _picture?.IsComplete == true ? TuneText.Finished(Progress.Done) : TuneText.Stopped(Progress.Done);
-
     /// <inheritdoc/>
     public void Dispose() => _watch.Dispose();
 
     protected override void OnInitialized() => _watch = new JobWatch(Scheduler, Visitor.Id, Time);
 
-    // On a small screen the form fills the page; the focus scrolls to the started search.
+    // The answer appears above the form; the focus scrolls there.
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         if (_isJustBegun && _search is not null)
@@ -92,10 +84,12 @@ public sealed partial class TunePage : IDisposable
         List();
     }
 
-    // The address of a run is short; the server creates the link to the lab on request.
-    private string LinkOf(CandidateResult finding, int run) => PageRoutes.TuneRun(
-        _search!.Id, // Called only while there is a search.
-        finding.Candidate.Index.ToString(CultureInfo.InvariantCulture), run.ToString(CultureInfo.InvariantCulture));
+    private string ProgressText(TuningPicture picture, TuningSearch search) => search.Runner.Progress.Done switch
+    {
+        var runs when picture.IsComplete => TuneText.Finished(picture, runs),
+        var runs when _watch.IsRunning => TuneText.Progress(picture, runs),
+        var runs => TuneText.Stopped(runs),
+    };
 
     private void Start((TuningPlan Plan, GossipConfiguration Configuration) wanted)
     {

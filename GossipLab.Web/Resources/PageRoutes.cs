@@ -72,9 +72,9 @@ internal static class PageRoutes
 
     /// <summary>Returns the path that opens a run of a settings search in a lab.</summary>
     /// <param name="id">The id of the search.</param>
-    /// <param name="candidate">The index of the settings.</param>
+    /// <param name="point">The number of the settings and the kind of run.</param>
     /// <param name="run">The index of the run.</param>
-    public static string TuneRun(string id, string candidate, string run) => $"{Tune}/{id}/run/{candidate}/{run}";
+    public static string TuneRun(string id, string point, string run) => $"{Tune}/{id}/run/{point}/{run}";
 
     /// <summary>Returns the path that presents a step of a lesson to an audience.</summary>
     /// <param name="slug">The slug of the lesson.</param>

@@ -12,11 +12,11 @@ public sealed class TuningLedgerTests
     [Fact]
     public void A_suspicion_timeout_above_the_detection_limit_violates_the_limit()
     {
-        var ledger = TuningRig.Finish(TuningRig.Plan(seconds: 3.5) with { Runs = 600 });
+        var ledger = TuningRig.Finish(TuningRig.Plan(seconds: 3.5));
 
         var findings = ledger.Ranked();
         Assert.All(
-            findings.Where(finding => ledger.Plan.Suspicions(finding.Candidate.Options).Min.TotalSeconds > 3.5),
+            findings.Where(finding => finding.Candidate.Options.SuspicionTime(8, 8).TotalSeconds > 3.5),
             finding => Assert.Equal(TuningVerdict.Breaks, finding.DetectionVerdict));
         Assert.Equal(TuningVerdict.Breaks, ledger.Find(0)!.Verdict);
         Assert.True(findings[0].Candidate.Options.ProbeInterval < TimeSpan.FromSeconds(1));
@@ -26,7 +26,7 @@ public sealed class TuningLedgerTests
     [Fact]
     public void Settings_that_hold_all_limits_are_kept_as_they_are()
     {
-        var plan = TuningRig.Plan(seconds: 30) with { Runs = 600 };
+        var plan = TuningRig.Plan(seconds: 30);
 
         var ledger = TuningRig.Finish(plan);
 
@@ -42,29 +42,32 @@ public sealed class TuningLedgerTests
             Cluster = new TuningCluster { Nodes = 8, SlowNodes = 1 },
             Limits = new TuningLimits { SlowDeathsPerDay = 100 },
         };
-        var candidate = new TuningCandidate(0, MembershipOptions.Lan, IsOnGrid: true);
+        var run = new TuningRun { Counted = TimeSpan.FromHours(1) };
 
-        var often = CandidateResult.Of(plan, candidate, [.. Enumerable.Repeat(new TuningRun { SlowDeaths = 2 }, 40)]);
-        var never = CandidateResult.Of(plan, candidate, [.. Enumerable.Repeat(new TuningRun(), 40)]);
+        var often = TuningRig.ResultOf(plan, _ => [run with { SlowDeaths = 60 }]);
+        var never = TuningRig.ResultOf(plan, _ => [run]);
 
         Assert.Equal(TuningVerdict.Breaks, often.Verdict);
         Assert.Equal(TuningVerdict.Holds, never.Verdict);
     }
 
-    // No realistic number of runs could verify this limit, so the verdict of any recommendation stays open.
     [Fact]
-    public void The_recommended_settings_have_more_than_a_few_runs()
+    public void The_settings_of_the_answer_have_enough_runs_even_if_none_hold()
     {
-        var plan = TuningRig.Plan(seconds: 6) with
-        {
-            Cluster = new TuningCluster { Nodes = 8, SlowNodes = 1 },
-            Limits = new TuningLimits { DetectWithin = TimeSpan.FromSeconds(6), FalseDeathsPerDay = 0.01 },
-        };
+        var ledger = TuningRig.Finish(TuningRig.Plan(seconds: 6) with { Limits = new() { BytesPerNodeSecond = 1 } });
 
-        var ranked = TuningRig.Finish(plan).Ranked();
+        Assert.Equal(TuningVerdict.Breaks, ledger.Ranked()[0].Verdict);
+        Assert.All([ledger.Ranked()[0], ledger.Find(0)!], result => Assert.True(result.Detection.Runs >= 59));
+    }
 
-        Assert.NotEqual(TuningVerdict.Holds, ranked[0].Verdict);
-        Assert.True(3 * ranked[0].Runs >= ranked.Max(finding => finding.Runs));
+    [Fact]
+    public void Three_members_get_settings_that_hold()
+    {
+        var cluster = TuningCluster.Default with { Nodes = 3, SlowNodes = 0 };
+
+        var ledger = TuningRig.Finish(TuningPlan.For(GossipConfiguration.Read("gossip_lan {}"), cluster));
+
+        Assert.Equal(TuningVerdict.Holds, ledger.Ranked()[0].Verdict);
     }
 
     [Theory]
@@ -81,14 +84,21 @@ public sealed class TuningLedgerTests
     }
 
     [Fact]
-    public void A_search_stays_within_its_budget_of_runs()
+    public void The_progress_of_a_search_rises_until_it_is_complete()
     {
-        var ledger = TuningRig.Finish(TuningRig.Plan(seconds: 6));
+        var ledger = new TuningLedger(TuningRig.Plan(seconds: 3.5));
+        var progress = new List<double> { ledger.Progress };
 
-        Assert.True(ledger.IsComplete);
-        Assert.Equal(TuningPlan.MinRuns, ledger.Done);
-        Assert.Equal(ledger.Done, ledger.Needed);
-        Assert.Null(ledger.Next());
+        while (ledger.Next() is { } cell)
+        {
+            Assert.False(ledger.IsComplete);
+            ledger.Add(cell, ledger.Measure(cell, () => false)!);
+            progress.Add(ledger.Progress);
+        }
+
+        Assert.Equal((true, TuningStage.Complete), (ledger.IsComplete, ledger.Stage));
+        Assert.Equal(progress.Order(), progress);
+        Assert.Equal((0, 1), (progress[0], progress[^1]));
     }
 
     [Fact]
@@ -102,20 +112,27 @@ public sealed class TuningLedgerTests
         Assert.Contains(ledger.Candidates, candidate => !candidate.IsOnGrid);
     }
 
-    [Fact]
-    public void Settings_that_a_program_does_not_have_stay_unchanged()
+    [Theory]
+    [InlineData("""{ "GossipNodes": 3, "SuspicionMult": 4 }""", 10)]
+    [InlineData("gossip_lan {}", 6)]
+    [InlineData("memberlist: {}", 4)]
+    [InlineData("alertmanager --cluster.probe-interval=1s", 4)]
+    public void Each_listed_setting_is_varied_if_the_program_can_change_it(string text, int count)
     {
-        var consul = GossipConfiguration.Read("gossip_lan {}");
-        var loki = GossipConfiguration.Read("memberlist: {}");
+        var plan = TuningPlan.For(GossipConfiguration.Read(text), new TuningCluster { Nodes = 8 });
 
-        var ofConsul = TuningRig.Finish(TuningRig.Plan(seconds: 6) with { Changeable = consul.Changeable }).Candidates;
-        var ofLoki = new TuningLedger(
-            TuningRig.Plan(seconds: 6) with { Changeable = loki.Changeable, Options = loki.Options }).Candidates;
+        var tried = TuningRig.Finish(plan).Candidates;
 
-        Assert.All(ofConsul, candidate => Assert.Equal(3, candidate.Options.IndirectChecks));
-        Assert.All(ofLoki, candidate => Assert.Equal(loki.Options.ProbeInterval, candidate.Options.ProbeInterval));
-        Assert.Equal(16, ofLoki.Count);
+        var varied = MembershipSettings.All.Where(
+            setting => tried.Any(one => setting.Differs(one.Options, plan.Options))).ToHashSet();
+        Assert.Equal(TuningPlan.Varied.Where(setting => plan.CanChange(setting.Name)).ToHashSet(), varied);
+        Assert.Equal(count, varied.Count);
+        Assert.Equal(16, tried.Count(candidate => candidate.IsOnGrid));
     }
+
+    [Fact]
+    public void A_check_measures_only_the_given_settings() =>
+        Assert.Single(TuningRig.Finish(TuningRig.Plan(seconds: 3.5) with { IsCheck = true }).Candidates);
 
     // Consul's development mode, production files with equal times, the shortest and longest times, no gossip.
     [Theory]
@@ -146,19 +163,21 @@ public sealed class TuningLedgerTests
 
     // With equal times, indirect probes come too late, and each lost datagram becomes a suspicion.
     [Fact]
-    public void Settings_that_are_worse_in_every_figure_are_not_recommended()
+    public void A_probe_timeout_as_long_as_the_interval_is_not_kept()
     {
-        var plan = TuningRig.Plan(seconds: 30) with
+        var plan = new TuningPlan
         {
-            Cluster = new TuningCluster { Nodes = 16, Loss = Ratio.Percent(5) },
+            Cluster = new TuningCluster { Nodes = 8, Loss = Ratio.Percent(5) },
+            Limits = new TuningLimits { FalseDeathsPerDay = 1 },
             Options = MembershipOptions.Lan with { ProbeTimeout = TimeSpan.FromSeconds(1) },
+            IsCheck = true,
         };
 
-        var ledger = TuningRig.Finish(plan);
+        var given = TuningRig.Finish(plan).Find(0)!;
+        var tried = new TuningLedger(plan with { IsCheck = false }).Candidates.Skip(1);
 
-        Assert.True(ledger.Find(0)!.FalseSuspicionsPerDay.Value > 1_000);
-        Assert.NotEqual(0, ledger.Ranked()[0].Candidate.Index);
-        Assert.All(ledger.Ranked().Skip(1), other => Assert.False(other.IsClearlyBetterThan(ledger.Ranked()[0])));
+        Assert.Equal(TuningVerdict.Breaks, given.Verdict);
+        Assert.All(tried, candidate => Assert.Equal(TimeSpan.FromSeconds(0.5), candidate.Options.ProbeTimeout));
     }
 
     [Fact]
@@ -169,7 +188,6 @@ public sealed class TuningLedgerTests
         var ledger = TuningRig.Finish(TuningRig.Plan(seconds: 6) with { Profiles = serf.Profiles });
 
         Assert.Equal(serf.Profiles, ledger.Candidates.Select(candidate => candidate.Options));
-        Assert.Equal(TuningPlan.MinRuns, ledger.Done);
     }
 
     [Fact]
@@ -180,7 +198,7 @@ public sealed class TuningLedgerTests
             Cluster = new TuningCluster { Nodes = 20, SlowNodes = 1, Loss = Ratio.Percent(2) },
         };
 
-        var run = plan.Measure(MembershipOptions.Lan, 0, () => false)!;
+        var run = plan.Simulation.Measure(new(MembershipOptions.Lan, TrialKind.Crash), 0, () => false)!;
 
         Assert.True(run.FalseSuspicions > 0);
         Assert.NotNull(run.ToAll);
@@ -190,6 +208,6 @@ public sealed class TuningLedgerTests
     [Fact]
     public void A_canceled_run_has_no_result()
     {
-        Assert.Null(TuningRig.Plan(seconds: 6).Measure(MembershipOptions.Lan, 0, () => true));
+        Assert.Null(new TuningLedger(TuningRig.Plan(seconds: 6)).Measure(new(0, 0), () => true));
     }
 }

@@ -1,5 +1,6 @@
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
+using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Analysis.Tuning;
@@ -10,9 +11,9 @@ public sealed class TuningPlanTests
 
     public static TheoryData<TuningPlan, string> Faulty => new()
     {
-        { Plan with { Runs = 239 }, "runs: 239 is not within 240 to 20000" },
-        { Plan with { Cluster = new TuningCluster { Nodes = 3 } }, "nodes: 3 is not within 4 to 2000" },
-        { Plan with { Cluster = new TuningCluster { Nodes = 2_001 } }, "nodes: 2001 is not within 4 to 2000" },
+        { Plan with { Effort = 17 }, "effort: 17 is not within 1 to 16" },
+        { Plan with { Cluster = new TuningCluster { Nodes = 2 } }, "nodes: 2 is not within 3 to 10000" },
+        { Plan with { Cluster = new TuningCluster { Nodes = 10_001 } }, "nodes: 10001 is not within 3 to 10000" },
         { Plan with { Cluster = new TuningCluster { Nodes = 8, SlowNodes = 3 } }, "nodes: 3 is not within 0 to 2" },
         { Plan with { Cluster = new TuningCluster { Zones = 9 } }, "zones: 9 is not within 1 to 8" },
         { Plan with { Limits = new TuningLimits() }, "limits: set at least one" },
@@ -37,16 +38,12 @@ public sealed class TuningPlanTests
         Assert.Throws<ArgumentException>(() => new TuningLedger(plan));
     }
 
-    // The last belief of the crashed node (that the overloaded one is dead) must not hide that others declare it dead
-    // again.
     [Fact]
-    public void An_overloaded_node_is_declared_dead_again_after_the_crash()
+    public void An_overloaded_node_is_declared_dead_again_and_again()
     {
-        var plan = Plan with { Cluster = new TuningCluster { Nodes = 20, SlowNodes = 1 } };
+        var simulation = new TuningSimulation(new TuningCluster { Nodes = 20, SlowNodes = 1 }, Seed: 1);
 
-        var runs = Enumerable.Range(0, 4).Select(run => plan.Measure(plan.Options, run, () => false)!);
-
-        Assert.All(runs, run => Assert.True(run.SlowDeaths > 0));
+        Assert.True(simulation.Measure(new(Plan.Options, TrialKind.Steady), 0, () => false)!.SlowDeaths > 1);
     }
 
     [Fact]
@@ -57,8 +54,8 @@ public sealed class TuningPlanTests
             Cluster = new TuningCluster { Nodes = 40, SlowNodes = 3, PauseDuration = TimeSpan.FromSeconds(2) },
         };
 
-        var one = plan.ScenarioOf(MembershipOptions.Lan, 7);
-        var other = plan.ScenarioOf(MembershipOptions.Lan with { GossipNodes = 5 }, 7);
+        var one = plan.Simulation.ScenarioOf(new(MembershipOptions.Lan, TrialKind.Crash), 7);
+        var other = plan.Simulation.ScenarioOf(new(MembershipOptions.Lan with { GossipNodes = 5 }, TrialKind.Crash), 7);
 
         Assert.Equal(one.Seed, other.Seed);
         Assert.Equal(one.Commands, other.Commands);
@@ -67,15 +64,28 @@ public sealed class TuningPlanTests
         Assert.Single(one.Commands, timed => timed.Command is KillNode kill && !plan.Cluster.IsSlow(kill.Node.Index));
     }
 
+    // Nodes that start together would have their first exchange after 120 s.
     [Fact]
-    public void A_run_is_long_enough_for_the_longest_suspicion_and_twice_the_limit()
+    public void Counting_begins_after_the_longest_suspicion_and_with_exchanges_at_their_usual_rate()
     {
-        var plan = TuningRig.Plan(seconds: 100);
+        var simulation = new TuningSimulation(new(), Seed: 1);
+        var trial = new TuningTrial(Plan.Options, TrialKind.Steady);
 
-        Assert.Equal(24, plan.Suspicions(MembershipOptions.Lan).Max.TotalSeconds);
-        Assert.Equal(24, plan.CountingStart(MembershipOptions.Lan).TotalSeconds);
-        Assert.Equal(224, plan.DurationOf(MembershipOptions.Lan).TotalSeconds);
-        Assert.Equal(120, plan.CountingStart(MembershipOptions.Wan).TotalSeconds);
+        var early = simulation.Measure(trial with { Kind = TrialKind.Crash }, 0, () => false)!;
+
+        Assert.Equal(52.2, simulation.WarmUp(trial).TotalSeconds, 0.1);
+        Assert.InRange(early.Counted.TotalSeconds, 14, 22);
+        Assert.InRange(early.ExchangeBytes, 80, 240); // On average 160 bytes per node and second.
+    }
+
+    [Fact]
+    public void A_steady_run_of_a_busy_cluster_ends_early()
+    {
+        var simulation = new TuningSimulation(new() { Loss = Ratio.Percent(20) }, Seed: 1);
+
+        var run = simulation.Measure(new(MembershipOptions.Local, TrialKind.Steady), 0, () => false)!;
+
+        Assert.Equal(20, run.Counted.TotalSeconds);
     }
 
     private static TuningCluster Stalling(double stall, double every) => new()

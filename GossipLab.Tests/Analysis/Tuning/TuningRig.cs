@@ -9,7 +9,6 @@ internal static class TuningRig
     {
         Cluster = new TuningCluster { Nodes = 8 },
         Limits = new TuningLimits { DetectWithin = TimeSpan.FromSeconds(seconds) },
-        Runs = TuningPlan.MinRuns,
     };
 
     /// <summary>Finishes a search with several workers, whose runs end in any order.</summary>
@@ -19,4 +18,8 @@ internal static class TuningRig
         SweepRig.Finish(ledger, workers, new Random(order));
         return ledger;
     }
+
+    /// <summary>Returns the result of the given settings from runs that a test has made up.</summary>
+    public static CandidateResult ResultOf(TuningPlan plan, Func<TrialKind, IReadOnlyList<TuningRun>> runs) =>
+        CandidateResult.Of(plan, new TuningCandidate(0, plan.Options, IsOnGrid: true), runs);
 }

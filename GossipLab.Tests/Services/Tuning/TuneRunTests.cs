@@ -26,9 +26,9 @@ public sealed class TuneRunTests(LabServer server)
     {
         var search = await SearchAsync(TuningRig.Plan(seconds: 6));
 
-        using var answer = await _client.GetAsync($"/tune/{search.Id}/run/0/3", _cancel);
+        using var answer = await _client.GetAsync($"/tune/{search.Id}/run/1/3", _cancel);
 
-        Assert.Matches("^/lab\\?z=[^&]+&t=22000$", answer.RequestMessage!.RequestUri!.PathAndQuery);
+        Assert.Matches("^/lab\\?z=[^&]+&t=91750$", answer.RequestMessage!.RequestUri!.PathAndQuery);
     }
 
     [Fact]
@@ -44,20 +44,22 @@ public sealed class TuneRunTests(LabServer server)
                 PauseDuration = TimeSpan.FromSeconds(0.2),
                 PauseCycle = TimeSpan.FromSeconds(1),
             },
-        }, isFinished: false);
+            IsCheck = true,
+        });
 
         using var answer = await _client.GetAsync($"/tune/{search.Id}/run/0/3", _cancel);
 
         var id = answer.RequestMessage!.RequestUri!.Query.Split("?lab=")[1];
         var opened = await server.Services.GetRequiredService<LabDirectory>().Find(id)!.ToScenarioAsync();
-        Assert.Equal(search.Plan.ScenarioOf(search.Configuration.Options, 3).Commands, opened.Commands);
+        Assert.Equal(
+            search.Plan.Simulation.ScenarioOf(new(search.Plan.Options, TrialKind.Steady), 3).Commands, opened.Commands);
     }
 
     [Theory]
     [InlineData("nothing/run/0/0")]
     [InlineData("{0}/run/0/240")]
     [InlineData("{0}/run/0/-1")]
-    [InlineData("{0}/run/99/0")]
+    [InlineData("{0}/run/999/0")]
     [InlineData("{0}/run/-1/0")]
     [InlineData("nothing/csv")]
     public async Task A_missing_resource_returns_404(string path)
@@ -84,7 +86,7 @@ public sealed class TuneRunTests(LabServer server)
     [Fact]
     public async Task The_form_is_filled_in_from_a_search()
     {
-        var draft = new TuneDraft { Nodes = 40, LossPercent = 3.5, Zones = 2, StallMs = 250, FalseDeathsPerDay = null };
+        var draft = new TuneDraft { Nodes = 40, LossPercent = 3.5, Zones = 2, StallMs = 250, FalseDeathsPerDay = 3 };
         var search = await SearchAsync(draft.Plan(draft.Configuration, out _)!, isFinished: false);
         var again = new TuneDraft();
 
@@ -92,6 +94,7 @@ public sealed class TuneRunTests(LabServer server)
 
         Assert.Equal(search.Plan.Limits, again.Plan(again.Configuration, out _)!.Limits);
         Assert.Equal(search.Plan.Cluster, again.Plan(again.Configuration, out _)!.Cluster);
+        Assert.Null(again.DetectWithinSeconds); // The default follows the size.
     }
 
     private async Task<TuningSearch> SearchAsync(TuningPlan plan, bool isFinished = true)

@@ -16,8 +16,8 @@ public sealed class TuningServiceTests : IDisposable
 
     private static TuningPlan Endless => TuningRig.Plan(seconds: 6) with
     {
-        Cluster = new TuningCluster { Nodes = 200 },
-        Runs = TuningPlan.MaxRuns,
+        Cluster = TuningCluster.Default with { Nodes = TuningCluster.MaxNodes },
+        Effort = TuningPlan.MaxEffort,
     };
 
     public void Dispose() => _server.Dispose();
@@ -29,7 +29,8 @@ public sealed class TuningServiceTests : IDisposable
         await _server.EndedAsync(search.Runner);
 
         var best = search.Runner.Read(TuningPicture.Of).Best!;
-        var again = search.Plan.Measure(best.Candidate.Options, best.Detection.MedianRun, () => false)!;
+        var again = search.Plan.Simulation.Measure(
+            new(best.Candidate.Options, TrialKind.Crash), best.Detection.MedianRun, () => false)!;
 
         Assert.Equal(best.Detection.Median, again.ToAll!.Value.TotalSeconds);
     }
@@ -46,7 +47,7 @@ public sealed class TuningServiceTests : IDisposable
         var job = _server.Scheduler.Submit(SchedulerRig.Visitor, runner, out _)!;
         await job.Ended;
 
-        Assert.InRange(found, 1, plan.Runs - 1);
+        Assert.InRange(found, 1, 2);
         Assert.Equal(TuningText.Csv(TuningRig.Finish(plan)), runner.Read(TuningText.Csv));
     }
 
@@ -54,12 +55,12 @@ public sealed class TuningServiceTests : IDisposable
     public void A_search_above_the_limits_is_rejected_with_a_clear_message()
     {
         var service = _server.Searches;
-        var large = Endless with { Cluster = new TuningCluster { Nodes = 201 } };
+        var large = Endless with { Cluster = new TuningCluster { Nodes = 10_001 } };
 
         Assert.Null(service.Start(large, Text, SchedulerRig.Visitor, out var refusal));
-        Assert.Contains("at most 4,000,000", refusal, StringComparison.Ordinal);
-        Assert.Null(service.Start(Endless with { Runs = 1 }, Text, SchedulerRig.Visitor, out refusal));
-        Assert.Contains("runs: 1 is not within", refusal, StringComparison.Ordinal);
+        Assert.Contains("is not within 3 to 10000", refusal, StringComparison.Ordinal);
+        Assert.Null(service.Start(Endless with { Effort = 0 }, Text, SchedulerRig.Visitor, out refusal));
+        Assert.Contains("effort: 0 is not within", refusal, StringComparison.Ordinal);
         Assert.Null(service.Find("nothing"));
     }
 

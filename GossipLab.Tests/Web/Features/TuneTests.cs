@@ -14,6 +14,11 @@ namespace GossipLab.Tests.Web.Features;
 
 public sealed class TuneTests : MudContext
 {
+    private static readonly TuneRunLinks Links = new("x");
+    private static readonly GossipConfiguration Consul = new TuneDraft().Configuration;
+    private static readonly Lazy<TuningPicture> Lossy =
+        new(() => Search(new() { Nodes = 64, LossPercent = 6, SlowNodes = 0 }));
+
     private (TuningPlan Plan, GossipConfiguration Configuration)? _wanted;
 
     [Fact]
@@ -40,22 +45,43 @@ public sealed class TuneTests : MudContext
         });
 
     [Fact]
-    public void The_answer_names_the_settings_tried_the_runs_needed_and_the_range_that_does_not_help()
+    public void The_answer_is_one_sentence_a_diff_and_the_figures_before_and_after()
     {
-        var draft = new TuneDraft
-        {
-            Text = "gossip_lan {\n  probe_interval = \"1s\"\n  probe_timeout = \"1s\"\n}",
-            Nodes = 4,
-            SlowByMs = 10_000,
-        };
-        var picture = TuningPicture.Of(TuningRig.Finish(draft.Plan(draft.Configuration, out _)!));
+        var answer = RenderAnswer(Lossy.Value, Consul);
 
-        var text = Render<TuneAnswer>(parameters => parameters.Add(it => it.Picture, picture)
-            .Add(it => it.Snippet, "").Add(it => it.LinkOf, (_, run) => $"/{run}")).Markup;
+        Assert.Matches(
+            @"^Set retransmit_mult to 6: false deaths fall from about [\d.]+ a day to 0\.\d+, "
+                + @"for about the same traffic\.$",
+            Find(answer, TuneTestIds.Sentence).TextContent.Trim());
+        Assert.Equal("-  retransmit_mult = 4", answer.Find("del").TextContent);
+        Assert.Equal("+  retransmit_mult = 6", answer.Find("ins").TextContent);
+        Assert.Matches("(?s)breaks.*model.*holds.*model", answer.Find("tbody tr").TextContent);
+        Assert.StartsWith("/tune/x/run/0/", answer.Find("td a").GetAttribute("href"), StringComparison.Ordinal);
+    }
 
-        Assert.Matches("2[0-9] settings tried: probe interval 250ms to 2s, probe timeout 125ms to 1s", text);
-        Assert.Matches("To confirm at most 1 false death per day, 2,157 runs without any are needed", text);
-        Assert.Matches("No timeout helps the overloaded nodes: with probe interval 250ms to 2s, ", text);
+    [Theory]
+    [InlineData("gossip_lan {}", 30, "Keep your settings: they are within all limits.")]
+    [InlineData("gossip_lan {}", 0.1, "No settings tried are shown to be within all limits. To come nearest, set")]
+    [InlineData("server {\n  enabled = true\n}", 30, "Your settings break the limit of 30 s to detect a crash")]
+    public void Settings_are_kept_only_if_they_hold(string text, double seconds, string sentence)
+    {
+        var draft = new TuneDraft { Text = text, Nodes = 8, SlowNodes = 0, DetectWithinSeconds = seconds };
+
+        var answer = RenderAnswer(Search(draft), draft.Configuration);
+
+        Assert.StartsWith(sentence, Find(answer, TuneTestIds.Sentence).TextContent.Trim(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_diff_leaves_out_the_lines_far_from_a_change()
+    {
+        var text = "gossip_lan {\n  gossip_nodes = 3\n#1\n#2\n#3\n#4\n#5\n  retransmit_mult = 4\n}\n\n#6\n";
+        var read = GossipConfiguration.Read(text);
+
+        var change = ConfigurationChange.Of(read, read.Options with { GossipNodes = 4, RetransmitMultiplier = 5 });
+
+        Assert.Equal(" gossip_lan {|-  gossip_nodes = 3|+  gossip_nodes = 4| #1| #2| ...| #4| #5|"
+            + "-  retransmit_mult = 4|+  retransmit_mult = 5| }| ", string.Join('|', change.Diff));
     }
 
     [Fact]
@@ -110,8 +136,8 @@ public sealed class TuneTests : MudContext
     }
 
     [Theory]
-    [InlineData(double.NaN, 20, "Datagram loss")]
-    [InlineData(101, 20, "Datagram loss")]
+    [InlineData(double.NaN, 20, "Packet loss")]
+    [InlineData(101, 20, "Packet loss")]
     [InlineData(2, 1e300, "Detect crashes within")]
     [InlineData(2, 0, "Detect crashes within")]
     public void Numbers_out_of_range_are_named(double loss, double within, string field)
@@ -123,35 +149,16 @@ public sealed class TuneTests : MudContext
     }
 
     [Fact]
-    public void The_answer_states_its_confidence_and_links_to_its_runs()
-    {
-        var picture = TuningPicture.Of(TuningRig.Finish(TuningRig.Plan(seconds: 30) with { Runs = 600 }));
-
-        var answer = Render<TuneAnswer>(parameters => parameters
-            .Add(it => it.Picture, picture)
-            .Add(it => it.Snippet, "gossip_lan {}")
-            .Add(it => it.LinkOf, (finding, run) => $"/tune/x/run/{finding.Candidate.Index}/{run}"));
-
-        var text = Find(answer, TuneTestIds.Answer).TextContent;
-        Assert.Contains("Keep your settings", text, StringComparison.Ordinal);
-        Assert.Contains("rule of three, 95 %", text, StringComparison.Ordinal);
-        Assert.Contains("Model: by memberlist's formula a suspicion lasts 4.0 s to 24.0 s", text);
-        Assert.StartsWith("/tune/x/run/0/", answer.Find("a").GetAttribute("href"), StringComparison.Ordinal);
-        Assert.Equal("gossip_lan {}", Find(answer, TuneTestIds.Snippet).TextContent);
-    }
-
-    [Fact]
     public void Without_a_safe_file_the_answer_lists_the_settings_and_saves_nothing()
     {
+        var change = new ConfigurationChange(MembershipOptions.Lan, [new("probe_interval", "1s", "500ms")], null, []);
+
         var answer = Render<TuneAnswer>(parameters => parameters
-            .Add(it => it.Picture, TuningPicture.Of(TuningRig.Finish(TuningRig.Plan(seconds: 5))))
-            .Add(it => it.Snippet, null)
-            .Add(it => it.Changes, [new SettingChange("probe_interval", "1s", "500ms")])
-            .Add(it => it.LinkOf, (_, _) => "/tune"));
+            .Add(it => it.Picture, Lossy.Value).Add(it => it.Change, change).Add(it => it.Links, Links));
 
         Assert.Equal(TuneText.NotWritten, Find(answer, TuneTestIds.NotWritten).TextContent);
-        Assert.Equal("probe_interval = 500ms", Find(answer, TuneTestIds.Snippet).TextContent);
-        Assert.Equal(TuneText.Copy, Assert.Single(answer.FindAll("button")).TextContent.Trim());
+        Assert.Equal("+probe_interval = 500ms", answer.Find("ins").TextContent);
+        Assert.Equal(TuneText.CopySettings, Assert.Single(answer.FindAll("button")).TextContent.Trim());
     }
 
     [Fact]
@@ -162,28 +169,35 @@ public sealed class TuneTests : MudContext
             TuningRig.Plan(seconds: 10) with { Options = serf.Options, Profiles = serf.Profiles }));
 
         var table = Render<TuneComparison>(parameters => parameters
-            .Add(it => it.Picture, picture).Add(it => it.LinkOf, (_, run) => $"/{run}"));
+            .Add(it => it.Picture, picture).Add(it => it.Links, Links));
 
-        var names = table.FindAll("thead th").Skip(2).Select(cell => cell.TextContent);
+        var names = table.FindAll("thead th").Skip(1).Select(cell => cell.TextContent);
         Assert.Equal(["lan, the best", "wan, yours", "local"], names);
     }
 
     [Fact]
-    public void The_drawing_the_region_and_the_table_show_every_setting()
+    public void The_heat_map_shows_the_grid_and_the_folded_details_show_every_setting()
     {
-        var picture = TuningPicture.Of(TuningRig.Finish(TuningRig.Plan(seconds: 3.5)));
-        Func<CandidateResult, int, string> link = (finding, run) => $"/tune/x/run/{finding.Candidate.Index}/{run}";
+        var picture = Lossy.Value;
 
-        var chart = Render<TuneChart>(
-            parameters => parameters.Add(it => it.Picture, picture).Add(it => it.LinkOf, link));
-        var region = Render<TuneRegion>(
-            parameters => parameters.Add(it => it.Picture, picture).Add(it => it.LinkOf, link));
+        var details = Render<TuneDetails>(
+            parameters => parameters.Add(it => it.Picture, picture).Add(it => it.Links, Links));
+        var map = Render<TuneHeatMap>(
+            parameters => parameters.Add(it => it.Picture, picture).Add(it => it.Links, Links));
 
-        Assert.Equal(picture.Ranked.Count, chart.FindAll("svg a").Count);
-        Assert.Equal(picture.Ranked.Count, chart.FindAll("tbody tr").Count);
-        Assert.Equal(picture.Ranked.Count(finding => finding.Candidate.IsOnGrid), region.FindAll("td a").Count);
-        Assert.Contains("yours", region.Find("table").TextContent, StringComparison.Ordinal);
+        Assert.Empty(details.FindAll("details[open]"));
+        Assert.Equal(picture.Ranked.Count, details.FindAll("svg a").Count);
+        Assert.Equal(picture.Ranked.Count, details.FindAll("tbody tr").Count);
+        Assert.Equal(16, map.FindAll("td a").Count);
+        Assert.Contains("yours", map.Find("a.above.named").TextContent, StringComparison.Ordinal);
     }
+
+    private static TuningPicture Search(TuneDraft draft) =>
+        TuningPicture.Of(TuningRig.Finish(draft.Plan(draft.Configuration, out _)!));
+
+    private IRenderedComponent<TuneAnswer> RenderAnswer(TuningPicture picture, GossipConfiguration configuration) =>
+        Render<TuneAnswer>(parameters => parameters.Add(it => it.Picture, picture).Add(it => it.Links, Links)
+            .Add(it => it.Change, ConfigurationChange.Of(configuration, picture.Best!.Candidate.Options)));
 
     private IRenderedComponent<TuneForm> RenderForm()
     {

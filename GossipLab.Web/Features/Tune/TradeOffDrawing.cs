@@ -8,12 +8,12 @@ namespace GossipLab.Web.Features.Tune;
 
 /// <summary>
 /// Draws settings as SVG: the time to detect a crash against the rate of false deaths of healthy nodes, on a
-/// logarithmic
-/// axis. The shape of a mark shows the verdict, its size the bytes per second. Each mark links to its median run.
+/// logarithmic axis. The shape of a mark shows the verdict, its size the bytes per second. Each mark links to its
+/// median run.
 /// </summary>
 /// <param name="picture">The results to draw.</param>
-/// <param name="linkOf">Returns the address of a run.</param>
-internal sealed class TradeOffDrawing(TuningPicture picture, Func<CandidateResult, int, string> linkOf)
+/// <param name="links">The addresses of the runs.</param>
+internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
 {
     private const int Left = 72;
     private const int Top = 30;
@@ -33,9 +33,10 @@ internal sealed class TradeOffDrawing(TuningPicture picture, Func<CandidateResul
         var limits = picture.Plan.Limits;
         _max = RoundUp(_drawn.Select(finding => finding.Detection.Percentile95)
             .Append(limits.DetectWithin?.TotalSeconds ?? 0).Append(1).Max());
-        var rates = _drawn.Select(finding => finding.FalseDeathsPerDay)
+        var rates = _drawn.Select(finding => finding.FalseDeaths.PerDay)
             .SelectMany(rate => new[] { rate.High, rate.Low })
-            .Append(limits.FalseDeathsPerDay ?? 0).Where(rate => rate > 0).DefaultIfEmpty(1).ToList();
+            .Append(limits.FalseDeathsPerDay ?? 0).Where(rate => rate > 0).DefaultIfEmpty(1)
+            .Select(rate => Math.Max(rate, TuningFigures.MinRate)).ToList();
         _decades = ((int)Math.Floor(Math.Log10(rates.Min())), (int)Math.Floor(Math.Log10(rates.Max())) + 1);
         _text.Append("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 800 390\" role=\"group\" ")
             .Append(CultureInfo.InvariantCulture, $"aria-label=\"{Encode(TuneText.TradeOff)}\" font-size=\"13\">");
@@ -63,7 +64,7 @@ internal sealed class TradeOffDrawing(TuningPicture picture, Func<CandidateResul
         for (var tick = 0; tick <= 4; tick++)
         {
             var seconds = _max * tick / 4;
-            AddText(X(seconds), Top + High + 20, "middle", TuneSentences.Seconds(seconds));
+            AddText(X(seconds), Top + High + 20, "middle", TuningFigures.Seconds(seconds));
         }
 
         AddText(Left, Top - 12, "start", TuneText.DeathAxis);
@@ -87,19 +88,19 @@ internal sealed class TradeOffDrawing(TuningPicture picture, Func<CandidateResul
 
     private void Mark(CandidateResult finding)
     {
-        var (rate, isNone) = (finding.FalseDeathsPerDay, finding.FalseDeaths == 0);
+        var (rate, isNone) = (finding.FalseDeaths.PerDay, finding.FalseDeaths.PerDay.Value == 0);
         var (x, y) = (X(finding.Detection.Percentile95), Y(isNone ? rate.High : rate.Value));
         var size = Math.Clamp(3 + Math.Sqrt(finding.Bytes.Value) / 6, 4, 14);
         var verdict = finding.Verdict.ToString().ToLowerInvariant();
         var name = finding == picture.Best ? TuneText.BestName(finding)
             : finding.Candidate.Index == 0 ? TuneText.Yours : null;
-        var label = Encode((name is null ? "" : name + ", ") + TuneText.Point(finding, TuneSentences.Rate(rate)));
+        var label = Encode($"{TuneText.Changes(picture.Plan, finding)}: {TuneText.Point(finding)}");
         var bar = isNone
             ? $"M{Format(x)} {Format(y)}V{Format(Math.Min(Top + High, y + 26))}m-4 -6l4 6l4 -6"
             : $"M{Format(x)} {Format(Y(Math.Max(rate.Low, Math.Pow(10, _decades.Low))))}V{Format(Y(rate.High))}";
         var ring = finding == picture.Best
             ? $"<circle class=\"best\" cx=\"{Format(x)}\" cy=\"{Format(y)}\" r=\"{Format(size + 5)}\"/>" : "";
-        _text.Append($"<a href=\"{Encode(linkOf(finding, finding.Detection.MedianRun))}\" aria-label=\"{label}\">")
+        _text.Append($"<a href=\"{Encode(links.Of(finding, TrialKind.Crash))}\" aria-label=\"{label}\">")
             .Append($"<title>{label}</title><path class=\"bar {verdict}\" d=\"{bar}\"/>")
             .Append($"<path class=\"dot {verdict}\" d=\"{Shape(finding.Verdict, x, y, size)}\"/>{ring}");
         if (name is not null)

@@ -17,6 +17,8 @@ public sealed class TuneDraft
 
     private const int MaxFields = 32;
 
+    private static readonly TuningCluster Usual = TuningCluster.Default;
+
     private static readonly JsonSerializerOptions Fields = new(JsonSerializerDefaults.Web)
     {
         RespectNullableAnnotations = true,
@@ -33,46 +35,46 @@ public sealed class TuneDraft
     public GossipProgram Program { get; set; }
 
     /// <summary>The number of nodes. Default 150.</summary>
-    public int Nodes { get; set; } = 150;
+    public int Nodes { get; set; } = Usual.Nodes;
 
-    /// <summary>The share of lost datagrams, in percent. Default 2.</summary>
-    public double LossPercent { get; set; } = 2;
+    /// <summary>The share of lost packets, in percent. Default 2.</summary>
+    public double LossPercent { get; set; } = (double)(100 * Usual.Loss.ToDecimal());
 
     /// <summary>The minimum latency of a message, in milliseconds. Default 0.5.</summary>
-    public double LatencyFromMs { get; set; } = 0.5;
+    public double LatencyFromMs { get; set; } = Usual.Latency.Base.TotalMilliseconds;
 
     /// <summary>The maximum latency of a message, in milliseconds. Default 2.</summary>
-    public double LatencyToMs { get; set; } = 2;
+    public double LatencyToMs { get; set; } = (Usual.Latency.Base + Usual.Latency.Spread).TotalMilliseconds;
 
     /// <summary>The number of zones. Default 1.</summary>
-    public int Zones { get; set; } = 1;
+    public int Zones { get; set; } = Usual.Zones;
 
     /// <summary>The latency added between zones, in milliseconds. Default 30.</summary>
-    public double BetweenZonesMs { get; set; } = 30;
+    public double BetweenZonesMs { get; set; } = Usual.LatencyBetweenZones.TotalMilliseconds;
 
     /// <summary>The number of overloaded nodes. Default 1.</summary>
-    public int SlowNodes { get; set; } = 1;
+    public int SlowNodes { get; set; } = Usual.SlowNodes;
 
     /// <summary>The delay that an overloaded node adds to each message, in milliseconds. Default 500.</summary>
-    public double SlowByMs { get; set; } = 500;
+    public double SlowByMs { get; set; } = Usual.TimePerMessage.TotalMilliseconds;
 
     /// <summary>The time for which an overloaded node stalls every 10 s, in milliseconds. Default 0.</summary>
     public double StallMs { get; set; }
 
-    /// <summary>The limit for the time to detect a crash, in seconds. Default 20; null for no limit.</summary>
-    public double? DetectWithinSeconds { get; set; } = 20;
+    /// <summary>The limit for the time to detect a crash, in seconds; null (default) for the usual one.</summary>
+    public double? DetectWithinSeconds { get; set; }
 
-    /// <summary>The limit for false deaths of healthy nodes per day. Default 1; null for no limit.</summary>
-    public double? FalseDeathsPerDay { get; set; } = 1;
+    /// <summary>The limit for false deaths of healthy nodes per day; null (default) for the usual one.</summary>
+    public double? FalseDeathsPerDay { get; set; }
 
     /// <summary>The limit for false deaths of overloaded nodes per day. Default null: no limit.</summary>
     public double? SlowDeathsPerDay { get; set; }
 
-    /// <summary>The limit for the bandwidth per node, in kilobytes per second. Default 2; null for no limit.</summary>
-    public double? KilobytesPerSecond { get; set; } = 2;
+    /// <summary>The limit for the bandwidth per node, in kB/s; null (default) for the usual one.</summary>
+    public double? KilobytesPerSecond { get; set; }
 
-    /// <summary>The number of runs. Default 240.</summary>
-    public int Runs { get; set; } = TuneText.Efforts[0].Runs;
+    /// <summary>The factor for the number of runs. Default 1.</summary>
+    public int Effort { get; set; } = 1;
 
     /// <summary>The parsed configuration.</summary>
     [JsonIgnore]
@@ -107,20 +109,12 @@ public sealed class TuneDraft
             return null;
         }
 
-        var plan = new TuningPlan
+        var plan = TuningPlan.For(configuration, Cluster());
+        var limits = plan.Limits.With(FalseDeathsPerDay, DetectWithinSeconds, KilobytesPerSecond);
+        plan = plan with
         {
-            Cluster = Cluster(),
-            Limits = new TuningLimits
-            {
-                DetectWithin = DetectWithinSeconds is { } seconds ? TimeSpan.FromSeconds(seconds) : null,
-                FalseDeathsPerDay = FalseDeathsPerDay,
-                SlowDeathsPerDay = SlowNodes > 0 ? SlowDeathsPerDay : null,
-                BytesPerNodeSecond = KilobytesPerSecond * 1_000,
-            },
-            Options = configuration.Options,
-            Changeable = configuration.Changeable,
-            Profiles = configuration.Profiles,
-            Runs = Runs,
+            Limits = limits with { SlowDeathsPerDay = SlowNodes > 0 ? SlowDeathsPerDay : null },
+            Effort = Effort,
         };
         error = plan.FindError();
         return error is null ? plan : null;
@@ -132,19 +126,24 @@ public sealed class TuneDraft
     {
         ArgumentNullException.ThrowIfNull(search);
         var (plan, cluster, limits) = (search.Plan, search.Plan.Cluster, search.Plan.Limits);
-        (Text, Pool, Runs) = (search.Configuration.Text, search.Configuration.Pool, plan.Runs);
+        (Text, Pool, Effort) = (search.Configuration.Text, search.Configuration.Pool, plan.Effort);
         Program = search.Configuration.Chosen;
         Nodes = cluster.Nodes;
         LossPercent = (double)(100 * cluster.Loss.ToDecimal());
         Zones = cluster.Zones;
         LatencyFromMs = cluster.Latency.Base.TotalMilliseconds;
         LatencyToMs = (cluster.Latency.Base + cluster.Latency.Spread).TotalMilliseconds;
-        BetweenZonesMs = cluster.Zones > 1 ? cluster.LatencyBetweenZones.TotalMilliseconds : BetweenZonesMs;
+        BetweenZonesMs = cluster.LatencyBetweenZones.TotalMilliseconds;
         (SlowNodes, SlowByMs) = (cluster.SlowNodes, cluster.TimePerMessage.TotalMilliseconds);
         StallMs = cluster.PauseDuration.TotalMilliseconds;
-        (DetectWithinSeconds, FalseDeathsPerDay) = (limits.DetectWithin?.TotalSeconds, limits.FalseDeathsPerDay);
         SlowDeathsPerDay = cluster.SlowNodes > 0 ? limits.SlowDeathsPerDay : SlowDeathsPerDay;
-        KilobytesPerSecond = limits.BytesPerNodeSecond / 1_000;
+
+        // Default limits stay empty, so that they follow the size and the settings.
+        var usual = TuningLimits.Default(plan.Options, cluster.Nodes);
+        DetectWithinSeconds = limits.DetectWithin == usual.DetectWithin ? null : limits.DetectWithin?.TotalSeconds;
+        FalseDeathsPerDay = limits.FalseDeathsPerDay == usual.FalseDeathsPerDay ? null : limits.FalseDeathsPerDay;
+        KilobytesPerSecond =
+            limits.BytesPerNodeSecond == usual.BytesPerNodeSecond ? null : limits.BytesPerNodeSecond / 1_000;
     }
 
     private TuningCluster Cluster() => new()
@@ -153,7 +152,7 @@ public sealed class TuneDraft
         Loss = Ratio.FromDecimal((decimal)LossPercent / 100),
         Latency = new LatencyOptions { Base = Ms(LatencyFromMs), Spread = Ms(LatencyToMs - LatencyFromMs) },
         Zones = Zones,
-        LatencyBetweenZones = Zones > 1 ? Ms(BetweenZonesMs) : TimeSpan.Zero,
+        LatencyBetweenZones = Ms(BetweenZonesMs),
         SlowNodes = SlowNodes,
         TimePerMessage = Ms(SlowByMs),
         PauseDuration = Ms(StallMs),
@@ -162,6 +161,11 @@ public sealed class TuneDraft
     // Rejects numbers that a duration or a share cannot represent; the plan checks all narrower bounds.
     private string? ErrorOfNumbers()
     {
+        if (Nodes is < TuningCluster.MinNodes or > TuningCluster.MaxNodes)
+        {
+            return TuneText.OutOfRange(TuneText.Nodes, TuningCluster.MinNodes, TuningCluster.MaxNodes);
+        }
+
         if (!(LossPercent is >= 0 and <= 100))
         {
             return TuneText.OutOfRange(TuneText.Loss, 0, 100);

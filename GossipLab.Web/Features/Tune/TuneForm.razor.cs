@@ -104,6 +104,8 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     private static double Number(string? text, double usual) => double.TryParse(
         text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var number) ? number : usual;
 
+    private static string? TextOf(double? number) => number?.ToString(CultureInfo.InvariantCulture);
+
     private void Choose(string? name)
     {
         if (TunePreset.All.FirstOrDefault(preset => preset.Name == name) is { } chosen)

@@ -3,8 +3,7 @@ using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Settings;
-using GossipLab.Services.Scheduling;
-using GossipLab.Web.Resources;
+using GossipLab.Services.Tuning;
 
 namespace GossipLab.Web.Features.Tune;
 
@@ -13,8 +12,8 @@ internal static class TuneText
 {
     public const string Title = "Tune my cluster";
     public const string Lead =
-        "Paste your configuration, and describe your network and your limits. The engine simulates your cluster "
-        + "hundreds of times with your settings and with others, and shows which settings stay within the limits.";
+        "Paste your configuration and enter the size of your cluster. GossipLab simulates it, and finds a small "
+        + "change that keeps healthy nodes from being declared dead.";
 
     public const string Diagnose = "You do not know the loss or which nodes are overloaded? Start with your logs.";
 
@@ -28,17 +27,21 @@ internal static class TuneText
     public const string ReadOnly = "This text is too long to be edited here. Change the file, and open it again.";
     public const string Pool = "Pool";
     public const string Program = "Read as";
-    public const string Cluster = "Cluster and network";
+    public const string Cluster = "Cluster";
     public const string Nodes = "Nodes";
-    public const string Loss = "Datagram loss (%)";
+    public const string Loss = "Packet loss (%)";
     public const string LatencyFrom = "Min latency (ms)";
     public const string LatencyTo = "Max latency (ms)";
     public const string Zones = "Zones";
     public const string BetweenZones = "Extra latency between zones (ms)";
     public const string SlowNodes = "Overloaded nodes";
-    public const string SlowBy = "Extra delay per message (ms)";
-    public const string Stall = "Stall every 10 s (ms)";
-    public const string Limits = "Limits (empty: none)";
+    public const string SlowBy = "Overload: time per message (ms)";
+    public const string Stall = "Overload: stall every 10 s (ms)";
+    public const string More = "more";
+    public const string Fewer = "fewer";
+    public const string MoreFields = "Latency, zones, overload and effort";
+    public const string EmptyLimit = "An empty field uses the default for this size and these settings.";
+    public const string NoLimit = "no limit";
     public const string DetectWithin = "Detect crashes within (s)";
     public const string FalseDeaths = "Max false deaths per day";
     public const string SlowDeaths = "Max false deaths of overloaded nodes per day";
@@ -51,77 +54,58 @@ internal static class TuneText
     public const string InvalidText = "Configuration: correct the lines marked as errors.";
     public const string NoText = "Configuration: the file is not a text file.";
     public const string Answer = "Answer";
-    public const string Wait =
-        "Each of the settings is simulated a few times first. The first answer appears after that.";
-
-    public const string Measured = "Measured";
-    public const string LimitColumn = "Limit";
+    public const string Again = "Search again";
+    public const string Figure = "Figure";
     public const string YoursColumn = "Your settings";
-    public const string KnownAfter = "Time until all healthy nodes detect a crash (p95)";
-    public const string HealthyDeaths = "False deaths of healthy nodes per day";
-    public const string SlowDeclared = "False deaths of overloaded nodes per day";
-    public const string Sends = "Bandwidth per node";
-    public const string RunsBehind = "Number of runs";
-    public const string HowSure = "Confidence for each limit";
-    public const string ComparisonKey =
-        "In brackets and after ≤: bounds with 95 % confidence. \"open\": there are too few runs to decide. Each "
-        + "figure opens one of its runs.";
-
+    public const string OpenRun = "Open one of its runs in the lab";
     public const string NotWritten =
         "GossipLab cannot write these settings into your text without changing other parts of it. Enter them by hand.";
 
-    public const string RollOut =
-        "Use the same configuration on all members. They read these settings at start: a reload is not enough.";
-
-    public const string Region = "Region";
+    public const string RollOut = "Restart all members with it. A reload is not enough.";
+    public const string Diff = "Changes to your configuration";
+    public const string Copy = "Copy file";
+    public const string CopySettings = "Copy settings";
+    public const string Save = "Save file";
+    public const string Copied = "The configuration was copied.";
+    public const string NotCopied = "The browser did not allow copying. Save the file instead.";
+    public const string HeatMap = "False deaths per day";
+    public const string Statistics = "Method and statistics";
+    public const string MethodTitle = "Method";
     public const string TradeOff = "Trade-off";
     public const string TradeOffLead =
-        "Further left: crashes are detected sooner. Lower: fewer false deaths. A bar reaches from the lower to the "
-        + "upper bound, 95 % each; an arrow below the upper bound means that no false death was observed.";
+        "A bar reaches from the lower to the upper bound; an arrow means that only the upper bound is known. Only the "
+        + "given and the best settings get the 59 crashes that it takes to say \"holds\".";
 
-    public const string Table = "Table of all settings";
-    public const string Snippet = "Recommended configuration";
-    public const string SameSnippet = "Your configuration, unchanged";
-    public const string NearestSnippet = "Nearest configuration tried: it breaks a limit";
-    public const string Copy = "Copy";
-    public const string Save = "Save";
-    public const string Copied = "The configuration was copied.";
-    public const string NotCopied = "The browser did not allow copying. Select the text and copy it yourself.";
+    public const string Table = "All settings tried";
     public const string Yours = "yours";
-    public const string Setting = "Setting";
-    public const string MedianRun = "median run";
-    public const string WorstRun = "run with a false death";
-    public const string CsvFile = "CSV";
-    public const string NoRun = "not simulated";
-    public const string Method =
-        "All figures are measured in runs of the engine, and each figure links to its run. In each run one healthy "
-        + "node crashes. A false death is a healthy, running node that a healthy node believes dead; it counts "
-        + "once, no matter how many nodes believe it, until no node does. (The lab counts every observer, and "
-        + "overloaded nodes, too.) Bytes are those of the messages, without UDP and IP headers, and without "
-        + "encryption. Compression is not included: memberlist has it on by default, and it shortens full "
-        + "exchanges to about a ninth. Full exchanges count with their average cost, because a run is often "
-        + "shorter than the time between two of them. \"95 %\" is a confidence level: of 20 such statements about "
-        + "other clusters one may be wrong. Rates too low for the number of runs are not extrapolated. "
-        + "Simulated loss spares pings over TCP, so at high loss a real cluster has more false suspicions.";
-
+    public const string Change = "Change";
+    public const string VerdictColumn = "Verdict";
+    public const string Crashes = "Crashes simulated";
+    public const string CsvFile = "Download the table (CSV)";
+    public const string NoRun = "–";
     public const string SoFar = "So far:";
-    public const string OpenMedian = "Open the median run, just before its crash";
-    public const string OpenWorst = "Open a run with a false death, just before it";
     public const string DeathAxis = "False deaths per day";
     public const string DetectAxis = "Time until all healthy nodes detect a crash (p95)";
     public const string SizeKey = "size: bytes per second";
     public const string LimitKey = "limit";
-    public const string RegionKey =
-        "Each cell shows: seconds until all nodes detect a crash (p95), false deaths of healthy nodes per day, the "
-        + "same for overloaded nodes, bytes per second and node. \"holds\" and \"breaks\" are stated with 95 % "
-        + "confidence for each limit; \"open\" means that the cell has too few runs to decide. The search gives "
-        + "most runs to the best settings; more effort decides more cells.";
 
-    public static readonly (int Runs, string Name)[] Efforts =
-        [
-        (240, "240 runs: can resolve 40 false deaths per day"), (2_400, "2,400 runs: can resolve 3 per day"),
-        (9_600, "9,600 runs: can resolve 1 per day"),
+    public static readonly string[] Method =
+    [
+        "A false death is a healthy, running node that a healthy node believes dead. It counts once, no matter how "
+            + "many nodes believe it. (The lab counts every observer, and overloaded nodes, too.)",
+        "\"holds\" means that the upper bound is within the limit, \"breaks\" that the lower bound is above it. Bounds "
+            + "of counts have 95 % confidence. Those of the model also allow for an error of a factor of 2, or of 10 "
+            + "with 3 or 4 nodes. Deaths that were counted are never overruled by it.",
+        "Loss hits UDP and TCP alike, at random. Loss in bursts, and nodes that are overloaded only at times, are not "
+            + "simulated.",
+        "Bytes are those of the messages, without UDP and IP headers, and without encryption. Compression is not "
+            + "included: memberlist has it on by default, and it shortens full exchanges to about a ninth.",
     ];
+
+    public static readonly (int Factor, string Name)[] Efforts =
+        [(1, "Standard"), (4, "4 times the runs"), (TuningPlan.MaxEffort, "16 times the runs")];
+
+    private const double MinWarningRate = 24; // Once an hour.
 
     public static string TooLong(int most) =>
         string.Create(CultureInfo.InvariantCulture, $"Configuration: the files are longer than {most:N0} bytes.");
@@ -170,58 +154,69 @@ internal static class TuneText
     public static string IgnoredKeys(int count) => count == 1
         ? "1 key that is not simulated, with the reason" : $"{count} keys that are not simulated, with reasons";
 
-    public static string Progress(int done, int needed, TimeSpan? left) => string.Create(
-        CultureInfo.InvariantCulture, $"{done:N0} of {needed:N0} runs{JobText.Left(left)}");
+    public static string Progress(TuningPicture picture, int runs) =>
+        $"{TuningMethod.Stage(picture)}: {TuningFigures.Number(runs)} runs";
 
-    public static string SearchName(GossipProgram program, TuningPlan plan) => string.Create(
-        CultureInfo.InvariantCulture, $"{program}, {plan.Cluster.Nodes:N0} nodes, {plan.Runs:N0} runs");
+    public static string SearchName(GossipProgram program, TuningPlan plan) =>
+        $"{program}, {TuningMethod.Cluster(plan.Cluster)}";
 
-    public static string Finished(int runs) =>
-        string.Create(CultureInfo.InvariantCulture, $"{runs:N0} runs measured");
+    public static string Finished(TuningPicture picture, int runs) =>
+        $"{TuningFigures.Number(runs)} runs measured: {TuningMethod.Cluster(picture.Plan.Cluster)}";
 
-    public static string Stopped(int runs) =>
-        string.Create(CultureInfo.InvariantCulture, $"Stopped after {runs:N0} runs. Their results are below.");
+    public static string Stopped(int runs) => $"Stopped after {TuningFigures.Number(runs)} runs.";
 
-    public static string Model(TuningPlan plan, MembershipOptions options)
+    public static string Limit(string? limit) => limit is null ? NoLimit : $"limit {limit}";
+
+    public static string Limits(TuningLimits? limits) => limits is not
+    { FalseDeathsPerDay: { } deaths, DetectWithin: { } within, BytesPerNodeSecond: { } bytes } ? "Limits"
+        : $"Limits: {TuningFigures.Number(deaths)} false {(deaths == 1 ? "death" : "deaths")} a day, detection within "
+            + $"{TuningFigures.Seconds(within.TotalSeconds)}, {TuningFigures.Bandwidth(bytes)}";
+
+    public static string Confirmed(TuningPlan plan, CandidateResult best) => best.FullSize is { Agrees: true }
+        ? $"Runs with all {TuningFigures.Number(plan.Cluster.Nodes)} nodes confirm detection and bandwidth." : "";
+
+    public static IEnumerable<string> Warnings(TuningPicture picture, CandidateResult given, CandidateResult best)
     {
-        var (shortest, longest) = plan.Suspicions(options);
-        var late = longest > plan.CountingStart(options)
-            ? $" False deaths are counted from {plan.CountingStart(options).TotalSeconds:0} s on, before the "
-                + "longest suspicion ends: deaths without confirmations are undercounted." : "";
-        return string.Create(CultureInfo.InvariantCulture,
-            $"Model: by memberlist's formula a suspicion lasts {shortest.TotalSeconds:0.0} s"
-            + $"{(longest > shortest ? $" to {longest.TotalSeconds:0.0} s" : "")} "
-            + $"among {plan.Cluster.Nodes} nodes.{late}");
+        string?[] warnings =
+        [
+            TuningMethod.WhyCounted(given) is { } ofGiven ? $"{YoursColumn}: {ofGiven}" : null,
+            best != given && TuningMethod.WhyCounted(best) is { } ofBest ? $"{BestColumn(best)}: {ofBest}" : null,
+            picture.Ranked.Min(result => result.SlowDeathsPerDay.Value) >= MinWarningRate
+                ? "No settings tried keep the overloaded nodes from being declared dead. Reduce their load." : null,
+        ];
+        return warnings.OfType<string>();
     }
 
-    public static string Point(CandidateResult finding, string rate) => string.Create(CultureInfo.InvariantCulture,
-        $"{Verdict(finding.Verdict)}: {Settings(finding.Candidate.Options)}; detected after "
-        + $"{finding.Detection.Percentile95:0.0} s, false deaths per day {rate}, {finding.Bytes.Value:0} B/s; "
-        + $"opens the median run");
+    public static string Point(CandidateResult finding) =>
+        $"{TuningFigures.Rate(finding.FalseDeaths.PerDay)} false deaths per day"
+        + $"{(finding.FalseDeaths.Basis == FalseDeathBasis.Model ? " (model)" : "")}, detection within "
+        + $"{TuningFigures.Seconds(finding.Detection.Percentile95)}, {TuningFigures.Bandwidth(finding.Bytes.Value)}";
 
-    public static string RegionLead(TuningPlan plan) =>
-        $"{plan.Axes.Column.Label} against {plan.Axes.Row.Label.ToLowerInvariant()}."
-        + (plan.CanChange(nameof(MembershipOptions.ProbeInterval))
-            ? " The probe timeout changes in proportion." : "")
-        + " Each cell opens its median run.";
+    public static string HeatMiddle(double limit) => $"near {TuningFigures.Number(limit)}";
 
-    public static string SlowAside(string rate) => $"overloaded {rate}\u00a0/\u00a0day,";
+    public static string HeatKey(TuningPicture picture) =>
+        (picture.Ranked.Any(one => one.FalseDeaths.Basis == FalseDeathBasis.Model) ? "Rare deaths: model. " : "")
+        + "Stripes: the settings break another limit. Each cell opens one of its runs.";
+
+    public static string? OtherLimit(CandidateResult cell) => cell switch
+    {
+        { DetectionVerdict: TuningVerdict.Breaks } => "too slow",
+        { TrafficVerdict: TuningVerdict.Breaks } => "traffic",
+        { SlowDeathsVerdict: TuningVerdict.Breaks } => "overloaded",
+        _ => null,
+    };
+
+    public static string Changes(TuningPlan plan, CandidateResult finding) => finding.Candidate.Index == 0
+        ? YoursColumn : Settings(finding.Candidate.Options,
+            TuningPlan.Varied.Where(setting => setting.Differs(finding.Candidate.Options, plan.Options)));
 
     public static string ProfileName(int profile, bool isYours, bool isBest) => ProfileNames[profile]
         + (isYours && isBest ? ", yours and the best" : isYours ? ", yours" : isBest ? ", the best" : "");
 
     public static string BestColumn(CandidateResult best) =>
-        best.Verdict == TuningVerdict.Breaks ? "Nearest" : "Recommended";
+        best.Verdict == TuningVerdict.Holds ? "Recommended" : "Nearest";
 
-    public static string BestName(CandidateResult best) =>
-        best.Verdict == TuningVerdict.Breaks ? "nearest" : "recommended";
-
-    public static string Verdict(TuningVerdict verdict) => verdict switch
-    {
-        TuningVerdict.Holds => "holds",
-        TuningVerdict.Breaks => "breaks",
-        _ => "open",
-    };
+    public static string BestName(CandidateResult best) => best.Verdict == TuningVerdict.Holds ? "best" : "nearest";
 
     public static string Glyph(TuningVerdict verdict) => verdict switch
     {
@@ -230,10 +225,9 @@ internal static class TuneText
         _ => "?",
     };
 
-    public static string Settings(MembershipOptions options) =>
-        string.Join(", ", TuningPlan.Varied.Select(setting =>
-            $"{setting.Label.ToLowerInvariant()} {(setting.Get(options) is TimeSpan span
-                ? GoDuration.Write(span) : SettingText.Write(setting, options))}"));
+    public static string Settings(MembershipOptions options, IEnumerable<RunSetting<MembershipOptions>> settings) =>
+        string.Join(", ", settings.Select(setting =>
+            $"{setting.Label.ToLowerInvariant()} {TuningFigures.Setting(setting.Get(options))}"));
 
     // In the order of the profiles of a Serf configuration.
     private static readonly string[] ProfileNames = ["lan", "wan", "local"];
@@ -254,12 +248,13 @@ internal static class TuneTestIds
     public const string Progress = "tune-progress";
     public const string Resume = "tune-resume";
     public const string Answer = "tune-answer";
-    public const string Basis = "tune-basis";
-    public const string Changes = "tune-changes";
+    public const string Sentence = "tune-sentence";
+    public const string Diff = "tune-diff";
     public const string Comparison = "tune-comparison";
-    public const string Snippet = "tune-snippet";
     public const string NotWritten = "tune-not-written";
-    public const string Region = "tune-region";
+    public const string HeatMap = "tune-heat-map";
+    public const string Method = "tune-method";
+    public const string Limits = "tune-limits";
     public const string Chart = "tune-chart";
     public const string Table = "tune-table";
 }

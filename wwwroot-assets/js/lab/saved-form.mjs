@@ -29,6 +29,8 @@ export function create(key, form) {
 
   const onHide = () => keep(location.search);
   addEventListener("pagehide", onHide);
+  // The browser cannot point at an invalid field that is folded away.
+  form?.addEventListener("invalid", (event) => event.target.closest("details")?.toggleAttribute("open", true), true);
   form?.toggleAttribute("data-kept", true);
   return {
     dispose() {

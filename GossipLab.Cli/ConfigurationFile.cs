@@ -1,0 +1,62 @@
+using System.Text;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Services.Tuning;
+
+namespace GossipLab.Cli;
+
+/// <summary>A file with a valid gossip configuration.</summary>
+/// <param name="Path">Path of the file.</param>
+/// <param name="Configuration">The configuration in it.</param>
+internal sealed record ConfigurationFile(string Path, GossipConfiguration Configuration)
+{
+    /// <summary>Reads a file, and prints the warnings about it.</summary>
+    /// <exception cref="FormatException">The file is missing or has an error; the message names the line.</exception>
+    public static ConfigurationFile Read(string path, GossipPool pool, Terminal terminal)
+    {
+        var configuration = GossipConfiguration.Read(InputFile.Read(path, GossipConfiguration.MaxLength), pool);
+        if (configuration.Notes.FirstOrDefault(note => note.Kind == ConfigurationNoteKind.Error) is { } error)
+        {
+            throw new FormatException(Describe(error));
+        }
+
+        if (pool == GossipPool.Wan && configuration.Program != GossipProgram.Consul)
+        {
+            throw new FormatException($"--wan: {path} is not a configuration of Consul");
+        }
+
+        foreach (var warning in configuration.Notes.Where(note => note.Kind == ConfigurationNoteKind.Warning))
+        {
+            terminal.Notes.WriteLine($"warning: {Describe(warning)}");
+        }
+
+        return new(path, configuration);
+
+        string Describe(ConfigurationNote note) =>
+            $"{path}{(note.Line > 0 ? $":{note.Line}" : "")}: {$"{note.Key} {note.Text}".TrimStart()}";
+    }
+
+    /// <summary>Writes other settings into the file, and returns a message about that.</summary>
+    /// <exception cref="FormatException">That would change more than the settings; nothing is written.</exception>
+    public string Write(ConfigurationChange change)
+    {
+        var text = change.Text ?? throw new FormatException(
+            $"{Path}: the settings cannot be written without changing other parts; enter them by hand");
+
+        // A new file in its place would lose the owner, the rights and the links.
+        using var file = new FileStream(Path, FileMode.Open, FileAccess.ReadWrite, FileShare.None);
+        var (mark, expected) = (Encoding.UTF8.GetPreamble(), Encoding.UTF8.GetBytes(Configuration.Text));
+        var present = new byte[Math.Min(file.Length, mark.Length + expected.Length + 1)];
+        file.ReadExactly(present);
+        var start = present.AsSpan().StartsWith(mark) ? mark.Length : 0;
+        if (!present.AsSpan(start).SequenceEqual(expected))
+        {
+            throw new FormatException($"{Path}: was changed during the search, or is not UTF-8; nothing was written");
+        }
+
+        file.Position = start;
+        file.Write(Encoding.UTF8.GetBytes(text));
+        file.SetLength(file.Position);
+        file.Flush(flushToDisk: true);
+        return $"{Path} was changed; restart all members with it";
+    }
+}

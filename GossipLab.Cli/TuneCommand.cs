@@ -1,0 +1,163 @@
+using System.CommandLine;
+using System.Runtime.ExceptionServices;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Tuning;
+using GossipLab.Core.Primitives;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Tuning;
+using GossipLab.Services.Visitors;
+using Microsoft.Extensions.Logging.Abstractions;
+using Spectre.Console;
+
+namespace GossipLab.Cli;
+
+/// <summary>Searches for settings that are within limits, or checks the given ones.</summary>
+internal static class TuneCommand
+{
+    private static readonly TimeSpan RefreshInterval = TimeSpan.FromMilliseconds(250);
+
+    private static readonly Argument<string> File = new("file")
+    {
+        Description = "Configuration of Consul, Nomad, Serf, memberlist, Loki, Mimir, Tempo, Cortex or Alertmanager",
+    };
+
+    private static readonly Option<int?> Nodes = CommandOptions.WholeNumber(
+        "--nodes", "Number of members, 3 to 10,000. Required", TuningCluster.MinNodes, TuningCluster.MaxNodes);
+
+    private static readonly Option<double?> Loss =
+        CommandOptions.Number("--loss", "PERCENT", "Share of lost packets. Default: 2", 0, 100);
+
+    private static readonly Option<int?> Overloaded = CommandOptions.WholeNumber(
+        "--overloaded", "Number of members that need 500 ms for each message. Default: 1", 0, TuningCluster.MaxSlow);
+
+    private static readonly Option<int?> Zones =
+        CommandOptions.WholeNumber("--zones", "Number of zones. Default: 1", 1, TuningCluster.MaxZones);
+
+    private static readonly Option<double?> ZoneLatency =
+        CommandOptions.Number("--zone-latency", "MS", "Extra latency between zones. Default: 30", 0, 60_000);
+
+    private static readonly Option<double?> FalseDeaths =
+        CommandOptions.Number("--max-false-deaths", "N", "Limit for false deaths per day. Default: 1", 0.01, 1e6);
+
+    private static readonly Option<double?> DetectWithin = CommandOptions.Number("--detect-within", "SECONDS",
+        "Limit for the time until all members detect a crash. Default: by size and settings", 0.1, 600);
+
+    private static readonly Option<double?> Bandwidth = CommandOptions.Number("--max-bandwidth", "KB",
+        "Limit for the kilobytes that a member sends per second. Default: by size and settings", 0.001, 1e6);
+
+    private static readonly Option<int?> Effort = CommandOptions.WholeNumber(
+        "--effort", "Factor for the number of runs, 1 to 16. Default: 1", 1, TuningPlan.MaxEffort);
+
+    private static readonly Option<int?> Workers =
+        CommandOptions.WholeNumber("--workers", "Number of parallel runs, 1 to 64. Default: one per core", 1, 64);
+
+    private static readonly Option<bool> Wan = new("--wan") { Description = "Uses Consul's gossip_wan" };
+    private static readonly Option<bool> Json = new("--json") { Description = "Prints the result as JSON" };
+    private static readonly Option<bool> Check = new("--check") { Description = "Judges only the given settings" };
+
+    private static readonly Option<bool> Write =
+        new("--write") { Description = "Changes the file, if the recommended settings are within all limits" };
+
+    /// <summary>Creates the command.</summary>
+    public static Command Create(Terminal terminal)
+    {
+        var command = new Command("tune", "Finds gossip settings with few false deaths. Exits with 3 if the "
+            + "recommended or checked settings break a limit, and with 4 if that is undecided.")
+        {
+            File, Nodes, Loss, Overloaded, Zones, ZoneLatency, FalseDeaths, DetectWithin, Bandwidth, Wan, Check, Write,
+            Json, Effort, Workers,
+        };
+        FarmOptions.AddTo(command, isRequired: false);
+        command.SetAction((given, interrupt) => RunAsync(given, terminal, interrupt));
+        return command;
+    }
+
+    private static async Task<int> RunAsync(ParseResult given, Terminal terminal, CancellationToken interrupt)
+    {
+        var file = ConfigurationFile.Read(
+            given.GetRequiredValue(File), given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, terminal);
+        var runner = new LedgerRunner<TuningLedger, TuningRun>(
+            new TuningLedger(PlanOf(given, file.Configuration)), TimeProvider.System);
+        await SearchAsync(runner, given, terminal, interrupt);
+        if (runner.Read(TuningPicture.Of) is not { IsComplete: true, Best: { } best } picture)
+        {
+            await terminal.Notes.WriteLineAsync("interrupted; nothing was changed");
+            return ExitCode.Interrupted;
+        }
+
+        var change = ConfigurationChange.Of(file.Configuration, best.Candidate.Options);
+        await terminal.Out.WriteAsync(
+            given.GetValue(Json) ? TuneReport.Json(picture, change) : TuneReport.Text(picture, change, file.Path));
+        if (given.GetValue(Write))
+        {
+            var isWanted = change.Settings.Count > 0 && best.Verdict == TuningVerdict.Holds;
+            await terminal.Notes.WriteLineAsync(isWanted ? file.Write(change) : $"{file.Path} was not changed");
+        }
+
+        return best.Verdict switch
+        {
+            TuningVerdict.Holds => ExitCode.Done,
+            TuningVerdict.Breaks => ExitCode.BreaksLimit,
+            _ => ExitCode.Undecided,
+        };
+    }
+
+    private static TuningPlan PlanOf(ParseResult given, GossipConfiguration configuration)
+    {
+        if (given.GetValue(Check) && given.GetValue(Write))
+        {
+            throw new FormatException("--write cannot be used with --check, which tries no other settings");
+        }
+
+        var usual = TuningCluster.Default;
+        var plan = TuningPlan.For(configuration, usual with
+        {
+            Nodes = given.GetValue(Nodes) ?? throw new FormatException("--nodes is missing: 3 to 10,000 members"),
+            Loss = given.GetValue(Loss) is { } percent ? Ratio.FromDecimal((decimal)percent / 100) : usual.Loss,
+            SlowNodes = given.GetValue(Overloaded) ?? usual.SlowNodes,
+            Zones = given.GetValue(Zones) ?? usual.Zones,
+            LatencyBetweenZones = given.GetValue(ZoneLatency) is { } milliseconds
+                ? TimeSpan.FromMicroseconds(Math.Round(milliseconds * 1_000)) : usual.LatencyBetweenZones,
+        });
+        plan = plan with
+        {
+            Limits = plan.Limits.With(
+                given.GetValue(FalseDeaths), given.GetValue(DetectWithin), given.GetValue(Bandwidth)),
+            Effort = given.GetValue(Effort) ?? plan.Effort,
+            IsCheck = given.GetValue(Check),
+        };
+        return plan.FindError() is { } error ? throw new FormatException(error) : plan;
+    }
+
+    private static async Task SearchAsync(
+        LedgerRunner<TuningLedger, TuningRun> runner, ParseResult given, Terminal terminal, CancellationToken interrupt)
+    {
+        var cluster = FarmOptions.Read(given);
+        var parallel = given.GetValue(Workers) ?? Math.Clamp(Environment.ProcessorCount, 1, 64);
+        using var scheduler = new RunScheduler(
+            new RunLimits { MaxParallel = parallel }, TimeProvider.System, NullLogger<RunScheduler>.Instance);
+        await using var machines = cluster is null ? null
+            : await MachineReports.StartAsync(cluster, scheduler, terminal);
+        var job = scheduler.Submit(VisitorId.New(), runner, out _)!; // It is the only job, so no limit is reached.
+        job.KeepsRunning = true;
+        await using var stop = interrupt.Register(job.Cancel);
+
+        // In a terminal the bar redraws itself; elsewhere a line is printed now and then.
+        await terminal.Progress().AutoClear(true)
+            .Columns(new ProgressBarColumn(), new PercentageColumn(),
+                new TaskDescriptionColumn { Alignment = Justify.Left })
+            .StartAsync(async context =>
+            {
+                var bar = context.AddTask("Trying settings", maxValue: 1);
+                while (await Task.WhenAny(job.Ended, Task.Delay(RefreshInterval, CancellationToken.None)) != job.Ended)
+                {
+                    var picture = runner.Read(TuningPicture.Of);
+                    (bar.Description, bar.Value) = (TuningMethod.Stage(picture), picture.Progress);
+                }
+            });
+        if (job.Failure is { } failure)
+        {
+            ExceptionDispatchInfo.Throw(failure);
+        }
+    }
+}

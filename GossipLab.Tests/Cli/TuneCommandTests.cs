@@ -1,0 +1,122 @@
+using System.Text;
+using System.Text.Json;
+using GossipLab.Cli;
+using GossipLab.Services.Tuning;
+using GossipLab.Tests.Analysis.Tuning;
+using GossipLab.Web.Features.Tune;
+
+namespace GossipLab.Tests.Cli;
+
+public sealed class TuneCommandTests : IDisposable
+{
+    private const string Agent = "# café\r\ngossip_lan {\r\n  retransmit_mult = 4\r\n}\r\n";
+
+    private readonly string _file = Path.GetTempFileName();
+    private readonly StringWriter _out = new();
+    private readonly StringWriter _notes = new();
+
+    public TuneCommandTests() => File.WriteAllText(_file, Agent, Encoding.UTF8); // With a byte order mark.
+
+    public void Dispose()
+    {
+        File.Delete(_file);
+        _out.Dispose();
+        _notes.Dispose();
+    }
+
+    [Fact]
+    public async Task The_command_has_the_defaults_and_the_result_of_the_page()
+    {
+        var draft = new TuneDraft { Text = Agent, Nodes = 20 };
+        var picture = TuningPicture.Of(TuningRig.Finish(draft.Plan(draft.Configuration, out _)!));
+        var advice = TuningAdvice.Of(picture, draft.Configuration.ChangesTo(picture.Best!.Candidate.Options))!;
+
+        var code = await RunAsync("--nodes", "20", "--json", "--workers", "3");
+
+        var json = JsonDocument.Parse($"{_out}").RootElement;
+        Assert.Equal(ExitCode.Done, code);
+        Assert.Equal(advice.Sentence, json.GetProperty("answer").GetString());
+        Assert.Equal(picture.Given!.FalseDeaths.PerDay.Value,
+            json.GetProperty("given").GetProperty("falseDeathsPerDay").GetProperty("value").GetDouble(), 0.0001);
+        Assert.Equal(Agent, await File.ReadAllTextAsync(_file, TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public async Task Settings_that_fail_the_check_pass_it_after_they_were_written()
+    {
+        string[] cluster = ["--nodes", "64", "--loss", "6", "--overloaded", "0"];
+
+        int[] codes =
+        [
+            await RunAsync([.. cluster, "--check"]), await RunAsync([.. cluster, "--write"]),
+            await RunAsync([.. cluster, "--check"]), await RunAsync([.. cluster, "--write"]),
+        ];
+
+        Assert.Equal([ExitCode.BreaksLimit, ExitCode.Done, ExitCode.Done, ExitCode.Done], codes);
+        Assert.StartsWith("Your settings break the limit of 1 false death a day", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("-  retransmit_mult = 4\n+  retransmit_mult = 6\n", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("was not changed", $"{_notes}", StringComparison.Ordinal);
+        var written = await File.ReadAllBytesAsync(_file, TestContext.Current.CancellationToken);
+        Assert.Equal(Encoding.UTF8.GetBytes('\uFEFF' + Agent.Replace('4', '6')), written);
+    }
+
+    [Fact]
+    public async Task A_check_near_the_limit_is_undecided() => Assert.Equal(ExitCode.Undecided,
+        await RunAsync("--nodes", "8", "--loss", "10", "--overloaded", "0", "--check", "--max-false-deaths", "10"));
+
+    [Fact]
+    public async Task Settings_that_break_a_limit_are_not_written()
+    {
+        var code = await RunAsync("--nodes", "8", "--overloaded", "0", "--max-bandwidth", "0.001", "--write");
+
+        Assert.Equal(ExitCode.BreaksLimit, code);
+        Assert.Equal(Agent, await File.ReadAllTextAsync(_file, TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public async Task A_file_that_is_not_UTF_8_is_not_written()
+    {
+        var bytes = Encoding.Latin1.GetBytes(Agent);
+        await File.WriteAllBytesAsync(_file, bytes, TestContext.Current.CancellationToken);
+
+        var code = await RunAsync("--nodes", "8", "--loss", "10", "--overloaded", "0", "--write");
+
+        Assert.Equal(ExitCode.InvalidInput, code);
+        Assert.Equal(bytes, await File.ReadAllBytesAsync(_file, TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData("", "--nodes is missing")]
+    [InlineData("--nodes 2", "--nodes: must be a whole number from 3 to 10000")]
+    [InlineData("--nodes 9 --loss NaN", "--loss: must be a number from 0 to 100")]
+    [InlineData("--nodes 9 --overloaded 4", "overloaded nodes: 4 is not within 0 to 3")]
+    [InlineData("--nodes 9 --check --write", "--write cannot be used with --check")]
+    public async Task An_invalid_option_is_named(string options, string message)
+    {
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync(options.Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+        Assert.Contains(message, $"{_notes}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_error_in_the_file_is_reported_with_its_line()
+    {
+        await File.WriteAllTextAsync(
+            _file, "gossip_lan {\n  probe_timout = \"2s\"\n}", TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync("--nodes", "9"));
+        Assert.Contains($"{_file}:2: probe_timout is not a known key", $"{_notes}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_interrupted_search_has_no_answer()
+    {
+        var code = await CommandLine.RunAsync(
+            ["tune", _file, "--nodes", "10000", "--write"], new Terminal(_out, _notes), new(canceled: true));
+
+        Assert.Equal(ExitCode.Interrupted, code);
+        Assert.Empty($"{_out}");
+    }
+
+    private Task<int> RunAsync(params string[] options) => CommandLine.RunAsync(
+        ["tune", _file, .. options], new Terminal(_out, _notes), TestContext.Current.CancellationToken);
+}
