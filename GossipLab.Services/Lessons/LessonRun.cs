@@ -218,7 +218,8 @@ internal static partial class EarliestEnd
     /// Returns the earliest moment, which is the start of the run if the condition has no such bound, and the rest of
     /// the condition, which is null if there is none or it depends on time.
     /// </summary>
-    public static (Instant Earliest, Expression? Remainder) Of(Expression until, Func<Expression, ExpressionValue> answer)
+    public static (Instant Earliest, Expression? Remainder) Of(
+        Expression until, Func<Expression, ExpressionValue> answer)
     {
         var found = TimeFirst().Match(until.Text);
         if (!found.Success || until.Text.AsSpan().ContainsAny('|', '?')
