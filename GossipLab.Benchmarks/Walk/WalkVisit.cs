@@ -26,7 +26,8 @@ public sealed class WalkVisit : IAsyncDisposable
         page.PageError += (_, error) => _browserErrors.Enqueue(error);
         page.Console += (_, message) =>
         {
-            if (message.Type == "error")
+            // The visit begins on /healthz, which names no icon, so a browser with a window asks for the usual one.
+            if (message.Type == "error" && !message.Location.Contains("/favicon.ico", StringComparison.Ordinal))
             {
                 _browserErrors.Enqueue(message.Text);
             }
