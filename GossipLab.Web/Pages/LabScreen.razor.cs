@@ -9,6 +9,7 @@ using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
 using MudBlazor;
 
 namespace GossipLab.Web.Pages;
@@ -28,6 +29,9 @@ public sealed partial class LabScreen(
     /// <summary>The link by which the lab was opened.</summary>
     [Parameter, EditorRequired]
     public LabLink Link { get; set; } = null!;
+
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!;
 
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
@@ -56,6 +60,7 @@ public sealed partial class LabScreen(
         _state = new LabScreenState(Lab, Link, dialogs, snackbar, navigation)
         {
             Band = new BandService(runs, new EnsembleBounds()),
+            Js = Js,
         };
         if (Link.Tab is null && Preferences.Panels is { Length: > 0 } panels)
         {

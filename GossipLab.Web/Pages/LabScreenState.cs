@@ -10,6 +10,7 @@ using GossipLab.Web.Features.Why;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
 using MudBlazor;
 
 namespace GossipLab.Web.Pages;
@@ -28,6 +29,9 @@ public sealed class LabScreenState(
 
     /// <summary>The band of runs with other seeds around the curve.</summary>
     public required BandService Band { get; init; }
+
+    /// <summary>The browser of the visitor.</summary>
+    public required IJSRuntime Js { get; init; }
 
     /// <summary>The address of the presentation view of the run.</summary>
     public string PresentAddress
@@ -195,7 +199,7 @@ public sealed class LabScreenState(
         }
 
         await UnselectAsync();
-        navigation.NavigateFrom(_page, LabLinkWriter.Open(next, lab.Id), replace: true);
+        await navigation.NavigateFromAsync(Js, _page, LabLinkWriter.Open(next, lab.Id), replace: true);
         return true;
     }
 }

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Lessons;
@@ -139,7 +140,7 @@ public sealed partial class PresentPage : IDisposable
         if (address != _address)
         {
             _address = address;
-            Navigation.NavigateFrom(PageRoutes.Present, address, replace: true);
+            Navigation.NavigateFromAsync(Js, PageRoutes.Present, address, replace: true).Observe();
         }
     }
 

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Services.Labs;
 using GossipLab.Services.RealClusters;
 using GossipLab.Services.Visitors;
@@ -6,6 +7,7 @@ using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
 using MudBlazor;
 
 namespace GossipLab.Web.Pages;
@@ -29,6 +31,9 @@ public sealed partial class RealPage(
     /// <summary>The identifier of the cluster.</summary>
     [SupplyParameterFromQuery(Name = "c")]
     public string? ClusterId { get; set; }
+
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!;
 
     private bool MayStart => visitor.IsTeacher && clusters.Limits.MaxClusters > 0;
 
@@ -88,7 +93,7 @@ public sealed partial class RealPage(
     private void Open(RealCluster cluster)
     {
         _isOpening = true;
-        navigation.NavigateFrom(PageRoutes.Real, AddressOf(cluster));
+        navigation.NavigateFromAsync(Js, PageRoutes.Real, AddressOf(cluster)).Observe();
     }
 
     private async Task StartAsync(RealClusterOptions options)
@@ -116,7 +121,7 @@ public sealed partial class RealPage(
             await clusters.StopAsync(cluster.Id);
             snackbar.Add(
                 cluster.Options.Kind == NodeKind.Watched ? AttachText.Stopped : LaunchText.Stopped, Severity.Info);
-            navigation.NavigateFrom(PageRoutes.Real, PageRoutes.Real);
+            await navigation.NavigateFromAsync(Js, PageRoutes.Real, PageRoutes.Real);
         }
     }
 }

@@ -35,13 +35,13 @@ public sealed class LabPageTests : MudContext
     }
 
     [Fact]
-    public void An_action_that_ends_late_does_not_navigate_back_to_the_lab()
+    public async Task An_action_that_ends_late_does_not_navigate_back_to_the_lab()
     {
         _navigation.NavigateTo("/lab?s=hello");
         var begun = _navigation.CurrentPath();
         _navigation.NavigateTo("/present?s=hello");
 
-        _navigation.NavigateFrom(begun, "/lab?s=other");
+        await _navigation.NavigateFromAsync(JSInterop.JSRuntime, begun, "/lab?s=other");
 
         Assert.Equal("/present", _navigation.CurrentPath());
     }

@@ -206,6 +206,7 @@ public sealed class LabScreenTests : MudContext
         Services.GetRequiredService<NavigationManager>())
     {
         Band = new BandService(Server.Runs, new()),
+        Js = JSInterop.JSRuntime,
     };
 
     private IRenderedComponent<LabScreen> RenderScreen(Lab lab)
