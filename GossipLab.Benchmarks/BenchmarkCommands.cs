@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GossipLab.Benchmarks.Detectors;
 using GossipLab.Benchmarks.Inputs;
 using GossipLab.Benchmarks.LiveClusters;
 using GossipLab.Benchmarks.RealNodes;
@@ -26,6 +27,7 @@ internal static class BenchmarkCommands
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Nodes(), Watch(),
             Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
             LiveClusterCommands.Verdicts(), LessonBandBenchmark.CreateCommand(),
+            DetectorBenchmark.CreateCommand(), AkkaCluster.CreateNodeCommand(),
         };
         return root.Parse(words).InvokeAsync();
     }

@@ -3,6 +3,7 @@ using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine.Tables;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Simulation.Engine;
 
@@ -80,7 +81,7 @@ public sealed partial class SimulatedCluster
         {
             Census.Change(new NodeId(node), Nodes.ProcessOf(node).Store);
         }
-        else if (GossipNode.CompletesLeave(what))
+        else if (GossipNode.CompletesLeave(what) || EndsProcess(what))
         {
             Commands.EndAfterLeaving(Nodes[node]);
         }
@@ -102,6 +103,9 @@ public sealed partial class SimulatedCluster
         process?.Reset(new NodeId(node), Options.Node, Roster, null, table);
         process ??= new GossipNode(new NodeId(node), Options.Node, Roster, null, table);
     }
+
+    private bool EndsProcess(in NodeEvent what) => what.Kind == NodeEventKind.Self
+        && (Options.Node.MembershipKind as ProtocolDefinition)?.FindRule(what.Rule) is { EndsProcess: true };
 
     private void Fire(in ScheduledEvent due)
     {

@@ -3,7 +3,7 @@ using GossipLab.Core.Protocol;
 namespace GossipLab.Simulation.Protocols;
 
 /// <summary>The words for one state of a member. The verbs contain <c>{subject}</c>.</summary>
-/// <param name="Label">The state on the stage, in up to 8 characters, for example <c>suspect</c>.</param>
+/// <param name="Label">The state on the stage, in up to 11 characters, for example <c>suspect</c>.</param>
 /// <param name="Singular">What one node does, for example <c>suspects {subject}</c>.</param>
 /// <param name="Plural">What several nodes do, for example <c>suspect {subject}</c>.</param>
 public sealed record StateWords(string Label, string Singular, string Plural)
@@ -36,6 +36,9 @@ public sealed record MemberWords
 
     /// <summary>A sentence about what can end a suspicion; may be empty.</summary>
     public string SuspicionEnd { get; init; } = "It can refute until a timer runs out.";
+
+    /// <summary>A sentence about why some nodes do not share a belief yet.</summary>
+    public string Undecided { get; init; } = "The others have not heard yet.";
 
     /// <summary>Returns the words for a state.</summary>
     /// <param name="state">The state.</param>

@@ -12,6 +12,9 @@ public static class ProtocolCatalog
     public static IReadOnlyList<ProtocolDefinition> All { get; } =
     [
         Heartbeat.HeartbeatProtocol.Definition,
+        Redis.RedisProtocol.Definition,
+        Akka.AkkaProtocol.Definition,
+        Cassandra.CassandraProtocol.Definition,
     ];
 
     /// <summary>Everything that a scenario can name as its membership.</summary>

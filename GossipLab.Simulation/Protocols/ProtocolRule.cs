@@ -58,6 +58,9 @@ public sealed class ProtocolRule
     /// </summary>
     public MessageType? Awaits { get; init; }
 
+    /// <summary>Whether the process ends after the turn in which its node reports the rule. Default false.</summary>
+    public bool EndsProcess { get; init; }
+
     /// <summary>Creates the event of a use that changes no belief about a member.</summary>
     /// <param name="subject">The member that the event is about, or the node itself.</param>
     /// <param name="number">The number that the sentence shows.</param>

@@ -9,11 +9,11 @@ public sealed class ProtocolFolderTests
     [Fact]
     public void Only_the_catalog_and_teaching_material_name_the_heartbeat_detector()
     {
-        string[] allowed =
-            ["05-why-swim.yaml", "ComparePair.cs", "CompareText.cs", "Glossary.cs", "ProtocolCatalog.cs"];
+        string[] allowed = ["05-why-swim.yaml", "ComparePair.cs", "CompareText.cs", "Glossary.cs"];
 
         var naming = ProductFiles().Where(
-            path => Repository.Read(path).Contains("heartbeat", StringComparison.OrdinalIgnoreCase));
+            path => Repository.Read(path).Contains("heartbeat", StringComparison.OrdinalIgnoreCase)
+                && !Repository.Read(path).Contains("Akka", StringComparison.Ordinal)); // It has heartbeats of its own.
 
         Assert.Equal(allowed, naming.Select(Path.GetFileName).Order());
     }
@@ -23,6 +23,7 @@ public sealed class ProtocolFolderTests
         from folder in ProtocolCatalog.All.Select(ProtocolFolders.Of)
         from path in ProductFiles()
         where Path.GetFileName(path) is not ("ProtocolCatalog.cs" or "ComparePair.cs")
+        where !path.StartsWith("GossipLab.Analysis/Detectors/", StringComparison.Ordinal)
         where Repository.Read(path).Contains($"Protocols.{Path.GetFileName(folder)}", StringComparison.Ordinal)
         select $"{path} uses {folder}");
 

@@ -91,8 +91,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         {
             _ when count == 0 => ("", 0),
             (MemberState.Dead, ProcessState.Running) => ($"But {member} still runs.", 1),
-            _ when count < others && (spreading is not null || state != MemberState.Alive) =>
-                ("The others have not heard yet.", 2),
+            _ when count < others && (spreading is not null || state != MemberState.Alive) => (words.Undecided, 2),
             (MemberState.Suspect, _) => (words.SuspicionEnd, 3),
             _ => ("", 4),
         };
@@ -288,7 +287,9 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         var process = facts.ProcessOf(member);
         if (process == ProcessState.Ended)
         {
-            var lead = $"{Share(dead, others)} {(dead == 1 ? "knows" : "know")} that {member} is {words.Dead.Label}";
+            var lead = $"{Share(dead, others)} " + (words.Dead != MemberWords.Default.Dead
+                ? words.Dead.Verb(dead, _name)
+                : $"{(dead == 1 ? "knows" : "know")} that {member} is dead");
             return (_killedAt is { } crash
                 ? new($"{lead},", Tone.Dead, $"{Quantity.Of(at - crash)} after the crash.")
                 : new($"{lead}.", Tone.Dead), "all know");

@@ -21,6 +21,9 @@ public sealed class ProtocolContractTests
 
     private static readonly Instant End = Instant.FromMilliseconds(40_000);
 
+    // With its default timeout, Redis clears a failure only after 50 s.
+    private static readonly Instant Late = Instant.FromMilliseconds(70_000);
+
     public static TheoryData<string> Catalog => [.. ProtocolCatalog.All.Select(protocol => protocol.Name)];
 
     public static TheoryData<string> Protocols => [.. ProtocolCatalog.All.Select(protocol => protocol.Name), Guide];
@@ -121,10 +124,10 @@ public sealed class ProtocolContractTests
         var unused = Find(name).Rules.ToHashSet();
         foreach (var scenario in Scenarios(name, 200).TakeWhile(_ => unused.Count > 0))
         {
-            foreach (var entry in Play(scenario).Record.Entries.Where(
+            foreach (var entry in Play(scenario, end: Late).Record.Entries.Where(
                 entry => entry.OwnRule is { } rule && unused.Remove(rule)))
             {
-                var answer = Play(scenario, CauseQuestion.OfEvent(entry)).Explain();
+                var answer = Play(scenario, CauseQuestion.OfEvent(entry), Late).Explain();
 
                 Assert.NotNull(answer);
                 Assert.NotEmpty(answer.Nodes[0].Causes);
@@ -178,9 +181,9 @@ public sealed class ProtocolContractTests
         return hash.ToString();
     }
 
-    private static Inquiry Play(Scenario scenario, CauseQuestion? question = null)
+    private static Inquiry Play(Scenario scenario, CauseQuestion? question = null, Instant? end = null)
     {
-        var inquiry = new Inquiry(scenario, question ?? CauseQuestion.OfEvent(1), End);
+        var inquiry = new Inquiry(scenario, question ?? CauseQuestion.OfEvent(1), end ?? End);
         inquiry.Play(() => true);
         return inquiry;
     }

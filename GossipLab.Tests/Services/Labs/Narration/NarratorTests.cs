@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
@@ -32,6 +33,11 @@ public sealed class NarratorTests
     [InlineData("tie-break", 20)]
     [InlineData("leave", 20)]
     [InlineData("heartbeats", 30)]
+    [InlineData("redis5-pause", 45)]
+    [InlineData("redis5-kill", 35)]
+    [InlineData("akka-pause", 35)]
+    [InlineData("akka-kill", 55)]
+    [InlineData("cassandra-kill", 145)]
     public void A_run_reads_as_its_transcript(string name, int seconds)
     {
         var (said, run) = Play(Find(name), seconds, Pace.Watchable);
@@ -201,6 +207,9 @@ public sealed class NarratorTests
         {
             Node = new GossipNodeOptions { MembershipKind = HeartbeatProtocol.Definition },
         },
+        _ when ComparedDetector.All.FirstOrDefault(one => one.Key == name.Split('-')[0]) is { } detector =>
+            new DetectorTrial(detector.Node, name.EndsWith("kill", StringComparison.Ordinal) ? null : Seconds(9))
+                .Scenario,
         _ => ScenarioLibrary.Find(name)!.Scenario, // In the library.
     };
 

@@ -1,0 +1,204 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Settings;
+using GossipLab.Simulation.Protocols.Akka;
+using GossipLab.Simulation.Protocols.Cassandra;
+using GossipLab.Simulation.Protocols.Redis;
+
+namespace GossipLab.Analysis.Detectors;
+
+/// <summary>
+/// The settings of the failure detector in a <c>redis.conf</c>, a <c>valkey.conf</c>, Akka's HOCON or a
+/// <c>cassandra.yaml</c>. One of them, the timeout, decides which pauses a member survives.
+/// </summary>
+public sealed partial class DetectorConfiguration
+{
+    private const string AkkaPrefix = "akka.cluster.";
+
+    private static readonly Format Redis = new("Redis or Valkey", ComparedDetector.Redis15.Node, " ", Step: 500,
+        [("cluster-node-timeout", RedisProtocol.NodeTimeout),
+            ("cluster-require-full-coverage", RedisProtocol.RequiresFullCoverage)],
+        "Simulated are the primaries of Redis. With 15 s, Valkey 9.1 noticed a kill 3 to 4 s later than Redis.");
+
+    private static readonly Format Akka = new("Akka", ComparedDetector.Akka.Node, " = ", Step: 500,
+    [
+        (AkkaPrefix + "failure-detector.acceptable-heartbeat-pause", AkkaProtocol.AcceptablePause),
+        (AkkaPrefix + "failure-detector.heartbeat-interval", AkkaProtocol.HeartbeatInterval),
+        (AkkaPrefix + "failure-detector.threshold", AkkaProtocol.Threshold),
+        (AkkaPrefix + "split-brain-resolver.stable-after", AkkaProtocol.StableAfter),
+    ], "Simulated is Akka.NET 1.5 after a long time of regular heartbeats. A false death here means \"unreachable\".");
+
+    private static readonly Format Cassandra = new("Cassandra", ComparedDetector.Cassandra.Node, ": ", Step: 1,
+        [("phi_convict_threshold", CassandraProtocol.Threshold)],
+        "Cassandra is simulated from its source, not checked against the program.");
+
+    private readonly Format _format;
+    private readonly WrittenSetting[] _written;
+    private readonly bool _canAppend;
+
+    private DetectorConfiguration(string text, Format format, WrittenSetting[] written, bool canAppend)
+    {
+        (Text, Node, _format, _written, _canAppend) = (text, format.Defaults, format, written, canAppend);
+        var notes = new List<string>();
+        foreach (var (key, setting) in format.Settings)
+        {
+            var values = Array.FindAll(written, one => one.Key == key);
+            notes.AddRange(values.Any(IsOptional) ? [$"A variable can replace {key}; it is not known here."] : []);
+            if (Array.FindLast(values, one => !IsOptional(one)).Value?.Trim('"', '\'') is { } value)
+            {
+                var node = With(Node, setting, value);
+                Error ??= node is not null ? null : $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be "
+                    + (setting.WithNumber is null ? "yes or no." : string.Create(CultureInfo.InvariantCulture,
+                        $"a whole number from {setting.Min} to {setting.Max}{(IsTime(setting) ? " ms" : "")}."));
+                Node = node ?? Node;
+            }
+        }
+
+        notes.AddRange(Include().IsMatch(text) ? ["Included files are not read."] : []);
+        Notes = [.. notes, format.Limits];
+    }
+
+    /// <summary>The text of the file.</summary>
+    public string Text { get; }
+
+    /// <summary>The name of the program.</summary>
+    public string Program => _format.Program;
+
+    /// <summary>The usual name of the file.</summary>
+    public string FileName => _format == Akka ? "application.conf" : _format == Redis ? "redis.conf" : "cassandra.yaml";
+
+    /// <summary>The protocol with the settings of the file, and defaults for the others.</summary>
+    public GossipNodeOptions Node { get; }
+
+    /// <summary>Names the first setting with an invalid value, and its range; null if there is none.</summary>
+    public string? Error { get; }
+
+    /// <summary>What can make the real cluster differ from a simulation with <see cref="Node"/>.</summary>
+    public IReadOnlyList<string> Notes { get; }
+
+    /// <summary>The name of the timeout in the file.</summary>
+    public string Key => _format.Settings[0].Key;
+
+    /// <summary>The timeout as a setting of the simulator.</summary>
+    public RunSetting<GossipNodeOptions> Timeout => _format.Settings[0].Setting;
+
+    /// <summary>The difference between two values of the timeout that are worth trying.</summary>
+    public decimal Step => _format.Step;
+
+    /// <summary>Reads a file. Time is linear in its length.</summary>
+    /// <param name="text">The file; for Redis also a command line.</param>
+    /// <returns>Null if the text is for none of the programs.</returns>
+    public static DetectorConfiguration? Read(string text)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        if (text.Contains("akka", StringComparison.Ordinal) && new HoconReader(text).Read().ToArray() is var settings
+            && Array.Exists(settings, one => one.Key.StartsWith("akka.", StringComparison.Ordinal)))
+        {
+            return new(text, Akka, settings, canAppend: !text.AsSpan().TrimStart().StartsWith('{'));
+        }
+
+        if (CassandraMark().IsMatch(text))
+        {
+            return new(text, Cassandra, Find(CassandraSetting(), text), canAppend: true);
+        }
+
+        var found = Find(RedisSetting(), text);
+        var isFile = RedisLine().IsMatch(text);
+        return found.Length > 0 || isFile ? new(text, Redis, found, canAppend: isFile) : null;
+    }
+
+    /// <summary>Returns the timeout of some settings as it is written in the file.</summary>
+    /// <param name="node">The settings.</param>
+    public string ValueOf(GossipNodeOptions node) => Timeout.Get(node) switch
+    {
+        TimeSpan span when _format == Akka => string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds} s"),
+        TimeSpan span => span.TotalMilliseconds.ToString(CultureInfo.InvariantCulture),
+        var number => string.Create(CultureInfo.InvariantCulture, $"{number}"),
+    };
+
+    /// <summary>Returns the line that sets the timeout of some settings.</summary>
+    /// <param name="node">The settings.</param>
+    public string LineOf(GossipNodeOptions node) => $"{Key}{_format.Separator}{ValueOf(node)}";
+
+    /// <summary>Returns the file with another timeout. It is read again, and must differ in nothing else.</summary>
+    /// <param name="node">The settings of the file with the new timeout.</param>
+    /// <returns>Null if the timeout has no safe place in this text.</returns>
+    public string? Write(GossipNodeOptions node)
+    {
+        var old = Array.FindLast(_written, one => one.Key == Key && !IsOptional(one));
+        var newline = Text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
+        var quote = old.Value is ['"' or '\'', ..] ? old.Value[..1] : "";
+        var text = old.Value is not null
+            ? $"{Text[..old.Start]}{quote}{ValueOf(node)}{quote}{Text[(old.Start + old.Value.Length)..]}"
+            : $"{Text}{(Text.EndsWith('\n') ? "" : newline)}{LineOf(node)}{newline}";
+        return (old.Value is not null || _canAppend) && Read(text) is { Error: null } again && again.Node == node
+            ? text : null;
+    }
+
+    private static bool IsOptional(WrittenSetting setting) => setting.Value.StartsWith("${?", StringComparison.Ordinal);
+
+    private static bool IsTime(RunSetting setting) => setting.Unit != SettingUnit.None;
+
+    // A line that begins as a comment sets nothing, even if it has a flag.
+    private static WrittenSetting[] Find(Regex pattern, string text)
+    {
+        var (found, start) = (new List<WrittenSetting>(), 0);
+        foreach (var line in text.Split('\n'))
+        {
+            found.AddRange(pattern.Matches(line.Split('#')[0]).Select(match => new WrittenSetting(
+                string.Concat(match.Groups["key"].Value.Select(char.ToLowerInvariant)),
+                start + match.Groups["value"].Index, match.Groups["value"].Value)));
+            start += line.Length + 1;
+        }
+
+        return [.. found];
+    }
+
+    private static GossipNodeOptions? With(GossipNodeOptions node, RunSetting<GossipNodeOptions> setting, string value)
+    {
+        if (setting.WithNumber is not { } with)
+        {
+            return value.ToUpperInvariant() is ("YES" or "NO") and var word ? setting.With(node, word == "YES") : null;
+        }
+
+        var digits = value.AsSpan().IndexOfAnyExcept("0123456789.") is >= 0 and var end ? end : value.Length;
+        decimal? factor = value[digits..].Trim() switch
+        {
+            "" => 1,
+            _ when node.MembershipKind != AkkaProtocol.Definition || !IsTime(setting) => null,
+            "ms" or "milli" or "millis" or "millisecond" or "milliseconds" => 1,
+            "s" or "second" or "seconds" => 1_000,
+            "m" or "minute" or "minutes" => 60_000,
+            _ => null,
+        };
+        return digits < 16 && decimal.TryParse(value[..digits], CultureInfo.InvariantCulture, out var written)
+            && written * factor is { } number && number % 1 == 0 && number >= setting.Min && number <= setting.Max
+            ? with(node, number) : null;
+    }
+
+    [GeneratedRegex(@"(^[ \t]*|--)(?<key>cluster-(enabled|node-timeout|require-full-coverage))[""']?,?[ \t]+"
+        + @"(?<value>""[^""]*""|'[^']*'|[^\s""',\]]+)",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex RedisSetting();
+
+    [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex RedisLine();
+
+    [GeneratedRegex(@"^(?<key>phi_convict_threshold):[ \t]*(?<value>\S+)", RegexOptions.NonBacktracking)]
+    private static partial Regex CassandraSetting();
+
+    [GeneratedRegex(@"^(phi_convict_threshold|seed_provider|endpoint_snitch|num_tokens):",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex CassandraMark();
+
+    [GeneratedRegex(@"^[ \t]*include[ \t]",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex Include();
+
+    // The first setting is the timeout.
+    private sealed record Format(
+        string Program, GossipNodeOptions Defaults, string Separator, decimal Step,
+        (string Key, RunSetting<GossipNodeOptions> Setting)[] Settings, string Limits);
+}

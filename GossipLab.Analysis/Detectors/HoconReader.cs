@@ -1,0 +1,80 @@
+namespace GossipLab.Analysis.Detectors;
+
+/// <summary>A setting in a text.</summary>
+/// <param name="Key">Its name; in HOCON with the names of the blocks around it, joined by dots.</param>
+/// <param name="Start">The position of its value.</param>
+/// <param name="Value">The value as it is written.</param>
+internal readonly record struct WrittenSetting(string Key, int Start, string Value);
+
+/// <summary>Finds the settings of a HOCON file with their positions. It resolves no substitution.</summary>
+internal sealed class HoconReader(string text)
+{
+    private const int MaxKeyLength = 256;
+
+    private int _at;
+
+    /// <summary>Returns the settings in the order of the text. The value of a block or a list is its bracket.</summary>
+    public IEnumerable<WrittenSetting> Read()
+    {
+        var blocks = new Stack<string>([""]);
+        while (SkipBlanks())
+        {
+            if (text[_at] is '}' or ']' or ',')
+            {
+                _ = text[_at++] != ',' && blocks.Count > 1 ? blocks.Pop() : null;
+                continue;
+            }
+
+            var name = ReadUntil("=:{[}],\n").Replace("\"", "", StringComparison.Ordinal).TrimEnd('+', ' ');
+            var key = blocks.Peek().Length + name.Length > MaxKeyLength ? "?" : blocks.Peek() + name;
+            var isAssigned = _at < text.Length && text[_at] is '=' or ':';
+            _at += isAssigned ? 1 : 0;
+            if (SkipBlanks() && text[_at] is '{' or '[')
+            {
+                yield return new(key, _at, text[_at..(_at + 1)]);
+                blocks.Push(text[_at++] == '[' ? "[]." : name.Length == 0 ? key : $"{key}.");
+            }
+            else if (isAssigned)
+            {
+                yield return new(key, _at, ReadUntil("}],\n"));
+            }
+        }
+    }
+
+    private bool IsAt(string part) => text.AsSpan(_at).StartsWith(part, StringComparison.Ordinal);
+
+    private bool SkipBlanks()
+    {
+        while (_at < text.Length && (char.IsWhiteSpace(text[_at]) || text[_at] == '\uFEFF' || IsAt("#") || IsAt("//")))
+        {
+            SkipPast(IsAt("#") || IsAt("//") ? "\n" : "", skipped: 1);
+        }
+
+        return _at < text.Length;
+    }
+
+    private string ReadUntil(string ends)
+    {
+        var start = _at;
+        while (_at < text.Length && !ends.Contains(text[_at], StringComparison.Ordinal) && !IsAt("#") && !IsAt("//"))
+        {
+            if (IsAt("\"\"\"") || IsAt("${"))
+            {
+                SkipPast(IsAt("${") ? "}" : "\"\"\"", skipped: IsAt("${") ? 2 : 3);
+            }
+            else if (text[_at++] == '"')
+            {
+                while (_at < text.Length && text[_at++] is not ('"' or '\n') and var letter)
+                {
+                    _at = Math.Min(text.Length, _at + (letter == '\\' ? 1 : 0));
+                }
+            }
+        }
+
+        return text[start.._at].TrimEnd();
+    }
+
+    private void SkipPast(string end, int skipped) =>
+        _at = text.IndexOf(end, _at + skipped, StringComparison.Ordinal) is >= 0 and var found
+            ? found + end.Length : text.Length;
+}

@@ -1,0 +1,89 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using System.Text;
+
+namespace GossipLab.Benchmarks.Detectors;
+
+/// <summary>Primaries of Redis or Valkey without replicas. The times of deaths come from their logs.</summary>
+/// <param name="program">The path or the name of the server.</param>
+/// <param name="timeoutMs">The node timeout.</param>
+public sealed class RedisCluster(string program, int timeoutMs) : FaultedCluster
+{
+    private const int Slots = 16_384;
+    private const string TimeFormat = "dd MMM yyyy HH:mm:ss.fff";
+
+    // The size of a ping or a pong with three gossip sections, in Redis 7.0.
+    private const int MessageBytes = 2_568;
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("gossiplab-detectors").FullName;
+    private readonly string[] _ids = new string[Count];
+
+    /// <summary>Returns the bytes per node and second, from the number of pings and their size in Redis 7.0.</summary>
+    public async Task<double> MeasureIdleBytesAsync(TimeSpan period)
+    {
+        var (before, clock) = (await CountPingsAsync(), Stopwatch.StartNew());
+        await Task.Delay(period);
+        return 2.0 * MessageBytes * (await CountPingsAsync() - before) / clock.Elapsed.TotalSeconds / Count;
+    }
+
+    protected override void Dispose(bool isDisposing)
+    {
+        base.Dispose(isDisposing);
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    protected override string[] LineOf(int node) =>
+    [
+        program, "--port", $"{Ports[node]}", "--cluster-port", $"{Ports[Count + node]}", "--bind", "127.0.0.1",
+        "--cluster-enabled", "yes", "--cluster-node-timeout", $"{timeoutMs}", "--save", "",
+        "--dir", Directory.CreateDirectory(Path.Combine(_folder, $"{node}")).FullName,
+    ];
+
+    // "… Marking node ID as failing" or "… FAIL message received from ID about ID": the subject is the last id.
+    protected override (int Subject, DateTime At)? Read(int node, string line) =>
+        !line.Contains("as failing", StringComparison.Ordinal)
+            && !line.Contains("FAIL message", StringComparison.Ordinal) ? null
+            : (Enumerable.Range(0, Count).MaxBy(member => line.LastIndexOf(_ids[member], StringComparison.Ordinal)),
+                DateTime.ParseExact(
+                    line.Split(' ', 2)[1][..TimeFormat.Length], TimeFormat, CultureInfo.InvariantCulture));
+
+    protected override async Task FormAsync()
+    {
+        for (var node = 0; node < Count; node++)
+        {
+            await AwaitAsync(async () => (_ids[node] = (await AskAsync(node, "CLUSTER MYID"))[1]).Length == 40);
+            await AskAsync(node, $"CLUSTER ADDSLOTSRANGE {Slots * node / Count} {Slots * (node + 1) / Count - 1}");
+            await AskAsync(node, $"CLUSTER MEET 127.0.0.1 {Ports[0]} {Ports[Count]}");
+        }
+    }
+
+    protected override async Task<bool> IsWholeAsync() =>
+        (await AskAllAsync("CLUSTER INFO")).Count(line => line == $"cluster_slots_ok:{Slots}") == Count;
+
+    private async Task<long> CountPingsAsync() => (await AskAllAsync("CLUSTER INFO")).Select(line => line.Split(':'))
+        .Where(fact => fact[0] == "cluster_stats_messages_ping_sent")
+        .Sum(fact => long.Parse(fact[1], CultureInfo.InvariantCulture));
+
+    private async Task<IEnumerable<string>> AskAllAsync(string command) =>
+        (await Task.WhenAll(Enumerable.Range(0, Count).Select(node => AskAsync(node, command))))
+        .SelectMany(lines => lines);
+
+    private async Task<string[]> AskAsync(int node, string command)
+    {
+        using var client = new TcpClient();
+        try
+        {
+            await client.ConnectAsync(IPAddress.Loopback, Ports[node]);
+        }
+        catch (SocketException refused)
+        {
+            throw new IOException("The server has not started yet.", refused);
+        }
+
+        await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"{command}\r\nQUIT\r\n"));
+        using var reader = new StreamReader(client.GetStream());
+        return (await reader.ReadToEndAsync()).Split("\r\n");
+    }
+}

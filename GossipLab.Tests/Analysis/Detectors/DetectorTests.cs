@@ -1,0 +1,67 @@
+using GossipLab.Analysis.Detectors;
+using GossipLab.Benchmarks.Detectors;
+using GossipLab.Tests.TestKit;
+
+namespace GossipLab.Tests.Analysis.Detectors;
+
+/// <summary>The simulated failure detectors against the real programs. See docs/reference/DETECTORS.md.</summary>
+public sealed class DetectorTests
+{
+    [Theory]
+    [InlineData("redis_cluster")]
+    [InlineData("akka_cluster")]
+    [InlineData("serf")]
+    [InlineData("cassandra")]
+    public void The_simulator_agrees_with_the_recorded_measurements(string program) => Faults.AssertNone(
+        from figure in new RecordedDetectors(seeds: 80).Compare(program)
+        where figure.Agrees == false
+        select $"{figure}");
+
+    [Fact]
+    public void The_dots_of_the_chart_are_the_recorded_pauses()
+    {
+        AssertRecorded(ComparedDetector.Redis5, "redis_cluster", "pauses", "runs_with_fail");
+        AssertRecorded(ComparedDetector.Akka, "akka_cluster", "pauses", "runs_with_unreachable");
+        AssertRecorded(ComparedDetector.Swim, "serf", "measured", "runs_with_a_death");
+
+        static void AssertRecorded(ComparedDetector detector, string program, string table, string deaths) =>
+            Assert.Equal(detector.Pauses,
+                from row in RecordedDetectors.Measured[program]?[table]?.AsArray() ?? []
+                where (double?)row["pause_s"] <= 30
+                select new MeasuredPause((double?)row["pause_s"] ?? 0, (int?)row["runs"] ?? 0, (int?)row[deaths] ?? 0));
+    }
+
+    [Fact]
+    public void A_figure_that_differs_is_reported()
+    {
+        var runs = new RecordedDetectors(seeds: 40).Play(new DetectorTrial(ComparedDetector.RedisWith(6), Pause: null));
+
+        Assert.False(DetectorFigure.OfTime("", [6.44, 7.27, 7.88], 56, runs.Select(run => run.FirstDeath)).Agrees);
+        Assert.False(DetectorFigure.OfCount("", 5, 9, runs, run => run.FirstDeath is not null).Agrees);
+        Assert.False(DetectorFigure.OfBytes("", 1_000, 1_101).Agrees);
+    }
+
+    [Fact]
+    public void Each_point_of_a_curve_is_what_its_run_shows() => Assert.All(ComparedDetector.All, detector =>
+        Assert.Equal(PauseCurve.Measure(detector, seed: 3).Deaths, PauseCurve.Lengths.Select(seconds =>
+            new DetectorTrial(detector.Node, TimeSpan.FromSeconds(seconds)) { Seed = 3 }.Run()
+                .FirstDeath is not null)));
+
+    // A busy machine can only delay a real cluster, so the test has lower bounds.
+    [Fact]
+    [RealTime]
+    public async Task A_real_Redis_is_no_faster_than_the_simulated_one_and_sends_no_more()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows cannot freeze a process with a signal.");
+        var trial = new DetectorTrial(ComparedDetector.RedisWith(2), Pause: null);
+        var fastest = new RecordedDetectors(seeds: 100).Play(trial).Min(run => run.FirstDeath);
+        using var redis = new RedisCluster(await RequiredProgram.RedisServer.FindOrSkipAsync(), timeoutMs: 2_000);
+        await redis.StartAsync();
+
+        var killed = await redis.TryAsync(pause: null);
+        var bytes = await redis.MeasureIdleBytesAsync(TimeSpan.FromSeconds(5));
+
+        Assert.True(killed.FirstDeath > fastest / 2, $"real {killed.FirstDeath}, simulated at least {fastest}");
+        Assert.InRange(bytes, 1, 1.3 * trial.MeasureIdleBytes());
+    }
+}

@@ -1,0 +1,92 @@
+using Akka.Configuration;
+using GossipLab.Analysis.Detectors;
+
+namespace GossipLab.Tests.Analysis.Detectors;
+
+/// <summary>"Which timeout survives pauses of X seconds?" for Redis, Valkey, Akka and Cassandra.</summary>
+public sealed class TimeoutSearchTests
+{
+    private const string Hocon = """
+        # akka.cluster.failure-detector.acceptable-heartbeat-pause = 99s
+        akka {
+          remote.watch-failure-detector { acceptable-heartbeat-pause = 10 s } // not that of the cluster
+          cluster: {
+            seed-nodes = ["akka.tcp://app@host:2552", "akka.tcp://app@}:2552"]
+            "failure-detector"
+            {
+              threshold = 12.0, acceptable-heartbeat-pause = "5 seconds"
+            }
+          }
+        }
+        """;
+
+    [Theory]
+    [InlineData("cluster-enabled yes\n# cluster-node-timeout 1000\n", "15000")]
+    [InlineData("cluster-node-timeout 1000\r\nCLUSTER-NODE-TIMEOUT \"5000\"\r\n", "5000")]
+    [InlineData("command: valkey-server --cluster-enabled yes --cluster-node-timeout 4000", "4000")]
+    [InlineData("args: [\"--cluster-node-timeout\", \"3000\"]", "3000")]
+    [InlineData("num_tokens: 16\n# phi_convict_threshold: 12\n", "8")]
+    [InlineData("phi_convict_threshold: 10 # cloud\n", "10")]
+    [InlineData("akka.actor.provider = cluster", "3 s")]
+    [InlineData(Hocon, "5 s")]
+    public void The_timeout_is_read_and_written_in_its_place(string text, string value)
+    {
+        var read = Read(text);
+        var longer = read.Timeout.WithNumber!(read.Node, read.Timeout.GetNumber!(read.Node) + read.Step); // Numbers.
+
+        var written = read.Write(longer);
+
+        Assert.Equal(value, read.ValueOf(read.Node));
+        Assert.Equal(longer, Read(written ?? "").Node);
+        Assert.InRange(written?.Split('\n').Except(text.Split('\n')).Count(line => line.Length > 0) ?? 0, 1, 1);
+    }
+
+    [Theory]
+    [InlineData(Hocon)]
+    [InlineData("akka { cluster { roles = [a] } }")]
+    public void Akka_itself_reads_the_written_pause(string text)
+    {
+        var read = Read(text);
+
+        var written = read.Write(read.Timeout.With(read.Node, TimeSpan.FromSeconds(7.5)));
+
+        Assert.Equal(7.5, ConfigurationFactory.ParseString(written).GetTimeSpan(read.Key).TotalSeconds);
+    }
+
+    [Fact]
+    public void A_command_line_without_the_timeout_is_not_written() =>
+        Assert.Null(Read("redis-server --cluster-enabled yes").Write(ComparedDetector.RedisWith(20)));
+
+    [Theory]
+    [InlineData("cluster-node-timeout 5s", "cluster-node-timeout is \"5s\". It must be a whole number from 500 to")]
+    [InlineData("phi_convict_threshold: 20", "threshold is \"20\". It must be a whole number from 5 to 16.")]
+    [InlineData("akka.cluster.failure-detector.threshold = ${PHI}", "threshold is \"${PHI}\"")]
+    public void An_invalid_value_is_an_error_with_its_range(string text, string error) =>
+        Assert.Contains(error, Read(text).Error, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("gossip_lan { probe_interval = \"1s\" }")]
+    [InlineData("alertmanager --cluster.probe-timeout=1s # akka")]
+    public void Other_configurations_are_left_to_the_search_for_memberlist(string text) =>
+        Assert.Null(DetectorConfiguration.Read(text));
+
+    [Theory]
+    [InlineData("cluster-node-timeout 5000", 4, "Keep cluster-node-timeout at 5000")]
+    [InlineData("cluster-node-timeout 5000", 9, "Set cluster-node-timeout to 8500")]
+    [InlineData("akka.actor.provider = cluster", 6, "Set acceptable-heartbeat-pause to 5.5 s")]
+    [InlineData("num_tokens: 16", 60, "No value of phi_convict_threshold survives pauses of 60 s: with 16")]
+    public void The_answer_is_the_shortest_timeout_without_a_false_death(string text, int pause, string answer)
+    {
+        var search = new TimeoutSearch(Read(text), nodes: 6, pause);
+
+        while (!search.Play(() => false))
+        {
+            Assert.Null(search.Answer);
+        }
+
+        Assert.StartsWith(answer, search.Answer, StringComparison.Ordinal);
+    }
+
+    private static DetectorConfiguration Read(string text) =>
+        DetectorConfiguration.Read(text) ?? throw new InvalidOperationException("not recognized");
+}
