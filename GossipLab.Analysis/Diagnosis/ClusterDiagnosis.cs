@@ -64,6 +64,11 @@ public sealed record ClusterDiagnosis
     public static ClusterDiagnosis Of(ClusterLog log)
     {
         ArgumentNullException.ThrowIfNull(log);
+        if (log is { Redis: { } redis, Events.Count: 0 })
+        {
+            return RedisDiagnosis.Of(log, redis);
+        }
+
         if (log.Events.Count == 0)
         {
             var (verdict, summary) = OpenQuestions.WithoutEvents(log);

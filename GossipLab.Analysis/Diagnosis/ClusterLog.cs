@@ -34,6 +34,9 @@ public sealed record ClusterLog
     /// <summary>Name of a program with another protocol that wrote the text; null if none was recognized.</summary>
     public string? OtherProgram { get; init; }
 
+    /// <summary>The lines of a cluster of Redis or Valkey, which has no events here; null if there are none.</summary>
+    internal RedisLog? Redis { get; init; }
+
     /// <summary>The configuration among the files; null if there is none.</summary>
     public GossipConfiguration? Configuration { get; init; }
 

@@ -34,6 +34,7 @@ public sealed class ClusterLogReader
     [
         .. LogPhrase.All.Select(phrase => phrase.Text), .. MessageGuide.All.Select(note => note.Parts[0]),
         .. LogProgram.All.SelectMany(program => program.Marks), .. LogName.BeforeOwnName, .. MessageCounter.Libraries,
+        .. RedisLog.Phrases,
     ]);
 
     private static readonly PhraseSearch Debug = new(["[DEBUG]", "level=debug", "level\":\"debug"]);
@@ -46,6 +47,7 @@ public sealed class ClusterLogReader
     private readonly ClusterLogBuilder _found = new();
     private readonly MessageCounter _messages = new();
     private readonly ProgramMarks _marks = new();
+    private readonly RedisLog _redis = new();
     private StringBuilder? _untimed = new(); // The file so far; null if it is no configuration.
     private GossipConfiguration? _configuration;
     private int _configurations;
@@ -102,10 +104,13 @@ public sealed class ClusterLogReader
     {
         EndFile();
         var (log, program) = (_found.Build(_sources), _marks.Choose());
+        var redis = _redis.IsOfCluster && log.Events.Count == 0 ? _redis : null;
+        program = redis is null ? program : program with { Name = "Redis or Valkey" };
         return log with
         {
             Lines = Lines,
-            KnownLines = KnownLines,
+            KnownLines = KnownLines + (redis?.Nodes.Sum(node => node.Events.Count) ?? 0),
+            Redis = redis,
             SkippedEvents = log.SkippedEvents + _unread,
             Messages = _messages.Seen,
             UnknownWarnings = _messages.Unknown,
@@ -190,6 +195,11 @@ public sealed class ClusterLogReader
     private void ReadMessage(int path, TimeSpan? time, ReadOnlySpan<char> line)
     {
         var isKnown = LogPhrase.TryFind(line, out var message);
+        if (!isKnown && time is { } written && _redis.TryAdd(_latest[path], written, line))
+        {
+            return;
+        }
+
         var own = isKnown ? message.OwnName : LogName.FindOwn(line);
         var source = _latest[path];
         if (((isKnown && time is { } at && source.IsBefore(at)) || IsOfAnother(source, own))

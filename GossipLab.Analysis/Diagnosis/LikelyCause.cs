@@ -50,6 +50,9 @@ public enum FaultKind
 
     /// <summary>A health check or a scanner connects to the gossip port. That is harmless.</summary>
     StrayTraffic,
+
+    /// <summary>A replica of Redis or Valkey became primary on request. That is harmless.</summary>
+    PlannedFailover,
 }
 
 /// <summary>A cause that explains what the logs report.</summary>

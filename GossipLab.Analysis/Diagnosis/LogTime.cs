@@ -4,8 +4,8 @@ using System.Runtime.CompilerServices;
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// Finds the time of a log line. Supports the formats of Go's log package, ISO 8601 and syslog, at any place of the
-/// line. Times are durations since the start of year 1, in UTC if the line has an offset.
+/// Finds the time of a log line. Supports the formats of Go's log package, ISO 8601, Redis and syslog, at any place
+/// of the line. Times are durations since the start of year 1, in UTC if the line has an offset.
 /// </summary>
 internal static class LogTime
 {
@@ -37,7 +37,7 @@ internal static class LogTime
                 continue;
             }
 
-            if (FullDate(line, from - 13) is { } day)
+            if ((FullDate(line, from - 13) ?? RedisDate(line, from - 14)) is { } day)
             {
                 end = from + 6;
                 time = TimeSpan.FromDays(day) + ofDay - Offset(line, end);
@@ -74,6 +74,11 @@ internal static class LogTime
     private static int? FullDate(ReadOnlySpan<char> line, int start) =>
         start >= 0 && line[start + 4] is '-' or '/' && line[start + 7] == line[start + 4]
             ? Day(Number(line, start, 4), Number(line, start + 5, 2), Number(line, start + 8, 2)) : null;
+
+    // "02 Jan 2006 ", followed by the time.
+    private static int? RedisDate(ReadOnlySpan<char> line, int start) =>
+        start >= 0 && Months.AsSpan().IndexOf(line.Slice(start + 3, 3)) is >= 0 and var month && month % 3 == 0
+            ? Day(Number(line, start + 7, 4), month / 3 + 1, Number(line, start, 2)) : null;
 
     // "Jan  2 ", followed by the time.
     private static int? SyslogDate(ReadOnlySpan<char> line, int start)

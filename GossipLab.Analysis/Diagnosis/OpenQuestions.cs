@@ -7,9 +7,12 @@ internal static class OpenQuestions
 
     /// <summary>Returns the result for a text that has no known message with a time.</summary>
     public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log) =>
-        log.OtherProgram is { } other && log.KnownLines == 0
+        log.OtherProgram is "Redis Cluster" && log.KnownLines == 0
+            ? (DiagnosisVerdict.Unclear, "These lines of Redis Cluster lack their time or the full ids of the nodes. "
+                + "Use the logs as Redis wrote them.")
+        : log.OtherProgram is { } other && log.KnownLines == 0
             ? (DiagnosisVerdict.NoLog, $"This is a log of {other}, which has another protocol and is not read. "
-                + "GossipLab reads the logs of programs with memberlist, such as Serf, Consul, Loki and Alertmanager.")
+                + "GossipLab reads the logs of Redis Cluster and of programs with memberlist, such as Consul.")
         : log is { Configuration: not null, KnownLines: 0, Messages.Count: 0 }
             ? (DiagnosisVerdict.NoLog, "This is a configuration. Add the logs of the members to find a cause.")
         : log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0

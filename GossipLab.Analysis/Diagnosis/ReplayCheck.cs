@@ -79,7 +79,7 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     public static ReplayCheck? Run(ClusterDiagnosis diagnosis)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
-        if (diagnosis.Causes is not [var cause, ..])
+        if (diagnosis.Causes is not [var cause, ..] || diagnosis.Log.Events.Count == 0)
         {
             return null;
         }

@@ -59,7 +59,8 @@ public sealed class MessageGuideTests
         let text = Read(log.Name)
         let filtered = Diagnose(text.Chunk(1_000).Select(piece => new string(piece))).Log
         let lines = text.Split('\n')
-        where filtered.KnownLines != lines.Count(line => LogLine.TryRead(line) is not null)
+        where filtered.KnownLines != lines.Count(line => LogLine.TryRead(line) is not null
+                || RedisLog.Phrases.Any(phrase => line.Contains(phrase, StringComparison.Ordinal)))
             || filtered.Messages.Sum(seen => seen.Count) != lines.Count(line => MessageGuide.Find(line) >= 0)
         select log.Name);
 }
