@@ -289,7 +289,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
     // A simulation uses the cluster as it was at the start of the event. Later changes affect only the next simulation.
     private void FollowBaselines()
     {
-        if (Options.Watched is { HasValues: false, UsesSwim: true })
+        if (Options.Watched is { HasValues: false, HasExpectation: true })
         {
             // All deaths of an outage are compared with one in the cluster as it was before.
             if ((_death.Plan is null || _view.Problems.Count == 0) && _view.ObservedNodes > 1

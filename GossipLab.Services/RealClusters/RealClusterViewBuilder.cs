@@ -74,7 +74,7 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimePro
             Report = report,
             Health = cluster.Health.Summarize(cluster.Now, id => cluster.Node(id).IsObserved),
             AgentLogs = cluster.Evidence.Sources.ToImmutableSortedDictionary(),
-            Expected = options.Watched is { UsesSwim: true } ? ExpectedDetection.Of(death.Band) : null,
+            Expected = options.Watched is { HasExpectation: true } ? ExpectedDetection.Of(death.Band) : null,
             Outages = options.Watched is null ? [] : cluster.Outages.CommandsUntil(cluster.Now),
         };
         return caption.AddTo(view, cluster.Narration.Narrator, cluster.Narration.Narrator.Log.Moments);

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using GossipLab.Core.Nodes;
 using GossipLab.Membership;
 using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.Verdicts;
@@ -28,6 +29,23 @@ public abstract record WatchedCluster(IReadOnlyList<WatchedMember> Members)
     /// simulation.
     /// </summary>
     public virtual bool UsesSwim => false;
+
+    /// <summary>
+    /// The protocol and its settings, if the simulator knows them and it is not SWIM. Default null.
+    /// </summary>
+    public GossipNodeOptions? Protocol { get; init; }
+
+    /// <summary>Number of members that do not vote on failures, such as replicas. Default 0.</summary>
+    public int NonVoters { get; init; }
+
+    /// <summary>Whether the failure detection of the cluster can be simulated.</summary>
+    public bool IsSimulated => UsesSwim || Protocol is not null;
+
+    /// <summary>
+    /// Whether a real death can be compared with simulated ones. Valkey 9.1 notices a kill seconds later than the
+    /// simulated rules of Redis do.
+    /// </summary>
+    public bool HasExpectation => IsSimulated && !Program.StartsWith("Valkey", StringComparison.Ordinal);
 
     /// <summary>
     /// Returns the settings with which GossipLab can join the cluster as a member now, or the reason why it cannot.

@@ -23,7 +23,7 @@ internal static class WatchLinks
     /// </summary>
     public static string? ToLab(RealClusterView view)
     {
-        if (view.Options.Watched is not { UsesSwim: true } || view.Outages.Count == 0)
+        if (view.Options.Watched is not { IsSimulated: true } || view.Outages.Count == 0)
         {
             return null;
         }
@@ -62,7 +62,7 @@ internal static class WatchLinks
         Name = "watched",
         Nodes = view.Nodes,
         NodeNames = NamesOf(view),
-        Node = view.Options.Simulated with { MembershipKind = MembershipKind.Swim },
+        Node = view.Options.Watched?.Protocol ?? view.Options.Simulated with { MembershipKind = MembershipKind.Swim },
         Commands = view.Outages,
     };
 

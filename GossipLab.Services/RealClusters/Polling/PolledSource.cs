@@ -1,6 +1,8 @@
 using System.Net;
 using System.Threading.Channels;
+using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Hosting;
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Membership;
@@ -18,13 +20,16 @@ namespace GossipLab.Services.RealClusters.Polling;
 internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
     : WatchedCluster([.. MembersOf(Poller.Cluster)])
 {
+    // The traffic of Redis grows with the square of this number, and so does the time for 200 simulated deaths.
+    private const int MaxSimulatedRedisNodes = 100;
+
     /// <inheritdoc/>
     public override string Program => Poller.Program;
 
     /// <inheritdoc/>
     public override bool UsesSwim => !Poller.IsRedis;
 
-    internal override MemberWords Words => Poller.IsRedis ? new() { SuspicionEnd = "" } : MemberWords.Default;
+    internal override MemberWords Words => Poller.IsRedis ? ComparedDetector.Redis15.Words : MemberWords.Default;
 
     internal override WatchReport Report => Poller.Report;
 
@@ -88,10 +93,19 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
                 Membership = request.Settings ?? poller.Preset,
                 Watched = new PolledSource(poller, logs)
                 {
+                    Protocol = FindProtocol(query, poller.Listed),
+                    NonVoters = poller.IsRedis ? poller.Listed.Count(member => !member.HasSlots) : 0,
                     Joining = poller.IsRedis ? null : () => FindMembership(request, poller.Listed, limits),
                 },
             }, null);
     }
+
+    // The simulator has no failover, so with replicas it shows the flags, but no refused writes.
+    private static GossipNodeOptions? FindProtocol(IMemberQuery query, IReadOnlyList<PolledMember> members) =>
+        query is RedisQuery { NodeTimeout: { TotalSeconds: >= 0.5 and <= 600 } timeout }
+            && members.Count <= MaxSimulatedRedisNodes
+        ? ComparedDetector.RedisWith(timeout.TotalSeconds, requiresFullCoverage: members.All(one => one.HasSlots))
+        : null;
 
     internal override IClusterReader Open(ChannelWriter<NodeObservation> observations, NodeReach reach)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Globalization;
 using System.Text;
 using GossipLab.Services.RealClusters.Nodes;
 
@@ -8,7 +9,8 @@ namespace GossipLab.Services.RealClusters.Polling;
 /// Asks the nodes of a Redis, Valkey or Garnet cluster with CLUSTER NODES. An own client opens no connections
 /// by itself, and keeps to the allowed networks; the user needs only the permission +cluster|nodes. With +time and
 /// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure, with
-/// +cluster|info the state of the cluster, and with +info the program and its version.
+/// +cluster|info the state of the cluster, and with +info the program and its version. The first question asks
+/// for the node timeout, which needs +config|get.
 /// </summary>
 /// <param name="connections">Opens the connections.</param>
 /// <param name="access">The user and the encryption.</param>
@@ -19,6 +21,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
     private const int MaxBytes = 1 << 20;
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
+    private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
 
     // Votes are asked for a few nodes only: each costs the server a command.
     private const int MaxVotes = 8;
@@ -26,13 +29,16 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private readonly ConcurrentDictionary<string, string[]> _failing = new(StringComparer.Ordinal);
 
     // A refused command is an entry in the security log of the node, so it is not sent again.
-    private readonly ConcurrentDictionary<string, bool> _refused = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _skipped = new(StringComparer.Ordinal);
+
+    /// <summary>The setting <c>cluster-node-timeout</c> of the first node; null if it did not tell.</summary>
+    public TimeSpan? NodeTimeout { get; private set; }
 
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
         var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
-        string[] extras =
-            [.. votes.Concat(["TIME", "CLUSTER INFO", "INFO server"]).Where(one => !_refused.ContainsKey(KindOf(one)))];
+        string[] extras = [.. votes.Concat(["TIME", "CLUSTER INFO", "INFO server", TimeoutCommand])
+            .Where(one => !_skipped.ContainsKey(KindOf(one)))];
         var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
         {
             Encrypt = access.UsesTls ? access.EncryptAsync : null,
@@ -56,7 +62,13 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         {
             if (answer.Problem is null && result.IsError && result.Text.StartsWith("NOPERM", StringComparison.Ordinal))
             {
-                _refused[KindOf(command)] = true;
+                _skipped[KindOf(command)] = true;
+            }
+            else if (answer.Problem is null && command == TimeoutCommand && _skipped.TryAdd(command, true)
+                && answer.DetectsFailures
+                && int.TryParse(result.Text.Split('\n')[^1], CultureInfo.InvariantCulture, out var milliseconds))
+            {
+                NodeTimeout = TimeSpan.FromMilliseconds(milliseconds);
             }
         }
 

@@ -47,8 +47,8 @@ public sealed record BaselinePlan(
         var running = cluster.Nodes.Where(node => node.IsUp).ToList();
         var side = cluster.Network.Partition.ToHashSet();
         var paused = running.Count(node => node.Process == ProcessState.Paused);
-        var count = running.Count + (isDeath ? 1 : 0);
-        var isUnknown = options.Watched is { HasValues: false } and not { UsesSwim: true };
+        var count = running.Count + (isDeath ? 1 : 0) - (options.Watched?.NonVoters ?? 0);
+        var isUnknown = options.Watched is { HasValues: false } and not { HasExpectation: true };
         return count < 2 || isUnknown ? null : new BaselinePlan(
             options, count, paused, cluster.Network.Loss, cluster.Network.Latency,
             running.Count(node => side.Contains(node.Id)), isDeath);
@@ -76,7 +76,7 @@ public sealed record BaselinePlan(
         {
             Name = "baseline",
             Nodes = Running,
-            Node = Options.Simulated with
+            Node = Options.Watched?.Protocol ?? Options.Simulated with
             {
                 MembershipKind = HasMembership ? MembershipKind.Swim : MembershipKind.Static,
             },

@@ -1,9 +1,11 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using GossipLab.Services.Clusters;
+using GossipLab.Services.RealClusters;
 using GossipLab.Services.RealClusters.Nodes;
 using GossipLab.Services.RealClusters.Polling;
 using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Simulation.Protocols.Redis;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
@@ -37,6 +39,24 @@ public sealed class RedisNodeTests
         nodes.Resume(3);
         await watch.UntilAsync(() => watch.Believe(ObservedBelief.Alive, names[3], names[..4]));
         await watch.UntilAsync(() => watch.Verdict is { Kind: VerdictKind.Down, Disputed: [], Notes: [_] });
+    }
+
+    [Fact]
+    public async Task A_cluster_that_tells_its_timeout_can_be_simulated()
+    {
+        using var nodes = await RedisNodes.StartAsync(3);
+        await nodes.RunAsync(0, "CONFIG", "SET", "cluster-node-timeout", "7000");
+
+        var told = await FindAsync();
+        await nodes.RunAsync(0, "ACL", "SETUSER", "default", "-config");
+        var untold = await FindAsync();
+
+        Assert.Equal(TimeSpan.FromSeconds(7), RedisProtocol.NodeTimeout.Get(told.Protocol!)); // Fails if it is null.
+        Assert.Equal((true, false), (told.IsSimulated, untold.IsSimulated));
+
+        async Task<WatchedCluster> FindAsync() => (await PolledSource.FindAsync(
+            new WatchRequest(WatchedProgram.Redis, nodes.AddressOf(0)), new RealClusterLimits(), TimeProvider.System,
+            TestContext.Current.CancellationToken)).Options!.Watched!; // The test fails if it was not found.
     }
 
     [Fact]
