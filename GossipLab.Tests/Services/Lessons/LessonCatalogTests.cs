@@ -44,7 +44,7 @@ public sealed class LessonCatalogTests : IDisposable
     {
         var shelf = new LessonCatalog(Path.Combine(_folder, "mistyped"));
 
-        Assert.Equal(13, shelf.All.Count);
+        Assert.Equal(16, shelf.All.Count);
         Assert.Contains("the folder does not exist", Assert.Single(shelf.Errors).Error.Reason);
     }
 

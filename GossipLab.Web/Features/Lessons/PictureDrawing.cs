@@ -17,6 +17,9 @@ public enum PictureKind
 
     /// <summary>A ring with a shortcut.</summary>
     Overlay,
+
+    /// <summary>Three nodes that vote on a silent one.</summary>
+    Vote,
 }
 
 /// <summary>A node of an illustration.</summary>
@@ -51,6 +54,9 @@ internal sealed record PictureDrawing(PictureNode[] Nodes, (int From, int To, st
                 new(272, 90, "9", "second"), new(200, 32, "9", "second"), new(200, 148, "9", "second"),
             ],
             [(0, 1, ""), (0, 2, ""), (3, 4, "second"), (3, 5, "second")]),
+        PictureKind.Vote => new(
+            [new(150, 40, "?", "silent"), new(40, 140, "n0"), new(150, 154, "n1"), new(260, 140, "n2")],
+            [(1, 0, "ping"), (2, 0, "ping"), (3, 0, "ping")]),
         _ => new(
             [
                 new(30, 90, "7", "first"), new(100, 28, "7", "first"), new(200, 28, "42"),
