@@ -66,6 +66,7 @@ builder.Services.AddWorkers(options);
 builder.Services.AddScoped<VisitorRuns>();
 builder.Services.AddSingleton<SweepService>();
 builder.Services.AddSingleton<ExampleSweep>();
+builder.Services.AddSingleton<PauseSweep>();
 builder.Services.AddSingleton<TuningService>();
 
 var app = builder.Build();

@@ -15,10 +15,11 @@ public sealed partial class ComparePage(
     : IDisposable
 {
     private ComparePair _pair = ComparePair.BuiltIn[0];
-    private LabPair? _duo;
+    private LabGroup? _duo;
     private Comparison? _comparison;
     private string? _problem;
     private ulong _seed;
+    private bool _showsDetectors;
     private CancellationTokenSource _closing = new();
 
     /// <summary>The key of a built-in comparison.</summary>
@@ -26,7 +27,10 @@ public sealed partial class ComparePage(
     public string? PairKey { get; set; }
 
     private IEnumerable<SelectOption<string>> Pairs => ComparePair.BuiltIn.Append(_pair).DistinctBy(pair => pair.Key)
-        .Select(pair => new SelectOption<string>(pair.Key, pair.Title));
+        .Select(pair => new SelectOption<string>(pair.Key, pair.Title))
+        .Prepend(new(DetectorChoice.PairKey, DetectorText.Title));
+
+    private string Key => _showsDetectors ? DetectorChoice.PairKey : _pair.Key;
 
     public void Dispose()
     {
@@ -38,7 +42,12 @@ public sealed partial class ComparePage(
     protected override async Task OnParametersSetAsync()
     {
         var wanted = ComparePair.Find(PairKey);
-        if (!RendererInfo.IsInteractive)
+        _showsDetectors = PairKey == DetectorChoice.PairKey;
+        if (_showsDetectors)
+        {
+            Close();
+        }
+        else if (!RendererInfo.IsInteractive)
         {
             _pair = wanted;
         }
@@ -54,11 +63,12 @@ public sealed partial class ComparePage(
         _closing.Dispose();
         _closing = new CancellationTokenSource();
         (_pair, _problem, _seed) = (pair, null, pair.First.Scenario.Seed);
+        _showsDetectors = false;
         try
         {
-            var start = new LabStart { IsPlaying = false, PauseAt = pair.Until };
+            var start = LabGroup.StartOf(pair.Until);
             var first = labs.Open(pair.First.Scenario, start, visitor);
-            _duo = new LabPair(pair, first, labs.Open(pair.Second.Scenario, start, visitor))
+            _duo = new LabGroup([first, labs.Open(pair.Second.Scenario, start, visitor)], pair.Until)
             {
                 PlaysAtOnce = !preferences.IsMotionReduced,
             };
@@ -96,9 +106,8 @@ public sealed partial class ComparePage(
 
     private Task ChooseAsync(string key)
     {
-        var pair = ComparePair.Find(key);
-        navigation.NavigateTo($"{PageRoutes.Compare}?pair={pair.Key}", replace: true);
-        return _pair.Key == "custom" ? OpenAsync(pair) : Task.CompletedTask;
+        navigation.NavigateTo($"{PageRoutes.Compare}?pair={key}", replace: true);
+        return Key == "custom" && key != DetectorChoice.PairKey ? OpenAsync(ComparePair.Find(key)) : Task.CompletedTask;
     }
 
     private Task OtherSeedAsync() => OpenAsync(_pair.WithSeed(_seed + 1));

@@ -107,7 +107,7 @@ public sealed class CompareTests : MudContext
         var start = new LabStart { IsPlaying = false, PauseAt = pair.Until };
         await using var first = LabRig.Open(pair.First.Scenario, start);
         await using var second = LabRig.Open(pair.Second.Scenario, start);
-        using var duo = new LabPair(pair, first, second);
+        using var duo = new LabGroup([first, second], pair.Until);
         while (!duo.IsReady)
         {
             await first.PauseAsync();

@@ -15,12 +15,12 @@ internal static class CompareText
     public const string ParameterLabel = "Parameter";
     public const string Submit = "Compare";
     public const string NewSeed = "New seed";
-    public const string Time = "Time in both runs";
+    public const string Time = "Time in all runs";
     public const string ToStart = "Go to start";
     public const string Back = "Back half a round";
     public const string Forward = "Forward half a round";
     public const string OpenInLab = "Open in the lab";
-    public const string Opening = "Simulating both runs";
+    public const string Opening = "Simulating the runs";
     public const string FirstDivergence = "First divergence";
     public const string Looking = "Searching for the first difference…";
     public const string NotFound = "No difference was found within the search time.";

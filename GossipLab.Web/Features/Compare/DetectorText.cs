@@ -1,0 +1,83 @@
+using GossipLab.Analysis.Detectors;
+
+namespace GossipLab.Web.Features.Compare;
+
+/// <summary>The texts of the comparison of failure detectors.</summary>
+internal static class DetectorText
+{
+    public const string Title = "A node dies. Who notices first?";
+
+    public const string Question = "Clusters of six nodes, one fault. A detector that notices a crash quickly also "
+        + "takes a short pause for one. Move the slider to choose how long n3 pauses.";
+
+    public const string Axis = "Chance that a paused node is believed dead";
+    public const string Dots = "measured on the real program";
+    public const string Slider = "Length of the pause (s)";
+    public const string Clusters = "Clusters";
+    public const string Pause = "Pause";
+    public const string Killed = "n3 is killed";
+    public const string Kill = "kill";
+    public const string Unchecked = "from its source, not checked against the program";
+    public const string Tune = "Find the timeout for your configuration";
+    public const string BadPause = "The parameter \"pause\" must be \"kill\", or 0.5 to 30 in steps of 0.5.";
+    public const string BadSeed = "The parameter \"seed\" must be a whole number from 0 on.";
+    public const string Measuring = "measuring…";
+
+    public static string BadClusters => "The parameter \"clusters\" must name two to four of "
+        + $"{string.Join(", ", ComparedDetector.All.Select(detector => detector.Key))}.";
+
+    public static string Fault(TimeSpan? pause) => pause is { } length ? $"n3 pauses for {Seconds(length)}" : Killed;
+
+    public static string Runs(int done) => done < PauseCurve.Seeds
+        ? $"{done} of {PauseCurve.Seeds} simulated runs per point" : $"{done} simulated runs per point";
+
+    public static string Source(ComparedDetector detector) =>
+        detector.Program is { } program ? $"checked against {program}" : Unchecked;
+
+    public static string Reading(PauseCurve curve, int place) => place < PauseCurve.Lengths.Count
+        ? $"dead in {curve.DeathsAt(place)} of {curve.BySeed.Count} runs"
+        : $"noticed after {Seconds(curve.Detection)} (median)";
+
+    public static string Point(ComparedDetector detector, PauseCurve curve, int place) =>
+        $"{detector.Name}, pause of {Seconds(TimeSpan.FromSeconds(PauseCurve.Lengths[place]))}: "
+        + $"{Reading(curve, place)}. Open a run.";
+
+    public static string Real(MeasuredPause pause) => $"real: {pause.Deaths} of {pause.Runs}";
+
+    /// <summary>Tells what the users of a cluster noticed in one run.</summary>
+    /// <param name="run">The outcome.</param>
+    /// <param name="trial">The run.</param>
+    public static string Outcome(DetectorOutcome run, DetectorTrial trial)
+    {
+        var words = trial.Scenario.Protocol?.Words ?? Simulation.Protocols.MemberWords.Default;
+        string?[] sentences =
+        [
+            run.FirstDeath is { } death ? $"\"{words.Dead.Label}\" after {Seconds(death)}."
+                : run.FirstSuspicion is not null ? $"only \"{words.Suspect.Label}\", without harm." : "nobody notices.",
+            run.WritesRefusedFor is { } refused ? $"Writes refused for {Seconds(refused)}."
+                : run.RefusesWrites ? "Writes refused until it returns." : null,
+            run.Downed is { } downed ? $"Downed for good after {Seconds(downed)}."
+                : run is { FirstDeath: not null, Back: { } back, RefusesWrites: false }
+                ? back.TotalSeconds < 0.1 ? "Back at once." : $"Back {Seconds(back)} after it resumes." : null,
+            run.HasAccused ? "It accuses healthy nodes." : null,
+        ];
+        return $"{(trial.Pause is { } pause ? $"Pause of {Seconds(pause)}" : "Kill")}, this run: "
+            + string.Join(' ', sentences.OfType<string>());
+    }
+
+    private static string Seconds(TimeSpan span) => FormattableString.Invariant($"{span.TotalSeconds:0.#}\u00A0s");
+}
+
+/// <summary>The test ids of the comparison of failure detectors.</summary>
+internal static class DetectorTestIds
+{
+    public const string Page = "detectors";
+    public const string Chart = "pause-chart";
+    public const string Slider = "pause-length";
+    public const string Table = "pause-table";
+    public const string TableToggle = "pause-table-toggle";
+    public const string Error = "detectors-error";
+    public const string ChoicePrefix = "detector-";
+    public const string ReadingPrefix = "reading-";
+    public const string OutcomePrefix = "outcome-";
+}

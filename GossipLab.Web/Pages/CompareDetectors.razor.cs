@@ -1,0 +1,158 @@
+using GossipLab.Analysis.Detectors;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Scheduling;
+using GossipLab.Services.Sweeps;
+using GossipLab.Services.Visitors;
+using GossipLab.Web.Features.Compare;
+using GossipLab.Web.Features.Scenarios;
+using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
+using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
+
+namespace GossipLab.Web.Pages;
+
+/// <summary>The chart of pauses above one lab for each chosen failure detector.</summary>
+public sealed partial class CompareDetectors(
+    LabDirectory labs, Visitor visitor, VisitorRuns runs, PauseSweep sweep, NavigationManager navigation) : IDisposable
+{
+    private static readonly TimeSpan Lead = TimeSpan.FromSeconds(1);
+
+    private readonly List<Lab> _labs = [];
+    private DetectorChoice _choice = DetectorChoice.Default;
+    private IReadOnlyList<(ComparedDetector Detector, string Outcome)> _shown = [];
+    private LabGroup? _group;
+    private JobWatch? _curves;
+    private string _errors = "";
+    private string? _problem;
+    private bool _isOpening;
+    private bool _isDisposed;
+
+    /// <summary>The keys of the compared detectors, with commas between them.</summary>
+    [SupplyParameterFromQuery(Name = "clusters")]
+    public string? Clusters { get; set; }
+
+    /// <summary>The length of the pause in seconds, or "kill".</summary>
+    [SupplyParameterFromQuery(Name = "pause")]
+    public string? Pause { get; set; }
+
+    /// <summary>The seed of the runs on the stages.</summary>
+    [SupplyParameterFromQuery(Name = "seed")]
+    public string? Seed { get; set; }
+
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!;
+
+    [Inject]
+    private BrowserPreferences Preferences { get; set; } = null!;
+
+    public void Dispose()
+    {
+        _isDisposed = true;
+        _group?.Dispose();
+        _curves?.Dispose();
+    }
+
+    // Later addresses come from this component, and can lag behind the slider.
+    protected override Task OnInitializedAsync()
+    {
+        (_choice, _errors) = DetectorChoice.Read(Clusters, Pause, Seed);
+        if (!RendererInfo.IsInteractive)
+        {
+            return Task.CompletedTask;
+        }
+
+        _curves = runs.Start(sweep.Series, () => InvokeAsync(StateHasChanged));
+        return ShowAsync();
+    }
+
+    private static string? LinkTo(DetectorTrial trial) => LabLinkWriter.Share(trial.Scenario, trial.FaultAt - Lead);
+
+    private async Task ChooseAsync(DetectorChoice choice)
+    {
+        (_choice, _errors) = (choice with { }, ""); // A new object, so that a refused click is undone on the screen.
+        await ShowAsync();
+        if (!_isOpening && !_isDisposed)
+        {
+            await navigation.NavigateFromAsync(Js, PageRoutes.Compare, _choice.Link, replace: true);
+        }
+    }
+
+    // The slider reports every step. Only the first and the latest choice are simulated.
+    private async Task ShowAsync()
+    {
+        if (_isOpening)
+        {
+            return;
+        }
+
+        (_isOpening, _problem) = (true, null);
+        try
+        {
+            for (DetectorChoice? opened = null; opened != _choice && !_isDisposed;)
+            {
+                opened = _choice;
+                await OpenAsync(opened);
+            }
+        }
+        catch (LabLimitException limit)
+        {
+            _problem = limit.Message;
+            _labs.Clear();
+        }
+        finally
+        {
+            _isOpening = false;
+        }
+    }
+
+    private async Task OpenAsync(DetectorChoice choice)
+    {
+        var warmUp = choice.Detectors.Max(detector => choice.TrialOf(detector).WarmUp);
+        var trials = choice.Detectors.Select(detector => choice.TrialOf(detector) with { WarmUp = warmUp }).ToArray();
+        var outcomes = await runs.AnswerAsync(_ => Array.ConvertAll(trials, trial => trial.Run()));
+        var (until, speed) = (outcomes.Max(outcome => outcome.End), _group?.Speed ?? 1);
+        var start = LabGroup.StartOf(until) with { Subject = StageSubject.Of(trials[0].Victim) };
+        _group?.Dispose();
+        _labs.RemoveAll(lab => labs.Find(lab.Id) is null);
+        foreach (var (place, trial) in trials.Index())
+        {
+            if (place < _labs.Count)
+            {
+                await _labs[place].RestartAsync(trial.Scenario, start);
+            }
+            else
+            {
+                _labs.Add(labs.Open(trial.Scenario, start, visitor));
+            }
+        }
+
+        _shown = [.. choice.Detectors.Zip(outcomes.Zip(trials, DetectorText.Outcome))];
+        _group = new LabGroup([.. _labs.Take(trials.Length)], until)
+        {
+            From = trials[0].FaultAt - Lead,
+            PlaysAtOnce = !Preferences.IsMotionReduced,
+        };
+        await _group.SetSpeedAsync(speed);
+        if (!_isDisposed)
+        {
+            _group.Watch(() => InvokeAsync(RefreshAsync), visitor);
+            await RefreshAsync();
+        }
+    }
+
+    private async Task RefreshAsync()
+    {
+        try
+        {
+            await (_group?.UpdateAsync() ?? Task.CompletedTask);
+        }
+        catch (LabLimitException limit)
+        {
+            _problem = limit.Message; // One of the labs was closed in the meantime.
+        }
+
+        StateHasChanged();
+    }
+}
