@@ -37,26 +37,30 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
 
     /// <summary>Writes other settings into the file, and returns a message about that.</summary>
     /// <exception cref="FormatException">That would change more than the settings; nothing is written.</exception>
-    public string Write(ConfigurationChange change)
+    public string Write(ConfigurationChange change) => Replace(Path, Configuration.Text, change.Text);
+
+    /// <summary>Replaces the text of a file, and returns a message about that.</summary>
+    /// <exception cref="FormatException">There is no new text, or the file no longer has the old one.</exception>
+    public static string Replace(string path, string before, string? after)
     {
-        var text = change.Text ?? throw new FormatException(
-            $"{Path}: the settings cannot be written without changing other parts; enter them by hand");
+        var text = after ?? throw new FormatException(
+            $"{path}: the settings cannot be written without changing other parts; enter them by hand");
 
         // A new file in its place would lose the owner, the rights and the links.
-        using var file = new FileStream(Path, FileMode.Open, FileAccess.ReadWrite, FileShare.None);
-        var (mark, expected) = (Encoding.UTF8.GetPreamble(), Encoding.UTF8.GetBytes(Configuration.Text));
+        using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None);
+        var (mark, expected) = (Encoding.UTF8.GetPreamble(), Encoding.UTF8.GetBytes(before));
         var present = new byte[Math.Min(file.Length, mark.Length + expected.Length + 1)];
         file.ReadExactly(present);
         var start = present.AsSpan().StartsWith(mark) ? mark.Length : 0;
         if (!present.AsSpan(start).SequenceEqual(expected))
         {
-            throw new FormatException($"{Path}: was changed during the search, or is not UTF-8; nothing was written");
+            throw new FormatException($"{path}: was changed during the search, or is not UTF-8; nothing was written");
         }
 
         file.Position = start;
         file.Write(Encoding.UTF8.GetBytes(text));
         file.SetLength(file.Position);
         file.Flush(flushToDisk: true);
-        return $"{Path} was changed; restart all members with it";
+        return $"{path} was changed; restart all members with it";
     }
 }

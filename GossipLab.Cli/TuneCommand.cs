@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Runtime.ExceptionServices;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Detectors;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Scheduling;
@@ -18,7 +19,8 @@ internal static class TuneCommand
 
     private static readonly Argument<string> File = new("file")
     {
-        Description = "Configuration of Consul, Nomad, Serf, memberlist, Loki, Mimir, Tempo, Cortex or Alertmanager",
+        Description = "Configuration of Consul, Nomad, Serf, memberlist, Loki, Mimir, Tempo, Cortex or Alertmanager; "
+            + "with --pause, of Redis, Valkey, Akka or Cassandra",
     };
 
     private static readonly Option<int?> Nodes = CommandOptions.WholeNumber(
@@ -51,6 +53,9 @@ internal static class TuneCommand
     private static readonly Option<int?> Workers =
         CommandOptions.WholeNumber("--workers", "Number of parallel runs, 1 to 64. Default: one per core", 1, 64);
 
+    private static readonly Option<double?> Pause = CommandOptions.Number("--pause", "SECONDS",
+        "For Redis, Valkey, Akka and Cassandra: the pause to survive", 0.1, TimeoutSearch.MaxPauseSeconds);
+
     private static readonly Option<bool> Wan = new("--wan") { Description = "Uses Consul's gossip_wan" };
     private static readonly Option<bool> Json = new("--json") { Description = "Prints the result as JSON" };
     private static readonly Option<bool> Check = new("--check") { Description = "Judges only the given settings" };
@@ -65,7 +70,7 @@ internal static class TuneCommand
             + "recommended or checked settings break a limit, and with 4 if that is undecided.")
         {
             File, Nodes, Loss, Overloaded, Zones, ZoneLatency, FalseDeaths, DetectWithin, Bandwidth, Wan, Check, Write,
-            Json, Effort, Workers,
+            Json, Effort, Workers, Pause,
         };
         FarmOptions.AddTo(command, isRequired: false);
         command.SetAction((given, interrupt) => RunAsync(given, terminal, interrupt));
@@ -74,6 +79,14 @@ internal static class TuneCommand
 
     private static async Task<int> RunAsync(ParseResult given, Terminal terminal, CancellationToken interrupt)
     {
+        if (FindPauseTuning(given) is { } tuning)
+        {
+            return tuning.Run(
+                given.GetValue(Nodes) ?? throw new FormatException("--nodes is missing: 3 to 200, without replicas"),
+                given.GetValue(Pause) ?? throw new FormatException("--pause is missing: 0.1 to 300 seconds"),
+                terminal, interrupt);
+        }
+
         var file = ConfigurationFile.Read(
             given.GetRequiredValue(File), given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, terminal);
         var runner = new LedgerRunner<TuningLedger, TuningRun>(
@@ -100,6 +113,26 @@ internal static class TuneCommand
             TuningVerdict.Breaks => ExitCode.BreaksLimit,
             _ => ExitCode.Undecided,
         };
+    }
+
+    private static PauseTuning? FindPauseTuning(ParseResult given)
+    {
+        var path = given.GetRequiredValue(File);
+        var text = InputFile.Read(path, GossipConfiguration.MaxLength);
+        var hasPause = given.GetValue(Pause) is not null;
+        if ((!hasPause && GossipConfiguration.Read(text).Program != GossipProgram.Unknown)
+            || DetectorConfiguration.Read(text) is not { } configuration)
+        {
+            return hasPause ? throw new FormatException($"--pause: {path} is not for Redis, Akka or Cassandra") : null;
+        }
+
+        Option[] others = [Loss, Overloaded, Zones, ZoneLatency, FalseDeaths, DetectWithin, Bandwidth, Wan, Effort];
+        return Array.Find(others, option => given.GetResult(option) is { Implicit: false }) is { } unused
+            ? throw new FormatException($"{unused.Name} cannot be used for {configuration.Program}")
+            : new(path, configuration)
+            {
+                IsJson = given.GetValue(Json), IsCheck = given.GetValue(Check), Writes = given.GetValue(Write),
+            };
     }
 
     private static TuningPlan PlanOf(ParseResult given, GossipConfiguration configuration)

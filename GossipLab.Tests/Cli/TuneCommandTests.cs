@@ -42,6 +42,21 @@ public sealed class TuneCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_Redis_timeout_that_fails_the_check_passes_it_after_it_was_written()
+    {
+        await File.WriteAllTextAsync(_file, "cluster-node-timeout 5000\n", TestContext.Current.CancellationToken);
+        string[] pause = ["--nodes", "3", "--pause", "9"];
+
+        int[] codes =
+        [
+            await RunAsync([.. pause, "--check"]), await RunAsync([.. pause, "--write"]),
+            await RunAsync([.. pause, "--check"]),
+        ];
+
+        Assert.Equal([ExitCode.BreaksLimit, ExitCode.Done, ExitCode.Done], codes);
+    }
+
+    [Fact]
     public async Task Settings_that_fail_the_check_pass_it_after_they_were_written()
     {
         string[] cluster = ["--nodes", "64", "--loss", "6", "--overloaded", "0"];

@@ -47,6 +47,9 @@ public sealed partial class CompareDetectors(
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
 
+    /// <summary>Returns the address at which the lab shows a run shortly before its fault.</summary>
+    public static string? LinkTo(DetectorTrial trial) => LabLinkWriter.Share(trial.Scenario, trial.FaultAt - Lead);
+
     public void Dispose()
     {
         _isDisposed = true;
@@ -66,8 +69,6 @@ public sealed partial class CompareDetectors(
         _curves = runs.Start(sweep.Series, () => InvokeAsync(StateHasChanged));
         return ShowAsync();
     }
-
-    private static string? LinkTo(DetectorTrial trial) => LabLinkWriter.Share(trial.Scenario, trial.FaultAt - Lead);
 
     private async Task ChooseAsync(DetectorChoice choice)
     {

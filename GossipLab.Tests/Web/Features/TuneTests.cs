@@ -1,5 +1,6 @@
 using Bunit;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Detectors;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
@@ -24,7 +25,7 @@ public sealed class TuneTests : MudContext
     [Fact]
     public void Every_preset_is_valid_and_includes_the_defaults_of_memberlist()
     {
-        foreach (var preset in TunePreset.All)
+        foreach (var preset in TunePreset.All.Where(preset => DetectorConfiguration.Read(preset.Text) is null))
         {
             var read = GossipConfiguration.Read(preset.Text, preset.Pool);
 

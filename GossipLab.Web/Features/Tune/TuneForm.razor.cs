@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Detectors;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Services.Tuning;
 using GossipLab.Web.Resources;
@@ -26,6 +27,8 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     private GossipConfiguration _configuration = null!; // Read before the first render.
     private TuningSearch? _taken;
     private TunePreset? _preset;
+    private DetectorConfiguration? _detector;
+    private PauseTuner? _pauses;
     private string? _error;
 
     /// <summary>Raised when a valid search is submitted.</summary>
@@ -39,6 +42,10 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     /// <summary>The search on the page; the form shows its settings.</summary>
     [Parameter]
     public TuningSearch? Shown { get; set; }
+
+    /// <summary>Returns the address at which the lab shows a run with a pause.</summary>
+    [Parameter]
+    public Func<DetectorTrial, string?> LinkTo { get; set; } = _ => null;
 
     [SupplyParameterFromQuery(Name = NodesKey)]
     private string? Nodes { get; set; }
@@ -116,7 +123,11 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
         }
     }
 
-    private void ParseConfiguration() => (_configuration, _error) = (_draft.Configuration, null);
+    private void ParseConfiguration()
+    {
+        (_configuration, _error) = (_draft.Configuration, null);
+        _detector = _configuration.Program == GossipProgram.Unknown ? DetectorConfiguration.Read(_draft.Text) : null;
+    }
 
     // A long text can be opened from a file, but not be edited here.
     private bool IsTooLongToEdit => _draft.Text.Length > MaxEdited;
@@ -165,6 +176,7 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
         }
     }
 
-    private Task SubmitAsync() => _draft.Plan(_configuration, out _error) is { } plan
+    private Task SubmitAsync() => _detector is not null && _pauses is not null ? _pauses.SearchAsync()
+        : _draft.Plan(_configuration, out _error) is { } plan
         ? Submitted.InvokeAsync((plan, _configuration)) : Task.CompletedTask;
 }

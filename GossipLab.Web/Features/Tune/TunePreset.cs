@@ -64,6 +64,9 @@ public sealed record TunePreset(string Name, string Text, GossipPool Pool = Goss
         new("memberlist, LAN", Memberlist(("200000000", 3), ("1000000000", "500000000"), 4, (3, 4))),
         new("memberlist, WAN", Memberlist(("500000000", 4), ("5000000000", "3000000000"), 4, (3, 6))),
         new("memberlist, local", Memberlist(("100000000", 3), ("1000000000", "200000000"), 2, (1, 3))),
+        new("Redis or Valkey", "cluster-enabled yes\ncluster-node-timeout 5000\n"),
+        new("Akka", "akka.cluster.failure-detector {\n  threshold = 8\n  acceptable-heartbeat-pause = 3 s\n}\n"),
+        new("Cassandra", "phi_convict_threshold: 8\n"),
     ];
 
     private static string Serf(string profile) => $$"""
