@@ -162,7 +162,7 @@ public sealed partial class DetectorConfiguration
             return value.ToUpperInvariant() is ("YES" or "NO") and var word ? setting.With(node, word == "YES") : null;
         }
 
-        var digits = value.AsSpan().IndexOfAnyExcept("0123456789.") is >= 0 and var end ? end : value.Length;
+        var digits = value.TakeWhile(letter => char.IsAsciiDigit(letter) || letter == '.').Count();
         decimal? factor = value[digits..].Trim() switch
         {
             "" => 1,

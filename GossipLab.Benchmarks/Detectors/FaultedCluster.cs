@@ -34,7 +34,7 @@ public abstract class FaultedCluster : IDisposable
     {
         for (var node = 0; node < Count; node++)
         {
-            Start(node);
+            Launch(node);
         }
 
         await FormAsync();
@@ -73,7 +73,7 @@ public abstract class FaultedCluster : IDisposable
         };
         if (pause is null || LearningTime is not null)
         {
-            Start(Victim);
+            Launch(Victim);
         }
 
         await AwaitAsync(IsWholeAsync);
@@ -110,7 +110,7 @@ public abstract class FaultedCluster : IDisposable
         }
     }
 
-    private void Start(int node)
+    private void Launch(int node)
     {
         _programs[node]?.Dispose();
         _programs[node] = new ChildProgram(LineOf(node), line =>

@@ -27,6 +27,29 @@ public sealed class CompareJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task An_operator_reads_what_a_pause_does_to_Redis_by_keyboard_and_gets_a_timeout()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/compare?pair=who-notices&pause=9.5&clusters=redis5,akka&seed=x");
+        await Expect(visit.Find("detectors-error")).ToContainTextAsync("\"seed\" must be a whole number");
+        await ReadyAsync(visit);
+
+        await visit.Find("pause-length").PressAsync("ArrowLeft");
+        await Expect(visit.Find("outcome-redis5")).ToContainTextAsync("Pause of 9 s");
+        await Expect(visit.Find("outcome-redis5")).ToContainTextAsync("Writes refused for 1");
+        await Expect(visit.Find("reading-redis15")).ToContainTextAsync("dead in 0 of");
+        await visit.Find("pause-table-toggle").PressAsync("Enter");
+        await Expect(visit.Find("pause-table")).ToContainTextAsync("real: 8 of 13");
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+
+        await visit.Page.GetByText("Find the timeout for your configuration").ClickAsync();
+        await visit.Find("pause-submit").ClickAsync();
+        await Expect(visit.Find("pause-answer")).ToContainTextAsync("Set cluster-node-timeout to 7500");
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task Both_runs_play_at_once_with_both_curves_and_pause_at_the_same_time()
     {
         await using var visit = await browser.VisitAsync();
