@@ -48,6 +48,7 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
         await visit.DoAsync(new(Open, Text: "/lab?s=hello&play=0"));
         await visit.RepeatAsync(new(Click, "toggle-left"), Patience.Max);
         var page = context.Pages[0];
+        await page.Locator("[data-testid=seed-dice]").WaitForAsync();
 
         // As on a slow network, the server gets the first click and learns of the second only after it has answered.
         await page.EvaluateAsync("""
@@ -58,7 +59,7 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
               document.querySelector("[data-testid=seed-dice]").click();
               for (let turn = 0; turn < 50; turn++) await 0; // The click is sent after some promises.
               WebSocket.prototype.send = function (data) { held.push(() => send.call(this, data)); };
-              document.querySelector("a[href='/learn']").click();
+              document.querySelector("a[href$='learn']").click();
               while (lab.dataset.seed === seed) await pause();
               await pause();
               WebSocket.prototype.send = send;
