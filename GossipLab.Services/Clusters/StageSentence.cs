@@ -76,3 +76,12 @@ public sealed record StageSentence(IReadOnlyList<ColoredText> Lead, string Detai
         Detail = names.In(Detail),
     };
 }
+
+/// <summary>The words of a <see cref="StageSentence"/>, for pages that get them as JSON.</summary>
+/// <param name="Lead">The statement, in the colors of the marks that it is about.</param>
+/// <param name="Detail">The explanation that follows; may be empty.</param>
+public sealed record PlainSentence(IReadOnlyList<ColoredText> Lead, string Detail)
+{
+    /// <summary>Returns the words of a sentence.</summary>
+    public static PlainSentence Of(StageSentence sentence) => new(sentence.Lead, sentence.Detail);
+}

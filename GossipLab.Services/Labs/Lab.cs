@@ -95,6 +95,9 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     /// <summary>The visitor who opened the lab; null where it belongs to no visitor.</summary>
     public VisitorId? Owner { get; init; }
 
+    /// <summary>Whether the lab stays open while nobody watches it, until the one who opened it closes it.</summary>
+    public bool IsKept { get; init; }
+
     /// <summary>Time since the lab was last watched; zero while it is watched.</summary>
     public TimeSpan Unwatched => IsWatched ? TimeSpan.Zero : Wall - _seenAt;
 
@@ -182,6 +185,10 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask SetSubjectAsync(StageSubject? subject) => DoAsync(() => Choose(subject));
+
+    /// <summary>Shows other names for the nodes of the present run. Its scenario stays as it is.</summary>
+    /// <param name="names">The names by node; an empty one stands for the number of the node.</param>
+    public ValueTask ShowNamesAsync(IReadOnlyList<string> names) => DoAsync(() => { _run.NodeNames = names; });
 
     /// <summary>Selects a message in flight.</summary>
     public ValueTask SelectFlightAsync(long? flight) => DoAsync(() => { _views.SelectedFlight = flight; });

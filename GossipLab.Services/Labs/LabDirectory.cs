@@ -55,6 +55,19 @@ public sealed class LabDirectory : IAsyncDisposable
     public Lab Open(Scenario scenario, LabStart start, Visitor? visitor = null) =>
         Open(NewId(), scenario, start, visitor);
 
+    /// <summary>Opens a lab that stays open until <see cref="Close"/> is called for it.</summary>
+    /// <exception cref="LabLimitException">The server has no room for the lab.</exception>
+    public Lab OpenKept(Scenario scenario, LabStart start) => Open(NewId(), scenario, start, null, isKept: true);
+
+    /// <summary>Closes a lab; has no effect if it is closed.</summary>
+    public void Close(Lab lab)
+    {
+        if (_labs.TryRemove(lab.Id, out _))
+        {
+            DisposeAsync(lab).Observe();
+        }
+    }
+
     /// <summary>
     /// Opens a lab again that the server has lost, under its old id. If another visitor was faster, returns theirs.
     /// </summary>
@@ -137,7 +150,7 @@ public sealed class LabDirectory : IAsyncDisposable
         _labs.Clear();
     }
 
-    private Lab Open(string id, Scenario scenario, LabStart start, Visitor? visitor)
+    private Lab Open(string id, Scenario scenario, LabStart start, Visitor? visitor, bool isKept = false)
     {
         Check(scenario, _limits);
         if (_host.Memory.FindRefusal(scenario) is { } refusal)
@@ -154,7 +167,7 @@ public sealed class LabDirectory : IAsyncDisposable
 
         try
         {
-            var lab = new Lab(id, scenario, start, _host) { Owner = owner };
+            var lab = new Lab(id, scenario, start, _host) { Owner = owner, IsKept = isKept };
             var first = _labs.GetOrAdd(id, lab);
             if (first != lab)
             {
@@ -198,7 +211,7 @@ public sealed class LabDirectory : IAsyncDisposable
 
         while (_labs.Values.Count(lab => !lab.IsShared) + _reserved.Count >= _limits.MaxCount)
         {
-            var oldest = _labs.Values.Where(lab => !lab.IsShared).MaxBy(lab => lab.Unwatched);
+            var oldest = _labs.Values.Where(lab => !lab.IsShared && !lab.IsKept).MaxBy(lab => lab.Unwatched);
             Close(oldest is { IsParked: true } ? oldest : throw new LabLimitException(
                 $"All {_limits.MaxCount} labs of this server are in use. Try again in a minute."));
         }
@@ -208,18 +221,10 @@ public sealed class LabDirectory : IAsyncDisposable
     {
         foreach (var lab in _labs.Values)
         {
-            if (lab.Unwatched > _limits.EvictAfter)
+            if (!lab.IsKept && lab.Unwatched > _limits.EvictAfter)
             {
                 Close(lab);
             }
-        }
-    }
-
-    private void Close(Lab lab)
-    {
-        if (_labs.TryRemove(lab.Id, out _))
-        {
-            DisposeAsync(lab).Observe();
         }
     }
 }

@@ -29,6 +29,7 @@ public sealed class LabRun : IStageSource
     private readonly TraceHash _hash = new();
     private readonly RunStatistics _statistics = new();
     private readonly List<TimeSpan> _durations = [];
+    private MemberNames _names = MemberNames.None;
 
     /// <summary>Creates a run at its start.</summary>
     /// <param name="scenario">The run.</param>
@@ -79,20 +80,27 @@ public sealed class LabRun : IStageSource
     /// </summary>
     public DrawnLayout Layout { get; }
 
-    /// <summary>The names that the scenario gives the nodes, also for nodes that joined later.</summary>
+    /// <summary>The names that are shown, by node; empty for none. Default: those of the scenario.</summary>
+    public IReadOnlyList<string> NodeNames
+    {
+        get => field ?? Options.NodeNames;
+        set => (field, _names) = (value, MemberNames.None);
+    }
+
+    /// <summary>The names of all nodes, also of those that joined later.</summary>
     public MemberNames Names
     {
         get
         {
-            if (Options.NodeNames.Count > 0 && field.Full.Count != Cluster.NodeCount)
+            if (NodeNames.Count > 0 && _names.Full.Count != Cluster.NodeCount)
             {
-                field = new MemberNames(Enumerable.Range(0, Cluster.NodeCount)
-                    .Select(index => Options.NodeNames.ElementAtOrDefault(index) ?? ""));
+                _names = new MemberNames(Enumerable.Range(0, Cluster.NodeCount)
+                    .Select(index => NodeNames.ElementAtOrDefault(index) ?? ""));
             }
 
-            return field;
+            return _names;
         }
-    } = MemberNames.None;
+    }
 
     /// <summary>The beliefs of the nodes about each other.</summary>
     public BeliefCensus Beliefs { get; }

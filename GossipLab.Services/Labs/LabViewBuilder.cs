@@ -115,7 +115,7 @@ public sealed class LabViewBuilder
         var (node, condition) = (run.Cluster.Node(id), run.Cluster.Condition(id));
         return new ClusterNode(id)
         {
-            Name = run.Options.NodeNames.ElementAtOrDefault(id.Index) is { Length: > 0 } name ? name : null,
+            Name = run.NodeNames.ElementAtOrDefault(id.Index) is { Length: > 0 } name ? name : null,
             Process = condition.IsUp ? condition.IsPaused ? ProcessState.Paused : ProcessState.Running
                 : condition.HasLeft ? ProcessState.Left : ProcessState.Ended,
             IsLeaving = condition is { IsUp: true, HasLeft: true },

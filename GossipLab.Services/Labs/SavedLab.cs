@@ -7,7 +7,7 @@ using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Services.Labs;
 
-/// <summary>Everything that is needed to open a lab again where it was. The browser keeps it, not the server.</summary>
+/// <summary>Everything that is needed to open a lab again where it was. A browser keeps it, or a class.</summary>
 /// <param name="Initial">The scenario as the run was started.</param>
 /// <param name="Played">The same scenario with the commands and branches that visitors have added.</param>
 /// <param name="Playback">The position and the settings of the player.</param>
@@ -32,6 +32,9 @@ public sealed record SavedLab(Scenario Initial, Scenario Played, SavedPlayback P
 
     /// <summary>Returns the playback as JSON. It changes all the time, and the scenarios seldom.</summary>
     public string WritePlayback() => JsonSerializer.Serialize(Playback, Json);
+
+    /// <summary>Returns the text that <see cref="Read"/> takes; null if the run is too large.</summary>
+    public string? Write() => WriteRun() is { } run ? $$"""{"run":{{run}},"playback":{{WritePlayback()}}}""" : null;
 
     /// <summary>Returns whether another saved lab has the same scenarios.</summary>
     public bool HasRunOf(SavedLab? other) => ReferenceEquals(Initial, other?.Initial)

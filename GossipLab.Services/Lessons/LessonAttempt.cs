@@ -172,6 +172,15 @@ public sealed class LessonAttempt
         });
     }
 
+    /// <summary>Returns this attempt with the prediction of another learner. Both share their runs.</summary>
+    /// <param name="prediction">The answer; null for "I don't know".</param>
+    public LessonAttempt With(LessonAnswer? prediction)
+    {
+        var other = (LessonAttempt)MemberwiseClone();
+        other.Prediction = prediction;
+        return other;
+    }
+
     /// <summary>Switches to the comparison after the run was shown.</summary>
     public void Compare() => Phase = LessonPhase.Compare;
 

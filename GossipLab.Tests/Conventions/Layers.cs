@@ -37,13 +37,15 @@ internal sealed class Layers
         ["Scheduling", "Clusters"],
         ["Labs"],
         ["RealClusters", "Lessons", "Sweeps", "Tuning"],
-        ["Storytelling"]);
+        ["Storytelling", "Recordings"],
+        ["Classes"]);
 
     public static Layers OfWeb { get; } = new("GossipLab.Web",
         ["Resources"],
         ["Visitors"],
         ["Parts", "Server"],
         ["Features", "Shell"],
+        ["Standalone"],
         ["Pages"]);
 
     /// <summary>Returns the reason why a file of one namespace must not use another one, or null if it may.</summary>

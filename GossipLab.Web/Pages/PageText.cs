@@ -18,6 +18,8 @@ internal static class PageText
     public const string Matrix = "Matrix";
     public const string HideDetails = "Hide details panel";
     public const string HideCharts = "Hide charts";
+    public const string SaveRecording = "Save as a web page that plays";
+    public const string Recording = "Recording the run…";
     public const string Opening = "Opening the lab";
     public const string SharedTitle = "The server is full.";
     public const string SharedText =
@@ -28,6 +30,8 @@ internal static class PageText
     public const string GlossaryName = "Glossary";
     public const string GlossaryIntro = "Terms used in GossipLab. Each page links a term where the term first appears.";
     public const string GlossarySee = "See also";
+
+    public static string SavePicture(string format) => $"Save the stage as {format.ToUpperInvariant()}";
 
     public static string HidePanel(string title) => $"Hide {title.ToLowerInvariant()} panel";
 }
@@ -82,6 +86,8 @@ internal static class PageTestIds
     public const string LabBusy = "lab-busy";
     public const string DuoFirst = "duo-first";
     public const string DuoSecond = "duo-second";
+    public const string SaveRecording = "save-recording";
+    public const string SavePicturePrefix = "save-picture-";
     public const string Embed = "embed";
     public const string EmbedPlay = "embed-play";
     public const string EmbedReset = "embed-reset";

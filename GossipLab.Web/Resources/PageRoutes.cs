@@ -16,6 +16,9 @@ internal static class PageRoutes
     public const string Real = "/real";
     public const string Present = "/present";
     public const string Notes = "/present/notes";
+    public const string Class = "/class";
+    public const string ClassSheets = "/class/sheets";
+    public const string Join = "/join";
     public const string Embed = "/embed";
     public const string Glossary = "/glossary";
     public const string Model = "/about/model";

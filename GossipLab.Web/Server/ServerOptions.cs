@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using GossipLab.Services.Classes;
 using GossipLab.Services.Files;
 using GossipLab.Services.Labs;
 using GossipLab.Services.RealClusters;
@@ -36,8 +37,8 @@ public sealed record ServerOptions
     public int MaxConnections { get; init; } = 2_000;
 
     /// <summary>
-    /// Folder for the keys that sign cookies and for the list of sign-ins, so that visitors and teachers are recognized
-    /// after a container was restarted. Default: the folder that ASP.NET Core selects for the user.
+    /// Folder for the keys that sign cookies, the list of sign-ins and live classes, so that they outlast a restart
+    /// of a container. Default: the folder that ASP.NET Core selects for the user.
     /// </summary>
     public string KeyFolder { get; init; } = "";
 
@@ -61,6 +62,9 @@ public sealed record ServerOptions
 
     /// <summary>The limits of labs.</summary>
     public LabLimits Labs { get; init; } = new();
+
+    /// <summary>The limits of live classes.</summary>
+    public ClassLimits Classes { get; init; } = new();
 
     /// <summary>The limits of real clusters.</summary>
     public RealClusterLimits Real { get; init; } = new();

@@ -1,4 +1,5 @@
 using System.Net;
+using GossipLab.Services.Classes;
 using GossipLab.Services.RealClusters.Joining;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.DataProtection;
@@ -31,7 +32,11 @@ internal static partial class ServerServices
             protection.PersistKeysToFileSystem(keys);
         }
 
-        services.AddSingleton(_ => new SignIns(keys ?? FileSystemXmlRepository.DefaultKeyStorageDirectory));
+        var folder = keys ?? FileSystemXmlRepository.DefaultKeyStorageDirectory;
+        services.AddSingleton(_ => new SignIns(folder));
+        services.AddSingleton(options.Classes);
+        services.AddSingleton(
+            new ClassStore(Path.Combine(folder?.FullName ?? AppContext.BaseDirectory, "gossiplab-classes")));
     }
 
     /// <summary>

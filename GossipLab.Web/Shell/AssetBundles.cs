@@ -17,6 +17,9 @@ internal sealed class AssetBundles(IWebHostEnvironment environment)
     /// <summary>The names of the bundles.</summary>
     public const string Styles = "site.css", Shell = "shell.mjs", Stage = "stage.mjs";
 
+    /// <summary>The bundles of the pages without Blazor: that of a student, and a recording in a file.</summary>
+    public const string PlainStyles = "plain.css", Student = "student.mjs", Player = "player.mjs";
+
     /// <summary>The module that <see cref="Stage"/> replaces.</summary>
     public const string StageModule = "/js/lab/stage-host.mjs";
 
@@ -24,15 +27,21 @@ internal sealed class AssetBundles(IWebHostEnvironment environment)
     private static readonly string[] Sheets =
         ["mud", "site", "controls", "fields", "pages", "parts", "marks", "charts"];
 
+    private static readonly string[] PlainSheets =
+        ["site", "controls", "parts", "marks", "charts", "standalone", "student"];
+
     private readonly ConcurrentDictionary<string, AssetBundle> _bundles = new();
 
     /// <summary>Returns the address of a bundle, which changes with its content.</summary>
     public string AddressOf(string name) => $"./bundles/{name}?v={Find(name).Version}";
 
+    /// <summary>Returns the content of a bundle.</summary>
+    public string TextOf(string name) => Encoding.UTF8.GetString(Find(name).Content);
+
     /// <summary>Answers a request for a bundle.</summary>
     public static IResult Get(string name, string? v, AssetBundles bundles, HttpContext context)
     {
-        if (name is not (Styles or Shell or Stage))
+        if (name is not (Styles or Shell or Stage or PlainStyles or Student))
         {
             return Results.NotFound();
         }
@@ -40,7 +49,8 @@ internal sealed class AssetBundles(IWebHostEnvironment environment)
         var bundle = bundles.Find(name);
         context.Response.Headers.CacheControl = v == bundle.Version ? "max-age=31536000, immutable" : "no-cache";
         context.Features.Get<IHttpsCompressionFeature>()?.Mode = HttpsCompressionMode.Compress; // It has no secret.
-        return Results.Bytes(bundle.Content, $"text/{(name == Styles ? "css" : "javascript")}; charset=utf-8");
+        var type = name is Styles or PlainStyles ? "css" : "javascript";
+        return Results.Bytes(bundle.Content, $"text/{type}; charset=utf-8");
     }
 
     private AssetBundle Find(string name) =>
@@ -57,9 +67,17 @@ internal sealed class AssetBundles(IWebHostEnvironment environment)
             return reader.ReadToEnd();
         }
 
-        var content = Encoding.UTF8.GetBytes(name == Styles
-            ? string.Concat(Sheets.Select(sheet => Read($"/css/{sheet}.css")))
-            : new ModuleBundler(Read).Bundle(name == Stage ? StageModule : "/js/shell/shell.mjs"));
+        string Sheet(string sheet) => Read($"/css/{sheet}.css");
+        var content = Encoding.UTF8.GetBytes(name switch
+        {
+            Styles => string.Concat(Sheets.Select(Sheet)),
+            PlainStyles => $"{Sheet("tokens")}@media (prefers-color-scheme: dark) {{\n{Sheet("tokens-dark")}}}\n"
+                + string.Concat(PlainSheets.Select(Sheet)),
+            Stage => new ModuleBundler(Read).Bundle(StageModule),
+            Student => new ModuleBundler(Read).Bundle("/js/standalone/student.mjs"),
+            Player => new ModuleBundler(Read).Bundle("/js/standalone/player.mjs"),
+            _ => new ModuleBundler(Read).Bundle("/js/shell/shell.mjs"),
+        });
         return new AssetBundle(content, Convert.ToHexStringLower(SHA256.HashData(content), 0, 8), sources);
     }
 

@@ -36,6 +36,9 @@ internal sealed class StageBridge(StageBridge.StageHandlers stageHandlers) : IAs
     /// <summary>Reserves places for nodes that will be added.</summary>
     public Task SetPlacesAsync(int count) => _stage.CallAsync("setPlaces", count);
 
+    /// <summary>Draws short texts on nodes.</summary>
+    public Task SetTagsAsync(IReadOnlyList<StageTag> tags) => _stage.CallAsync("setTags", tags);
+
     /// <summary>Resets the zoom so that everything is visible.</summary>
     public Task FitAsync() => _stage.CallAsync("fit");
 
@@ -101,3 +104,6 @@ public readonly record struct MenuRequest(NodeId? Node, double X, double Y)
     /// <summary>The message; null if the menu is for a node or the background.</summary>
     public long? Flight { get; init; }
 }
+
+/// <summary>A short text on the node with an index.</summary>
+public sealed record StageTag(int Index, string Text);

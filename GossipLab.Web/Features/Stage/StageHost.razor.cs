@@ -23,6 +23,7 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
     private IReadOnlyList<NodeId>? _marked;
     private bool _isUnavailable;
     private string[] _marks = [];
+    private IReadOnlyList<StageTag> _tags = [];
     private int _places;
 
     [Parameter, EditorRequired]
@@ -63,6 +64,10 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
     [Parameter]
     public IReadOnlyList<NodeId>? Marked { get; set; }
 
+    /// <summary>Short texts on nodes, by index, for example the number of students who chose each.</summary>
+    [Parameter]
+    public IReadOnlyList<StageTag> Tags { get; set; } = [];
+
     [Parameter]
     public EventCallback<NodeId> NodeChosen { get; set; }
 
@@ -100,6 +105,12 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
         if (_bridge is null || !_isDrawn)
         {
             return;
+        }
+
+        if (!_tags.SequenceEqual(Tags))
+        {
+            _tags = Tags;
+            await _bridge.SetTagsAsync(Tags);
         }
 
         if (_places != Places)

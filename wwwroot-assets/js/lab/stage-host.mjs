@@ -43,6 +43,7 @@ export function create(root, frame, options, component) {
   const onFont = () => stage.redraw();
   document.fonts.addEventListener("loadingdone", onFont);
   root.textBoxes = () => stage.textBoxes();
+  root.toDrawing = () => stage.toDrawing();
   const showActions = followActions(root, frame, stage);
   return {
     select(indexes) {
@@ -50,6 +51,7 @@ export function create(root, frame, options, component) {
       showActions(indexes[0]);
     },
     setPlaces: (count) => stage.setPlaces(count),
+    setTags: (tags) => stage.setTags(tags),
     setMotion: (isStill) => stage.setMotion(isStill),
     setFilter: (filter) => stage.setFilter(filter),
     fit: () => stage.fit(),

@@ -4,6 +4,7 @@
  */
 import { Badge, Ring } from './frame-format.mjs';
 import { drawCountdown, ringRadius } from './health-rings.mjs';
+import { drawPill, measurePill } from './labels.mjs';
 import { clamp01, Lasts } from './motion.mjs';
 import { fullNameOf, nameOf } from './scene-names.mjs';
 
@@ -25,7 +26,17 @@ export function drawOverlay(ctx, picture) {
   if (hover >= 0 && !selected.includes(hover)) outline(ctx, picture, hover, Hovered);
   for (const index of selected) outline(ctx, picture, index, Selected);
   if (focus >= 0 && !selected.includes(focus)) outline(ctx, picture, focus, Focused);
+  drawTags(ctx, picture);
   return isCueMoving;
+}
+
+function drawTags(ctx, picture) {
+  for (const { index, text } of picture.tags) {
+    const place = placeOf(picture, index);
+    if (!place) continue;
+    const size = measurePill(ctx, picture, text, 1.15);
+    drawPill(ctx, picture.palette, { x: place.x, y: place.y, ...size }, { text, color: 'accent', isSolid: true });
+  }
 }
 
 function placeOf(picture, index) {

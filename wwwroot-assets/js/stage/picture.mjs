@@ -28,6 +28,8 @@ export class Picture {
   hoverFlight = null;
   /** @type {number[]} */
   selected = [];
+  /** Short texts on nodes. @type {{ index: number, text: string }[]} */
+  tags = [];
   focus = -1;
   cueSince = 0;
   /**

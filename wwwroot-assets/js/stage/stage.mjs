@@ -14,6 +14,7 @@ import { Picker } from './picker.mjs';
 import { Picture } from './picture.mjs';
 import { Renderer } from './renderer.mjs';
 import { Surface } from './surface.mjs';
+import { recordSvg } from './svg-recorder.mjs';
 import { Timeline } from './timeline.mjs';
 
 const ThemeSettlesMs = 300;
@@ -122,6 +123,23 @@ class Stage {
   setPlaces(count) {
     this.#picture.places = Math.min(64, count);
     this.#redraw();
+  }
+
+  /** Draws short texts on nodes. @param {{ index: number, text: string }[]} tags */
+  setTags(tags) {
+    this.#picture.tags = tags;
+    this.#redraw('front');
+  }
+
+  /** Returns the present picture as SVG elements, CSS px. @returns {import('./svg-recorder.mjs').SvgDrawing} */
+  toDrawing() {
+    const { size, dpr, palette } = this.#picture;
+    this.#renderer.invalidate();
+    const elements = recordSvg(Object.values(this.#surface.layers), () => this.#renderer.draw({ isMoving: false }));
+    return {
+      ...size, elements: `<g transform="scale(${1 / dpr})">${elements}</g>`,
+      background: palette.css('canvas'), color: palette.css('text'), font: palette.font,
+    };
   }
 
   /** Draws everything again, for example with a font that has just been loaded. */

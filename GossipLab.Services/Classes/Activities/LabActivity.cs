@@ -1,0 +1,36 @@
+using GossipLab.Services.Labs;
+using GossipLab.Services.Recordings;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Services.Classes.Activities;
+
+/// <summary>The class follows a lab that the teacher controls.</summary>
+internal sealed class LabActivity(ActivityHost host) : ClassActivity(host)
+{
+    private Lab _lab = null!; // Set when the activity is opened.
+
+    public override Task OpenAsync()
+    {
+        _lab = Restore(Saved.LabRun) ?? Open(ScenarioLibrary.All[0].Scenario, new LabStart { IsPlaying = false });
+        return Task.CompletedTask;
+    }
+
+    public override Task<ClassView> DescribeAsync()
+    {
+        var title = RecordingPlan.Of(_lab.View).Title;
+        var page = new ClassPage(ActivityKind.Lab, ClassText.Lab, title, ClassText.LabText)
+        {
+            Stage = StagePage.Of(_lab),
+            CanBranch = true,
+            HasRecording = true,
+        };
+        return Task.FromResult(new ClassView(page) { Lab = _lab });
+    }
+
+    public override async Task<bool> SaveAsync()
+    {
+        var text = Held is null ? null : await Held.SaveChangesAsync();
+        Saved.LabRun = text ?? Saved.LabRun;
+        return text is not null;
+    }
+}

@@ -1,0 +1,41 @@
+// Builds the elements of the pages without Blazor. Texts only ever become text nodes, so none of them can be markup.
+
+/**
+ * @param {string} name the tag, and classes after dots: "p.note"; "svg:" before it for an element of SVG
+ * @param {Record<string, any>} attributes functions are listeners; false and undefined are left out
+ */
+export function el(name, attributes = {}, ...children) {
+  const [tag, ...classes] = name.split(".");
+  const element = tag.startsWith("svg:")
+    ? document.createElementNS("http://www.w3.org/2000/svg", tag.slice(4)) : document.createElement(tag);
+  element.classList.add(...classes.filter(Boolean));
+  for (const [key, value] of Object.entries(attributes)) {
+    if (typeof value === "function") element.addEventListener(key, value);
+    else if (value !== false && value !== undefined) element.setAttribute(key, value === true ? "" : value);
+  }
+  element.append(...present(children));
+  return element;
+}
+
+/** @param {string} style classes after dots, such as ".main" */
+export const button = (text, click, style = "") => el(`button${style}`, { type: "button", click }, text);
+
+const shownFor = new WeakMap();
+
+/** Fills an element again only if what it shows has changed, so that focus and input outlast other changes. */
+export function update(element, source, build) {
+  const key = JSON.stringify(source ?? null);
+  if (shownFor.get(element) === key) return;
+  shownFor.set(element, key);
+  const hadFocus = element.contains(document.activeElement);
+  element.replaceChildren(...present([build()]));
+  if (hadFocus) (element.querySelector("button") ?? element.closest("[tabindex]"))?.focus({ preventScroll: true });
+}
+
+/** Formats a number as the server does. */
+export const formatNumber = (number) =>
+  number.toLocaleString("en-US", { maximumFractionDigits: Math.abs(number) >= 100 ? 0 : 2 });
+
+export const formatTime = (ms) => `${(ms / 1000).toFixed(2)} s`;
+
+const present = (children) => children.flat(Infinity).filter((child) => child || child === 0);

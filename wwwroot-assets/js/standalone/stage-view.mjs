@@ -1,0 +1,42 @@
+// A stage with its caption, for the pages without Blazor.
+import { create } from "../stage/stage.mjs";
+import { el, update } from "./dom.mjs";
+
+export class StageView {
+  /** The stage; null before it is opened. */
+  stage = null;
+  #canvas = el("div.canvas", { "data-testid": "stage", role: "img", "aria-label": "The cluster" });
+  #caption = el("p.sentence", { "data-testid": "caption" });
+  #callbacks;
+  element = el("div.stage-view", {}, this.#canvas, this.#caption);
+
+  /** @param {import("../stage/stage.mjs").StageCallbacks} callbacks */
+  constructor(callbacks = {}) {
+    this.#callbacks = callbacks;
+    matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.stage?.setTheme());
+    document.fonts.addEventListener("loadingdone", () => this.stage?.redraw());
+    this.#canvas.report = () => this.stage?.report();
+  }
+
+  get sentence() {
+    return this.#caption.textContent;
+  }
+
+  /** Begins with an empty stage. The element must be in the document. */
+  open() {
+    this.close();
+    this.stage = create(this.#canvas, {}, this.#callbacks);
+  }
+
+  close() {
+    this.stage?.dispose();
+    this.stage = null;
+  }
+
+  /** @param {{ lead: { text: string, tone: string }[], detail: string }} sentence */
+  say(sentence) {
+    const classOf = (tone) => `word-${tone.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`;
+    update(this.#caption, sentence, () => el("span", {},
+      sentence.lead.map(({ text, tone }) => [el(`b.${classOf(tone)}`, {}, text), " "]), sentence.detail));
+  }
+}
