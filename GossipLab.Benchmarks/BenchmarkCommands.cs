@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GossipLab.Benchmarks.Classes;
 using GossipLab.Benchmarks.Inputs;
 using GossipLab.Benchmarks.LiveClusters;
 using GossipLab.Benchmarks.RealNodes;
@@ -21,7 +22,7 @@ internal static class BenchmarkCommands
     {
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
-            WalkBenchmark.CreateCommand(), FirstFrameBenchmark.CreateCommand(),
+            WalkBenchmark.CreateCommand(), FirstFrameBenchmark.CreateCommand(), ClassBenchmark.CreateCommand(),
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Tune(), Nodes(), Watch(),
             Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
             LiveClusterCommands.Verdicts(),

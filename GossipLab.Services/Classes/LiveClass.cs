@@ -14,7 +14,7 @@ namespace GossipLab.Services.Classes;
 /// A teacher, the students, and what they do together. Requests are carried out one at a time, and are confirmed only
 /// when their effect is on disk. Those that can fail return null or the reason.
 /// </summary>
-[SuppressMessage("Usage", "CA2213", Justification = "Requests may still wait at the semaphores, which have no handle.")]
+[SuppressMessage("Usage", "CA2213", Justification = "Requests may still wait at the semaphore, which has no handle.")]
 public sealed class LiveClass : IAsyncDisposable
 {
     /// <summary>How pages are written as JSON, and requests are read.</summary>
@@ -28,26 +28,24 @@ public sealed class LiveClass : IAsyncDisposable
     private const double FramesPerSecond = 3_000;
 
     private readonly SemaphoreSlim _turn = new(1);
-    private readonly SemaphoreSlim _disk = new(1);
     private readonly ViewSubscribers _teachers = new();
     private readonly ViewSubscribers _refresh = new(); // Joins many changes into one refresh.
     private readonly SavedClass _saved;
     private readonly ClassHost _host;
     private readonly Roster _roster;
     private readonly StudentRuns _runs;
+    private readonly ClassFile _file;
     private ClassActivity? _activity;
     private volatile ClassView? _view;
     private byte[] _shared = [];
     private string? _problem;
-    private string? _diskError;
-    private long _version;
-    private long _stored;
 
     internal LiveClass(SavedClass saved, ClassHost host)
     {
         (_saved, _host) = (saved, host);
         _roster = new Roster(saved, host.Limits.MaxStudents);
         _runs = new StudentRuns(_roster, host, TouchAsync);
+        _file = new ClassFile(host.Store, saved.Code, SerializeAsync, _refresh.Notify);
         _refresh.Add(RefreshAsync);
     }
 
@@ -197,22 +195,21 @@ public sealed class LiveClass : IAsyncDisposable
 
             return Task.FromResult<string?>(null);
         });
-        await _disk.WaitAsync(); // A write that has begun ends before the file can be deleted.
-        _disk.Release();
+        await _file.StoreAsync(); // A write that has begun ends before the file can be deleted.
         _teachers.Notify();
     }
 
     /// <summary>Stores what has changed without a request, such as the position of a playing run.</summary>
     internal async Task TickAsync()
     {
+        var hasChanged = false;
         await InTurnAsync(async () =>
         {
-            var hasChanged = await _runs.TickAsync(_saved.Projected);
+            hasChanged = await _runs.TickAsync(_saved.Projected);
             hasChanged |= _activity is not null && await _activity.SaveAsync();
-            _version += hasChanged ? 1 : 0;
             return null;
         });
-        await StoreAsync();
+        await (hasChanged || _file.Error is not null ? _file.StoreAsync() : Task.CompletedTask);
     }
 
     private Task<string?> LeadAsync(Func<ClassActivity, Task> act) => TeachAsync(() =>
@@ -232,16 +229,11 @@ public sealed class LiveClass : IAsyncDisposable
 
     private async Task<string?> CommitAsync(Func<Task<string?>> change)
     {
-        var error = await InTurnAsync(async () =>
-        {
-            var refusal = await change();
-            _version += refusal is null ? 1 : 0;
-            return refusal;
-        });
+        var error = await InTurnAsync(change);
         if (error is null)
         {
             _refresh.Notify();
-            await StoreAsync();
+            await _file.StoreAsync();
         }
 
         return error;
@@ -264,30 +256,15 @@ public sealed class LiveClass : IAsyncDisposable
         }
     }
 
-    // One write covers all changes that were made while the previous one was on its way.
-    private async Task StoreAsync()
+    private async Task<byte[]?> SerializeAsync()
     {
-        var wanted = Interlocked.Read(ref _version);
-        await _disk.WaitAsync();
-        try
+        byte[]? content = null;
+        await InTurnAsync(() =>
         {
-            byte[]? content = null;
-            await (_stored >= wanted ? Task.CompletedTask : InTurnAsync(() =>
-            {
-                (content, _stored) = (ClassStore.Serialize(_saved), _version);
-                return Task.FromResult<string?>(null);
-            }));
-            if (content is not null && await Task.Run(() => _host.Store.Write(Code, content)) is var error
-                && error != _diskError)
-            {
-                _diskError = error;
-                _refresh.Notify();
-            }
-        }
-        finally
-        {
-            _disk.Release();
-        }
+            content = ClassStore.Serialize(_saved);
+            return Task.FromResult<string?>(null);
+        });
+        return content;
     }
 
     private async Task<string?> ActAsync(Seat seat, StudentRequest request)
@@ -376,7 +353,7 @@ public sealed class LiveClass : IAsyncDisposable
             Settings = Settings,
             Students = rows,
             HasLabRun = _saved.LabRun is not null,
-            Problem = _problem ?? (_diskError is { } error ? ClassText.NotStored(error) : null),
+            Problem = _problem ?? (_file.Error is { } error ? ClassText.NotStored(error) : null),
         };
         _teachers.Notify();
 

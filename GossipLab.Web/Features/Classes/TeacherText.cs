@@ -44,7 +44,7 @@ internal static class TeacherText
     public const string Enter = "and enter the code";
     public const string QrCode = "QR code with the address of the class";
     public const string OnlyHere =
-        "GossipLab listens only on this computer, so phones cannot reach the class yet.";
+        "Phones cannot reach the class yet: the address of this page works only on this computer.";
 
     public const string OpenNetwork = "Open the class to the local network";
     public const string OpenNetworkText =

@@ -141,7 +141,7 @@ export class ClassScreen {
     this.#view.say(stage.sentence);
     update(this.#parts.counters, [stage.note, stage.counters], () => [
       stage.note && el("bdi.semibold", {}, stage.note),
-      stage.counters.map(({ label, text }) => el("span", {}, `${label} `, el("b", {}, text))),
+      stage.counters.map(({ label, text }) => el("span", {}, `${label}: `, el("b", {}, text))),
     ]);
   }
 

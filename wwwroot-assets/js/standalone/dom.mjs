@@ -8,7 +8,7 @@ export function el(name, attributes = {}, ...children) {
   const [tag, ...classes] = name.split(".");
   const element = tag.startsWith("svg:")
     ? document.createElementNS("http://www.w3.org/2000/svg", tag.slice(4)) : document.createElement(tag);
-  element.classList.add(...classes.filter(Boolean));
+  for (const style of classes.filter(Boolean)) element.classList.add(style);
   for (const [key, value] of Object.entries(attributes)) {
     if (typeof value === "function") element.addEventListener(key, value);
     else if (value !== false && value !== undefined) element.setAttribute(key, value === true ? "" : value);

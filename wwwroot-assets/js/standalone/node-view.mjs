@@ -57,6 +57,7 @@ export class NodeView {
     ]);
     update(this.#actions, actions, () => nodeActions(actions, this.#act));
     update(this.#members, [beliefs, names], () => [
+      /[sd]/.test(beliefs) && el("p.muted", {}, "Crashed, or only slow? Your node cannot tell."),
       Beliefs.map(([letter, words, style]) => {
         const members = [...beliefs].flatMap((belief, other) => (belief === letter && other !== index ? [other] : []));
         return members.length > 0 && el("section", { "data-testid": style },
@@ -64,7 +65,6 @@ export class NodeView {
           el("ul.row", {}, members.map((other) =>
             el("li.member", {}, el(`span.swatch.${style}`), el("bdi", {}, nameOf(other))))));
       }),
-      /[sd]/.test(beliefs) && el("p.note", {}, "Crashed, or only slow? Your node cannot tell. It just gets no reply."),
     ]);
   }
 }

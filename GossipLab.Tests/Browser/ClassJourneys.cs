@@ -1,0 +1,49 @@
+using System.Xml.Linq;
+using GossipLab.Benchmarks.Classes;
+using GossipLab.Tests.TestKit;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace GossipLab.Tests.Browser;
+
+/// <summary>A live class, and the run that is taken home.</summary>
+[RealTime]
+public sealed class ClassJourneys(BrowserFixture browser)
+{
+    /// <summary>The command <c>class journey</c> of the benchmarks plays all steps, and stays offline for 60 s.</summary>
+    [Fact]
+    public async Task A_class_loses_nothing_by_a_branch_a_lost_network_and_a_killed_server()
+    {
+        await using var profile = await browser.NewProfileAsync();
+        await ClassJourney.RunAsync(profile.Browser!, isShort: true, TextWriter.Null); // The profile is in a browser.
+    }
+
+    [Fact]
+    public async Task A_run_of_16_nodes_and_30_seconds_is_a_small_accessible_file_that_plays_without_a_network()
+    {
+        var path = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid()}.html");
+        await using var visit = await browser.VisitFirstTimeAsync();
+        var page = visit.Page;
+        await visit.GoAsync("/lab?s=hello&t=30000");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "30000");
+        await visit.Find("more").ClickAsync();
+        await (await page.RunAndWaitForDownloadAsync(() => visit.Find("save-recording").ClickAsync())).SaveAsAsync(path);
+        var bytes = new FileInfo(path).Length;
+        await page.Context.SetOfflineAsync(true);
+        await page.GotoAsync(new Uri(path).AbsoluteUri);
+        File.Delete(path);
+
+        await page.GetByRole(AriaRole.Button, new() { Name = "Play" }).ClickAsync();
+        await page.WaitForFunctionAsync("() => document.querySelector('[data-testid=stage]').report().playheadMs > 0");
+        await page.GetByRole(AriaRole.Slider).PressAsync("End");
+        await Expect(visit.Find("time")).ToHaveTextAsync("30.00 s");
+        await Expect(visit.Find("caption")).ToContainTextAsync("All 16");
+        var picture = await page.RunAndWaitForDownloadAsync(() => page.GetByText("Save as SVG").ClickAsync());
+
+        Assert.InRange(bytes, 1, 1_000_000);
+        Assert.Empty(await Axe.FindBarriersAsync(visit));
+        var texts = XDocument.Load(await picture.PathAsync()).Descendants().Where(one => one.Name.LocalName == "text");
+        Assert.Superset(new HashSet<string> { "n0", "n15" }, texts.Select(text => text.Value).ToHashSet());
+        Assert.Empty(visit.Errors);
+    }
+}

@@ -1,0 +1,243 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Services.Classes;
+using GossipLab.Services.Classes.Activities;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Tests.TestKit;
+
+namespace GossipLab.Tests.Services.Classes;
+
+/// <summary>Predictions, branches and exercises of a class, and what a restart or an intruder does to them.</summary>
+[RealTime]
+public sealed class LiveClassTests
+{
+    private const string First = "two-truths/1/1", Second = "two-truths/1/2";
+
+    [Fact]
+    public async Task The_class_sees_the_count_then_the_distribution_of_both_rounds_then_the_result()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 4);
+        await Task.WhenAll(rig.AnswerAsync(1, First, 1), rig.AnswerAsync(2, First, 16), rig.AnswerAsync(3, First));
+        await rig.AnswerAsync(2, First, 1);
+        Assert.Equal((3, null), ((await rig.ViewAsync()).Answered, (await rig.ViewAsync()).Page.Chart));
+
+        await rig.AdvanceAsync();
+        await rig.Live.RepeatAsync();
+        await Task.WhenAll(rig.AnswerAsync(1, Second, 2), rig.AnswerAsync(2, Second, 1));
+        await rig.AdvanceAsync();
+        Assert.DoesNotContain("\"isRight\":true", (await rig.SeeAsync(4)).ToJsonString());
+        await rig.RevealAsync();
+
+        Assert.Equal(["1 value 2,1 False", "2 values 0,1 True", "I don't know 1,0 False"],
+            (await rig.ViewAsync()).Page.Chart?.Bars.Select(bar => $"{bar.Label} {string.Join(',', bar.Counts)} {bar.IsRight}"));
+        var own = (await rig.SeeAsync(1, phone => phone["own"]?["verdict"] is not null))["own"];
+        Assert.Equal("1 value|2 values|right",
+            $"{own?["answers"]?[0]?["bar"]}|{own?["answers"]?[1]?["bar"]}|{own?["verdict"]?["mark"]}");
+        Assert.Contains("1,nick1,two-truths,1,prediction 2,42,2 values,2 values,right\r\n", await rig.Live.ToCsvAsync());
+    }
+
+    [Fact]
+    public async Task A_late_first_answer_counts_until_the_run_plays_and_a_repeated_one_is_confirmed()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 3);
+        await rig.AnswerAsync(1, First, 1);
+        await rig.AdvanceAsync();
+
+        Assert.Equal(ClassText.TooLate, await rig.AnswerAsync(1, First, 2));
+        Assert.Null(await rig.AnswerAsync(2, First, 2));
+        await rig.RevealAsync();
+        Assert.Null(await rig.AnswerAsync(2, First, 2));
+        Assert.Equal(ClassText.TooLate, await rig.AnswerAsync(3, First, 2));
+        Assert.Equal(ClassText.TooLate, await rig.AnswerAsync(3, "two-truths/2/1", 0));
+        Assert.Equal(2, (await rig.ViewAsync()).Answered);
+    }
+
+    [Fact]
+    public async Task A_restart_loses_no_confirmed_answer_and_no_phase()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 200);
+        await Task.WhenAll(Enumerable.Range(1, 200).Select(student => rig.AnswerAsync(student, First, student % 4)));
+        await rig.RestartAsync();
+        await rig.AdvanceAsync();
+        await rig.RestartAsync();
+
+        var page = (await rig.ViewAsync()).Page;
+        Assert.Equal(ClassPhase.Answers, page.Phase);
+        Assert.Equal([50, 50, 50, 50], page.Chart?.Bars.Select(bar => bar.Counts[0]));
+        Assert.Equal("3 values", $"{(await rig.SeeAsync(7))["own"]?["answers"]?[0]?["text"]}");
+    }
+
+    [Fact]
+    public async Task A_story_continues_after_a_restart_with_the_node_that_was_chosen()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(7, "one-value"), students: 1);
+        await rig.Live.ChooseAsync(new NodeId(1));
+        await rig.AdvanceAsync();
+        await rig.RestartAsync();
+
+        await rig.SeeAsync(1, phone => $"{phone["class"]?["result"]}" == "n1 answered no ping, so it is suspected.");
+    }
+
+    [Fact]
+    public async Task A_branch_leaves_the_class_alone_outlasts_a_restart_and_can_be_projected()
+    {
+        await using var rig = new ClassRig(new() { MaxRuns = 1 });
+        await rig.StartAsync(new ClassContent(ActivityKind.Lab), students: 2);
+        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Crash, node: 3));
+        Assert.Null(await rig.ActAsync(1, StudentAction.Branch));
+        Assert.Null(await rig.ActAsync(1, StudentAction.Crash, node: 3));
+        Assert.Contains("n15", await rig.ActAsync(1, StudentAction.Crash, node: 99));
+        Assert.Equal(ClassText.TooManyRuns(1), await rig.ActAsync(2, StudentAction.Branch));
+        await rig.RestartAsync();
+
+        await rig.SeeAsync(1, phone => $"{phone["own"]?["run"]?["states"]}".StartsWith("rrrd"));
+        await rig.ActAsync(1, StudentAction.Return);
+        await rig.SeeAsync(1, phone => phone["own"]?["run"] is null);
+        Assert.DoesNotContain((await rig.ViewAsync()).Lab!.View.Scenario.Commands, one => one.Command is KillNode);
+        await rig.Live.ProjectAsync(1);
+        Assert.Contains((await rig.ViewAsync()).Lab!.View.Scenario.Commands, one => one.Command is KillNode);
+        await rig.SeeAsync(2, phone => $"{phone["class"]?["stage"]?["note"]}" == "Branch of nick1");
+    }
+
+    [Fact]
+    public async Task While_a_question_is_open_nobody_can_branch_off_or_take_its_answer_home()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Branch));
+        Assert.Null(await rig.Live.FindRecordingAsync(ClassRig.TokenOf(1)));
+
+        await rig.AdvanceAsync();
+        await rig.RevealAsync();
+        var plan = (await rig.Live.FindRecordingAsync(ClassRig.TokenOf(1)))?.Plan;
+        Assert.Equal(["Two simultaneous writes"], plan?.Parts.Select(part => part.Title));
+    }
+
+    [Fact]
+    public async Task In_an_exercise_each_student_is_judged_by_the_run_of_their_own_seed()
+    {
+        var lesson = ClassRig.Lessons.Find("two-truths")!; // It is built in.
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson() with { Kind = ActivityKind.Exercise }, students: 2);
+        var keys = Enumerable.Range(0, 6).Select(step => ExerciseQuestion.Of(lesson, step, student: 2)).ToList();
+        var watch = new StudentRequest(StudentAction.Watch) { Question = keys[0].Task.Question.Key };
+        Assert.Null(await rig.Live.ActAsync(ClassRig.TokenOf(2), watch));
+        Assert.Equal(ClassText.NotNow, await rig.ActAsync(2, StudentAction.Crash));
+        foreach (var key in keys)
+        {
+            Assert.Null(await rig.AnswerAsync(2, key.Task.Question.Key, [.. key.Answer?.Values ?? []]));
+        }
+
+        await rig.AnswerAsync(1, keys[0].Task.Question.Key, 1);
+        await rig.AnswerAsync(1, keys[0].Task.Question.Key, 2);
+        Assert.DoesNotContain("expected", (await rig.SeeAsync(1)).ToJsonString());
+        await rig.AdvanceAsync();
+
+        var view = await rig.ViewAsync();
+        Assert.Equal([(2, 1), (1, 1), (1, 1), (1, 1), (1, 1), (1, 1)],
+            view.Exercise.Select(row => (row.Answered, row.Right ?? 0)));
+        Assert.Contains("1,nick1,two-truths,1,exercise,1001,1 value,2 values,wrong", await rig.Live.ToCsvAsync());
+        Assert.True(Enumerable.Range(1, 8).DistinctBy(one => ExerciseQuestion.Of(lesson, 5, one).Expected).Count() > 1);
+    }
+
+    [Fact]
+    public async Task Only_the_teacher_finds_the_class_and_only_a_token_acts_for_its_student()
+    {
+        await using var rig = new ClassRig(new() { MaxCount = 1 });
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+
+        Assert.Null(rig.Classes.Find(TestVisitors.Teacher("other")));
+        Assert.Null(rig.Classes.Find(TestVisitors.Student("teacher")));
+        Assert.Equal(ClassText.OnlyTeachers, await rig.Classes.StartAsync(TestVisitors.Student(), ClassRig.Lesson()));
+        Assert.Equal(
+            ClassText.TooManyClasses(1), await rig.Classes.StartAsync(TestVisitors.Teacher("other"), ClassRig.Lesson()));
+        Assert.Equal(ClassText.NotInClass, await rig.AnswerAsync(2, First, 1));
+        Assert.Null(rig.Live.FollowAsync(ClassRig.TokenOf(2), CancellationToken.None));
+        Assert.Equal(ClassText.NicknameTaken, await rig.Live.JoinAsync(ClassRig.TokenOf(2), " NICK1 "));
+        Assert.DoesNotContain(ClassRig.TokenOf(1), await ReadFileAsync(rig));
+    }
+
+    [Fact]
+    public async Task Wrong_codes_are_limited_per_address_and_minute()
+    {
+        await using var rig = new ClassRig(new() { MaxWrongCodes = 2 });
+        await rig.StartAsync(ClassRig.Lesson(), students: 0);
+        var typed = rig.Live.Code.ToLowerInvariant().Insert(3, " ");
+        string? Try(string code, string address = "a") => rig.Classes.TryCode(code, address, false, out _);
+
+        Assert.Equal([ClassText.WrongCode, ClassText.WrongCode, ClassText.TooManyWrongCodes, null],
+            new[] { Try("AAAAAA"), Try(""), Try(typed), Try(typed, "b") });
+        rig.Time.Ahead = TimeSpan.FromMinutes(1);
+        Assert.Null(Try(typed));
+    }
+
+    [Fact]
+    public async Task The_teacher_hides_nicknames_removes_a_student_and_locks_a_class_that_has_a_limit()
+    {
+        await using var rig = new ClassRig(new() { MaxStudents = 2 });
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        Assert.Equal(ClassText.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), "a\u202Eb"));
+        Assert.Equal(ClassText.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), "student 1"));
+        Assert.Equal(ClassText.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), new string('a', 21)));
+        await rig.Live.JoinAsync(ClassRig.TokenOf(2), "=1+\"2\"");
+        await rig.AnswerAsync(2, First, 1);
+        Assert.Equal(ClassText.Full(2), await rig.Live.JoinAsync(ClassRig.TokenOf(3), ""));
+        Assert.Contains("2,\"'=1+\"\"2\"\"\",two-truths", await rig.Live.ToCsvAsync());
+
+        await rig.Live.ChangeAsync(settings => settings with { HidesNicknames = true, IsLocked = true });
+        await rig.Live.RemoveAsync(1);
+
+        Assert.Equal(["Student 2"], (await rig.ViewAsync()).Students.Select(student => student.Name));
+        Assert.Equal(ClassText.Locked, await rig.Live.JoinAsync(ClassRig.TokenOf(1), "again"));
+        Assert.DoesNotContain("nick1", await ReadFileAsync(rig));
+    }
+
+    [Fact]
+    public async Task When_its_time_is_up_nothing_is_left_of_a_class()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(new ClassContent(ActivityKind.Lab), students: 1);
+        await rig.ActAsync(1, StudentAction.Branch);
+        rig.Time.Ahead = TimeSpan.FromHours(11.9);
+        await rig.Classes.TickAsync();
+        var live = rig.Live;
+
+        rig.Time.Ahead = TimeSpan.FromHours(12);
+        await rig.Classes.TickAsync();
+
+        Assert.Equal((true, null, 0), (live.IsClosed, rig.Classes.Find(rig.Teacher), rig.Labs.Count));
+        Assert.Empty(Directory.GetFiles(rig.Folder));
+    }
+
+    [Fact]
+    public async Task A_class_that_cannot_be_stored_goes_on_and_tells_the_teacher()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        Directory.CreateDirectory(Path.Combine(rig.Folder, $"{rig.Live.Code}.draft"));
+
+        Assert.Null(await rig.AnswerAsync(1, First, 2));
+        Assert.Contains("cannot be stored", (await rig.ViewAsync()).Problem);
+    }
+
+    [Fact]
+    public async Task A_fourth_page_of_a_student_ends_the_stream_of_the_first()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        var cancel = TestContext.Current.CancellationToken;
+        var first = rig.Live.FollowAsync(ClassRig.TokenOf(1), cancel)!.CountAsync(cancel).AsTask(); // A valid token.
+        await rig.SeeAsync(1);
+        await rig.SeeAsync(1);
+        Assert.False(first.IsCompleted);
+
+        await rig.SeeAsync(1);
+        await first.WaitAsync(Patience.Max, cancel);
+    }
+
+    private static Task<string> ReadFileAsync(ClassRig rig) =>
+        File.ReadAllTextAsync(Path.Combine(rig.Folder, $"{rig.Live.Code}.json"));
+}

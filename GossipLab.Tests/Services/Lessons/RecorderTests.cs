@@ -1,0 +1,44 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Services.Clusters;
+using GossipLab.Services.Labs;
+using GossipLab.Services.Lessons;
+using GossipLab.Services.Recordings;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Tests.Services.Lessons;
+
+/// <summary>Runs and stories as frames for a file.</summary>
+public sealed class RecorderTests
+{
+    [Fact]
+    public void The_story_is_recorded_with_the_texts_and_results_of_its_steps()
+    {
+        var recording = new Recorder(() => false).Record(RecordingPlan.Of(new LessonCatalog().Stories[0]));
+
+        Assert.Equal(13, recording.Parts.Count(part => part.IsComplete));
+        Assert.Equal("n3 answered no ping, so it is suspected.", recording.Parts[6].Result);
+        Assert.Contains("kill n3", recording.Parts[6].Moments.Select(moment => moment.Label));
+        Assert.All(recording.Parts, part => Assert.True(part.Frames[0] is { Scene: not null, Sentence: not null }));
+    }
+
+    [Theory]
+    [InlineData(32 << 20)]
+    [InlineData(400_000)]
+    public void A_run_that_is_too_long_to_watch_is_recorded_at_a_higher_speed(int maxBytes)
+    {
+        var part = Assert.Single(new Recorder(() => false, maxBytes).Record(Plan(seconds: 600)).Parts);
+
+        Assert.Equal((true, 600_000), (part.IsComplete, part.Frames[^1].Ms));
+        Assert.InRange(part.Frames.Count, 10, Recorder.MaxFrames);
+    }
+
+    [Fact]
+    public void A_recording_that_does_not_fit_says_that_it_ends_early() =>
+        Assert.False(new Recorder(() => false, maxBytes: 100).Record(Plan(seconds: 30)).Parts[0].IsComplete);
+
+    private static RecordingPlan Plan(int seconds) => new("run", "Run",
+    [
+        new RecordingPart("", "", new LessonScene(ScenarioLibrary.All[0].Scenario, Instant.Zero,
+            Instant.Zero + TimeSpan.FromSeconds(seconds), Pace.At(0.1))) { Subject = StageSubject.Value },
+    ]);
+}
