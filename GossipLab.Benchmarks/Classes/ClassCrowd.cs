@@ -42,7 +42,8 @@ internal static class ClassCrowd
             var (began, before) = (Stopwatch.GetTimestamp(), room.Server.ProcessorTime);
             await Task.WhenAll(students.Select(
                 (student, index) => student.AnswerAsync(Invariant($"two-truths/{step}/1"), index % 7 % 4)));
-            await Expect(room.Teacher.GetByTestId("class-answered")).ToContainTextAsync(Invariant($"{count} of {count}"));
+            await Expect(room.Teacher.GetByTestId("class-answered"))
+                .ToContainTextAsync(Invariant($"{count} of {count}"));
             var (seconds, used) = (Stopwatch.GetElapsedTime(began).TotalSeconds, room.Server.ProcessorTime - before);
 
             steps.Add(await StepAsync(room, students, "class-action", "\"phase\":\"answers\""));
@@ -58,7 +59,8 @@ internal static class ClassCrowd
             await Task.WhenAll(students.Select(student => student.SeeAsync("\"verdict\"")));
             steps.Add(await StepAsync(room, students, "class-next", Invariant($"two-truths/{step + 1}/1")));
 
-            await to.WriteLineAsync(Invariant($"question {step}: {count} answers stored and counted in {seconds:0.00} s ")
+            await to.WriteLineAsync(
+                Invariant($"question {step}: {count} answers stored and counted in {seconds:0.00} s ")
                 + Invariant($"({used.TotalSeconds:0.00} s of the server's processor time), distribution exact; ")
                 + Invariant($"while playing, the teacher has {drawn:0} frames per second, a student gets {sent:0.0}, ")
                 + Invariant($"and the server takes {load:0.00} cores"));

@@ -8,7 +8,7 @@ namespace GossipLab.Benchmarks.Classes;
 /// A teacher and three students play the first story and lesson 4. Ada, on a phone, branches and returns. Ben loses the
 /// network and answers meanwhile. The server is killed while Cy answers. At the end the results have every answer.
 /// </summary>
-internal sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
+public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
 {
     private const int StorySteps = 14, LessonSteps = 6;
 
@@ -21,7 +21,7 @@ internal sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage c
 
     /// <summary>Plays the class, and throws an exception if anything is lost.</summary>
     /// <param name="browser">The browser.</param>
-    /// <param name="isShort">Whether to play only the last step of the story and two of the lesson, without waiting.</param>
+    /// <param name="isShort">Whether to play one step of the story and two of the lesson, without waiting.</param>
     /// <param name="to">Receives the progress.</param>
     public static async Task RunAsync(IBrowser browser, bool isShort, TextWriter to)
     {
@@ -129,7 +129,8 @@ internal sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage c
         else
         {
             await AnswerAsync(ben, step, "saved");
-            await (step == 2 ? room.RestartAsync(() => AnswerAsync(cy, step, "unsent")) : AnswerAsync(cy, step, "saved"));
+            await (step == 2 ? room.RestartAsync(() => AnswerAsync(cy, step, "unsent"))
+                : AnswerAsync(cy, step, "saved"));
             await Expect(Teacher.GetByTestId("class-answered")).ToContainTextAsync("3 of 3");
             await room.AdvanceAsync("answers");
         }
@@ -141,7 +142,8 @@ internal sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage c
         {
             await page.GetByTestId("verdict").WaitForAsync();
             await page.GetByTestId("you").WaitForAsync();
-            await page.WaitForFunctionAsync("() => document.querySelector('[data-testid=stage]').report().informed > 0");
+            await page.WaitForFunctionAsync(
+                "() => document.querySelector('[data-testid=stage]').report().informed > 0");
         }
 
         await (step < LessonSteps ? Teacher.GetByTestId("class-next").ClickAsync()

@@ -4,13 +4,16 @@ using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Benchmarks.Classes;
 
-/// <summary>A dashboard in a process of its own, and a teacher who has started a class on it in a real browser.</summary>
-internal sealed class Classroom(IBrowser browser) : IAsyncDisposable
+/// <summary>
+/// A dashboard in a process of its own, and a teacher who has started a class on it in a real browser.
+/// </summary>
+public sealed class Classroom(IBrowser browser) : IAsyncDisposable
 {
     public const float PatienceMs = 90_000;
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("gossiplab-class-");
     private readonly List<IBrowserContext> _profiles = [];
+    private readonly List<string> _errors = [];
     private DashboardProcess? _server;
 
     public DashboardProcess Server => _server ?? throw new InvalidOperationException("the class has not started");
@@ -20,7 +23,7 @@ internal sealed class Classroom(IBrowser browser) : IAsyncDisposable
     public string Code { get; private set; } = "";
 
     /// <summary>The errors of scripts on all pages.</summary>
-    public List<string> Errors { get; } = [];
+    public IReadOnlyList<string> Errors => _errors;
 
     public ILocator Screen => Teacher.GetByTestId("class");
 
@@ -55,7 +58,7 @@ internal sealed class Classroom(IBrowser browser) : IAsyncDisposable
         _profiles.Add(profile);
         profile.SetDefaultTimeout(PatienceMs);
         var page = await profile.NewPageAsync();
-        page.PageError += (_, error) => Errors.Add(error);
+        page.PageError += (_, error) => _errors.Add(error);
         return page;
     }
 

@@ -9,7 +9,9 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace GossipLab.Benchmarks.Classes;
 
-/// <summary>A phone without a screen: it joins a class over connections of its own, and reads its whole stream.</summary>
+/// <summary>
+/// A phone without a screen: it joins a class over connections of its own, and reads its whole stream.
+/// </summary>
 internal sealed class SimulatedStudent : IAsyncDisposable
 {
     private const byte PageKind = 3;

@@ -17,7 +17,9 @@ internal sealed class ClassFile(ClassStore store, string code, Func<Task<byte[]?
     /// <summary>The reason why the last write failed; null if it did not.</summary>
     public string? Error { get; private set; }
 
-    /// <summary>Completes when all changes that were made before the call are on disk, or could not be written.</summary>
+    /// <summary>
+    /// Completes when all changes that were made before the call are on disk, or could not be written.
+    /// </summary>
     public async Task StoreAsync()
     {
         var number = Interlocked.Increment(ref _asked);

@@ -5,7 +5,7 @@ using GossipLab.Simulation.Scenarios;
 namespace GossipLab.Services.Classes;
 
 /// <summary>A lab that belongs to a class. Like any other, it stands still while no stage shows it.</summary>
-internal sealed class ClassLab : IDisposable
+internal sealed class ClassLab
 {
     private readonly LabDirectory _labs;
     private readonly IDisposable _subscription;
@@ -45,7 +45,7 @@ internal sealed class ClassLab : IDisposable
         return saved.Write();
     }
 
-    public void Dispose()
+    public void Close()
     {
         _subscription.Dispose();
         _labs.Close(Lab);

@@ -35,6 +35,7 @@ public sealed class LiveClass : IAsyncDisposable
     private readonly Roster _roster;
     private readonly StudentRuns _runs;
     private readonly ClassFile _file;
+    private readonly IDisposable _refreshing;
     private ClassActivity? _activity;
     private volatile ClassView? _view;
     private byte[] _shared = [];
@@ -46,7 +47,7 @@ public sealed class LiveClass : IAsyncDisposable
         _roster = new Roster(saved, host.Limits.MaxStudents);
         _runs = new StudentRuns(_roster, host, TouchAsync);
         _file = new ClassFile(host.Store, saved.Code, SerializeAsync, _refresh.Notify);
-        _refresh.Add(RefreshAsync);
+        _refreshing = _refresh.Add(RefreshAsync);
     }
 
     /// <summary>The code with which students join.</summary>
@@ -196,6 +197,7 @@ public sealed class LiveClass : IAsyncDisposable
             return Task.FromResult<string?>(null);
         });
         await _file.StoreAsync(); // A write that has begun ends before the file can be deleted.
+        _refreshing.Dispose();
         _teachers.Notify();
     }
 
@@ -365,7 +367,7 @@ public sealed class LiveClass : IAsyncDisposable
         {
             seat.IsStale = false;
             var run = RunOf(seat);
-            var own = (_activity?.Describe(seat) ?? new StudentPage()) with
+            var own = (_activity?.PageOf(seat) ?? new StudentPage()) with
             {
                 Name = seat.Student.Nickname is [_, ..] nickname ? nickname : _roster.NameOf(seat.Student),
                 EndsAt = EndsAt,

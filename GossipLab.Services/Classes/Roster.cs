@@ -23,7 +23,8 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
     /// <summary>Returns the seat of the student with a token. Any thread may call it.</summary>
     public Seat? Find(string? token) => _seats.GetValueOrDefault(HashOf(token ?? ""));
 
-    public Seat? Find(int? number) => number is null ? null : Seats.FirstOrDefault(seat => seat.Student.Number == number);
+    public Seat? Find(int? number) =>
+        number is null ? null : Seats.FirstOrDefault(seat => seat.Student.Number == number);
 
     /// <summary>Returns the name that others see.</summary>
     public string NameOf(Student student) =>
@@ -66,7 +67,7 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
     {
         saved.Students.Remove(seat.Student);
         _seats.TryRemove(seat.Student.TokenHash, out _);
-        seat.Run?.Dispose();
+        seat.Run?.Close();
         seat.End();
     }
 
@@ -92,7 +93,8 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
     {
         var text = Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
         text = text is ['=' or '+' or '-' or '@', ..] ? $"'{text}" : text;
-        return text.AsSpan().ContainsAny(",;\"\r\n") ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
+        return text.AsSpan().ContainsAny(",;\"\r\n")
+            ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
     }
 
     // Invisible characters could turn the text around them, or make two nicknames look the same.
@@ -102,5 +104,6 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
         && !(name.Split(' ') is [_, var last] && int.TryParse(last, CultureInfo.InvariantCulture, out var number)
             && name.Equals(ClassText.Student(number), StringComparison.OrdinalIgnoreCase));
 
-    private static string HashOf(string token) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+    private static string HashOf(string token) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
 }

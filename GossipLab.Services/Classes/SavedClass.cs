@@ -155,7 +155,8 @@ internal sealed record Student(int Number, string Nickname, string TokenHash)
     /// <summary>Stores an answer in place of an earlier one to the same question.</summary>
     public void Keep(StudentAnswer answer)
     {
-        Answers.RemoveAll(other => (other.Lesson, other.Step, other.Round) == (answer.Lesson, answer.Step, answer.Round));
+        Answers.RemoveAll(
+            other => (other.Lesson, other.Step, other.Round) == (answer.Lesson, answer.Step, answer.Round));
         Answers.Add(answer);
     }
 }

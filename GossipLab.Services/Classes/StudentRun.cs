@@ -10,7 +10,7 @@ namespace GossipLab.Services.Classes;
 /// <summary>A run that one student controls: a branch of the teacher's run, or a run of an exercise.</summary>
 /// <param name="lab">The lab of the run.</param>
 /// <param name="exercise">The player of an exercise, whose run cannot be changed; null for a branch.</param>
-internal sealed class StudentRun(ClassLab lab, LessonPlayer? exercise = null) : IDisposable
+internal sealed class StudentRun(ClassLab lab, LessonPlayer? exercise = null)
 {
     public ClassLab Lab => lab;
 
@@ -61,5 +61,5 @@ internal sealed class StudentRun(ClassLab lab, LessonPlayer? exercise = null) : 
             view.Now.Milliseconds, view.Timeline.Branch.Edge.Milliseconds, view.Nodes, string.Concat(states));
     }
 
-    public void Dispose() => lab.Dispose();
+    public void Close() => lab.Close();
 }

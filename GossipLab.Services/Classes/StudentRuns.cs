@@ -84,7 +84,7 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, Func<Seat, Task
     /// <summary>Replaces the open run of a student.</summary>
     public static void Replace(Seat seat, StudentRun? run)
     {
-        seat.Run?.Dispose();
+        seat.Run?.Close();
         (seat.Run, seat.IsStale) = (run, true);
     }
 

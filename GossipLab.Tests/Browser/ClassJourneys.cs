@@ -10,7 +10,9 @@ namespace GossipLab.Tests.Browser;
 [RealTime]
 public sealed class ClassJourneys(BrowserFixture browser)
 {
-    /// <summary>The command <c>class journey</c> of the benchmarks plays all steps, and stays offline for 60 s.</summary>
+    /// <summary>
+    /// The command <c>class journey</c> of the benchmarks plays all steps, and stays offline for 60 s.
+    /// </summary>
     [Fact]
     public async Task A_class_loses_nothing_by_a_branch_a_lost_network_and_a_killed_server()
     {
@@ -27,7 +29,8 @@ public sealed class ClassJourneys(BrowserFixture browser)
         await visit.GoAsync("/lab?s=hello&t=30000");
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "30000");
         await visit.Find("more").ClickAsync();
-        await (await page.RunAndWaitForDownloadAsync(() => visit.Find("save-recording").ClickAsync())).SaveAsAsync(path);
+        await (await page.RunAndWaitForDownloadAsync(() => visit.Find("save-recording").ClickAsync()))
+            .SaveAsAsync(path);
         var bytes = new FileInfo(path).Length;
         await page.Context.SetOfflineAsync(true);
         await page.GotoAsync(new Uri(path).AbsoluteUri);

@@ -16,9 +16,12 @@ using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Pages;
 
-/// <summary>The screen of a teacher, made for a projector. All state is in the class, so a reload loses nothing.</summary>
+/// <summary>
+/// The screen of a teacher, made for a projector. All state is in the class, so a reload loses nothing.
+/// </summary>
 public sealed partial class TeachScreen(
-    Visitor visitor, LessonCatalog catalog, NavigationManager navigation, TimeProvider time, IJSRuntime js) : IDisposable
+    Visitor visitor, LessonCatalog catalog, NavigationManager navigation, TimeProvider time, IJSRuntime js)
+        : IDisposable
 {
     // Hundreds of answers arrive within seconds, and each changes the view.
     private static readonly TimeSpan BetweenRenders = TimeSpan.FromMilliseconds(100);

@@ -54,13 +54,13 @@ internal sealed class ClassNetwork(
     public Task StopAsync(CancellationToken cancellationToken)
     {
         _isStopped = true;
-        _check?.Dispose();
         return UpdateAsync();
     }
 
     public void Dispose()
     {
         _check?.Dispose();
+        (_server as IDisposable)?.Dispose();
         _turn.Dispose();
     }
 

@@ -56,7 +56,7 @@ internal sealed class RecordingFile(
     /// <summary>Records a plan on a thread of the scheduler, and returns the text of the file.</summary>
     /// <exception cref="OperationCanceledException">The work was canceled.</exception>
     public Task<string> WriteAsync(RecordingPlan plan, VisitorRuns runs, CancellationToken cancel) =>
-        runs.AnswerAsync(isCancelled => Write(new Recorder(isCancelled).Record(plan)), cancel);
+        runs.AnswerAsync(isCancelled => ToHtml(new Recorder(isCancelled).Record(plan)), cancel);
 
     public void Dispose() => _turn.Dispose();
 
@@ -71,7 +71,7 @@ internal sealed class RecordingFile(
         return Convert.ToBase64String(packed.ToArray());
     }
 
-    private string Write(Recording recording)
+    private string ToHtml(Recording recording)
     {
         // A browser hashes a script after it has replaced all line endings.
         var script = bundles.TextOf(AssetBundles.Player).ReplaceLineEndings("\n");

@@ -65,12 +65,15 @@ internal static class StudentEndpoints
         }
 
         var address = VisitorId.AddressOf(context.Connection.RemoteIpAddress);
+#pragma warning disable CA2000 // The directory owns the class.
         var error = classes.TryCode(post.Code, address, entrance.IsLocalNetwork, out var live);
+#pragma warning restore CA2000
         return Reply(live is null ? error : await live.JoinAsync(post.Token, post.Nickname));
     }
 
     // A wrong code and a wrong token get the same reply, so codes cannot be tried out here.
-    private static async Task<IResult> ActAsync(HttpRequest request, ClassDirectory classes, StudentEntrance entrance) =>
+    private static async Task<IResult> ActAsync(
+        HttpRequest request, ClassDirectory classes, StudentEntrance entrance) =>
         Reply(await ReadAsync(request) is not { Request: { } action } post ? ClassText.BadRequest(MaxBodyBytes)
             : classes.Find(post.Code, entrance.IsLocalNetwork) is not { } live ? ClassText.NotInClass
             : await live.ActAsync(post.Token, action));

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Lessons;
@@ -15,6 +16,9 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
 {
     /// <summary>The teacher's lab; null if the activity has none.</summary>
     public Lab? Lab => Held?.Lab;
+
+    /// <summary>The teacher's lab, in an activity that has opened one.</summary>
+    protected Lab Own => Lab ?? throw new UnreachableException("the activity has no lab");
 
     protected ActivityHost Host => host;
 
@@ -59,7 +63,7 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
     public abstract Task<ClassView> DescribeAsync();
 
     /// <summary>Returns what a student sees besides, at the moment of the last <see cref="DescribeAsync"/>.</summary>
-    public virtual StudentPage Describe(Seat seat) => new();
+    public virtual StudentPage PageOf(Seat seat) => new();
 
     /// <returns>Null, or the reason why nothing has changed.</returns>
     public virtual Task<string?> ActAsync(Seat seat, StudentRequest request) =>
@@ -82,10 +86,10 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
 
     public virtual Task ChooseAsync(NodeId node) => Task.CompletedTask;
 
-    public virtual void Dispose() => Held?.Dispose();
+    public virtual void Dispose() => Held?.Close();
 
     /// <summary>Opens the teacher's lab, in place of an earlier one.</summary>
-    protected Lab Open(Scenario scenario, LabStart start) =>
+    protected Lab Begin(Scenario scenario, LabStart start) =>
         Hold(new ClassLab(host.Server.Labs, scenario, start, NotifyAsync));
 
     /// <summary>Opens a saved lab as the teacher's; null if there is none.</summary>
@@ -103,7 +107,7 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
 
     private Lab Hold(ClassLab lab)
     {
-        Held?.Dispose();
+        Held?.Close();
         Held = lab;
         return lab.Lab;
     }

@@ -47,7 +47,7 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
         });
     }
 
-    public override StudentPage Describe(Seat seat)
+    public override StudentPage PageOf(Seat seat)
     {
         var answers = AnswersOf(seat.Student).ToList();
         var page = new ExercisePage(ExerciseQuestion.SeedOf(seat.Student.Number), answers.Count, lesson.Steps.Count)

@@ -7,24 +7,22 @@ namespace GossipLab.Services.Classes.Activities;
 /// <summary>The class follows a lab that the teacher controls.</summary>
 internal sealed class LabActivity(ActivityHost host) : ClassActivity(host)
 {
-    private Lab _lab = null!; // Set when the activity is opened.
-
     public override Task OpenAsync()
     {
-        _lab = Restore(Saved.LabRun) ?? Open(ScenarioLibrary.All[0].Scenario, new LabStart { IsPlaying = false });
+        _ = Restore(Saved.LabRun) ?? Begin(ScenarioLibrary.All[0].Scenario, new LabStart { IsPlaying = false });
         return Task.CompletedTask;
     }
 
     public override Task<ClassView> DescribeAsync()
     {
-        var title = RecordingPlan.Of(_lab.View).Title;
+        var title = RecordingPlan.Of(Own.View).Title;
         var page = new ClassPage(ActivityKind.Lab, ClassText.Lab, title, ClassText.LabText)
         {
-            Stage = StagePage.Of(_lab),
+            Stage = StagePage.Of(Own),
             CanBranch = true,
             HasRecording = true,
         };
-        return Task.FromResult(new ClassView(page) { Lab = _lab });
+        return Task.FromResult(new ClassView(page) { Lab = Own });
     }
 
     public override async Task<bool> SaveAsync()

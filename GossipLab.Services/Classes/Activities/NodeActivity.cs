@@ -24,30 +24,20 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
 
     private static readonly TimeSpan BetweenActions = TimeSpan.FromMilliseconds(500);
 
-    private Lab _lab = null!; // Set when the activity is opened.
     private LabView? _read;
     private IReadOnlyList<NodePage> _nodes = [];
     private List<string> _names = [];
     private (Lab?, int Epoch) _named; // The run that shows the names.
 
-    private bool IsAtPresent => _lab.View is { Timeline.IsAtEdge: true, Status: not LabStatus.Seeking };
+    private bool IsAtPresent => Own.View is { Timeline.IsAtEdge: true, Status: not LabStatus.Seeking };
 
-    public override Task OpenAsync()
-    {
-        if (Restore(Saved.NodeRun) is not { } lab)
-        {
-            return RepeatAsync();
-        }
-
-        _lab = lab;
-        return Task.CompletedTask;
-    }
+    public override Task OpenAsync() => Restore(Saved.NodeRun) is null ? RepeatAsync() : Task.CompletedTask;
 
     public override Task RepeatAsync()
     {
         _ = ScenarioJson.TryRead(Cluster, out var cluster, out _);
         var scenario = cluster! with { Nodes = Math.Max(MinNodes, Saved.Students.Count) }; // The text is valid.
-        _lab = Open(scenario, new LabStart { Pace = Pace.At(1) });
+        Begin(scenario, new LabStart { Pace = Pace.At(1) });
         Saved.NodeOwners.Clear();
         return Task.CompletedTask;
     }
@@ -55,10 +45,10 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
     public override async Task<ClassView> DescribeAsync()
     {
         await SeatStudentsAsync();
-        if (_lab.View is var view && !ReferenceEquals(view, _read))
+        if (Own.View is var view && !ReferenceEquals(view, _read))
         {
             _read = view;
-            _nodes = await _lab.ReadAsync(
+            _nodes = await Own.ReadAsync(
                 run => Enumerable.Range(0, run.Cluster.NodeCount).Select(index => Read(run, index)).ToList());
             foreach (var seat in Host.Roster.Seats)
             {
@@ -71,15 +61,16 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
             Names = _names,
             HasRecording = view.Status == LabStatus.Paused,
         };
-        return new ClassView(page) { Lab = _lab };
+        return new ClassView(page) { Lab = Own };
     }
 
-    public override StudentPage Describe(Seat seat) => new()
+    public override StudentPage PageOf(Seat seat) => new()
     {
         Node = FindNode(seat) is not { } node ? null : node with
         {
             Actions = ActionsOf(node),
-            Note = !IsAtPresent ? ClassText.InThePast : _lab.View.Status == LabStatus.Paused ? ClassText.TimeStands : "",
+            Note = !IsAtPresent ? ClassText.InThePast
+                : Own.View.Status == LabStatus.Paused ? ClassText.TimeStands : "",
         },
     };
 
@@ -95,7 +86,7 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
         var error = !IsAllowed(request.Action) ? ClassText.NotAllowed
             : !IsAtPresent ? ClassText.InThePast
             : seat.ActedAt is { } last && time.GetElapsedTime(last) < BetweenActions ? ClassText.TooFast
-            : await _lab.PostAsync(command);
+            : await Own.PostAsync(command);
         if (error is null)
         {
             seat.ActedAt = time.GetTimestamp();
@@ -156,18 +147,18 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
             }
         }
 
-        while (_lab.View.Nodes < owners.Count && IsAtPresent && _lab.View.FirstAwake is { } contact
-            && await _lab.PostAsync(new AddNode(contact)) is null)
+        while (Own.View.Nodes < owners.Count && IsAtPresent && Own.View.FirstAwake is { } contact
+            && await Own.PostAsync(new AddNode(contact)) is null)
         {
             // Each command adds one node at once.
         }
 
         List<string> names = [.. owners.Select(
             owner => students.TryGetValue(owner, out var student) ? Host.Roster.NameOf(student) : "")];
-        if (!names.SequenceEqual(_names) || _named != (_lab, _lab.View.Epoch))
+        if (!names.SequenceEqual(_names) || _named != (Own, Own.View.Epoch))
         {
-            (_names, _named) = (names, (_lab, _lab.View.Epoch));
-            await _lab.ShowNamesAsync(names);
+            (_names, _named) = (names, (Own, Own.View.Epoch));
+            await Own.ShowNamesAsync(names);
         }
     }
 

@@ -36,7 +36,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
 
     public override Task OpenAsync()
     {
-        Open(lesson.Steps[0].Scenario, new LabStart { IsPlaying = false });
+        Begin(lesson.Steps[0].Scenario, new LabStart { IsPlaying = false });
         return GoToAsync(Index);
     }
 
@@ -45,7 +45,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
     {
         Saved.Content = Saved.Content with { Step = Math.Clamp(step, 0, lesson.Steps.Count - 1) };
         var attempt = new LessonAttempt(lesson.Steps[Index], lesson.Steps[Index].Scenario);
-        _player = new LessonPlayer(Lab!, attempt); // The lab was opened.
+        _player = new LessonPlayer(Own, attempt);
         (_text, _questions[Index], _judgedWith) = (attempt.Text, ClassQuestion.Of("", attempt), null);
         Poll = PollOf(Index); // From now on the question takes answers.
         attempt.FollowBand(Host.Server.Lessons, _watch, NotifyAsync);
@@ -154,7 +154,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
         };
     }
 
-    public override StudentPage Describe(Seat seat)
+    public override StudentPage PageOf(Seat seat)
     {
         var answers = Enumerable.Range(1, Poll.Round).Select(round => seat.Student.Find(lesson.Slug, Index, round))
             .ToList();
@@ -215,7 +215,8 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
         foreach (var answer in Enumerable.Range(1, Poll.Round).SelectMany(AnswersOf))
         {
             answer.Expected = expected;
-            answer.Mark = VerdictOf(answer.Values).Mark switch { "surprised" => "wrong", "open" => "", var mark => mark };
+            answer.Mark = VerdictOf(answer.Values).Mark
+                switch { "surprised" => "wrong", "open" => "", var mark => mark };
         }
 
         foreach (var seat in Host.Roster.Seats)

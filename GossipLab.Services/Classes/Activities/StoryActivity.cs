@@ -17,7 +17,7 @@ internal sealed class StoryActivity(ActivityHost host, Lesson lesson, Story stor
     public override async Task OpenAsync()
     {
         var content = Saved.Content;
-        var lab = Open(story.Steps[0].NewCluster!, new LabStart { IsPlaying = false }); // A first step has a cluster.
+        var lab = Begin(story.Steps[0].NewCluster!, new LabStart { IsPlaying = false }); // A first step has a cluster.
         _player = new SimulatedStoryPlayer(story, lab) { Choices = content.Choices };
         await _player.GoToAsync(content.Step);
         if (content.HasActed)

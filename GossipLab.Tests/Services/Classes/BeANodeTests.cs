@@ -53,7 +53,8 @@ public sealed class BeANodeTests
         var before = await rig.SeeAsync(1);
         await PlayToAsync(rig, 60);
 
-        Assert.Equal(("42", "aaaaaa", null), (NodeOf(before, "value"), NodeOf(before, "beliefs"), before["class"]?["stage"]));
+        Assert.Equal(("42", "aaaaaa", null),
+            (NodeOf(before, "value"), NodeOf(before, "beliefs"), before["class"]?["stage"]));
         var after = await rig.SeeAsync(1, phone => NodeOf(phone, "value") == "7");
         Assert.Equal(NodeOf(after, "beliefs")[2], NodeOf(after, "beliefs")[3]);
         Assert.NotEqual('a', NodeOf(after, "beliefs")[2]);

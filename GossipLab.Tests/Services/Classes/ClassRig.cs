@@ -96,7 +96,8 @@ internal sealed class ClassRig : IAsyncDisposable
         while (await messages.MoveNextAsync())
         {
             if (messages.Current is [3, .. var page] && Encoding.UTF8.GetString(page).Split('\n') is [var all, var own]
-                && JsonNode.Parse($$"""{"class":{{all}},"own":{{own}}}""") is { } phone && isWanted?.Invoke(phone) != false)
+                && JsonNode.Parse($$"""{"class":{{all}},"own":{{own}}}""") is { } phone
+                    && isWanted?.Invoke(phone) != false)
             {
                 return phone;
             }
@@ -109,7 +110,7 @@ internal sealed class ClassRig : IAsyncDisposable
     {
         await Classes.DisposeAsync();
         await Labs.DisposeAsync();
-        await _scheduler.DisposeAsync();
+        _scheduler.Dispose();
         Directory.Delete(Folder, recursive: true);
     }
 

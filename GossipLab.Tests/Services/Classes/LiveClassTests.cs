@@ -29,11 +29,13 @@ public sealed class LiveClassTests
         await rig.RevealAsync();
 
         Assert.Equal(["1 value 2,1 False", "2 values 0,1 True", "I don't know 1,0 False"],
-            (await rig.ViewAsync()).Page.Chart?.Bars.Select(bar => $"{bar.Label} {string.Join(',', bar.Counts)} {bar.IsRight}"));
+            (await rig.ViewAsync()).Page.Chart?.Bars
+                .Select(bar => $"{bar.Label} {string.Join(',', bar.Counts)} {bar.IsRight}"));
         var own = (await rig.SeeAsync(1, phone => phone["own"]?["verdict"] is not null))["own"];
         Assert.Equal("1 value|2 values|right",
             $"{own?["answers"]?[0]?["bar"]}|{own?["answers"]?[1]?["bar"]}|{own?["verdict"]?["mark"]}");
-        Assert.Contains("1,nick1,two-truths,1,prediction 2,42,2 values,2 values,right\r\n", await rig.Live.ToCsvAsync());
+        Assert.Contains("1,nick1,two-truths,1,prediction 2,42,2 values,2 values,right\r\n",
+            await rig.Live.ToCsvAsync());
     }
 
     [Fact]
@@ -153,7 +155,8 @@ public sealed class LiveClassTests
         Assert.Null(rig.Classes.Find(TestVisitors.Student("teacher")));
         Assert.Equal(ClassText.OnlyTeachers, await rig.Classes.StartAsync(TestVisitors.Student(), ClassRig.Lesson()));
         Assert.Equal(
-            ClassText.TooManyClasses(1), await rig.Classes.StartAsync(TestVisitors.Teacher("other"), ClassRig.Lesson()));
+            ClassText.TooManyClasses(1),
+                await rig.Classes.StartAsync(TestVisitors.Teacher("other"), ClassRig.Lesson()));
         Assert.Equal(ClassText.NotInClass, await rig.AnswerAsync(2, First, 1));
         Assert.Null(rig.Live.FollowAsync(ClassRig.TokenOf(2), CancellationToken.None));
         Assert.Equal(ClassText.NicknameTaken, await rig.Live.JoinAsync(ClassRig.TokenOf(2), " NICK1 "));

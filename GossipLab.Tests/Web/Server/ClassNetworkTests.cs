@@ -38,7 +38,8 @@ public sealed class ClassNetworkTests
             Assert.Equal((route, HttpStatusCode.NotFound), (route, reply.StatusCode));
         }
 
-        Assert.Superset(new HashSet<string> { "/real", "/lab", "/class", "/hub/stage", "/_blazor" }, routes.ToHashSet());
+        Assert.Superset(new HashSet<string> { "/real", "/lab", "/class", "/hub/stage", "/_blazor" },
+            routes.ToHashSet());
         Assert.Contains("student.mjs", await phone.GetStringAsync(new Uri("/", UriKind.Relative), Cancel));
         Assert.Equal("""{"error":null}""", await JoinAsync(phone, open.Code));
         Assert.Contains("No class has this code", await JoinAsync(phone, other.Code));
