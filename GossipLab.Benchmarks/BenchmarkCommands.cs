@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GossipLab.Benchmarks.Classes;
 using GossipLab.Benchmarks.Detectors;
 using GossipLab.Benchmarks.Inputs;
 using GossipLab.Benchmarks.LiveClusters;
@@ -26,7 +27,7 @@ internal static class BenchmarkCommands
             WalkBenchmark.CreateCommand(), FirstFrameBenchmark.CreateCommand(), TuningCommands.Create(),
             Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Nodes(), Watch(),
             Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
-            LiveClusterCommands.Verdicts(), LessonBandBenchmark.CreateCommand(),
+            LiveClusterCommands.Verdicts(), LessonBandBenchmark.CreateCommand(), ClassBenchmark.CreateCommand(),
             DetectorBenchmark.CreateCommand(), AkkaCluster.CreateNodeCommand(),
         };
         return root.Parse(words).InvokeAsync();
