@@ -29,6 +29,7 @@ internal static class BenchmarkCommands
             Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
             LiveClusterCommands.Verdicts(), LessonBandBenchmark.CreateCommand(), ClassBenchmark.CreateCommand(),
             DetectorBenchmark.CreateCommand(), AkkaCluster.CreateNodeCommand(),
+            Challenges.ChallengeBenchmark.CreateCommand(),
         };
         return root.Parse(words).InvokeAsync();
     }

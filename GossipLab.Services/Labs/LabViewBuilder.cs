@@ -7,6 +7,7 @@ using GossipLab.Services.Labs.Frames;
 using GossipLab.Services.Labs.Narration;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Services.Labs;
@@ -93,6 +94,7 @@ public sealed class LabViewBuilder
         {
             Selected = state is null ? null : NodeOf(run, state.Id),
             SelectedState = state,
+            SelectedLog = state is null ? null : ProgramNode.Of(run.Cluster.Node(state.Id))?.ReadLog(),
             SelectedBeliefs = state is null ? [] : BeliefsOf(run, state),
             SelectedFlight = SelectedFlight is { } flight ? FindFlight(run, flight) : null,
         };
@@ -122,7 +124,7 @@ public sealed class LabViewBuilder
             Starts = 1 + condition.Life / 2,
             Slowness = condition.ProcessingDelay,
             IsObserved = true,
-            Value = node.Store.Current,
+            Value = node.Store.IsWritten || run.Options.Program is null ? node.Store.Current : null,
             Slot = condition.IsUp ? run.Cluster.Census.SlotOf(node.Store) : 0,
             Incarnation = node.Detector?.Incarnation.Number,
             Suspecting = run.Beliefs.Suspecting(id),
