@@ -15,6 +15,7 @@ using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Server;
 using GossipLab.Web.Shell;
+using GossipLab.Web.Standalone;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using MudBlazor.Services;
@@ -66,7 +67,9 @@ builder.Services.AddWorkers(options);
 builder.Services.AddScoped<VisitorRuns>();
 builder.Services.AddSingleton<SweepService>();
 builder.Services.AddSingleton<ExampleSweep>();
+builder.Services.AddSingleton<PauseSweep>();
 builder.Services.AddSingleton<TuningService>();
+builder.Services.AddClasses();
 
 var app = builder.Build();
 app.UseResponseCompression();
@@ -82,10 +85,11 @@ app.MapGet(AssetBundles.Route, AssetBundles.Get);
 app.MapGet(PageRoutes.Health, () => "ok");
 app.MapSignIn(options.Teacher);
 app.MapHub<StageHub>(StageHub.Route);
+app.MapStudents();
 app.MapGet(PageRoutes.SweepFile("{id}", "{ending}"), SweepDownloads.Get);
 app.MapGet(PageRoutes.LessonFile("{slug}"), LessonDownloads.Get);
 app.MapGet(PageRoutes.TuneFile("{id}"), TuneLinks.GetTable);
-app.MapGet(PageRoutes.TuneRun("{id}", "{candidate:int}", "{run:int}"), TuneLinks.Open);
+app.MapGet(PageRoutes.TuneRun("{id}", "{point:int}", "{run:int}"), TuneLinks.Open);
 app.MapRazorComponents<App>()
     .AddInteractiveServerRenderMode(mode => mode.ContentSecurityFrameAncestorsPolicy = null);
 

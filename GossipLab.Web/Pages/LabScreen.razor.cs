@@ -9,6 +9,7 @@ using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
 using MudBlazor;
 
 namespace GossipLab.Web.Pages;
@@ -32,6 +33,9 @@ public sealed partial class LabScreen(
     /// <summary>Whether the page around it chooses the runs. The screen then has no menu of scenarios.</summary>
     [Parameter]
     public bool IsEmbedded { get; set; }
+
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!;
 
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
@@ -60,6 +64,7 @@ public sealed partial class LabScreen(
         _state = new LabScreenState(Lab, Link, dialogs, snackbar, navigation)
         {
             Band = new BandService(runs, new EnsembleBounds()),
+            Js = Js,
         };
         if (Link.Tab is null && Preferences.Panels is { Length: > 0 } panels)
         {

@@ -17,6 +17,9 @@ internal static class PageRoutes
     public const string Real = "/real";
     public const string Present = "/present";
     public const string Notes = "/present/notes";
+    public const string Class = "/class";
+    public const string ClassSheets = "/class/sheets";
+    public const string Join = "/join";
     public const string Embed = "/embed";
     public const string Glossary = "/glossary";
     public const string Model = "/about/model";
@@ -76,9 +79,9 @@ internal static class PageRoutes
 
     /// <summary>Returns the path that opens a run of a settings search in a lab.</summary>
     /// <param name="id">The id of the search.</param>
-    /// <param name="candidate">The index of the settings.</param>
+    /// <param name="point">The number of the settings and the kind of run.</param>
     /// <param name="run">The index of the run.</param>
-    public static string TuneRun(string id, string candidate, string run) => $"{Tune}/{id}/run/{candidate}/{run}";
+    public static string TuneRun(string id, string point, string run) => $"{Tune}/{id}/run/{point}/{run}";
 
     /// <summary>Returns the path that presents a step of a lesson to an audience.</summary>
     /// <param name="slug">The slug of the lesson.</param>
