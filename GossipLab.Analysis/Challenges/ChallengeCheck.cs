@@ -89,7 +89,8 @@ public sealed class ChallengeCheck : IDisposable
                 continue;
             }
 
-            if (Report.TraceHash is null && _options.IsExact && run.Failure?.Crash is null)
+            if (Report.TraceHash is null && _options is { IsExact: true, RepeatsFirstSeed: true }
+                && run.Failure?.Crash is null)
             {
                 var again = Start(run.Scenario);
                 yield return again;
@@ -171,4 +172,7 @@ public sealed record CheckOptions
     /// Whether the program runs in virtual time. Otherwise nothing is repeated or shrunk. Default true.
     /// </summary>
     public bool IsExact { get; init; } = true;
+
+    /// <summary>Whether the first seed runs twice, to find a program that reads the outside. Default true.</summary>
+    public bool RepeatsFirstSeed { get; init; } = true;
 }

@@ -33,6 +33,8 @@ public sealed record BuggyNode(string Bug, string Challenge, FailureKind Kind, s
         new("gives up after 5 attempts", "3c", FailureKind.LostValue, Change("3c",
             ("function tell(neighbor, message)", "function tell(neighbor, message, left = 4)"),
             ("    tell(neighbor, message);\n  }", "    if (left > 0) tell(neighbor, message, left - 1);\n  }"))),
+        new("passes known values on", "3b", FailureKind.ProgramError,
+            Change("3b", ("if (values.has(message)) return;", ""))),
         new("state lost at restart", "restarts", FailureKind.LostValue, ExamplePrograms.SolutionOf("3c")),
         new("retry without deduplication", "g-counter", FailureKind.TooHigh,
             ExamplePrograms.WithLibrary(CounterWithRetries)),

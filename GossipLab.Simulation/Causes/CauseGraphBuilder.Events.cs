@@ -34,6 +34,13 @@ internal sealed partial class CauseGraphBuilder
 
     private string TextOf(TraceEntry entry)
     {
+        if (_scenario.Program is not null && entry.What.Kind == NodeEventKind.ValueChanged)
+        {
+            return $"{entry.Stamp.Node} received {CausePhrases.Number(entry.What.Value)} from "
+                + $"{(entry.What.Rule == Rule.ValueSet ? "a client" : entry.What.From)} at "
+                + CausePhrases.Time(entry.Stamp.At);
+        }
+
         if (entry.What.Rule != Rule.AliveJoined || entry.What.Kind != NodeEventKind.BeliefChanged)
         {
             return EventSentence.Of(entry);
@@ -105,7 +112,7 @@ internal sealed partial class CauseGraphBuilder
         {
             AddMessage(node, way, entry);
         }
-        else if (entry.What.State == MemberState.Alive && _record.DroppedCount == 0)
+        else if (entry.What.State == MemberState.Alive && _record.DroppedCount == 0 && _scenario.Program is null)
         {
             AddLeaf(node, CauseForm.Timer, "another node sent it in a full member list");
         }

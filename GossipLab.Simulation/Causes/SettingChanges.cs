@@ -21,6 +21,11 @@ internal static class SettingChanges
     /// <param name="node">Node settings of the run.</param>
     public static IEnumerable<RunChange> Of(CauseQuestion question, IEnumerable<Rule> rules, GossipNodeOptions node)
     {
+        if (node.MembershipKind is Programs.ProgramProtocol)
+        {
+            return []; // A user's program reads no setting.
+        }
+
         if (question.Kind is CauseQuestionKind.Value or CauseQuestionKind.NotInformed)
         {
             return rules.Distinct().SelectMany(rule => OfValue(rule, node)).DistinctBy(change => change.Text);

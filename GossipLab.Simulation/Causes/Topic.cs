@@ -55,7 +55,7 @@ public sealed class Topic
     {
         if (_isValue)
         {
-            return message.IsAboutValue;
+            return message.IsAboutValue || message.Body is Programs.ProgramMessage;
         }
 
         return _subjects.Count == 0 || (!message.IsAboutValue && IsAboutSubject(flight, message));

@@ -26,14 +26,16 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
                 ? "No value has been set yet." : $"{_node} holds the newest generation, {newest}.");
         }
 
-        var offers = FindMessages(way => way.Sent.Flight.To == _node && way.Sent.Message.CarriesValue
-            && way.Sent.Message.Value.Generation == newest);
-        var (none, model) = IgnoranceModel.Of(inquiry, newest);
+        var isProgram = inquiry.Scenario.Program is not null;
+        var offers = FindMessages(way => way.Sent.Flight.To == _node && newest == (way.Sent.Message.CarriesValue
+            ? way.Sent.Message.Value : (way.Sent.Message.Body as Programs.ProgramMessage)?.Value)?.Generation);
+        var (none, model) = isProgram ? (null, "") : IgnoranceModel.Of(inquiry, newest);
         var text = builder.MachineFaultHistory.Find(_node, MachineFaultKind.Down, inquiry.At) is not null
             || builder.MachineFaultHistory.Find(_node, MachineFaultKind.Paused, inquiry.At) is not null
             ? $"{builder.MachineFaultHistory.DescribeState(_node, inquiry.At)}, so it receives no messages."
             : offers.Length == 0
-            ? $"No node has sent the value to {_node} yet: the informed nodes chose other nodes at random."
+            ? $"No node has sent the value to {_node} yet"
+                + (isProgram ? "." : ": the informed nodes chose other nodes at random.")
             : $"The value was sent to {_node} but has not arrived.";
         return Answer(text, offers) with { ProbabilityOfNone = none, Model = model };
     }

@@ -63,7 +63,7 @@ internal sealed class KeyValueNode : INode
 
         var number = line.Id is { } id ? FormattableString.Invariant($",\"in_reply_to\":{id}") : "";
         var reply = new NodeLine(line.Destination, from.ToString(), $"{{{fields}{number}}}") { InReplyTo = line.Id };
-        turn.Send(from, new ProgramMessage(reply) { ServesClient = received.ServesClient }.ToMessage());
+        turn.Send(from, new ProgramMessage(reply) { Hops = Math.Min(received.Hops, 1) }.ToMessage());
     }
 
     public void SyncState(StateSerializer state) => (_linear, _states, _newest, _seen) =

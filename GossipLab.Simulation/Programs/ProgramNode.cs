@@ -16,6 +16,9 @@ public sealed class ProgramNode : INode
     /// <summary>Maximum number of messages and timers of one node within one simulated second.</summary>
     public const int MaxPerSecond = 10_000;
 
+    /// <summary>Maximum of <see cref="ProgramMessage.Hops"/>. It ends messages that run in circles.</summary>
+    public const int MaxHops = 500;
+
     /// <summary>The client that sends <c>init</c>. Node n has the client n + 1 for all other requests.</summary>
     public const string Starter = "c0";
 
@@ -132,7 +135,7 @@ public sealed class ProgramNode : INode
         {
             var client = FormattableString.Invariant($"c{turn.Self.Index + 1}");
             var line = NodeLine.Request(client, turn.Self.ToString(), call.Body, call.Number);
-            Continue(turn, new ProgramMessage(line) { Value = call.Value, ServesClient = true });
+            Continue(turn, new ProgramMessage(line) { Value = call.Value, Hops = 1 });
         }
     }
 
@@ -194,7 +197,7 @@ public sealed class ProgramNode : INode
         var answered = _answered;
         foreach (var line in done.Output)
         {
-            Send(turn, line, input?.ServesClient is true);
+            Send(turn, line, input is { Hops: > 0 } ? input.Hops + 1 : 0);
         }
 
         if (done.Error is { } error)
@@ -212,7 +215,7 @@ public sealed class ProgramNode : INode
         }
     }
 
-    private void Send(in Turn<DriverEffects> turn, NodeLine line, bool servesClient)
+    private void Send(in Turn<DriverEffects> turn, NodeLine line, int hops)
     {
         if (line.Destination == Starter)
         {
@@ -226,10 +229,15 @@ public sealed class ProgramNode : INode
                 Value = RecordedProgram.HashOf(line),
             });
         }
+        else if (hops > MaxHops)
+        {
+            Stop(turn, new ProgramError("One request has caused a chain of 500 messages, and it still goes on with "
+                + $"{NodeLine.Shorten(line.Body)}. Do the nodes pass on what they have passed on before?"));
+        }
         else if (FindReceiver(line.Destination) is { } receiver)
         {
             var value = Value is { } held && line.Contains(held.Value) ? Value : null;
-            turn.Send(receiver, new ProgramMessage(line) { Value = value, ServesClient = servesClient }.ToMessage());
+            turn.Send(receiver, new ProgramMessage(line) { Value = value, Hops = hops }.ToMessage());
         }
         else
         {

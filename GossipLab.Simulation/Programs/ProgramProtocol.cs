@@ -120,8 +120,11 @@ public sealed record ProgramMessage(NodeLine Line) : MessageBody
     /// <summary>The value that the stage follows, if the sender has it and the line contains it.</summary>
     public VersionedValue? Value { get; init; }
 
-    /// <summary>Whether a chain of messages without a timer leads from a client's request to this one.</summary>
-    public bool ServesClient { get; init; }
+    /// <summary>
+    /// Length of the chain of messages that leads to this one without a timer, from a client's request or from the
+    /// reply of a service to such a message. 0 if there is no such chain.
+    /// </summary>
+    public int Hops { get; init; }
 
     /// <inheritdoc/>
     public override int Bytes => Line.Body.Length;

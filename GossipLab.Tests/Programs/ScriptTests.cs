@@ -4,6 +4,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Programs;
 using GossipLab.Programs.Scripts;
+using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
@@ -99,6 +100,28 @@ public sealed class ScriptTests
         var scenario = history.Cluster.Scenario;
         new SimulatedCluster(ProgramProtocol.Attach(scenario, scenario.Program!, other), fresh).RunUntil(end);
         Assert.Equal(fresh.Value, hash.Value);
+    }
+
+    [Fact]
+    public void Why_follows_the_messages_of_a_program_and_names_no_rule_of_gossip()
+    {
+        var script = ExamplePrograms.SolutionOf("3b");
+        var failed = ChallengeBenchmark.Check(ChallengeCatalog.Find("3c")!, script).Run!;
+        var scenario = ProgramProtocol.Attach(failed.Scenario, failed.Scenario.Program!,
+            RecordedProgram.Of(failed.Turns));
+        Inquiry Ask(CauseQuestion question)
+        {
+            var inquiry = new Inquiry(scenario, question, Instant.FromMilliseconds(1_000));
+            inquiry.Play(() => true);
+            return inquiry;
+        }
+
+        var causes = Ask(CauseQuestion.OfValue(new NodeId(2))).Explain()!.Nodes;
+        var absence = Ask(CauseQuestion.OfNotInformed(new NodeId(0))).ExplainNot()!;
+
+        Assert.Equal("n2 received 7001 from n1 at 0.202 s", causes[0].Text);
+        Assert.Contains(causes, cause => cause.Form == CauseForm.Command);
+        Assert.Equal((1, ""), (absence.OpportunityCount, absence.Model));
     }
 
     [Fact]

@@ -160,7 +160,7 @@ public sealed partial class BuildPage(
     {
         await StopAsync();
         using var checking = _checking = new CancellationTokenSource();
-        using var check = new ChallengeCheck(_challenge, open, options);
+        using var check = new ChallengeCheck(_challenge, open, options with { RepeatsFirstSeed = false });
         (_progress, _report, _problem) = (check.Report, null, null);
         StateHasChanged();
         try

@@ -42,7 +42,8 @@ internal sealed class BroadcastWorkload : Workload
         }
 
         var finals = reads.FindAll(read => read.Operation.IsFinal);
-        foreach (var write in writes.Where(one => one.IsOk))
+        var acknowledged = writes.FindAll(one => one.IsOk);
+        foreach (var write in acknowledged)
         {
             var value = ValueOf(write);
             var lacking = finals.FindAll(read => !read.Values.Contains(value)).ConvertAll(read => read.Operation.Node);
@@ -53,8 +54,9 @@ internal sealed class BroadcastWorkload : Workload
                     + $"the end, after 10 s without faults, it is missing at {names}.", write)
                 {
                     Missing = (value, lacking[0]),
-                    Maelstrom = lacking.Count == finals.Count ? null : "Maelstrom could pass this run: it judges only "
-                        + "the very last read, which may go to a node that has the value.",
+                    Maelstrom = !finals.Exists(read => read.Values.IsSupersetOf(acknowledged.Select(ValueOf))) ? null
+                        : "Maelstrom could pass this run: it judges only the very last read, which may go to a node "
+                            + "that has the value.",
                 };
             }
         }

@@ -122,7 +122,7 @@ public sealed class MessageFilter(RunNarration run)
 
     private Relevance OfProgram(in Flight flight, ProgramMessage line) =>
         (line.Value is { } value ? value.Generation > (run.ValueOf(flight.To)?.Generation ?? Generation.Zero)
-            : line.ServesClient && run.Holders.Newest == Generation.Zero) ? Relevance.Decisive : Relevance.Related;
+            : line.Hops > 0 && run.Holders.Newest == Generation.Zero) ? Relevance.Decisive : Relevance.Related;
 
     private Relevance OfValue(in Flight flight, in Message message)
     {

@@ -37,8 +37,7 @@ internal static class BuildText
     public const string Paused = "The stage shows this run, paused before it goes wrong. Press Play.";
     public const string FileScript = "This run uses the script of the file, not the code in the editor.";
     public const string FileRecord = "This is the record of a program. It can be rewound, but not changed.";
-    public const string UseScript = "Copy it into the editor";
-    public const string NotRepeatable = "The program is not repeatable, so nothing is shrunk.";
+    public const string UseScript = "Copy it into the editor.";
     public const string Finished = "That was the last challenge.";
 
     public static string TitleOf(Challenge challenge, bool isPassed) =>

@@ -63,6 +63,8 @@ internal static class InspectorText
     public const string AttachMember = "Member";
     public const string AttachLastAnswer = "Last answer";
 
+    public static string NotReceived(long value) => FormattableString.Invariant($"{value} has not reached this node.");
+
     public static string GenerationOf(long number) => $"gen {number}";
 
     public static string LastHeard(string ago) => $"not now; last {ago}";

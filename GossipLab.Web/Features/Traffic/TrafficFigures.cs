@@ -13,7 +13,7 @@ internal static class TrafficFigures
     public static IReadOnlyList<TrafficFigure> Of(LabView view)
     {
         var counters = view.Counters;
-        return
+        TrafficFigure[] all =
         [
             new(TrafficText.Sent, Numbers.Of(counters.Sent)),
             new(TrafficText.Delivered, Numbers.Of(counters.Delivered)),
@@ -35,6 +35,10 @@ internal static class TrafficFigures
                 view.FalseDeaths > 0),
             new(TrafficText.Refutations, Numbers.Of(view.Refutations), TrafficText.RefutationsHint),
         ];
+
+        // Nobody knows which messages of a user's program are useful, or whom it suspects.
+        const int AboutNetwork = 6;
+        return view.Scenario.Program is null ? all : all[..AboutNetwork];
     }
 
     private static string BytesPerNodeAndSecond(LabView view) => view.Now.Seconds <= 0
