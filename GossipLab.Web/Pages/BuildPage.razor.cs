@@ -83,7 +83,7 @@ public sealed partial class BuildPage(
         StateHasChanged();
         if (Name is null && ChallengeCatalog.All.FirstOrDefault(one => !_passed.Contains(one.Name)) is { } open)
         {
-            navigation.NavigateFrom(PageRoutes.Build, PageRoutes.Challenge(open.Name), replace: true);
+            await navigation.NavigateFromAsync(js, PageRoutes.Build, PageRoutes.Challenge(open.Name), replace: true);
         }
     }
 
