@@ -46,7 +46,10 @@ public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
 
         var lines = await journey.SaveResultsAsync();
         await to.WriteLineAsync(string.Join('\n', lines));
-        var errors = room.Errors.Concat(room.Server.TakeErrors()).ToList();
+
+        // Until the teacher's page has loaded again, its stage asks the new server for a lab of the old one.
+        var errors = room.Errors.Concat(room.Server.TakeErrors())
+            .Where(error => !error.Contains("This cluster was closed", StringComparison.Ordinal)).ToList();
         if (lines.Length != 1 + 3 * steps || errors.Count > 0)
         {
             throw new InvalidOperationException(
@@ -123,7 +126,7 @@ public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
             await AnswerAsync(ben, step, "unsent");
             await room.AdvanceAsync("answers");
             await Task.Delay(offline);
-            await Expect(Teacher.GetByTestId("class-chart")).ToContainTextAsync("Round 1: 2 answers");
+            await Expect(Teacher.GetByTestId("class-chart")).ToContainTextAsync("Vote 1: 2 answers");
             await ben.Context.SetOfflineAsync(false);
         }
         else
@@ -135,7 +138,7 @@ public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
             await room.AdvanceAsync("answers");
         }
 
-        await Expect(Teacher.GetByTestId("class-chart")).ToContainTextAsync("Round 1: 3 answers");
+        await Expect(Teacher.GetByTestId("class-chart")).ToContainTextAsync("Vote 1: 3 answers");
         await Teacher.GetByTestId("class-action").ClickAsync();
         await FinishAsync();
         foreach (var page in Students)

@@ -29,6 +29,7 @@
     for (const element of all(controls, top)) {
       if (!isShown(element) || element.matches(":disabled, [readonly]:not([role=combobox]), [type=file]")
         || element.matches("[data-testid=story-real]") // Processes take too long to start.
+        || element.matches("[data-testid=class-start]") // A class is stored, and can open a port.
         || leavesWalk(element)
         || element.closest("[inert], .mud-disabled, [aria-disabled=true], .mud-snackbar, .mud-drawer--closed")) {
         continue;

@@ -27,6 +27,9 @@ internal static class ClassText
 
     public const string TimeStands = "The teacher has paused the cluster.";
     public const string InThePast = "The teacher shows an earlier moment. You can act again afterwards.";
+    public const string Recording = "What the class has seen";
+    public const string OwnBranch = "Your own branch";
+    public const string NothingToTake = "There is nothing to take home before the first run has been played.";
     public const string NoAnswerInRun = "this run has no answer";
 
     public const string WrongCode = "No class has this code. Compare it with the one on the projector.";

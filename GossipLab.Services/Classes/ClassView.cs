@@ -11,6 +11,9 @@ public sealed record ClassView(ClassPage Page)
     /// <summary>What the class does.</summary>
     public ClassContent Content { get; init; } = new(ActivityKind.Nodes);
 
+    /// <summary>The activities that the class has left, each where it was.</summary>
+    public IReadOnlyList<ClassContent> Earlier { get; init; } = [];
+
     /// <summary>What the teacher has decided.</summary>
     public ClassSettings Settings { get; init; } = new();
 
@@ -98,9 +101,6 @@ public sealed record ClassPage(ActivityKind Kind, string Place, string Title, st
 
     /// <summary>Whether students may branch off now.</summary>
     public bool CanBranch { get; init; }
-
-    /// <summary>Whether there is something to take home.</summary>
-    public bool HasRecording { get; init; }
 
     /// <summary>The names of the nodes that students own; otherwise empty.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];

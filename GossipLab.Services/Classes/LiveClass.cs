@@ -5,7 +5,6 @@ using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Classes.Activities;
 using GossipLab.Services.Labs;
-using GossipLab.Services.Recordings;
 using GossipLab.Services.Visitors;
 
 namespace GossipLab.Services.Classes;
@@ -89,7 +88,10 @@ public sealed class LiveClass : IAsyncDisposable
             _saved.LabRun = text ?? throw new LabLimitException(ClassText.RunTooLarge);
         }
 
+        var left = _activity is null ? null : _saved.Content;
         await OpenAsync(content);
+        _saved.Earlier.RemoveAll(one => left?.IsSameAs(one) is true);
+        _saved.Earlier.AddRange(left is null ? [] : [left with { File = null }]);
         foreach (var seat in _roster.Seats)
         {
             await StudentRuns.SaveAsync(seat);
@@ -149,33 +151,30 @@ public sealed class LiveClass : IAsyncDisposable
         CommitAsync(() => Task.FromResult(_roster.Add(token, nickname)));
 
     /// <summary>Carries out an action of the student with a token.</summary>
-    public Task<string?> ActAsync(string? token, StudentRequest request) => CommitAsync(async () =>
-    {
-        if (_roster.Find(token) is not { } seat)
+    public Task<string?> ActAsync(string? token, StudentRequest request) =>
+        _roster.Find(token) is not { } seat ? Task.FromResult<string?>(ClassText.NotInClass)
+        : !seat.Admit(_host.Time) ? Task.FromResult<string?>(ClassText.TooFast)
+        : CommitAsync(async () =>
         {
-            return ClassText.NotInClass;
-        }
-
-        await (_activity is null ? PublishAsync(isForAll: true) : Task.CompletedTask);
-        seat.IsStale = true;
-        return await ActAsync(seat, request);
-    });
+            await (_activity is null ? PublishAsync(isForAll: true) : Task.CompletedTask);
+            seat.IsStale = true;
+            return _roster.Find(token) == seat ? await ActAsync(seat, request) : ClassText.NotInClass;
+        });
 
     /// <summary>Returns the stream of a student, as <see cref="Seat"/> describes it; null for a wrong token.</summary>
     public IAsyncEnumerable<byte[]>? FollowAsync(string? token, CancellationToken cancel) =>
         _roster.Find(token) is { } seat ? seat.FollowAsync(() => TouchAsync(seat).Observe(), _host.Time, cancel) : null;
 
-    /// <summary>Returns what a student can take home: their branch, or what the class has seen. May be null.</summary>
-    /// <param name="token">The token of the student; null for the teacher.</param>
-    /// <returns>The plan, and a key that is equal for equal plans.</returns>
-    public async Task<(string Key, RecordingPlan Plan)?> FindRecordingAsync(string? token)
+    /// <summary>Returns what a student can take home: their branch, or what the class has finished.</summary>
+    /// <returns>Null if there is nothing yet, and for a wrong token.</returns>
+    public async Task<ClassRecording?> FindRecordingAsync(string? token)
     {
-        (string, RecordingPlan)? found = null;
+        ClassRecording? found = null;
         await InTurnAsync(() =>
         {
-            var seat = _roster.Find(token);
-            found = seat is { Student.IsAway: true, Run: { } run } ? ClassActivity.RecordingOf(run.Lab.Lab)
-                : seat is not null || token is null ? _activity?.FindRecording() : null;
+            found = _roster.Find(token) is not { } seat || !seat.Admit(_host.Time) ? null
+                : seat.Student.IsAway ? ClassRecording.Of(seat.Student.Branch, ClassText.OwnBranch)
+                : ClassRecording.Of(_saved, _host.Lessons);
             return Task.FromResult<string?>(null);
         });
         return found;
@@ -352,6 +351,7 @@ public sealed class LiveClass : IAsyncDisposable
         _view = view with
         {
             Content = _saved.Content,
+            Earlier = [.. _saved.Earlier],
             Settings = Settings,
             Students = rows,
             HasLabRun = _saved.LabRun is not null,

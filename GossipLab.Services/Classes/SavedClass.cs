@@ -12,6 +12,9 @@ internal sealed record SavedClass(string Code, string Teacher, DateTimeOffset En
 
     public ClassContent Content { get; set; } = new(ActivityKind.Nodes);
 
+    /// <summary>The activities that the class has left, each where it was.</summary>
+    public List<ClassContent> Earlier { get; init; } = [];
+
     /// <summary>Number of students who have ever joined.</summary>
     public int Joined { get; set; }
 
@@ -103,6 +106,9 @@ public sealed record ClassContent(ActivityKind Kind, string Slug = "", int Step 
     /// <summary>The file of an imported lesson, which the server forgets at a restart; otherwise null.</summary>
     public string? File { get; init; }
 
+    /// <summary>Returns whether another content is the same activity, at any step.</summary>
+    public bool IsSameAs(ClassContent other) => (Kind, Slug) == (other.Kind, other.Slug);
+
     /// <summary>Returns a step of a lesson or story.</summary>
     public static ClassContent Of(Lesson lesson, int step = 0) =>
         new(lesson.Story is null ? ActivityKind.Lesson : ActivityKind.Story, lesson.Slug, step)
@@ -133,7 +139,12 @@ public enum ClassPhase
 /// <summary>How far a question has got.</summary>
 /// <param name="Phase">The phase.</param>
 /// <param name="Round">1, or 2 after the teacher has asked again.</param>
-internal sealed record ClassPoll(ClassPhase Phase = ClassPhase.Asking, int Round = 1);
+internal sealed record ClassPoll(ClassPhase Phase = ClassPhase.Asking, int Round = 1)
+{
+    public static string KeyOf(Lesson lesson, int step) => FormattableString.Invariant($"{lesson.Slug}/{step + 1}");
+
+    public static string ExerciseKeyOf(Lesson lesson) => $"{lesson.Slug}/exercise";
+}
 
 /// <summary>A student of a class.</summary>
 /// <param name="Number">The position in the order of joining, from 1.</param>

@@ -14,8 +14,13 @@ internal sealed class Seat(Student student)
     /// <summary>Maximum number of open pages of a student. A further one ends the stream of the oldest.</summary>
     public const int MaxStreams = 3;
 
+    /// <summary>Maximum number of requests of a student per second, so that nobody can hold up the class.</summary>
+    public const int MaxRequests = 20;
+
     private const byte PageKind = 3, DeltaKind = 1, PlayingFlag = 1;
 
+    private readonly Lock _admitting = new();
+    private (long Start, int Count) _requests;
     private volatile SeatScreen _screen = new([], [], null, TimeSpan.Zero);
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _isEnded;
@@ -37,6 +42,17 @@ internal sealed class Seat(Student student)
 
     /// <summary>The timestamp of the student's last command to a node; null before the first.</summary>
     public long? ActedAt { get; set; }
+
+    /// <summary>Counts a request, and returns whether it is within the limit. Any thread may call it.</summary>
+    public bool Admit(TimeProvider time)
+    {
+        lock (_admitting)
+        {
+            _requests = _requests.Count > 0 && time.GetElapsedTime(_requests.Start) < TimeSpan.FromSeconds(1)
+                ? (_requests.Start, _requests.Count + 1) : (time.GetTimestamp(), 1);
+            return _requests.Count <= MaxRequests;
+        }
+    }
 
     /// <summary>Replaces what the student sees. Nothing is sent if it is the same.</summary>
     public void Show(SeatScreen screen)

@@ -36,7 +36,7 @@ public sealed record GivenVerdict(string Mark, string Text, string? Misconceptio
 /// <param name="IsPlaying">Whether time runs.</param>
 /// <param name="StartMs">The first moment that can be shown.</param>
 /// <param name="NowMs">The moment that is shown.</param>
-/// <param name="EndMs">The last moment that has been played.</param>
+/// <param name="EndMs">The end of an exercise's run, or the last moment that has been played.</param>
 /// <param name="Nodes">Number of nodes.</param>
 /// <param name="States">A letter for each node: r runs, p is paused, d is down. Empty above 64 nodes.</param>
 public sealed record RunPage(

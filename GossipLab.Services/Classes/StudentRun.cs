@@ -58,7 +58,8 @@ internal sealed class StudentRun(ClassLab lab, LessonPlayer? exercise = null)
         var view = lab.Lab.View;
         var states = view.NodeRows.Select(node => !node.IsUp ? 'd' : node.Process == ProcessState.Paused ? 'p' : 'r');
         return new RunPage(stage, view.Status != LabStatus.Paused, exercise?.Scene.Start.Milliseconds ?? 0,
-            view.Now.Milliseconds, view.Timeline.Branch.Edge.Milliseconds, view.Nodes, string.Concat(states));
+            view.Now.Milliseconds, (exercise?.Scene.End ?? view.Timeline.Branch.Edge).Milliseconds, view.Nodes,
+            string.Concat(states));
     }
 
     public void Close() => lab.Close();

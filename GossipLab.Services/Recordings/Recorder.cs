@@ -21,6 +21,8 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
     /// <summary>Maximum number of events in all parts together.</summary>
     public const int MaxEvents = 5_000_000;
 
+    private const int MinFrames = 20;
+
     // A frame that takes longer to simulate covers less time, so that limits and cancellation are checked.
     private static readonly TimeSpan FrameBudget = TimeSpan.FromSeconds(1);
 
@@ -35,10 +37,11 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
         {
             var before = _bytes;
             var recorded = Record(part, part.Scene.Pace, epoch: parts.Count + 1);
-            if (!recorded.IsComplete && !isCancelled() && _events < MaxEvents)
+            while (recorded is { IsComplete: false, Frames.Count: > MinFrames } && !isCancelled()
+                && _events < MaxEvents)
             {
                 // Half of the frames that fitted, because each of them will have more messages.
-                var wall = FrameInterval * Math.Max(1, recorded.Frames.Count / 2);
+                var wall = FrameInterval * (recorded.Frames.Count / 2);
                 var pace = new Pace(PaceKind.Fixed, (part.Scene.End - part.Scene.Start) / wall);
                 _bytes = before;
                 recorded = Record(part, pace, epoch: parts.Count + 1);

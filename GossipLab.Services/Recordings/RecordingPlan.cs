@@ -20,11 +20,14 @@ public sealed record RecordingPlan(string Name, string Title, IEnumerable<Record
     public string KeyPoint { get; init; } = "";
 
     /// <summary>Returns the current branch of a lab, to its end and at least 10 s past its last command.</summary>
-    public static RecordingPlan Of(LabView view)
+    public static RecordingPlan Of(LabView view) => Of(view.Scenario, view.Timeline.Branch.Edge);
+
+    /// <summary>Returns a run without its branches, up to a moment and at least 10 s past its last command.</summary>
+    public static RecordingPlan Of(Scenario run, Instant edge)
     {
-        var scenario = view.Scenario with { Branches = [] };
+        var scenario = run with { Branches = [] };
         var last = (scenario.Commands is [.., var command] ? command.At : Instant.Zero) + AfterLastCommand;
-        var end = view.Timeline.Branch.Edge > last ? view.Timeline.Branch.Edge : last;
+        var end = edge > last ? edge : last;
         var title = ScenarioLibrary.All.FirstOrDefault(entry => entry.Name == scenario.Name)?.Title ?? scenario.Name;
         var text = FormattableString.Invariant($"{Quantity.Of(scenario.Nodes, "node")}, seed {scenario.Seed}.");
         return new(scenario.Name, title,

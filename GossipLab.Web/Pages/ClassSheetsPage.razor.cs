@@ -14,6 +14,8 @@ namespace GossipLab.Web.Pages;
 public sealed partial class ClassSheetsPage(
     ClassDirectory classes, Visitor visitor, LessonCatalog catalog, VisitorRuns runs, IJSRuntime js) : IDisposable
 {
+    private const int MaxSheets = 1_000;
+
     private static readonly int[] UsualCounts = [4, 10, 20, 30, 50, 100];
 
     private readonly CancellationTokenSource _left = new();
@@ -38,7 +40,7 @@ public sealed partial class ClassSheetsPage(
         await (live?.RefreshAsync() ?? Task.CompletedTask);
         if (live?.View is { } view && catalog.Find(view.Content.Slug) is { Story: null } lesson)
         {
-            (_lesson, _students) = (lesson, view.Students is [.., var last] ? last.Number : 0);
+            (_lesson, _students) = (lesson, view.Students is [.., var last] ? Math.Min(last.Number, MaxSheets) : 0);
             _count = _students > 0 ? _students : UsualCounts[0];
         }
     }

@@ -97,8 +97,7 @@ public sealed partial class TeachScreen(
         {
             _subscription = Live.Subscribe(FollowAsync, visitor);
             await Live.RefreshAsync();
-            _view = Live.View;
-            _board = _view is { Students.Count: 0 } ? Board.Join : Board.Run;
+            TakeView();
         }
     }
 
@@ -119,11 +118,19 @@ public sealed partial class TeachScreen(
         IsFree(view) ? $"{PageRoutes.Lab}?{LinkKeys.Lab}={lab.Id}"
         : LabLinkWriter.Share(view.Scene?.Scenario ?? lab.View.InitialScenario, view.Scene?.Start) ?? PageRoutes.Lab;
 
+    // A class without students opens with its code.
+    private void TakeView()
+    {
+        var view = Live.View;
+        _board = _view is null && view is { Students.Count: 0 } ? Board.Join : _board;
+        _view = view;
+    }
+
     private async Task FollowAsync()
     {
         await InvokeAsync(() =>
         {
-            _view = Live.View;
+            TakeView();
             StateHasChanged();
             return Live.IsClosed || !visitor.IsTeacher ? Closed.InvokeAsync() : Task.CompletedTask;
         });
@@ -166,7 +173,8 @@ public sealed partial class TeachScreen(
     ];
 
     private Task ShowAsync(string key) => _view is { } view && key != KeyOf(view.Content)
-        ? LeadAsync(Live.ShowAsync(Contents(view).First(one => KeyOf(one.Content) == key).Content))
+        ? LeadAsync(Live.ShowAsync(
+            view.Earlier.Concat(Contents(view).Select(one => one.Content)).First(one => KeyOf(one) == key)))
         : Task.CompletedTask;
 
     private Lesson? LessonOf(ClassView view) => catalog.Find(view.Content.Slug);

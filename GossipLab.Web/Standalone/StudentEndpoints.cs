@@ -85,7 +85,7 @@ internal static class StudentEndpoints
             || classes.Find(post.Code, entrance.IsLocalNetwork) is not { } live
             || await live.FindRecordingAsync(token) is not var (key, plan))
         {
-            return Reply(ClassText.NotNow);
+            return Reply(ClassText.NothingToTake);
         }
 
         var text = await files.ShareAsync(key, plan, request.HttpContext.RequestAborted);

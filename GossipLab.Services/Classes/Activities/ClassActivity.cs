@@ -2,7 +2,6 @@ using System.Diagnostics;
 using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Lessons;
-using GossipLab.Services.Recordings;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Services.Classes.Activities;
@@ -47,15 +46,6 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
         };
     }
 
-    /// <summary>Returns the plan for a recording of a lab, and a key that is equal for equal plans.</summary>
-    public static (string Key, RecordingPlan Plan) RecordingOf(Lab lab)
-    {
-        var view = lab.View;
-        var state = (view.Epoch, view.Timeline.Branch.Id, view.Scenario.Commands.Count,
-            (long)view.Timeline.Branch.Edge.Seconds / 10);
-        return ($"{lab.WatchId} {state}", RecordingPlan.Of(view));
-    }
-
     /// <exception cref="LabLimitException">The server has no room for the run.</exception>
     public abstract Task OpenAsync();
 
@@ -68,9 +58,6 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
     /// <returns>Null, or the reason why nothing has changed.</returns>
     public virtual Task<string?> ActAsync(Seat seat, StudentRequest request) =>
         Task.FromResult<string?>(request.Action == StudentAction.Answer ? ClassText.TooLate : ClassText.NotNow);
-
-    /// <summary>Returns what students can take home now; null for nothing.</summary>
-    public virtual (string Key, RecordingPlan Plan)? FindRecording() => Lab is null ? null : RecordingOf(Lab);
 
     /// <summary>Stores what has changed without a request.</summary>
     /// <returns>Whether anything had changed.</returns>

@@ -14,7 +14,7 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
     // Only the present question of each student, and no run.
     private readonly Dictionary<int, (int Step, Task<ExerciseQuestion> Question)> _questions = [];
 
-    private string Key => $"{lesson.Slug}/exercise";
+    private string Key => ClassPoll.ExerciseKeyOf(lesson);
 
     private bool IsOver => Saved.Polls.GetValueOrDefault(Key)?.Phase == ClassPhase.Result;
 
@@ -43,7 +43,7 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
             Action = IsOver ? ClassText.Reopen : ClassText.EndExercise,
             Answered = answers[lesson.Steps.Count - 1].Count(),
             Exercise = [.. lesson.Steps.Select((step, index) => new ExerciseRow(step.Title, answers[index].Count(),
-                IsOver ? answers[index].Count(answer => answer.Mark == "right") : null))],
+                IsOver ? answers[index].Count(answer => answer.Mark is "right" or "close") : null))],
         });
     }
 

@@ -6,7 +6,7 @@ namespace GossipLab.Services.Classes.Activities;
 /// <summary>A question of a lesson for the seed of one student, with the answer that the engine computed.</summary>
 /// <param name="Task">What the student is asked.</param>
 /// <param name="Answer">The answer of the student's run; null if that run has none.</param>
-/// <param name="Tolerance">Maximum difference from a number of the answer that still counts as right.</param>
+/// <param name="Tolerance">Maximum difference from a number of the answer that still counts as close.</param>
 /// <param name="Plot">The empty grid for a curve; otherwise null.</param>
 public sealed record ExerciseQuestion(ExerciseTask Task, LessonAnswer? Answer, double Tolerance, LessonCurvePlot? Plot)
 {
@@ -32,11 +32,11 @@ public sealed record ExerciseQuestion(ExerciseTask Task, LessonAnswer? Answer, d
         return new(task, attempt.Run is { IsReached: true } ? attempt.Answer : null, attempt.Tolerance, plot);
     }
 
-    /// <summary>Returns right or wrong; empty for "I don't know", and if the run has no answer.</summary>
-    /// <param name="values">A valid answer. Screens round to two decimals, so that much is always tolerated.</param>
+    /// <summary>Returns right, close (within the tolerance) or wrong; empty if there is nothing to compare.</summary>
+    /// <param name="values">A valid answer. Screens round to two decimals, so that is exact enough.</param>
     public string MarkOf(IReadOnlyList<double> values) => Answer is null || values.Count == 0 ? ""
-        : values.Zip(Answer.Values).All(pair => Math.Abs(pair.First - pair.Second) <= Math.Max(Tolerance, 0.005))
-            ? "right" : "wrong";
+        : values.Zip(Answer.Values).Max(pair => Math.Abs(pair.First - pair.Second)) is var error && error <= 0.005
+            ? "right" : error <= Tolerance ? "close" : "wrong";
 
     internal static string KeyOf(Lesson lesson, int step) =>
         FormattableString.Invariant($"{lesson.Slug}/{step + 1}/exercise");

@@ -20,7 +20,6 @@ internal sealed class LabActivity(ActivityHost host) : ClassActivity(host)
         {
             Stage = StagePage.Of(Own),
             CanBranch = true,
-            HasRecording = true,
         };
         return Task.FromResult(new ClassView(page) { Lab = Own });
     }

@@ -59,7 +59,6 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
         var page = new ClassPage(ActivityKind.Nodes, ClassText.Nodes, ClassText.NodesTitle, ClassText.NodesText)
         {
             Names = _names,
-            HasRecording = view.Status == LabStatus.Paused,
         };
         return new ClassView(page) { Lab = Own };
     }
@@ -118,7 +117,7 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
                 {
                     letters[other] = LetterOf(NodeMark.Believed(own.run, own.id, new NodeId(other)));
                 }
-            }).TrimEnd('-'),
+            }),
         };
     }
 

@@ -1,7 +1,6 @@
 using GossipLab.Services.Labs;
 using GossipLab.Services.Lessons;
 using GossipLab.Services.Lessons.Questions;
-using GossipLab.Services.Recordings;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Visitors;
 using static System.FormattableString;
@@ -167,10 +166,6 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
         };
     }
 
-    public override (string Key, RecordingPlan Plan)? FindRecording() =>
-        Enumerable.Range(0, lesson.Steps.Count).Where(step => PollOf(step).Phase == ClassPhase.Result).ToList()
-            is [_, ..] steps ? ($"{lesson.Slug} {string.Join(',', steps)}", RecordingPlan.Of(lesson, steps)) : null;
-
     public override Task<bool> SaveAsync() => Task.FromResult(Interlocked.Exchange(ref _hasChanged, false));
 
     public override void Dispose()
@@ -197,7 +192,6 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
             KeyPoint = isOver && Index + 1 == lesson.Steps.Count ? lesson.Takeaway : "",
             Stage = await StagePage.OfAsync(_player),
             CanBranch = Poll.Phase >= ClassPhase.Running,
-            HasRecording = FindRecording() is not null,
         };
     }
 
@@ -246,7 +240,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
 
     private ClassPoll PollOf(int step) => Saved.Polls.GetValueOrDefault(KeyOf(step)) ?? new ClassPoll();
 
-    private string KeyOf(int step) => Invariant($"{lesson.Slug}/{step + 1}");
+    private string KeyOf(int step) => ClassPoll.KeyOf(lesson, step);
 
     private string KeyOf(int step, int round) => Invariant($"{KeyOf(step)}/{round}");
 }

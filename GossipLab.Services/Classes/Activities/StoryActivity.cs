@@ -3,7 +3,6 @@ using GossipLab.Core.Protocol;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Lessons;
 using GossipLab.Services.Lessons.Stories;
-using GossipLab.Services.Recordings;
 using GossipLab.Services.Storytelling;
 
 namespace GossipLab.Services.Classes.Activities;
@@ -47,7 +46,6 @@ internal sealed class StoryActivity(ActivityHost host, Lesson lesson, Story stor
             Stage = scene is null ? null
                 : StagePage.Of(_player.Lab) with { Places = step.Chapter == 0 ? story.Places : 0 },
             CanBranch = scene is not null,
-            HasRecording = true,
         };
         return Task.FromResult(new ClassView(page)
         {
@@ -59,8 +57,6 @@ internal sealed class StoryActivity(ActivityHost host, Lesson lesson, Story stor
             Scene = scene is null ? null : new LessonScene(scene.Scenario, scene.Start, scene.End, Pace.Watchable),
         });
     }
-
-    public override (string Key, RecordingPlan Plan)? FindRecording() => (lesson.Slug, RecordingPlan.Of(lesson));
 
     public override async Task GoToAsync(int step)
     {

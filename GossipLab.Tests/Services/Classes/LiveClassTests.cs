@@ -119,6 +119,35 @@ public sealed class LiveClassTests
     }
 
     [Fact]
+    public async Task What_the_class_has_finished_stays_in_the_file_and_an_activity_keeps_its_place()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        await rig.AdvanceAsync();
+        await rig.RevealAsync();
+        await rig.Live.GoToAsync(1);
+        await rig.Live.ShowAsync(new ClassContent(ActivityKind.Nodes));
+        await rig.Live.ShowAsync(ClassRig.Lesson() with { Kind = ActivityKind.Exercise });
+
+        var plan = (await rig.Live.FindRecordingAsync(ClassRig.TokenOf(1)))?.Plan;
+        Assert.Equal(["Two simultaneous writes", "Be a node"], plan?.Parts.Select(part => part.Title));
+        Assert.Equal(ClassRig.Lesson(step: 1), (await rig.ViewAsync()).Earlier[0]);
+    }
+
+    [Fact]
+    public async Task A_student_who_sends_too_many_requests_does_not_hold_up_the_others()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 2);
+        await rig.AnswerAsync(1, First, 0);
+        rig.Time.Ahead = TimeSpan.FromMinutes(-1); // However long the requests take, they are within one second.
+        var errors = await Task.WhenAll(Enumerable.Range(1, 30).Select(value => rig.AnswerAsync(1, First, value)));
+
+        Assert.Equal(11, errors.Count(error => error == ClassText.TooFast));
+        Assert.Null(await rig.AnswerAsync(2, First, 2));
+    }
+
+    [Fact]
     public async Task In_an_exercise_each_student_is_judged_by_the_run_of_their_own_seed()
     {
         var lesson = ClassRig.Lessons.Find("two-truths")!; // It is built in.
@@ -142,6 +171,7 @@ public sealed class LiveClassTests
         Assert.Equal([(2, 1), (1, 1), (1, 1), (1, 1), (1, 1), (1, 1)],
             view.Exercise.Select(row => (row.Answered, row.Right ?? 0)));
         Assert.Contains("1,nick1,two-truths,1,exercise,1001,1 value,2 values,wrong", await rig.Live.ToCsvAsync());
+        Assert.Equal("close", keys[5].MarkOf([keys[5].Answer?.Value + 1 ?? 0]));
         Assert.True(Enumerable.Range(1, 8).DistinctBy(one => ExerciseQuestion.Of(lesson, 5, one).Expected).Count() > 1);
     }
 

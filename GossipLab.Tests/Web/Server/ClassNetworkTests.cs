@@ -18,8 +18,8 @@ public sealed class ClassNetworkTests
     public async Task The_local_network_reaches_only_the_classes_that_were_opened_to_it_and_only_while_they_last()
     {
         var folder = Directory.CreateTempSubdirectory("gossiplab-keys-");
-        await using var server = new LabServer(host => host.UseSetting("Server:Classes:Port", "0")
-            .UseSetting("Server:KeyFolder", folder.FullName));
+        await using var server = new LabServer(host => host.UseSetting("classes-port", "0")
+            .UseSetting("key-folder", folder.FullName));
         var classes = server.Services.GetRequiredService<ClassDirectory>();
         var network = server.Services.GetRequiredService<ClassNetwork>();
         var (open, other) = (await StartAsync(classes, "one"), await StartAsync(classes, "other"));

@@ -8,6 +8,8 @@ internal static class TeacherText
 {
     public const string Name = "Class";
     public const string Start = "Start a class";
+    public const string Teach = "Teach a class";
+    public const string TeachText = "and let your students predict and be the nodes, on their phones.";
     public const string Continue = "Show this in your class";
     public const string None = "You have no class";
     public const string NoneText =
@@ -35,7 +37,7 @@ internal static class TeacherText
     public const string SaveScenario = "Save the scenario";
     public const string Question = "Question";
     public const string Answered = "Answered";
-    public const string Right = "Right";
+    public const string Right = "Right or close";
     public const string Distribution = "Answers of the class";
     public const string OfRun = "this run";
 
@@ -66,7 +68,8 @@ internal static class TeacherText
     public const string Results = "Save results as CSV";
     public const string Close = "Close the class";
     public const string CloseText =
-        "All nicknames, answers and branches are deleted at once. Save the results first if you need them.";
+        "All nicknames, answers and branches are deleted at once. Save the results first, and let the students take "
+        + "the runs home.";
 
     public const string Remove = "Remove";
     public const string RemoveText = "Their answers are deleted. To keep them out, let nobody else join.";
@@ -94,7 +97,7 @@ internal static class TeacherText
 
     public static string Finished(int count) => Invariant($"of {count} have finished");
 
-    public static string Round(int round) => Invariant($"Round {round}");
+    public static string Round(int round) => Invariant($"Vote {round}");
 
     public static string Total(int round, int count) => $"{Round(round)}: {Quantity.Of(count, "answer")}";
 

@@ -26,14 +26,14 @@ export function answerChart(question, chart, answers) {
   const bars = chart.bars.map((bar) => el(`div.${bar.isRight ? "right" : ""}`, {},
     el("dt", {}, bar.label, bar.isRight && el("b", {}, " ✓ this run")),
     bar.counts.map((count, round) => el(`dd.${classOf(round)}`, {},
-      el("span.bar", { style: `--share: ${count / most}` }), el("span.spoken", {}, `Round ${round + 1}: `), count,
+      el("span.bar", { style: `--share: ${count / most}` }), el("span.spoken", {}, `Vote ${round + 1}: `), count,
       answers[round]?.bar === bar.label && el("span.you", { "data-testid": "you" }, "you")))));
   return el("figure.stack", { "aria-label": "Answers of the class", "data-testid": "chart" },
     question.kind === "curve" && curves(question, chart, answers.findLast(Boolean)?.values ?? []),
     bars.length > 0 && el("dl.bars", {}, bars),
     el("figcaption.row.note", {}, chart.totals.map((total, round) => el(
       question.kind === "curve" ? "span" : `span.key.${classOf(round)}`, {},
-      `${rounds > 1 ? `Round ${round + 1}: ` : ""}${total} ${total === 1 ? "answer" : "answers"}`))));
+      `${rounds > 1 ? `Vote ${round + 1}: ` : ""}${total} ${total === 1 ? "answer" : "answers"}`))));
 }
 
 function curves(question, { middle, run }, own) {

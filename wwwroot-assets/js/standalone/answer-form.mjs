@@ -57,7 +57,7 @@ export class AnswerForm {
       send(field.read());
     };
     return el("form.stack", { submit, "data-question": question.key },
-      question.key.endsWith("/2") && el("p.callout", {}, "Second round: answer again, the same or differently."),
+      question.key.endsWith("/2") && el("p.callout", {}, "Second vote: answer again, the same or differently."),
       el("fieldset", {}, el("legend", {}, question.text), field.element), alert,
       el("div.row", {}, el("button.main", {}, "Send answer"), button("I don't know", () => send([]))));
   }
@@ -100,7 +100,7 @@ function nodeField(question, [given]) {
   const list = nodeList(question.max);
   list.value = given ?? "";
   return {
-    element: el("div.inline-row", {}, list, el("span.note", {}, "or tap a node on the stage")),
+    element: el("div.inline-row", {}, list, el("span.note.tap", {}, "or tap a node on the stage")),
     read: () => (list.value === "" ? null : [Number(list.value)]),
     missing: "Choose a node",
     select: (index) => { list.value = index; },

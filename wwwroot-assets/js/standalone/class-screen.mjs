@@ -121,7 +121,7 @@ export class ClassScreen {
     const question = task?.question ?? (page.phase === "asking" && !isAway ? page.question : undefined);
     this.#form.show(question, this.#membership.unsent[question?.key], own.answers.at(-1));
     this.#showOutcome(isAway);
-    this.#showEnd(isAway || page.hasRecording);
+    this.#showEnd(isAway);
     if (place !== this.#place) this.#side.scrollTop = 0;
     if (place !== this.#place && page.phase === "asking") this.#alert.textContent = "";
     this.#place = place;
@@ -190,26 +190,29 @@ export class ClassScreen {
     update(this.#parts.outcome, source, () => !isAway && [
       verdict && el(`p.callout.semibold.${verdict.mark}`, { role: "status", "data-testid": "verdict" }, verdict.text),
       chart && question.kind !== "curve" && el("p", { "data-testid": "given" },
-        given ? `Your answer: ${given.text}` : "You gave no answer."),
+        given ? `Your answer${answers.at(-1) ? "" : " in the first vote"}: ${given.text}` : "You gave no answer."),
       chart && answerChart(question, chart, answers),
       facts.map(({ label, text }) => el("p", {}, el("span.muted", {}, `${label}: `), el("b", {}, text))),
       verdict?.misconception && el("p.muted", {}, verdict.misconception),
       result && el("p.callout", { "data-testid": "result" }, result),
       keyPoint && el("p.callout", { "data-testid": "key-point" }, el("b", {}, "Key point: "), keyPoint),
       exercise?.results.map(({ title, given: answer, expected, mark }) => el(
-        `p.callout.${{ right: "right", wrong: "surprised" }[mark] ?? "unknown"}`, { "data-testid": "exercise-result" },
+        `p.callout.${mark === "wrong" ? "surprised" : mark || "unknown"}`, { "data-testid": "exercise-result" },
         el("b", {}, `${title}${mark && `: ${mark}`}`), el("br"), `You: ${answer}`,
         mark !== "right" || answer !== expected ? [el("br"), `Your run: ${expected}`] : [])),
     ]);
   }
 
-  #showEnd(hasRecording) {
+  #showEnd(isAway) {
     const until = new Date(this.#own.endsAt).toLocaleString("en-US", { dateStyle: "medium", timeStyle: "short" });
-    const leave = () => confirm("Leave the class? Your answers are deleted.") && this.#act({ action: "leave" });
-    update(this.#parts.end, [hasRecording, until], () => [
-      el("div.row", {}, hasRecording && button("Take it home", (event) => this.#takeHome(event.target)),
-        button("Leave the class", leave, ".link")),
-      el("p.note", {}, `Your nickname and answers are deleted when the class is closed, at the latest ${until}.`),
+    const leave = () => confirm("Leave the class? The teacher then no longer has your answers.")
+      && this.#act({ action: "leave" });
+    update(this.#parts.end, [isAway, until], () => [
+      el("div.row", {}, button(isAway ? "Take this home" : "Take it home", ({ target }) => this.#takeHome(target))),
+      el("details.note", {}, el("summary", {}, "Your data"),
+        el("p", {}, "At the end, just close this page. Your nickname and answers are deleted when the teacher closes "
+          + `the class, at the latest ${until}.`),
+        button("Delete them now, and leave", leave, ".link")),
     ]);
   }
 

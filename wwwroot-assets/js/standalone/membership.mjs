@@ -4,6 +4,7 @@
 const StorageKey = "gossiplab-class";
 const TimeoutMs = 8_000;
 const RetryMs = 2_000;
+const TooManyRequests = 429;
 
 export const NoConnection = "The server cannot be reached. Check your Wi-Fi, and try again.";
 
@@ -65,8 +66,8 @@ export class Membership {
     this.#isSending = true;
     while (Object.keys(this.unsent).length > 0) {
       const [[question, values]] = Object.entries(this.unsent);
-      const error = await this.act({ action: "answer", question, values });
-      if (error === NoConnection) {
+      const { error, status } = await this.#post("act", { request: { action: "answer", question, values } });
+      if (error === NoConnection || status === TooManyRequests) {
         await new Promise((resolve) => setTimeout(resolve, RetryMs));
         continue;
       }
@@ -85,7 +86,7 @@ export class Membership {
       });
       const reply = await response.json();
       // A proxy or the login page of a Wi-Fi may reply in place of the server.
-      return "error" in reply || "text" in reply ? reply : { error: NoConnection };
+      return "error" in reply || "text" in reply ? { ...reply, status: response.status } : { error: NoConnection };
     } catch {
       return { error: NoConnection };
     }

@@ -10,7 +10,7 @@ const States = {
 
 /** The letters of beliefs, with their words and classes. What is wrong comes first. */
 const Beliefs = [["s", "suspects", "suspect"], ["d", "believes dead", "dead"], ["l", "knows to have left", "left"],
-  ["a", "believes alive", "alive"]];
+  ["-", "has forgotten, or never heard of", "unknown"], ["a", "believes alive", "alive"]];
 
 /** Returns the controls for some actions on a node. @param {(request: object) => void} act */
 export function nodeActions(actions, act) {
@@ -21,6 +21,7 @@ export function nodeActions(actions, act) {
   const submit = (event) => {
     event.preventDefault();
     act({ action: "set", number: Number(value.value) });
+    value.value = "";
   };
   return actions.map((action) => (action === "set"
     ? el("form.inline-row", { submit }, value, el("button.main", {}, "Set"))
@@ -30,6 +31,7 @@ export function nodeActions(actions, act) {
 export class NodeView {
   #act;
   #held = null;
+  #change = "";
   #value = el("div.stack", { role: "status" });
   #actions = el("div.row");
   #members = el("div.stack");
@@ -45,14 +47,21 @@ export class NodeView {
     if (!node) return;
     const { index, state, value, generation, from, beliefs, actions, note } = node;
     const nameOf = (other) => names[other] || `n${other}`;
-    const isNew = this.#held !== null && this.#held !== `${value} ${generation}` && generation > 0;
-    this.#held = `${value} ${generation}`;
+    const held = this.#held;
+    const isNew = held !== null && (held.value !== value || held.generation !== generation) && generation > 0;
+    const reason = generation > held?.generation ? "its generation is higher"
+      : "both have the same generation, and the writer with the higher number wins";
+    if (isNew) this.#change = generation < held.generation || !held.value ? ""
+      : `It replaced ${held.value}: ${reason}.`;
+    if (generation === 0) this.#change = "";
+    this.#held = { value, generation };
     if (isNew) navigator.vibrate?.(navigator.userActivation?.hasBeenActive ? 150 : []);
     const source = from === undefined || from === index ? "" : ` · from ${nameOf(from)}`;
     update(this.#value, [index, state, value, generation, source, note], () => [
       el(`p.disc.${generation > 0 ? "written" : ""}.${isNew ? "arrived" : ""}`,
         { "data-state": state, "data-testid": "value", style: `--digits: ${Math.max(3, value.length)}` }, value || "×"),
       el("p.muted", {}, `You are n${index}`, state !== "d" && ` · generation ${generation}${source}`),
+      el("p.note", {}, this.#change),
       [States[state], note].map((text) => text && el("p.callout.warning", {}, text)),
     ]);
     update(this.#actions, actions, () => nodeActions(actions, this.#act));

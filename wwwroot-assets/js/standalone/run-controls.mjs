@@ -7,6 +7,9 @@ import { nodeActions } from "./node-view.mjs";
 const Actions = { r: ["set", "pause", "crash"], p: ["resume", "crash"], d: ["restart"] };
 const AllActions = ["set", "pause", "resume", "crash", "restart"];
 
+/** The server takes 20 requests of a student per second. */
+const BetweenScrubsMs = 80;
+
 export class RunControls {
   #act;
   #onSelect;
@@ -62,6 +65,7 @@ export class RunControls {
       const number = this.#wantedMs;
       this.#wantedMs = null;
       await this.#act({ action: "scrub", number });
+      await new Promise((resolve) => setTimeout(resolve, BetweenScrubsMs));
     }
     this.#isScrubbing = false;
   }

@@ -23,6 +23,11 @@ function showForm(knownCode, notice) {
     spellcheck: "false",
   });
   const nickname = el("input", { maxlength: 20, autocomplete: "off" });
+  code.addEventListener("keydown", (event) => {
+    if (event.key !== "Enter") return;
+    event.preventDefault();
+    nickname.focus();
+  });
   const join = el("button.main", {}, "Join");
   const alert = el("p", { role: "alert" });
   async function submit(event) {
