@@ -14,9 +14,15 @@ public static class ExitCode
 
     /// <summary>
     /// The cluster is not whole: at the end of a run a running member is missing in the member list of another, or the
-    /// verdict on a watched cluster is not "healthy".
+    /// verdict on a watched cluster is not "healthy". Also a challenge that is not passed.
     /// </summary>
     public const int NotWhole = 3;
+
+    /// <summary>The settings that were checked or recommended break a limit.</summary>
+    public const int BreaksLimit = 3;
+
+    /// <summary>The runs do not show whether the settings are within the limits.</summary>
+    public const int Undecided = 4;
 
     /// <summary>The command was interrupted. Finished runs of a sweep are kept.</summary>
     public const int Interrupted = 130;

@@ -67,6 +67,7 @@ builder.Services.AddWorkers(options);
 builder.Services.AddScoped<VisitorRuns>();
 builder.Services.AddSingleton<SweepService>();
 builder.Services.AddSingleton<ExampleSweep>();
+builder.Services.AddSingleton<PauseSweep>();
 builder.Services.AddSingleton<TuningService>();
 builder.Services.AddClasses();
 
@@ -88,7 +89,7 @@ app.MapStudents();
 app.MapGet(PageRoutes.SweepFile("{id}", "{ending}"), SweepDownloads.Get);
 app.MapGet(PageRoutes.LessonFile("{slug}"), LessonDownloads.Get);
 app.MapGet(PageRoutes.TuneFile("{id}"), TuneLinks.GetTable);
-app.MapGet(PageRoutes.TuneRun("{id}", "{candidate:int}", "{run:int}"), TuneLinks.Open);
+app.MapGet(PageRoutes.TuneRun("{id}", "{point:int}", "{run:int}"), TuneLinks.Open);
 app.MapRazorComponents<App>()
     .AddInteractiveServerRenderMode(mode => mode.ContentSecurityFrameAncestorsPolicy = null);
 

@@ -7,6 +7,7 @@ internal static class PageRoutes
     public const string Lab = "/lab";
     public const string Learn = "/learn";
     public const string Story = "/story";
+    public const string Build = "/build";
     public const string Design = "/design";
     public const string Compare = "/compare";
     public const string Sweep = "/sweep";
@@ -35,6 +36,9 @@ internal static class PageRoutes
     /// <summary>Returns whether the page with a path shows a stage as soon as it opens.</summary>
     public static bool HasStage(PathString path) => path == Home || (path != Learn
         && new[] { Lab, Learn, Story, Compare, Present, Embed, "/watch" }.Any(page => path.StartsWithSegments(page)));
+
+    /// <summary>Returns the path of a challenge for a node that the visitor writes.</summary>
+    public static string Challenge(string name) => $"{Build}/{name}";
 
     /// <summary>Returns the path that shows a lab view-only.</summary>
     public static string Watch(string watchId) => $"/watch/{watchId}";
@@ -75,9 +79,9 @@ internal static class PageRoutes
 
     /// <summary>Returns the path that opens a run of a settings search in a lab.</summary>
     /// <param name="id">The id of the search.</param>
-    /// <param name="candidate">The index of the settings.</param>
+    /// <param name="point">The number of the settings and the kind of run.</param>
     /// <param name="run">The index of the run.</param>
-    public static string TuneRun(string id, string candidate, string run) => $"{Tune}/{id}/run/{candidate}/{run}";
+    public static string TuneRun(string id, string point, string run) => $"{Tune}/{id}/run/{point}/{run}";
 
     /// <summary>Returns the path that presents a step of a lesson to an audience.</summary>
     /// <param name="slug">The slug of the lesson.</param>
