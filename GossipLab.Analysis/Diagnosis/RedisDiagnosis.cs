@@ -12,7 +12,7 @@ internal sealed class RedisDiagnosis
     private const int MaxLines = 3;
 
     private const string AddLog = "Redis writes its id only when it starts: add that node's log from its start, or put "
-        + "the first 8 letters of the id into the name of the file.";
+        + "the first 8 letters of the id into the name of the file. CLUSTER NODES lists the address of each id.";
 
     // The sides of a partition time out at about the same time. The default node timeout is 15 s.
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(20);
@@ -46,8 +46,9 @@ internal sealed class RedisDiagnosis
             .Select(group => cluster.CauseOf([.. group], findings.Count)).OrderByDescending(cause => cause.Share)
             .Concat(cluster.FindPlannedFailover(findings.Count)).ToList();
         var unknown = findings.Find(finding => finding.Kind is null) is { } open
-            ? $"{open.Name} was flagged as failed at {LogTime.Write(open.Outage.First.At)}, {open.What}" : null;
-        var doubt = unknown ?? cluster.FindDoubt(redis.Skipped > 0);
+            ? $"{open.Name} was flagged as failed at {LogTime.Write(open.Outage.First.At)}, {open.What} "
+                + string.Join(' ', cluster.Consequences([open]).Select(evidence => evidence.Text)) : null;
+        var doubt = unknown?.TrimEnd() ?? cluster.FindDoubt(redis.Skipped > 0);
         var isExplained = causes is [{ Share: > 0 }, ..] || (causes.Count > 0 && doubt is null);
         string?[] notes =
         [
@@ -168,12 +169,14 @@ internal sealed class RedisDiagnosis
         return new LikelyCause(kind, [.. names.Select(name => Array.IndexOf(_names, name))])
         {
             Title = $"{LogFacts.List(names)} {last.What}"
-                + (findings.Count > names.Length ? $", {LogFacts.Count(findings.Count, "time")}." : "."),
+                + (findings.Count > names.Length ? $", {LogFacts.Count(findings.Count, "time")}" : "")
+                + (last is { Proof: null, Outage.Node.Source.Last: var end } && end < last.Outage.First.At
+                    ? $", if its log is complete: the last line is from {LogTime.Write(end)}." : "."),
             Advice = AdviceFor(last),
             From = findings[0].Outage.First.At,
             To = last.Outage.End ?? last.Outage.First.At,
             Share = (double)findings.Count / total,
-            For = [.. Evidence(findings)],
+            For = [.. Evidence(findings), .. Consequences(findings)],
             Against = last.Proof is not null ? [] :
             [
                 new LogEvidence("This rests on lines that are missing. If its log was copied before that time, or if a "
@@ -188,20 +191,27 @@ internal sealed class RedisDiagnosis
             "Redis tells nobody of a shutdown. Before you stop a primary, run CLUSTER FAILOVER on its replica.",
         { Kind: FaultKind.StoppedProcess } => StoppedProcesses.Advice,
         { Kind: FaultKind.Partition } => "Check the network and the firewalls between the sides, also for the port of "
-            + "the cluster bus: by default the client port plus 10000.",
+            + "the cluster bus: by default the client port plus 10000. If a replica took over, the last writes to the "
+            + "old primary are lost.",
         _ => "Look for a slow command (SLOWLOG GET), a slow fork (latest_fork_usec), swapping or a paused machine. To "
             + "survive such pauses, raise cluster-node-timeout; \"Tune\" finds the value for your redis.conf.",
     };
 
-    private IEnumerable<LogEvidence> Evidence(List<Finding> findings)
+    private static IEnumerable<LogEvidence> Evidence(List<Finding> findings)
     {
         var (first, end) = (findings[^1].Outage.First, findings[^1].Outage.End);
         yield return new((first.Kind == RedisEventKind.Flagged ? "A majority flagged it as failed"
                 : "The others lost the majority, so they could flag nobody,") + $" at {LogTime.Write(first.At)}"
             + (end is { } back ? $", for {Seconds(back - first.At)}." : ", and that never ended."), [first.Text]);
         string[] proofs = [.. findings.Select(finding => finding.Proof?.Text).OfType<string>().TakeLast(MaxLines)];
-        yield return new(proofs.Length > 0 ? "Its own log says so."
+        yield return new(findings[^1].Kind == FaultKind.Partition ? "At the same time it missed the majority itself."
+            : proofs.Length > 0 ? "Its own log shows that."
             : "Its own log has no start, no shutdown and no loss of the majority at that time.", proofs);
+    }
+
+    private IEnumerable<LogEvidence> Consequences(List<Finding> findings)
+    {
+        var first = findings[^1].Outage.First;
         var later = _lines.SkipWhile(each => each.Line.At < first.At)
             .TakeWhile(each => each.Line.At < first.At + MaxDetection).ToList();
         if (later.Find(each => each.Line.Kind == RedisEventKind.FailoverWon) is ({ } heir, var won))
@@ -245,7 +255,7 @@ internal sealed class RedisDiagnosis
         : isCut || _nodes.Length < 2
             || !Array.TrueForAll(_nodes, node => node.Events[^1].Kind is not (RedisEventKind.Started
                 or RedisEventKind.OwnId) && node.Events.Exists(line => line.Kind == RedisEventKind.ClusterOk))
-            ? "No failure is reported, but these lines do not show a working cluster. Use the logs of several nodes "
+            ? "No failure is reported, but these lines are too few to call it healthy. Use the logs of several nodes "
                 + "that each have \"Cluster state changed: ok\"."
         : null;
 

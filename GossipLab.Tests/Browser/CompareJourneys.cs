@@ -27,6 +27,21 @@ public sealed class CompareJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_new_address_leads_from_a_pair_to_the_failure_detectors_and_back()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/compare");
+        await ReadyAsync(visit);
+
+        await visit.Page.EvaluateAsync("Blazor.navigateTo('/compare?pair=who-notices')");
+        await Expect(visit.Find("outcome-akka")).ToContainTextAsync("\"unreachable\" after");
+        await visit.Page.EvaluateAsync("Blazor.navigateTo('/compare?pair=suspicion')");
+
+        await Expect(visit.Find("divergence")).ToContainTextAsync("believes n3 dead");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task An_operator_reads_what_a_pause_does_to_Redis_by_keyboard_and_gets_a_timeout()
     {
         await using var visit = await browser.VisitAsync();

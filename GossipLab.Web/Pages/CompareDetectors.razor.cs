@@ -9,6 +9,7 @@ using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Pages;
@@ -29,18 +30,6 @@ public sealed partial class CompareDetectors(
     private bool _isOpening;
     private bool _isDisposed;
 
-    /// <summary>The keys of the compared detectors, with commas between them.</summary>
-    [SupplyParameterFromQuery(Name = "clusters")]
-    public string? Clusters { get; set; }
-
-    /// <summary>The length of the pause in seconds, or "kill".</summary>
-    [SupplyParameterFromQuery(Name = "pause")]
-    public string? Pause { get; set; }
-
-    /// <summary>The seed of the runs on the stages.</summary>
-    [SupplyParameterFromQuery(Name = "seed")]
-    public string? Seed { get; set; }
-
     [Inject]
     private IJSRuntime Js { get; set; } = null!;
 
@@ -57,10 +46,13 @@ public sealed partial class CompareDetectors(
         _curves?.Dispose();
     }
 
-    // Later addresses come from this component, and can lag behind the slider.
+    // Later addresses come from this component, and can lag behind the slider. It has no parameters from the query: it
+    // is created while Blazor passes a new address to those that have, and Blazor 10 then fails.
     protected override Task OnInitializedAsync()
     {
-        (_choice, _errors) = DetectorChoice.Read(Clusters, Pause, Seed);
+        var query = QueryHelpers.ParseQuery(new Uri(navigation.Uri).Query);
+        (_choice, _errors) = DetectorChoice.Read(
+            query.GetValueOrDefault("clusters"), query.GetValueOrDefault("pause"), query.GetValueOrDefault("seed"));
         if (!RendererInfo.IsInteractive)
         {
             return Task.CompletedTask;

@@ -50,6 +50,7 @@ public sealed class CounterEvidenceTests
     [InlineData("reports/e1-names-with-suffix", "yew runs and hears the accusations")]
     [InlineData("programs/alertmanager-info-udp-blocked", "--log.level=debug")]
     [InlineData("reports/i1-redis", "Node aaaaaaaa was flagged as failed")]
+    [InlineData("redis/redis7-primaries-pause", "if its log is complete")]
     [InlineData("deployments/serf-info-rolling-crashes", "restarted one after the other")]
     [InlineData("reports/f1-udp-lost-after-restart", "Since its restart, yew answers over TCP only")]
     public void The_summary_says_what_the_logs_show(string log, string words) =>

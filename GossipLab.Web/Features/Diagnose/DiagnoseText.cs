@@ -9,8 +9,8 @@ internal static class DiagnoseText
 {
     public const string Title = "Diagnose my cluster";
     public const string Lead =
-        "Healthy members are marked as failed? Open the logs of your Serf, Consul, Nomad, Loki or Mimir cluster, "
-            + "or of any program with memberlist. GossipLab names the likely cause and the lines that show it.";
+        "Healthy members are marked as failed? Open the logs of your Serf, Consul, Nomad, Loki, Redis or Valkey "
+            + "cluster, or of any program with memberlist. GossipLab names the likely cause and its evidence.";
 
     public const string Files = "Log files, best one per member, and the configuration if you have it";
     public const string Text = "Or paste log lines";
