@@ -29,8 +29,17 @@ public sealed class ServerRestartJourneys(BrowserFixture browser)
         first.Kill();
         await tuner.Find("tune-text").FillAsync("# typed while the server was down");
         using var second = await DashboardProcess.StartAsync($"--urls={first.Address}");
-        await viewer.ReloadAsync();
-        await tuner.ReloadAsync();
+        foreach (var visit in new[] { viewer, tuner })
+        {
+            try
+            {
+                await visit.ReloadAsync();
+            }
+            catch (PlaywrightException aborted) when (aborted.Message.Contains("ERR_ABORTED", StringComparison.Ordinal))
+            {
+                // The page has found the new server at the same moment, and reloads itself.
+            }
+        }
 
         await Expect(teacher.Page.Locator("body:not([data-old]) [data-status=paused][data-branch]")).ToBeVisibleAsync();
         Assert.Equal((address, before), (teacher.Page.Url, await StateAsync(teacher)));

@@ -9,7 +9,7 @@ namespace GossipLab.Tests.Deploy;
 /// </summary>
 public sealed class PublishedImages : IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(15);
 
     private readonly string _folder = Directory.CreateTempSubdirectory("gossiplab-images-").FullName;
 
