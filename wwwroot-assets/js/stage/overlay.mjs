@@ -35,7 +35,8 @@ function drawTags(ctx, picture) {
     const place = placeOf(picture, index);
     if (!place) continue;
     const size = measurePill(ctx, picture, text, 1.15);
-    drawPill(ctx, picture.palette, { x: place.x, y: place.y, ...size }, { text, color: 'accent', isSolid: true });
+    const box = { x: place.x, y: place.y + place.r, ...size };
+    drawPill(ctx, picture.palette, box, { text, color: 'b', isSolid: true });
   }
 }
 
