@@ -41,6 +41,9 @@ internal static class TuneCommand
     private static readonly Option<double?> FalseDeaths =
         CommandOptions.Number("--max-false-deaths", "N", "Limit for false deaths per day. Default: 1", 0.01, 1e6);
 
+    private static readonly Option<double?> SlowDeaths = CommandOptions.Number("--max-overloaded-deaths", "N",
+        "Limit for false deaths of overloaded members per day. Default: none", 0.01, 1e6);
+
     private static readonly Option<double?> DetectWithin = CommandOptions.Number("--detect-within", "SECONDS",
         "Limit for the time until all members detect a crash. Default: by size and settings", 0.1, 600);
 
@@ -69,8 +72,8 @@ internal static class TuneCommand
         var command = new Command("tune", "Finds gossip settings with few false deaths. Exits with 3 if the "
             + "recommended or checked settings break a limit, and with 4 if that is undecided.")
         {
-            File, Nodes, Loss, Overloaded, Zones, ZoneLatency, FalseDeaths, DetectWithin, Bandwidth, Wan, Check, Write,
-            Json, Effort, Workers, Pause,
+            File, Nodes, Loss, Overloaded, Zones, ZoneLatency, FalseDeaths, SlowDeaths, DetectWithin, Bandwidth, Wan,
+            Check, Write, Json, Effort, Workers, Pause,
         };
         FarmOptions.AddTo(command, isRequired: false);
         command.SetAction((given, interrupt) => RunAsync(given, terminal, interrupt));
@@ -91,6 +94,12 @@ internal static class TuneCommand
             given.GetRequiredValue(File), given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, terminal);
         var runner = new LedgerRunner<TuningLedger, TuningRun>(
             new TuningLedger(PlanOf(given, file.Configuration)), TimeProvider.System);
+        if (given.GetValue(Check) && (given.GetValue(DetectWithin) is null || given.GetValue(Bandwidth) is null))
+        {
+            await terminal.Notes.WriteLineAsync("warning: without --detect-within and --max-bandwidth, these limits "
+                + "follow the settings in the file, so slower or more expensive settings pass");
+        }
+
         await SearchAsync(runner, given, terminal, interrupt);
         if (runner.Read(TuningPicture.Of) is not { IsComplete: true, Best: { } best } picture)
         {
@@ -152,10 +161,11 @@ internal static class TuneCommand
             LatencyBetweenZones = given.GetValue(ZoneLatency) is { } milliseconds
                 ? TimeSpan.FromMicroseconds(Math.Round(milliseconds * 1_000)) : usual.LatencyBetweenZones,
         });
+        var limits = plan.Limits.With(
+            given.GetValue(FalseDeaths), given.GetValue(DetectWithin), given.GetValue(Bandwidth));
         plan = plan with
         {
-            Limits = plan.Limits.With(
-                given.GetValue(FalseDeaths), given.GetValue(DetectWithin), given.GetValue(Bandwidth)),
+            Limits = limits with { SlowDeathsPerDay = plan.Cluster.SlowNodes > 0 ? given.GetValue(SlowDeaths) : null },
             Effort = given.GetValue(Effort) ?? plan.Effort,
             IsCheck = given.GetValue(Check),
         };

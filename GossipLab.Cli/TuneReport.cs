@@ -35,7 +35,8 @@ internal static class TuneReport
             .. columns[0].Select((figure, row) =>
                 (string[])[figure.Name, figure.Limit ?? "none", .. columns.Select(column => Cell(column[row]))]),
         ]);
-        var notes = TuningMethod.Evidence(picture.Plan, best).Prepend(TuningMethod.Tried(picture));
+        var notes = TuningMethod.Evidence(picture.Plan, best)
+            .Prepend($"{TuningMethod.Tried(picture)}{(best == given ? "" : " Behind the last column:")}");
         if (best != given && TuningMethod.WhyCounted(given) is { } counted)
         {
             notes = notes.Append($"Your settings: {counted}");
@@ -66,6 +67,7 @@ internal static class TuneReport
             limits = new
             {
                 falseDeathsPerDay = limits.FalseDeathsPerDay,
+                overloadedDeathsPerDay = limits.SlowDeathsPerDay,
                 detectWithinSeconds = limits.DetectWithin?.TotalSeconds,
                 bytesPerNodeSecond = limits.BytesPerNodeSecond,
             },

@@ -14,17 +14,30 @@ public sealed record TuningAdvice(string Sentence, string Reason)
     private const double MinTimeChange = 1.1;
     private const double MinRateChange = 1.5;
 
+    private const double MinOverloadedRate = 24; // Once an hour.
+
     /// <summary>Returns the answer; null before the given settings have results.</summary>
     /// <param name="picture">The state of the search.</param>
     /// <param name="changes">The differences between the given and the best settings.</param>
     public static TuningAdvice? Of(TuningPicture picture, IReadOnlyList<SettingChange> changes)
     {
         ArgumentNullException.ThrowIfNull(picture);
-        if (picture is not { Given: { } given, Best: { } best, Plan: var plan })
+        if (picture is not { Given: { } given, Best: { } best })
         {
             return null;
         }
 
+        var advice = Of(picture.Plan, given, best, changes);
+        return best.SlowDeathsPerDay.Value < MinOverloadedRate ? advice : advice with
+        {
+            Reason = $"{advice.Reason} Overloaded nodes are still declared dead {About(best.SlowDeathsPerDay)} times "
+                + "a day: reduce their load.",
+        };
+    }
+
+    private static TuningAdvice Of(
+        TuningPlan plan, CandidateResult given, CandidateResult best, IReadOnlyList<SettingChange> changes)
+    {
         if (best == given)
         {
             return given.Verdict == TuningVerdict.Holds
@@ -38,9 +51,9 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         var effect = Effect(plan, given, best);
         return best.Verdict == TuningVerdict.Holds
             ? new($"Set {set}: {effect}.", given.Verdict == TuningVerdict.Holds ? "Both are within all limits."
-                : $"Your settings {Failures(plan, given)}. These are within all limits.")
+                : $"Your settings {Failures(plan, given)}. The new ones are within all limits.")
             : new($"No settings tried are shown to be within all limits. To come nearest, set {set}: {effect}.",
-                $"These {Failures(plan, best)}. {Remedy(plan, best)}");
+                $"The new settings {Failures(plan, best)}. {Remedy(plan, best)}");
     }
 
     private static string WayOut(TuningPlan plan, CandidateResult given) => plan switch
@@ -56,6 +69,9 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         var cause = plan.Cluster.SlowNodes > 0 ? "Relieve the overloaded nodes, reduce the loss," : "Reduce the loss";
         return result switch
         {
+            { FalseDeathsVerdict: TuningVerdict.Breaks, DetectionVerdict: not TuningVerdict.Breaks }
+                when plan.CanChange(nameof(plan.Options.ProbeInterval)) =>
+                $"{cause} or allow more time to detect a crash: slower probes cause fewer false deaths.",
             { Verdict: TuningVerdict.Breaks, DetectionVerdict: not TuningVerdict.Breaks } =>
                 $"{cause} or relax the limit.",
             { Verdict: TuningVerdict.Breaks } => "Relax the limits.",
@@ -89,7 +105,8 @@ public sealed record TuningAdvice(string Sentence, string Reason)
     private static string Effect(TuningPlan plan, CandidateResult given, CandidateResult best)
     {
         var (gains, costs) = (new List<string>(), new List<string>());
-        Compare("false deaths", given.FalseDeaths.PerDay, best.FalseDeaths.PerDay);
+        Compare(plan.Cluster.SlowNodes > 0 ? "false deaths of healthy nodes" : "false deaths",
+            given.FalseDeaths.PerDay, best.FalseDeaths.PerDay);
         if (plan.Limits.SlowDeathsPerDay is not null)
         {
             Compare("false deaths of overloaded nodes", given.SlowDeathsPerDay, best.SlowDeathsPerDay);
@@ -118,7 +135,7 @@ public sealed record TuningAdvice(string Sentence, string Reason)
     }
 
     private static string Deaths(Estimate rate) =>
-        rate.High == 0 ? "no false deaths" : $"{About(rate)} false deaths a day";
+        rate.High == 0 ? "no false deaths" : $"{About(rate)} false deaths of healthy nodes a day";
 
     private static string About(Estimate rate) => rate switch
     {

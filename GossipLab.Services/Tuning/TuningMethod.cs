@@ -81,7 +81,8 @@ public static class TuningMethod
         var miss = rate.MissChance > 1e-12 ? $"once in {Rough(1 / rate.MissChance)} times" : "practically never";
         return $"{counted} Model: healthy nodes are suspected {Rate(result.FalseSuspicionsPerDay)} times a day. Each "
             + $"node sends the refutation {rate.Copies} times, so each of the {Number(plan.Cluster.Nodes)} nodes "
-            + $"misses it {miss}. Unless a push/pull exchange comes first, that is a false death.";
+            + $"misses it {miss}. That is a false death unless a push/pull exchange or another refutation comes in "
+            + "time, which is often the case.";
     }
 
     private static string Detection(TuningPlan plan, CandidateResult result)
@@ -101,7 +102,7 @@ public static class TuningMethod
             : $"{check.Runs} short runs at full size {(check.Agrees ? "confirm" : "contradict")} them: a crash was "
                 + $"detected after {Seconds(check.Detection.Measured)} on average (predicted: "
                 + $"{Seconds(check.Detection.Predicted)}), with {Bandwidth(check.Bytes.Measured)} per node "
-                + $"(predicted: {Bandwidth(check.Bytes.Predicted)}).";
+                + $"while that news spread (predicted: {Bandwidth(check.Bytes.Predicted)}).";
         return !plan.Cluster.IsSampled ? null
             : $"These runs had {TuningCluster.MaxSample} nodes with the timeouts and transmissions of "
                 + $"{Number(plan.Cluster.Nodes)}. {confirmed}";

@@ -70,9 +70,23 @@ public sealed class TuneCommandTests : IDisposable
         Assert.Equal([ExitCode.BreaksLimit, ExitCode.Done, ExitCode.Done, ExitCode.Done], codes);
         Assert.StartsWith("Your settings break the limit of 1 false death a day", $"{_out}", StringComparison.Ordinal);
         Assert.Contains("-  retransmit_mult = 4\n+  retransmit_mult = 6\n", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("these limits follow the settings in the file", $"{_notes}", StringComparison.Ordinal);
         Assert.Contains("was not changed", $"{_notes}", StringComparison.Ordinal);
         var written = await File.ReadAllBytesAsync(_file, TestContext.Current.CancellationToken);
         Assert.Equal(Encoding.UTF8.GetBytes('\uFEFF' + Agent.Replace('4', '6')), written);
+    }
+
+    [Fact]
+    public async Task The_check_that_the_page_shows_fails_for_slower_settings()
+    {
+        var draft = new TuneDraft { Nodes = 8, SlowNodes = 0 };
+        var words = TuneText.CheckCommand(draft.Plan(draft.Configuration, out _)!, draft.Pool)!.Split(' ')[3..];
+
+        var before = await RunAsync(words);
+        await File.WriteAllTextAsync(
+            _file, "gossip_lan { probe_interval = \"60s\" }", TestContext.Current.CancellationToken);
+
+        Assert.Equal((ExitCode.Done, ExitCode.BreaksLimit), (before, await RunAsync(words)));
     }
 
     [Fact]

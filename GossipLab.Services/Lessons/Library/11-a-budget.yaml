@@ -229,9 +229,8 @@ steps:
         change: { membership: { probeIntervalMs: 1000, probeTimeoutMs: 500 } }
   - title: 99 or 100 members
     text: >-
-      n9 pauses, is suspected, and refutes. Each node passes an update on a fixed number of times: a multiplier times
-      the number of digits of the cluster size. Here the multiplier is 1. A node that gets no copy of the refutation
-      will declare n9 dead.
+      n9 pauses, is suspected, and refutes. Here each node sends one copy of an update per digit of the cluster size.
+      Whoever misses the refutation will declare n9 dead.
     change:
       nodes: 99
       membership: { kind: swim, preset: lan, retransmitMultiplier: 1 }
@@ -245,7 +244,7 @@ steps:
     at_most: 30
     ask:
       kind: curve
-      text: Draw how many nodes still suspect n9 when the refutation has stopped spreading.
+      text: Draw how many nodes miss the refutation.
       most: "40"
       along: nodes
       unit: nodes

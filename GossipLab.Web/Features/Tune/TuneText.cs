@@ -54,6 +54,10 @@ internal static class TuneText
     public const string InvalidText = "Configuration: correct the lines marked as errors.";
     public const string NoText = "Configuration: the file is not a text file.";
     public const string Answer = "Answer";
+    public const string Shared = "Whoever has the address of this page can read the configuration, with its keys.";
+    public const string Pipeline = "Check it in a pipeline";
+    public const string PipelineNote = "It exits with 3 if the settings in the file break one of these limits.";
+    public const string ModelKey = "model: too rare or too large to simulate directly; a formula takes part.";
     public const string Again = "Search again";
     public const string Figure = "Figure";
     public const string YoursColumn = "Your settings";
@@ -61,7 +65,7 @@ internal static class TuneText
     public const string NotWritten =
         "GossipLab cannot write these settings into your text without changing other parts of it. Enter them by hand.";
 
-    public const string RollOut = "Restart all members with it. A reload is not enough.";
+    public const string RollOut = "Restart the members with it, one after the other. A reload is not enough.";
     public const string Diff = "Changes to your configuration";
     public const string Copy = "Copy file";
     public const string CopySettings = "Copy settings";
@@ -104,8 +108,6 @@ internal static class TuneText
 
     public static readonly (int Factor, string Name)[] Efforts =
         [(1, "Standard"), (4, "4 times the runs"), (TuningPlan.MaxEffort, "16 times the runs")];
-
-    private const double MinWarningRate = 24; // Once an hour.
 
     public static string TooLong(int most) =>
         string.Create(CultureInfo.InvariantCulture, $"Configuration: the files are longer than {most:N0} bytes.");
@@ -155,7 +157,7 @@ internal static class TuneText
         ? "1 key that is not simulated, with the reason" : $"{count} keys that are not simulated, with reasons";
 
     public static string Progress(TuningPicture picture, int runs) =>
-        $"{TuningMethod.Stage(picture)}: {TuningFigures.Number(runs)} runs";
+        $"{TuningMethod.Stage(picture)}: run {TuningFigures.Number(runs + 1)}";
 
     public static string SearchName(GossipProgram program, TuningPlan plan) =>
         $"{program}, {TuningMethod.Cluster(plan.Cluster)}";
@@ -175,22 +177,42 @@ internal static class TuneText
     public static string Confirmed(TuningPlan plan, CandidateResult best) => best.FullSize is { Agrees: true }
         ? $"Runs with all {TuningFigures.Number(plan.Cluster.Nodes)} nodes confirm detection and bandwidth." : "";
 
-    public static IEnumerable<string> Warnings(TuningPicture picture, CandidateResult given, CandidateResult best)
+    public static IEnumerable<string> Notes(CandidateResult given, CandidateResult best)
     {
-        string?[] warnings =
+        string?[] notes =
         [
             TuningMethod.WhyCounted(given) is { } ofGiven ? $"{YoursColumn}: {ofGiven}" : null,
             best != given && TuningMethod.WhyCounted(best) is { } ofBest ? $"{BestColumn(best)}: {ofBest}" : null,
-            picture.Ranked.Min(result => result.SlowDeathsPerDay.Value) >= MinWarningRate
-                ? "No settings tried keep the overloaded nodes from being declared dead. Reduce their load." : null,
+            given.FalseDeaths.Basis == FalseDeathBasis.Model || best.FalseDeaths.Basis == FalseDeathBasis.Model
+                ? ModelKey : null,
         ];
-        return warnings.OfType<string>();
+        return notes.OfType<string>();
     }
 
     public static string Point(CandidateResult finding) =>
         $"{TuningFigures.Rate(finding.FalseDeaths.PerDay)} false deaths per day"
         + $"{(finding.FalseDeaths.Basis == FalseDeathBasis.Model ? " (model)" : "")}, detection within "
         + $"{TuningFigures.Seconds(finding.Detection.Percentile95)}, {TuningFigures.Bandwidth(finding.Bytes.Value)}";
+
+    // Null if the command has no option for something that was entered.
+    public static string? CheckCommand(TuningPlan plan, GossipPool pool)
+    {
+        var (cluster, limits, usual) = (plan.Cluster, plan.Limits, TuningCluster.Default);
+        var isZoned = cluster.Zones > 1;
+        (string Name, double? Value)[] options =
+        [
+            ("nodes", cluster.Nodes), ("loss", (double)(100 * cluster.Loss.ToDecimal())),
+            ("overloaded", cluster.SlowNodes), ("zones", isZoned ? cluster.Zones : null),
+            ("zone-latency", isZoned ? cluster.LatencyBetweenZones.TotalMilliseconds : null),
+            ("max-false-deaths", limits.FalseDeathsPerDay), ("max-overloaded-deaths", limits.SlowDeathsPerDay),
+            ("detect-within", limits.DetectWithin?.TotalSeconds), ("max-bandwidth", limits.BytesPerNodeSecond / 1_000),
+        ];
+        return cluster.Latency != usual.Latency || cluster.TimePerMessage != usual.TimePerMessage
+            || cluster.PauseDuration != usual.PauseDuration ? null
+            : $"gossiplab tune FILE --check{(pool == GossipPool.Wan ? " --wan" : "")}" + string.Concat(
+                options.Where(option => option.Value is not null)
+                    .Select(option => FormattableString.Invariant($" --{option.Name} {option.Value}")));
+    }
 
     public static string HeatMiddle(double limit) => $"near {TuningFigures.Number(limit)}";
 
@@ -216,7 +238,8 @@ internal static class TuneText
     public static string BestColumn(CandidateResult best) =>
         best.Verdict == TuningVerdict.Holds ? "Recommended" : "Nearest";
 
-    public static string BestName(CandidateResult best) => best.Verdict == TuningVerdict.Holds ? "best" : "nearest";
+    public static string BestName(CandidateResult best) =>
+        best.Verdict == TuningVerdict.Holds ? "proposed" : "nearest";
 
     public static string Glyph(TuningVerdict verdict) => verdict switch
     {
