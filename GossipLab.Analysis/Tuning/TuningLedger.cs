@@ -202,6 +202,12 @@ public sealed class TuningLedger : RunLedger<TuningRun>
             return;
         }
 
+        // A few runs may have ended the variations by luck.
+        if (_rounds > 1 && ranking.ByPromise().First() is { Detection.Runs: >= EnoughCrashes } best)
+        {
+            Vary(best);
+        }
+
         // A finalist that more runs cannot decide makes room for the next one.
         var (places, isAhead) = (Finalists, true);
         foreach (var result in ranking.ByPromise().Where(result => result.Verdict != TuningVerdict.Breaks))
