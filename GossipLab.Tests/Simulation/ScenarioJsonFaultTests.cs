@@ -63,7 +63,7 @@ public sealed class ScenarioJsonFaultTests
     [InlineData("\"commands\": {}", "$.commands: an object is not a list")]
     [InlineData("\"we ird\": 1",
         "$['we ird']: is unknown; allowed are gossiplab, engine, name, seed, nodes, nodeNames, membership, value, "
-        + "dissemination, network, overlay, contacts, layout, commands, branches")]
+        + "dissemination, network, overlay, contacts, layout, commands, branches, program")]
     public void An_error_has_its_path_and_says_what_is_allowed(string member, string error)
     {
         Assert.Equal([error], ErrorsIn($"{{ \"gossiplab\": 1, {member} }}"));
@@ -106,7 +106,7 @@ public sealed class ScenarioJsonFaultTests
             $$"""{ "gossiplab": 1, "commands": [ { "atMs": 1, "do": "heal-network" }, {{command}} ] }""");
 
         var found = Assert.Single(errors);
-        Assert.StartsWith(error ?? "$.commands[1].do: kill is not one of set-value, kill-node, ", found);
+        Assert.StartsWith(error ?? "$.commands[1].do: kill is not one of set-value, send-request, ", found);
     }
 
     [Fact]

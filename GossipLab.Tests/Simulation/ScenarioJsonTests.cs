@@ -265,7 +265,7 @@ public sealed class ScenarioJsonTests
     private static object Another(object? value) => value switch
     {
         TimeSpan span => span == TimeSpan.Zero ? TimeSpan.FromSeconds(1) : span - TimeSpan.FromMilliseconds(1),
-        int number => number - 1,
+        int number => number == 0 ? 1 : number - 1,
         bool flag => !flag,
         _ => new Ratio(1, 3),
     };

@@ -20,7 +20,8 @@ steps:
   - title: Akka wakes up
     text: >-
       An Akka node lists another as unreachable when no heartbeat response has come for 4.5 seconds. Now n3 stands still
-      for 8 seconds. The stage shows what n3 believes.
+      for 8 seconds.
+    hint: The stage shows what n3 believes.
     show:
       lens: 3
       node: 3
