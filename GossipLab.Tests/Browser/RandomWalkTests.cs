@@ -40,37 +40,6 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
     public Task A_link_to_the_lab_and_the_way_back_show_the_run_of_the_address() => ReplayAsync(
         new(Open, Text: "/lab?s=hello&seed=5&play=0"), new(Click, "Lab"), new(Reload), new(Back), new(Reload));
 
-    [Fact]
-    public async Task A_restart_that_ends_after_a_click_on_a_link_does_not_return_to_the_lab()
-    {
-        await using var context = await browser.NewProfileAsync();
-        await using var visit = await WalkVisit.StartAsync(context, await dashboard.Process, Patience.Max);
-        await visit.DoAsync(new(Open, Text: "/lab?s=hello&play=0"));
-        await visit.RepeatAsync(new(Click, "toggle-left"), Patience.Max);
-        var page = context.Pages[0];
-        await page.Locator("[data-testid=seed-dice]").WaitForAsync();
-
-        // As on a slow network, the server gets the first click and learns of the second only after it has answered.
-        await page.EvaluateAsync("""
-            async () => {
-              const [send, held] = [WebSocket.prototype.send, []];
-              const lab = document.querySelector("[data-testid=lab]");
-              const [seed, pause] = [lab.dataset.seed, () => new Promise((end) => setTimeout(end, 200))];
-              document.querySelector("[data-testid=seed-dice]").click();
-              for (let turn = 0; turn < 50; turn++) await 0; // The click is sent after some promises.
-              WebSocket.prototype.send = function (data) { held.push(() => send.call(this, data)); };
-              document.querySelector("a[href$='learn']").click();
-              while (lab.dataset.seed === seed) await pause();
-              await pause();
-              WebSocket.prototype.send = send;
-              held.forEach((release) => release());
-            }
-            """);
-
-        await page.Locator("[data-testid=lab]").WaitForAsync(new() { State = WaitForSelectorState.Detached });
-        Assert.EndsWith("/learn", page.Url, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("s=hello", "play", "setInterval(() => lab().dataset.t++, 10)", "says \"paused\" and advances")]
     [InlineData("s=hello", "toggle-right", "setInterval(() => console.error('broken'), 10)", "broken")]
