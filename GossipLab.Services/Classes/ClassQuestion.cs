@@ -37,6 +37,9 @@ public sealed record ClassQuestion(
 {
     private const double MaxNumber = 1e12;
 
+    // A number with a unit is a count or a duration.
+    private double MinNumber => Unit.Length == 0 ? -MaxNumber : 0;
+
     /// <summary>Returns the question of an attempt that has not been played.</summary>
     public static ClassQuestion Of(string key, LessonAttempt attempt)
     {
@@ -58,7 +61,8 @@ public sealed record ClassQuestion(
     /// <summary>Returns why numbers are no answer to this question; null if they are one, or are empty.</summary>
     public string? FindError(IReadOnlyList<double> values) => values.Count == 0 ? null : Kind switch
     {
-        AnswerKind.Number => values is [>= -MaxNumber and <= MaxNumber] ? null : ClassText.NumberRange(MaxNumber),
+        AnswerKind.Number => values is [var number and <= MaxNumber] && number >= MinNumber
+            ? null : ClassText.NumberRange(MinNumber, MaxNumber),
         AnswerKind.Choice => values is [var option] && IsIndex(option, Options.Count) ? null : LessonText.AnswerWanted,
         AnswerKind.Node => values is [var node] && IsIndex(node, Max) ? null : ClassText.NodeRange((int)Max),
         AnswerKind.Order => values.Order().SequenceEqual(Options.Select((_, index) => (double)index))

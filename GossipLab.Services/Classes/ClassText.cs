@@ -58,8 +58,8 @@ internal static class ClassText
 
     public static string Between(string low, string high) => $"{low} to under {high}";
 
-    public static string NumberRange(double max) =>
-        Invariant($"The answer must be a number from -{max:N0} to {max:N0}.");
+    public static string NumberRange(double min, double max) =>
+        Invariant($"The answer must be a number from {min:N0} to {max:N0}.");
 
     public static string NodeRange(int nodes) => Invariant($"The node must be n0 to n{nodes - 1}.");
 

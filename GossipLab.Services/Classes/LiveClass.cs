@@ -276,6 +276,8 @@ public sealed class LiveClass : IAsyncDisposable
             case StudentAction.Leave:
                 _roster.Remove(seat);
                 return null;
+            case StudentAction.Name:
+                return _roster.Name(seat.Student, request.Nickname);
             case StudentAction.Return:
                 seat.Student.IsAway = false;
                 await (seat.Run is { IsBranch: true } left ? left.Lab.Lab.PauseAsync() : default);
@@ -283,7 +285,8 @@ public sealed class LiveClass : IAsyncDisposable
             case StudentAction.Branch when _view is { Page.CanBranch: true, Lab: { } lab }:
                 _runs.Branch(seat, lab.View);
                 break;
-            case not (StudentAction.Answer or StudentAction.Branch or StudentAction.Watch) when RunOf(seat) is { } run:
+            case not (StudentAction.Answer or StudentAction.Back or StudentAction.Branch or StudentAction.Watch)
+                when RunOf(seat) is { } run:
                 error = await run.ActAsync(request);
                 break;
             default:
@@ -370,6 +373,7 @@ public sealed class LiveClass : IAsyncDisposable
             var own = (_activity?.PageOf(seat) ?? new StudentPage()) with
             {
                 Name = seat.Student.Nickname is [_, ..] nickname ? nickname : _roster.NameOf(seat.Student),
+                CanChooseName = seat.Student.Nickname.Length == 0 && !Settings.IsLocked,
                 EndsAt = EndsAt,
                 Run = run is null ? null : await run.DescribeAsync(),
             };

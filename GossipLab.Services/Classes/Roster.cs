@@ -35,7 +35,7 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
     /// <returns>Null, or the reason why the student cannot join.</returns>
     public string? Add(string? token, string? nickname)
     {
-        var name = string.Join(' ', (nickname ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+        var name = Tidy(nickname);
         if (token?.Length != TokenLength || !token.All(char.IsAsciiHexDigit))
         {
             return ClassText.BadToken;
@@ -47,11 +47,7 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
         }
 
         var error = saved.Settings.IsLocked ? ClassText.Locked
-            : saved.Students.Count >= maxStudents ? ClassText.Full(maxStudents)
-            : !IsNickname(name) ? ClassText.BadNickname(MaxNickname)
-            : name.Length > 0 && saved.Students.Exists(
-                other => other.Nickname.Equals(name, StringComparison.OrdinalIgnoreCase))
-                ? ClassText.NicknameTaken : null;
+            : saved.Students.Count >= maxStudents ? ClassText.Full(maxStudents) : FindError(name);
         if (error is null)
         {
             var student = new Student(++saved.Joined, name, HashOf(token));
@@ -59,6 +55,16 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
             saved.Students.Add(student);
         }
 
+        return error;
+    }
+
+    /// <summary>Gives a nickname to a student who has none. One that the teacher has seen cannot change.</summary>
+    /// <returns>Null, or the reason why the student cannot have it.</returns>
+    public string? Name(Student student, string? nickname)
+    {
+        var name = Tidy(nickname);
+        var error = student.Nickname.Length > 0 || saved.Settings.IsLocked ? ClassText.NotAllowed : FindError(name);
+        student.Nickname = error is null ? name : student.Nickname;
         return error;
     }
 
@@ -87,6 +93,13 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
             .Prepend(["student", "nickname", "lesson", "step", "kind", "seed", "answer", "answer of the run", "mark"])
             .Select(row => string.Join(',', row.Select(CellOf)) + "\r\n"));
     }
+
+    private static string Tidy(string? nickname) =>
+        string.Join(' ', (nickname ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    private string? FindError(string name) => !IsNickname(name) ? ClassText.BadNickname(MaxNickname)
+        : name.Length > 0 && saved.Students.Exists(
+            other => other.Nickname.Equals(name, StringComparison.OrdinalIgnoreCase)) ? ClassText.NicknameTaken : null;
 
     // A spreadsheet would take a text that begins with one of these signs for a formula.
     private static string CellOf(object value)

@@ -152,6 +152,8 @@ internal sealed record ClassPoll(ClassPhase Phase = ClassPhase.Asking, int Round
 /// <param name="TokenHash">The SHA-256 hash of the secret that the student's browser keeps.</param>
 internal sealed record Student(int Number, string Nickname, string TokenHash)
 {
+    public string Nickname { get; set; } = Nickname;
+
     public List<StudentAnswer> Answers { get; init; } = [];
 
     /// <summary>The student's last branch, as the text of a saved lab.</summary>

@@ -6,6 +6,9 @@ public sealed record StudentPage
     /// <summary>The student's own name.</summary>
     public string Name { get; init; } = "";
 
+    /// <summary>Whether the student has no nickname and may choose one.</summary>
+    public bool CanChooseName { get; init; }
+
     /// <summary>The time at which everything about the student is deleted.</summary>
     public DateTimeOffset EndsAt { get; init; }
 
@@ -121,6 +124,12 @@ public enum StudentAction
     /// <summary>Restarts a crashed node.</summary>
     Restart,
 
+    /// <summary>Takes back the last answer of an exercise, to give it again.</summary>
+    Back,
+
+    /// <summary>Chooses a nickname, after joining without one.</summary>
+    Name,
+
     /// <summary>Leaves the class, which deletes everything about the student.</summary>
     Leave,
 }
@@ -138,6 +147,9 @@ public sealed record StudentRequest(StudentAction Action)
     /// <summary>The node in the student's own run. In the cluster of the class it is always the student's.</summary>
     public int Node { get; init; }
 
-    /// <summary>The value to set, the moment in ms, or the index of a run.</summary>
+    /// <summary>The value to set, the moment in ms, the index of a run, or the number of a question from 1.</summary>
     public long Number { get; init; }
+
+    /// <summary>The nickname that the student chooses.</summary>
+    public string? Nickname { get; init; }
 }

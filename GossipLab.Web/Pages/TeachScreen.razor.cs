@@ -111,7 +111,7 @@ public sealed partial class TeachScreen(
 
     private static List<StageTag> TagsOf(ClassView view) =>
         view is { Projected: null, Page.Phase: ClassPhase.Answers }
-            ? [.. view.Votes.Select(vote => new StageTag(vote.Key, TeacherText.Students(vote.Value)))] : [];
+            ? [.. view.Votes.Select(vote => new StageTag(vote.Key, TeacherText.Votes(vote.Value)))] : [];
 
     // A run without steps stays the run of the class, so that the students follow what is done in the lab.
     private static string LabAddress(ClassView view, Lab lab) =>

@@ -70,6 +70,13 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
             return null; // The phone has sent it twice. The first answer counts.
         }
 
+        if (request.Action == StudentAction.Back && !IsOver && request.Number == step && step > 0)
+        {
+            student.Answers.RemoveAll(one => (one.Lesson, one.Step, one.Round) == (lesson.Slug, step - 1, 0));
+            StudentRuns.Replace(seat, null);
+            return null;
+        }
+
         if (IsOver || step == lesson.Steps.Count || request.Question != ExerciseQuestion.KeyOf(lesson, step))
         {
             return await base.ActAsync(seat, request);

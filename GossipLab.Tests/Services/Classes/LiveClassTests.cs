@@ -176,6 +176,48 @@ public sealed class LiveClassTests
     }
 
     [Fact]
+    public async Task In_an_exercise_a_student_takes_back_the_last_answer_and_a_second_tap_takes_no_other()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson() with { Kind = ActivityKind.Exercise }, students: 1);
+        await rig.AnswerAsync(1, "two-truths/1/exercise", 2);
+        await rig.AnswerAsync(1, "two-truths/2/exercise");
+
+        Assert.Null(await rig.ActAsync(1, StudentAction.Back, number: 2));
+        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Back, number: 2));
+
+        Assert.Equal([1, 0], (await rig.ViewAsync()).Exercise.Take(2).Select(row => row.Answered));
+        await rig.AdvanceAsync();
+        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Back, number: 1));
+    }
+
+    [Fact]
+    public async Task A_negative_count_is_no_answer()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+
+        Assert.StartsWith("The answer must be a number from 0 to", await rig.AnswerAsync(1, First, -400));
+    }
+
+    [Fact]
+    public async Task A_student_without_a_nickname_can_choose_one_once()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        await rig.Live.JoinAsync(ClassRig.TokenOf(2), "");
+        Task<string?> NameAsync(string nickname) =>
+            rig.Live.ActAsync(ClassRig.TokenOf(2), new(StudentAction.Name) { Nickname = nickname });
+
+        Assert.Equal(ClassText.NicknameTaken, await NameAsync("nick1"));
+        Assert.Null(await NameAsync(" Ada "));
+        Assert.Equal(ClassText.NotAllowed, await NameAsync("Bob"));
+        await rig.RestartAsync();
+
+        Assert.Equal(["nick1", "Ada"], (await rig.ViewAsync()).Students.Select(student => student.Name));
+    }
+
+    [Fact]
     public async Task Only_the_teacher_finds_the_class_and_only_a_token_acts_for_its_student()
     {
         await using var rig = new ClassRig(new() { MaxCount = 1 });

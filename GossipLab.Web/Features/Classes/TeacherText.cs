@@ -91,6 +91,8 @@ internal static class TeacherText
 
     public static string Students(int count) => Quantity.Of(count, "student");
 
+    public static string Votes(int count) => Invariant($"{count}×");
+
     public static string Joined(int count) => $"{Quantity.Of(count, "student has", "students have")} joined";
 
     public static string OfAll(int count) => Invariant($"of {count} have answered");

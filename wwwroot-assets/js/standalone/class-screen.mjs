@@ -158,6 +158,8 @@ export class ClassScreen {
     const heading = (above, words) => [el("p.note", {}, above), el("h1", {}, words)];
     const watch = (name, number) => button(name ? `Watch: ${name}` : "Watch my run",
       () => this.#act({ action: "watch", question: task.question.key, number }));
+    const back = () => exercise.done > 0 && button(`Answer question ${exercise.done} again`,
+      () => this.#act({ action: "back", number: exercise.done }), ".link");
     update(this.#parts.text, [place, title, text, phase, isAway, task, exercise?.done, Boolean(node)], () => {
       if (isAway) {
         return [
@@ -168,13 +170,15 @@ export class ClassScreen {
       if (task) {
         return [
           heading(`Question ${exercise.done + 1} of ${exercise.count} · your seed is ${exercise.seed}`, task.title),
-          el("p", {}, task.text), el("div.row", {}, task.runs.map(watch)),
+          el("p", {}, task.text), el("div.row", {}, task.runs.map(watch), back()),
         ];
       }
       if (exercise) {
-        return [heading(`${place} · your seed is ${exercise.seed}`, title), phase === "asking" && el("p", {},
-          exercise.done < exercise.count ? "Your run is being prepared…"
-            : "You have answered all questions. The results appear when the teacher ends the exercise.")];
+        return [heading(`${place} · your seed is ${exercise.seed}`, title), phase === "asking"
+          && (exercise.done < exercise.count ? el("p", {}, "Your run is being prepared…") : [
+            el("p", {}, "You have answered all questions. The results appear when the teacher ends the exercise."),
+            el("div.row", {}, back()),
+          ])];
       }
       if (kind === "nodes") return heading(place, node ? "What your node knows" : "Your node has not started yet");
       return [heading(place, title), question && phase !== "asking" ? el("p.semibold", {}, question.text)
@@ -207,8 +211,14 @@ export class ClassScreen {
     const until = new Date(this.#own.endsAt).toLocaleString("en-US", { dateStyle: "medium", timeStyle: "short" });
     const leave = () => confirm("Leave the class? The teacher then no longer has your answers.")
       && this.#act({ action: "leave" });
-    update(this.#parts.end, [isAway, until], () => [
-      el("div.row", {}, button(isAway ? "Take this home" : "Take it home", ({ target }) => this.#takeHome(target))),
+    const { canChooseName } = this.#own;
+    const name = () => {
+      const nickname = prompt("Your nickname (at most 20 characters). You can choose it once.");
+      if (nickname) this.#act({ action: "name", nickname });
+    };
+    update(this.#parts.end, [isAway, until, canChooseName], () => [
+      el("div.row", {}, button(isAway ? "Take this home" : "Take it home", ({ target }) => this.#takeHome(target)),
+        canChooseName && button("Choose a nickname", name, ".link")),
       el("details.note", {}, el("summary", {}, "Your data"),
         el("p", {}, "At the end, just close this page. Your nickname and answers are deleted when the teacher closes "
           + `the class, at the latest ${until}.`),
