@@ -87,7 +87,8 @@ public static class ChallengeCatalog
         Continues = "3b",
         Task =
         [
-            "The same task, but partitions come and go. A message across a partition is lost, and nobody is told.",
+            "The same task, but partitions come and go: the network splits into two sides for a while. A message to "
+                + "the other side is lost, and nobody is told.",
             "After the last partition your nodes have 10 s. Then every node must have every acknowledged number.",
         ],
         Hints =

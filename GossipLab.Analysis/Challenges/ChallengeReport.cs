@@ -44,6 +44,10 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     /// <summary>What is wrong in <see cref="Run"/>; null if no run fails.</summary>
     public RunFailure? Failure => Run?.Failure;
 
+    /// <summary>Whether a program stopped in its first turn, as after a syntax error. Nothing can be watched.</summary>
+    public bool FailsAtStart => Failure?.Crash is var (error, _, _)
+        && Run?.Turns.FirstOrDefault(turn => turn.Error == error) is { Previous: null };
+
     /// <summary>Whether the check has ended and every planned run has passed.</summary>
     public bool IsPassed => Phase == CheckPhase.Done && PassedSeeds == PlannedSeeds;
 

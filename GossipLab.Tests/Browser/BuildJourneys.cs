@@ -29,7 +29,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
     }
 
     [Fact]
-    public async Task A_lost_value_opens_in_the_lab_and_the_same_failure_passes_after_an_edit()
+    public async Task A_lost_value_opens_in_the_lab_and_the_same_failure_passes_after_an_edit_and_a_reload()
     {
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/build/3c");
@@ -41,8 +41,10 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-status", "paused");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         await TypeAsync(visit, ExamplePrograms.SolutionOf("3c"));
+        await visit.ReloadAsync();
         await visit.Find("build-run-again").ClickAsync();
-        await Expect(visit.Find("build-verdict")).ToContainTextAsync("This run is right now");
+        await Expect(visit.Find("build-verdict")).ToContainTextAsync("This run passes now");
+        await visit.Find("build-run-again").ClickAsync();
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-epoch", "2");
         Faults.AssertNone(visit.Errors);
     }

@@ -28,6 +28,7 @@ public sealed partial class BuildPage(
     private const string Store = "./js/build/code-store.mjs";
 
     private Challenge _challenge = ChallengeCatalog.All[0];
+    private Challenge? _restored;
     private HashSet<string> _passed = [];
 
     [SuppressMessage("Usage", "CA2213", Justification = "The check disposes it when it has stopped.")]
@@ -73,6 +74,11 @@ public sealed partial class BuildPage(
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
+        if (_restored != _challenge)
+        {
+            await RestoreFailureAsync(_restored = _challenge);
+        }
+
         if (!firstRender)
         {
             return;
@@ -84,6 +90,17 @@ public sealed partial class BuildPage(
         if (Name is null && ChallengeCatalog.All.FirstOrDefault(one => !_passed.Contains(one.Name)) is { } open)
         {
             await navigation.NavigateFromAsync(js, PageRoutes.Build, PageRoutes.Challenge(open.Name), replace: true);
+        }
+    }
+
+    private async Task RestoreFailureAsync(Challenge challenge)
+    {
+        var text = await js.CallModuleAsync<string>(Store, "findFailure", BrowserKeys.Code, challenge.Name);
+        if (text is not null && challenge == _challenge && ScenarioJson.TryRead(text, out var failure, out _)
+            && failure.Program?.Challenge == challenge.Name)
+        {
+            _failure ??= failure;
+            StateHasChanged();
         }
     }
 
@@ -120,7 +137,18 @@ public sealed partial class BuildPage(
         }
 
         _opened = null;
-        await WatchAsync(report.ToScenario(code));
+        if (report.FailsAtStart)
+        {
+            (_hiddenLab, _lab) = (_lab ?? _hiddenLab, null);
+            await js.CallModuleAsync(CodeEditor.Module, "reveal", _outcome);
+        }
+        else
+        {
+            await WatchAsync(report.ToScenario(code));
+            await js.CallModuleAsync(Store, "keepFailure", BrowserKeys.Code, challenge.Name,
+                _failure is null ? null : ScenarioJson.Write(_failure));
+        }
+
         await Editor.MarkAsync(report.Failure?.Crash?.Error);
         if (report.IsPassed && replay is null)
         {
@@ -172,7 +200,8 @@ public sealed partial class BuildPage(
                 StateHasChanged();
             }, checking.Token);
             checking.Token.ThrowIfCancellationRequested();
-            _failure = check.Report is { Failure.CanShrink: true, Run: { } run } ? run.Scenario : options.Replay;
+            _failure = check.Report.FailsAtStart ? _failure
+                : check.Report is { Failure.CanShrink: true, Run: { } run } ? run.Scenario : options.Replay;
             return _report = check.Report;
         }
         catch (Exception error) when (error is OperationCanceledException or LabLimitException)

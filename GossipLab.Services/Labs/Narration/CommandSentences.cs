@@ -34,11 +34,13 @@ internal static class CommandSentences
 
     private static (StageSentence, string) OfNetwork(ClusterCommand command) => command switch
     {
+        CreatePartition { Side: [var one, var other] } => (
+            new($"A partition cuts off {one} and {other}.", Tone.Plain, "They reach only each other."), "partition"),
         CreatePartition partition => (
             new($"A partition cuts off {Quantity.Of(partition.Side.Count, "node")}.", Tone.Plain,
                 "No message crosses it."), "partition"),
         RemovePartition => Plain("The partition ends.", "heal"),
-        HealNetwork => Plain("The network is healed.", "heal"),
+        HealNetwork => (new("The network is healed.", Tone.Plain, "Lost messages stay lost."), "heal"),
         CutLink { BothWays: true } cut => Plain($"The link between {cut.From} and {cut.To} is cut.", "cut link"),
         CutLink cut => Plain($"The link from {cut.From} to {cut.To} is cut.", "cut link"),
         SetNetwork { Loss: { } loss, Latency: null } => Plain($"The network now loses {loss} of all packets.", "loss"),

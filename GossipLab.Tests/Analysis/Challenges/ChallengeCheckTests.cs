@@ -38,6 +38,16 @@ public sealed class ChallengeCheckTests
     }
 
     [Theory]
+    [InlineData("let a = ;", true)]
+    [InlineData("node.on('echo', () => JSON.parse('{'));", false)]
+    public void A_script_that_cannot_start_leaves_nothing_to_watch(string line, bool failsAtStart)
+    {
+        var report = Check("echo", $"{ExamplePrograms.SolutionOf("echo")}\n{line}");
+
+        Assert.Equal((FailureKind.ProgramError, failsAtStart), (report.Failure?.Kind, report.FailsAtStart));
+    }
+
+    [Theory]
     [MemberData(nameof(Bugs))]
     public void A_typical_bug_is_found_and_shrunk_to_3_requests_and_2_faults(string bug)
     {

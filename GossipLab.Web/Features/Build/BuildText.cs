@@ -27,14 +27,17 @@ internal static class BuildText
     public const string TooLong = "The code must be at most 65,536 bytes long.";
     public const string NoProgram = "The nodes of this file run no program. Open it in the lab.";
     public const string Verdict = "Verdict";
-    public const string Waiting = "Press Run. Your code is checked with many seeds, and one run appears here.";
+    public const string Waiting = "Press Run. Your code is checked in many runs, each with other timing and faults "
+        + "from a random seed. One of them appears here.";
     public const string Canceled = "The check was canceled, so there is no verdict.";
     public const string Passed = "Passed";
-    public const string Fixed = "This run is right now";
+    public const string Fixed = "This run passes now";
     public const string FixedText = "One run is no verdict. Press Run to check all seeds.";
     public const string Worst = "Each figure is the worst of all seeds.";
-    public const string Example = "The stage plays a short example. Add your own faults there; the menu can judge it.";
+    public const string Example = "The stage plays a short example. Add your own faults there, and choose \"Judge the "
+        + "run\" in the menu beside the challenge.";
     public const string Paused = "The stage shows this run, paused before it goes wrong. Press Play.";
+    public const string Maelstrom = "Compared with Maelstrom, the usual checker for these challenges";
     public const string FileScript = "This run uses the script of the file, not the code in the editor.";
     public const string FileRecord = "This is the record of a program. It can be rewound, but not changed.";
     public const string UseScript = "Copy it into the editor.";
@@ -53,7 +56,7 @@ internal static class BuildText
     public static string GoTo(int line) => Invariant($"Go to line {line}");
 
     public static string Progress(ChallengeReport report) => report.Run is { } run
-        ? $"A run fails. Shrinking it: {RunExtent.Of(run.Scenario)}."
+        ? $"A run fails. Removing what the failure does not need: {RunExtent.Of(run.Scenario)}."
         : Invariant($"Checking: {report.PassedSeeds} of {Quantity.Of(report.PlannedSeeds, "seed")} passed.");
 
     public static string Evidence(ChallengeReport report) =>
@@ -61,7 +64,7 @@ internal static class BuildText
 
     public static string Extent(ChallengeReport report, ChallengeRun run) => RunExtent.Of(run.Scenario) is var size
         && size == report.Found ? Invariant($"Seed {run.Scenario.Seed}: {size}")
-        : Invariant($"Seed {run.Scenario.Seed}, shrunk from {report.Found}");
+        : Invariant($"Seed {run.Scenario.Seed} had {report.Found}. This is enough:");
 
     public static string Figure(RunFigure figure, FigureGoal? goal) => Invariant($"{figure.Value:#,0.#}")
         + (goal is null ? ""

@@ -1,4 +1,7 @@
-// Keeps the code of each challenge in this browser, and which challenges were passed.
+// Keeps the code of each challenge in this browser, its last failure, and which challenges were passed.
+
+/** A longer text might not fit into one message to the server. A shrunk failure has about 2,000 characters. */
+const MaxFailureLength = 12_000;
 
 function get(key) {
   try {
@@ -31,4 +34,15 @@ export function notePassed(prefix, name, code) {
 /** Returns the visitor's code for a challenge, or else the code that passed the one before; null if there is none. */
 export function findCode(prefix, name, before) {
   return get(`${prefix}-${name}`) ?? (before ? get(`${prefix}-passed-${before}`) : null);
+}
+
+/** Keeps the scenario of the last failure of a challenge; null if there is none. */
+export function keepFailure(prefix, name, scenario) {
+  keep(`${prefix}-failure-${name}`, scenario ?? "");
+}
+
+/** Returns the scenario of the last failure of a challenge; null if there is none. */
+export function findFailure(prefix, name) {
+  const scenario = get(`${prefix}-failure-${name}`);
+  return scenario && scenario.length <= MaxFailureLength ? scenario : null;
 }
