@@ -49,12 +49,31 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
         Nodes = Nodes,
         Node = Node,
         Network = new NetworkOptions { Latency = Local },
-        Commands = [new TimedCommand(FaultAt, Pause is null ? new KillNode(Victim) : new PauseNode(Victim, Pause))],
+        Commands = [new TimedCommand(FaultAt, Fault)],
     };
 
+    private ClusterCommand Fault => Pause is null ? new KillNode(Victim) : new PauseNode(Victim, Pause);
+
     /// <summary>Returns <see cref="DetectorOutcome.FirstDeath"/>, and plays the run only that far.</summary>
-    public TimeSpan? FindFirstDeath() =>
-        Play((watch, now) => watch.Outcome.FirstDeath is not null || now > FaultAt + Pause + Aftermath).FirstDeath;
+    public TimeSpan? FindFirstDeath() => Play(IsDecided).FirstDeath;
+
+    /// <summary>Plays the warm-up once, for many runs that differ only in their pause.</summary>
+    /// <returns>A function that returns <see cref="FindFirstDeath"/> for a pause; null is a kill.</returns>
+    public Func<TimeSpan?, TimeSpan?> Prepare()
+    {
+        var watch = new Watch(this);
+        var cluster = new SimulatedCluster(Scenario with { Commands = [] }, watch);
+        cluster.RunUntil(FaultAt - TimeSpan.FromMicroseconds(1));
+        var calm = cluster.Save();
+        return pause =>
+        {
+            var trial = this with { Pause = pause };
+            watch.Reset();
+            cluster.Restore(calm);
+            cluster.Post(trial.Fault);
+            return Play(cluster, watch, trial.IsDecided).FirstDeath;
+        };
+    }
 
     /// <summary>Plays the run until the cluster has settled, for at most one hour of virtual time.</summary>
     public DetectorOutcome Run() => Play((watch, now) => Pause is { } pause
@@ -73,10 +92,17 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
         return (cluster.Counters.Bytes - before) / period.TotalSeconds / Nodes;
     }
 
+    private bool IsDecided(Watch watch, Instant now) =>
+        watch.Outcome.FirstDeath is not null || now > FaultAt + Pause + Aftermath;
+
     private DetectorOutcome Play(Func<Watch, Instant, bool> isOver)
     {
         var watch = new Watch(this);
-        var cluster = new SimulatedCluster(Scenario, watch);
+        return Play(new SimulatedCluster(Scenario, watch), watch, isOver);
+    }
+
+    private DetectorOutcome Play(SimulatedCluster cluster, Watch watch, Func<Watch, Instant, bool> isOver)
+    {
         var now = FaultAt;
         do
         {
@@ -101,6 +127,13 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
         // The victim's own place in the list stays "alive".
         public bool IsUnanimous(MemberState state) =>
             _beliefs.AsSpan().Count(state) == trial.Nodes - (state == MemberState.Alive ? 0 : 1);
+
+        public void Reset()
+        {
+            Array.Clear(_beliefs);
+            Array.Clear(_refusesSince);
+            Outcome = new();
+        }
 
         public void OnCommand(in TraceStamp stamp, ClusterCommand command)
         {

@@ -26,13 +26,12 @@ public sealed record PauseCurve(IReadOnlyList<PauseRuns> BySeed)
     /// <param name="seed">The seed of the runs.</param>
     public static PauseRuns Measure(ComparedDetector detector, ulong seed)
     {
-        var kill = new DetectorTrial(detector.Node, Pause: null) { Seed = seed };
-        DetectorTrial Paused(double seconds) => kill with { Pause = TimeSpan.FromSeconds(seconds) };
+        var findDeath = new DetectorTrial(detector.Node, Pause: null) { Seed = seed }.Prepare();
 
         // Runs with the same seed are identical until the node resumes, so the longest pause tells of all long ones.
-        var death = Paused(Lengths[^1]).FindFirstDeath()?.TotalSeconds;
-        return new([.. Lengths.Select(seconds => seconds > death || Paused(seconds).FindFirstDeath() is not null)],
-            kill.FindFirstDeath() ?? TimeSpan.MaxValue);
+        var death = findDeath(TimeSpan.FromSeconds(Lengths[^1]));
+        return new([.. Lengths.Select(TimeSpan.FromSeconds).Select(pause => pause > death || findDeath(pause) is { })],
+            findDeath(null) ?? TimeSpan.MaxValue);
     }
 
     /// <summary>Returns the number of runs that ended in a death.</summary>

@@ -10,6 +10,7 @@ internal static class PageRoutes
     public const string Build = "/build";
     public const string Design = "/design";
     public const string Compare = "/compare";
+    public const string Detectors = "/compare?pair=who-notices";
     public const string Sweep = "/sweep";
     public const string Tune = "/tune";
     public const string Diagnose = "/diagnose";

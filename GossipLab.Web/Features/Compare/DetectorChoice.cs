@@ -30,7 +30,7 @@ public sealed record DetectorChoice(string Keys, int Place, ulong Seed)
     public TimeSpan? Pause => Place < PauseCurve.Lengths.Count ? TimeSpan.FromSeconds(PauseCurve.Lengths[Place]) : null;
 
     /// <summary>The address of the page.</summary>
-    public string Link => $"{PageRoutes.Compare}?pair={PairKey}&clusters={Keys}&seed={Seed}&pause="
+    public string Link => $"{PageRoutes.Detectors}&clusters={Keys}&seed={Seed}&pause="
         + (Pause?.TotalSeconds.ToString(CultureInfo.InvariantCulture) ?? "kill");
 
     /// <summary>Reads the parameters of an address. A missing or invalid one gets its default.</summary>

@@ -24,6 +24,8 @@ internal static class HomeText
     public const string AllControls = "Open in the lab";
     public const string Tune = "Tune my cluster";
     public const string Diagnose = "Diagnose my logs";
+    public const string Teach = "Teach a class";
+    public const string Detectors = "Pauses in Redis, Akka and Cassandra";
     public const string More = "More";
     public const string Play = "Play";
     public const string StopWhy = "Back to the present";
@@ -48,6 +50,7 @@ internal static class HomeTestIds
     public const string Build = "home-build";
     public const string Design = "home-design";
     public const string Diagnose = "home-diagnose";
+    public const string Detectors = "home-detectors";
     public const string Hero = "hero";
     public const string Story = "home-story";
     public const string Learn = "home-learn";
