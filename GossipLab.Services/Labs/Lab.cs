@@ -151,13 +151,8 @@ public sealed partial class Lab : IClusterSession, IAsyncDisposable
     /// <inheritdoc/>
     public ValueTask BeginAsync() => DoAsync(() => _player.StopWaitingForStage());
 
-    /// <summary>Starts time.</summary>
-    public ValueTask PlayAsync() => DoAsync(() =>
-    {
-        _player.StopWaitingForStage();
-        _player.CancelSeek();
-        _player.IsPlaying = !_player.IsManual;
-    });
+    /// <summary>Starts time; during a jump, at its destination.</summary>
+    public ValueTask PlayAsync() => DoAsync(() => _player.Play());
 
     /// <summary>Pauses the run.</summary>
     public ValueTask PauseAsync() => DoAsync(() => _player.Pause());

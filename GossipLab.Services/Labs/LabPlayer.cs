@@ -200,13 +200,20 @@ public sealed class LabPlayer
         SeekWhile(() => !_run.IsConverged);
     }
 
-    /// <summary>Plays up to a moment, and pauses there.</summary>
+    /// <summary>Lets time run. A step is canceled. A jump ends first, because it passes arbitrary moments.</summary>
+    public void Play()
+    {
+        StopWaitingForStage();
+        (_seeks, _stride) = (null, null);
+        IsPlaying = !IsManual;
+    }
+
+    /// <summary>Plays as <see cref="Play()"/> does, but only up to a moment, and pauses there.</summary>
     public void PlayTo(Instant end, Pace pace)
     {
-        ResetPlayback();
-        Pace = pace;
-        _playEnd = end;
-        IsPlaying = _run.Cluster.Now < end;
+        Play();
+        (Pace, _playEnd) = (pace, end);
+        IsPlaying = IsTraveling || _run.Cluster.Now < end;
     }
 
     /// <summary>

@@ -41,6 +41,24 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
         new(Open, Text: "/lab?s=hello&seed=5&play=0"), new(Click, "Lab"), new(Reload), new(Back), new(Reload));
 
     [Theory]
+    [InlineData("/lab", "/learn")]
+    [InlineData("/learn", "/glossary")]
+    public async Task The_browser_takes_a_late_address_only_on_the_page_that_asked_for_it(string asked, string shown)
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/learn");
+
+        await visit.Page.EvaluateAsync("""
+            async path => {
+              (await import("./js/lab/navigation.mjs")).navigateFrom(path, "/glossary", true);
+              await DotNet.invokeMethodAsync("none", "none").catch(() => {}); // The circuit answers in order.
+            }
+            """, asked);
+
+        await Assertions.Expect(visit.Page).ToHaveURLAsync(new Uri(new Uri(visit.Page.Url), shown).ToString());
+    }
+
+    [Theory]
     [InlineData("s=hello", "play", "setInterval(() => lab().dataset.t++, 10)", "says \"paused\" and advances")]
     [InlineData("s=hello", "toggle-right", "setInterval(() => console.error('broken'), 10)", "broken")]
     [InlineData("s=hello&play=0", "toggle-left", "setInterval(() => lab().dataset.seed = 1, 10)", "the run has 1")]

@@ -98,7 +98,7 @@ public sealed partial class LabPage(
             snackbar.Add(ScenarioText.RunGone, Severity.Info);
         }
 
-        navigation.NavigateTo(LabLinkWriter.Open(link, lab.Id), replace: true);
+        navigation.NavigateFromAsync(js, PageRoutes.Lab, LabLinkWriter.Open(link, lab.Id), replace: true).Observe();
         await lab.SelectAsync(link.Selected);
         await lab.SetLensAsync(link.Lens);
     }

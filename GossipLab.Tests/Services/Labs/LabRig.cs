@@ -22,11 +22,12 @@ internal static class LabRig
         Commands = [new TimedCommand(new Instant(400_000), new SetValue(new NodeId(0), 7))],
     };
 
-    public static Lab Open(Scenario? scenario = null, LabStart? start = null) => new(
+    public static Lab Open(Scenario? scenario = null, LabStart? start = null, bool isSlow = false) => new(
         "lab", scenario ?? Rumour(), start ?? Manual,
         new LabHost(new LabLimits(), TimeProvider.System, NullLogger.Instance)
         {
-            MaxIntentTime = TimeSpan.FromSeconds(10), // A step is complete when it returns, even on a slow machine.
+            // A step is complete when it returns, even on a slow machine; in a slow lab it has only begun.
+            MaxIntentTime = TimeSpan.FromSeconds(isSlow ? 0 : 10),
         });
 
     /// <summary>Opens a paused lab and waits until it has reached a moment.</summary>

@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Labs.Narration;
+using GossipLab.Simulation.Checkpoints;
 
 namespace GossipLab.Tests.Services.Labs;
 
@@ -36,6 +37,23 @@ public sealed class PacingTests
         }
 
         Assert.Equal(5, run.Cluster.Now.Seconds);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Play_during_a_jump_begins_at_its_destination(bool hasEnd)
+    {
+        var run = new LabRun(LabRig.Rumour());
+        var player = new LabPlayer(run, new LabStart { PauseAt = Instant.FromMilliseconds(60_000) });
+        player.ContinueSeek(TimeSpan.FromMinutes(1));
+        player.Travel(run.History.Branch, Destination.To(Instant.FromMilliseconds(41_234)));
+        Action play = hasEnd ? () => player.PlayTo(Instant.FromMilliseconds(50_000), Pace.At(1)) : player.Play;
+
+        play();
+        player.Advance(Ms(50), TimeSpan.FromMinutes(1));
+
+        Assert.Equal((41_234, true), (run.Cluster.Now.Milliseconds, player.IsPlaying));
     }
 
     [Theory]

@@ -123,6 +123,24 @@ public sealed class CompareTests : MudContext
     }
 
     [Fact]
+    public async Task Labs_play_only_when_all_have_arrived_at_the_start_of_the_comparison()
+    {
+        var (from, until) = (Instant.FromMilliseconds(100_000), Instant.FromMilliseconds(200_000));
+        await using var quick = LabRig.Open(LabRig.Rumour(), LabGroup.StartOf(until));
+        await using var slow = LabRig.Open(LabRig.Rumour(nodes: 300), LabGroup.StartOf(until), isSlow: true);
+        using var group = new LabGroup([quick, slow], until) { From = from, PlaysAtOnce = true };
+        await Task.WhenAll(LabRig.StandsAtAsync(quick, until), LabRig.StandsAtAsync(slow, until));
+
+        while (slow.View.Status != LabStatus.Live)
+        {
+            await group.UpdateAsync();
+            await slow.ReadAsync(run => run.Cluster.Now); // Waits for the next turn of the lab.
+        }
+
+        Assert.All(group.Labs, lab => Assert.InRange(lab.View.Now.Seconds, from.Seconds, from.Seconds + 50));
+    }
+
+    [Fact]
     public async Task Two_values_of_a_parameter_become_a_pair_and_wrong_ones_are_explained()
     {
         ComparePair? chosen = null;

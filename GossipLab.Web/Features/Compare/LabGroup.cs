@@ -13,6 +13,7 @@ namespace GossipLab.Web.Features.Compare;
 public sealed class LabGroup(IReadOnlyList<Lab> labs, Instant until) : IDisposable
 {
     private readonly List<IDisposable> _subscriptions = [];
+    private bool _playsNext;
 
     /// <summary>The labs, from left to right.</summary>
     public IReadOnlyList<Lab> Labs => labs;
@@ -33,10 +34,10 @@ public sealed class LabGroup(IReadOnlyList<Lab> labs, Instant until) : IDisposab
     public bool PlaysAtOnce { get; init; }
 
     /// <summary>Whether at least one of the labs is playing.</summary>
-    public bool IsPlaying => IsReady && labs.Any(lab => lab.View.Status == LabStatus.Live);
+    public bool IsPlaying => IsReady && (_playsNext || labs.Any(lab => lab.View.Status == LabStatus.Live));
 
-    /// <summary>The simulated time that is shown.</summary>
-    public Instant Now => labs.Min(lab => lab.View.Now);
+    /// <summary>The simulated time that is shown; <see cref="From"/> while a lab has not got that far.</summary>
+    public Instant Now => labs.Min(lab => lab.View.Now) is var earliest && earliest > From ? earliest : From;
 
     /// <summary>Playback speed in simulated seconds per second.</summary>
     public double Speed { get; private set; } = 1;
@@ -54,24 +55,41 @@ public sealed class LabGroup(IReadOnlyList<Lab> labs, Instant until) : IDisposab
     public void Watch(Func<Task> changed, Visitor? visitor = null) =>
         _subscriptions.AddRange(labs.Select(lab => lab.Subscribe(changed, visitor)));
 
-    /// <summary>Moves the labs back to the start once all have been played to the end.</summary>
+    /// <summary>
+    /// Moves the labs back to the start once all have been played to the end, and starts them when all have arrived.
+    /// </summary>
     public async Task UpdateAsync()
     {
         if (!IsReady && labs.All(lab => lab.View.Status == LabStatus.Paused && lab.View.Now >= until))
         {
             (IsReady, Ends) = (true, [.. labs.Select(lab => lab.View)]);
             await GoAsync(From);
-            await (PlaysAtOnce ? PlayAsync() : Task.CompletedTask);
+            _playsNext = PlaysAtOnce;
+        }
+
+        if (_playsNext && labs.All(lab => lab.View.Status == LabStatus.Paused))
+        {
+            _playsNext = false;
+            await ForAllAsync(lab => lab.PlayToAsync(until, Pace.At(Speed)));
         }
     }
 
     /// <summary>Moves the labs to a time and pauses them there.</summary>
-    public Task GoAsync(Instant moment) =>
-        ForAllAsync(lab => lab.ScrubAsync(moment < From ? From : moment > until ? until : moment));
+    public Task GoAsync(Instant moment)
+    {
+        _playsNext = false;
+        return ForAllAsync(lab => lab.ScrubAsync(moment < From ? From : moment > until ? until : moment));
+    }
 
     /// <summary>Plays the labs, or pauses all at the same time.</summary>
     public async Task ToggleAsync()
     {
+        if (_playsNext)
+        {
+            _playsNext = false;
+            return;
+        }
+
         if (IsPlaying)
         {
             await ForAllAsync(lab => lab.PauseAsync());
@@ -84,7 +102,8 @@ public sealed class LabGroup(IReadOnlyList<Lab> labs, Instant until) : IDisposab
             await GoAsync(From);
         }
 
-        await PlayAsync();
+        _playsNext = true;
+        await UpdateAsync();
     }
 
     /// <summary>Sets the playback speed of the labs.</summary>
@@ -104,8 +123,6 @@ public sealed class LabGroup(IReadOnlyList<Lab> labs, Instant until) : IDisposab
 
         _subscriptions.Clear();
     }
-
-    private Task PlayAsync() => ForAllAsync(lab => lab.PlayToAsync(until, Pace.At(Speed)));
 
     private Task ForAllAsync(Func<Lab, ValueTask> act) => Task.WhenAll(labs.Select(lab => act(lab).AsTask()));
 }
