@@ -21,7 +21,7 @@ public sealed class GossipConfiguration
     private const string Unrecognized =
         "this is not a configuration that GossipLab knows. It reads those of Consul, Nomad, Serf, memberlist, Loki, "
         + "Mimir, Tempo, Cortex, Alertmanager and Grafana, also within Helm values, manifests, compose files, scripts, "
-        + "Jsonnet, Terraform and Nix files";
+        + "Jsonnet, Terraform and Nix files; and those of Redis Cluster, Valkey, Akka and Cassandra";
 
     private readonly SettingReading? _reading; // Null if the text is not recognized.
 

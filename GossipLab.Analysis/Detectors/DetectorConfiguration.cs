@@ -36,11 +36,11 @@ public sealed partial class DetectorConfiguration
 
     private readonly Format _format;
     private readonly WrittenSetting[] _written;
-    private readonly bool _canAppend;
+    private readonly Edits _edits;
 
-    private DetectorConfiguration(string text, Format format, WrittenSetting[] written, bool canAppend)
+    private DetectorConfiguration(string text, Format format, WrittenSetting[] written, Edits edits)
     {
-        (Text, Node, _format, _written, _canAppend) = (text, format.Defaults, format, written, canAppend);
+        (Text, Node, _format, _written, _edits) = (text, format.Defaults, format, written, edits);
         var notes = new List<string>();
         foreach (var (key, setting) in format.Settings)
         {
@@ -56,8 +56,23 @@ public sealed partial class DetectorConfiguration
             }
         }
 
+        // In HOCON, other failure detectors have a setting of the same name.
+        if (!IsTimeoutSet && format != Akka && Array.FindIndex(text.Split('\n'),
+            line => line.Split('#')[0].Contains(Key, StringComparison.OrdinalIgnoreCase)) is >= 0 and var unread)
+        {
+            Error ??= $"Line {unread + 1} is not understood. Write it like this: {LineOf(Node)}";
+        }
+
         notes.AddRange(Include().IsMatch(text) ? ["Included files are not read."] : []);
         Notes = [.. notes, format.Limits];
+    }
+
+    // What can be changed in a text.
+    private enum Edits
+    {
+        None,
+        Replace,
+        ReplaceOrAppend,
     }
 
     /// <summary>The text of the file.</summary>
@@ -81,6 +96,12 @@ public sealed partial class DetectorConfiguration
     /// <summary>The name of the timeout in the file.</summary>
     public string Key => _format.Settings[0].Key;
 
+    /// <summary>Whether the text sets the timeout. Otherwise it has the default of the program.</summary>
+    public bool IsTimeoutSet => Array.Exists(_written, one => one.Key == Key && !IsOptional(one));
+
+    /// <summary>The word for the nodes that count: for Redis only the primaries.</summary>
+    public string Members => _format == Redis ? "primaries" : "nodes";
+
     /// <summary>The timeout as a setting of the simulator.</summary>
     public RunSetting<GossipNodeOptions> Timeout => _format.Settings[0].Setting;
 
@@ -88,7 +109,7 @@ public sealed partial class DetectorConfiguration
     public decimal Step => _format.Step;
 
     /// <summary>Reads a file. Time is linear in its length.</summary>
-    /// <param name="text">The file; for Redis also a command line.</param>
+    /// <param name="text">The file; for Redis also a command line, or the reply to <c>CONFIG GET</c>.</param>
     /// <returns>Null if the text is for none of the programs.</returns>
     public static DetectorConfiguration? Read(string text)
     {
@@ -96,17 +117,24 @@ public sealed partial class DetectorConfiguration
         if (text.Contains("akka", StringComparison.Ordinal) && new HoconReader(text).Read().ToArray() is var settings
             && Array.Exists(settings, one => one.Key.StartsWith("akka.", StringComparison.Ordinal)))
         {
-            return new(text, Akka, settings, canAppend: !text.AsSpan().TrimStart().StartsWith('{'));
+            return new(text, Akka, settings, text.AsSpan().TrimStart() is ['{', ..] ? Edits.Replace
+                : Edits.ReplaceOrAppend);
         }
 
         if (CassandraMark().IsMatch(text))
         {
-            return new(text, Cassandra, Find(CassandraSetting(), text), canAppend: true);
+            return new(text, Cassandra, Find(CassandraSetting(), text), Edits.ReplaceOrAppend);
+        }
+
+        if (RedisReply().Matches(text) is { Count: > 0 } replies)
+        {
+            return new(text, Redis, [.. replies.Select(match => SettingOf(match, start: 0))], Edits.None);
         }
 
         var found = Find(RedisSetting(), text);
         var isFile = RedisLine().IsMatch(text);
-        return found.Length > 0 || isFile ? new(text, Redis, found, canAppend: isFile) : null;
+        return found.Length > 0 || isFile || text.Contains(Redis.Settings[0].Key, StringComparison.Ordinal)
+            ? new(text, Redis, found, isFile ? Edits.ReplaceOrAppend : Edits.Replace) : null;
     }
 
     /// <summary>Returns the timeout of some settings as it is written in the file.</summary>
@@ -133,8 +161,8 @@ public sealed partial class DetectorConfiguration
         var text = old.Value is not null
             ? $"{Text[..old.Start]}{quote}{ValueOf(node)}{quote}{Text[(old.Start + old.Value.Length)..]}"
             : $"{Text}{(Text.EndsWith('\n') ? "" : newline)}{LineOf(node)}{newline}";
-        return (old.Value is not null || _canAppend) && Read(text) is { Error: null } again && again.Node == node
-            ? text : null;
+        return _edits >= (old.Value is null ? Edits.ReplaceOrAppend : Edits.Replace)
+            && Read(text) is { Error: null } again && again.Node == node ? text : null;
     }
 
     private static bool IsOptional(WrittenSetting setting) => setting.Value.StartsWith("${?", StringComparison.Ordinal);
@@ -147,14 +175,16 @@ public sealed partial class DetectorConfiguration
         var (found, start) = (new List<WrittenSetting>(), 0);
         foreach (var line in text.Split('\n'))
         {
-            found.AddRange(pattern.Matches(line.Split('#')[0]).Select(match => new WrittenSetting(
-                string.Concat(match.Groups["key"].Value.Select(char.ToLowerInvariant)),
-                start + match.Groups["value"].Index, match.Groups["value"].Value)));
+            found.AddRange(pattern.Matches(line.Split('#')[0]).Select(match => SettingOf(match, start)));
             start += line.Length + 1;
         }
 
         return [.. found];
     }
+
+    private static WrittenSetting SettingOf(Match match, int start) => new(
+        string.Concat(match.Groups["key"].Value.Select(char.ToLowerInvariant)),
+        start + match.Groups["value"].Index, match.Groups["value"].Value);
 
     private static GossipNodeOptions? With(GossipNodeOptions node, RunSetting<GossipNodeOptions> setting, string value)
     {
@@ -182,6 +212,12 @@ public sealed partial class DetectorConfiguration
         + @"(?<value>""[^""]*""|'[^']*'|[^\s""',\]]+)",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex RedisSetting();
+
+    // As redis-cli 8.8 prints it: numbered on a terminal, plain in a pipe, and with an arrow in protocol 3.
+    [GeneratedRegex(@"^ *(\d+[)#] )?""?(?<key>cluster-(node-timeout|require-full-coverage))""?"
+        + @"(\r?\n *(\d+\) )?| => )""?(?<value>\d+|yes|no)""?\r?$",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex RedisReply();
 
     [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]

@@ -61,7 +61,7 @@ public sealed class TimeoutSearch
     /// <summary>The figures with the new timeout; null if the present one holds, and during the search.</summary>
     public TimeoutFigures? After { get; private set; }
 
-    /// <summary>The result in one or two sentences; null until the search is complete.</summary>
+    /// <summary>The result in a few sentences; null until the search is complete.</summary>
     public string? Answer { get; private set; }
 
     /// <summary>Returns a message that names an invalid input and its range; null if all are valid.</summary>
@@ -148,6 +148,7 @@ public sealed class TimeoutSearch
         var best = After ?? before;
         var (key, value) = (Configuration.Key.Split('.')[^1], Configuration.ValueOf(best.Node));
         var pauses = $"pauses of {Seconds(_trial.Pause.GetValueOrDefault())}";
+        var size = $" This is for {_trial.Nodes} {Configuration.Members}.";
         return (before.Deaths, best.Deaths) switch
         {
             (0, _) => $"Keep {key} at {value}: none of {Runs} simulated {pauses} ended in a false death. A crash is "
@@ -156,7 +157,7 @@ public sealed class TimeoutSearch
                 + $"0. A crash is then noticed after {Seconds(best.Detection)} instead of {Seconds(before.Detection)}.",
             _ => $"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death. Shorten the pauses.",
-        };
+        } + size;
 
         static string Seconds(TimeSpan span) =>
             string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#} s");

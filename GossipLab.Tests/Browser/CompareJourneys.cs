@@ -57,10 +57,18 @@ public sealed class CompareJourneys(BrowserFixture browser)
         await Expect(visit.Find("pause-table")).ToContainTextAsync("real: 8 of 13");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
 
-        await visit.Page.GetByText("Find the timeout for your configuration").ClickAsync();
+        await visit.Page.GetByText("find the timeout for your cluster").ClickAsync();
+        await Expect(visit.Find("pause-seconds")).ToHaveValueAsync("9");
+        await visit.Find("pause-nodes").FillAsync("6");
+        await visit.Find("pause-seconds").FillAsync("8");
         await visit.Find("pause-submit").ClickAsync();
         await Expect(visit.Find("pause-answer")).ToContainTextAsync("Set cluster-node-timeout to 7500");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
+
+        await visit.Find("pause-answer").GetByRole(AriaRole.Link).First.ClickAsync();
+        await visit.Page.WaitForURLAsync(address => address.Contains("&lab=", StringComparison.Ordinal));
+        await visit.Page.GoBackAsync();
+        await Expect(visit.Find("pause-nodes")).ToHaveValueAsync("6");
         Faults.AssertNone(visit.Errors);
     }
 

@@ -102,7 +102,8 @@ public sealed partial class CompareDetectors(
 
     private async Task OpenAsync(DetectorChoice choice)
     {
-        var warmUp = choice.Detectors.Max(detector => choice.TrialOf(detector).WarmUp);
+        // The same for every choice, so that the run of a cluster does not depend on the others.
+        var warmUp = ComparedDetector.All.Max(detector => choice.TrialOf(detector).WarmUp);
         var trials = choice.Detectors.Select(detector => choice.TrialOf(detector) with { WarmUp = warmUp }).ToArray();
         var outcomes = await runs.AnswerAsync(_ => Array.ConvertAll(trials, trial => trial.Run()));
         var (until, speed) = (outcomes.Max(outcome => outcome.End), _group?.Speed ?? 1);

@@ -53,6 +53,19 @@ public sealed class TimeoutSearchTests
         Assert.Equal(7.5, ConfigurationFactory.ParseString(written).GetTimeSpan(read.Key).TotalSeconds);
     }
 
+    // Printed by redis-cli 8.8.0.
+    [Theory]
+    [InlineData(" 3) \"cluster-enabled\"\n 4) \"yes\"\n23) \"cluster-node-timeout\"\n24) \"5000\"\n")]
+    [InlineData("cluster-node-timeout\r\n5000\r\n")]
+    [InlineData("1# \"cluster-node-timeout\" => \"5000\"")]
+    public void The_reply_to_config_get_is_read_but_is_no_file_to_write(string reply)
+    {
+        var read = Read(reply);
+
+        Assert.Equal(("5000", null), (read.ValueOf(read.Node), read.Error));
+        Assert.Null(read.Write(ComparedDetector.RedisWith(20)));
+    }
+
     [Fact]
     public void A_command_line_without_the_timeout_is_not_written() =>
         Assert.Null(Read("redis-server --cluster-enabled yes").Write(ComparedDetector.RedisWith(20)));
@@ -61,6 +74,9 @@ public sealed class TimeoutSearchTests
     [InlineData("cluster-node-timeout 5s", "cluster-node-timeout is \"5s\". It must be a whole number from 500 to")]
     [InlineData("phi_convict_threshold: 20", "threshold is \"20\". It must be a whole number from 5 to 16.")]
     [InlineData("akka.cluster.failure-detector.threshold = ${PHI}", "threshold is \"${PHI}\"")]
+    [InlineData("cluster-enabled yes\ncluster-node-timeout=5000", "Line 2 is not understood. Write it like this")]
+    [InlineData("cluster-node-timeout: 5000", "Line 1 is not understood")]
+    [InlineData("num_tokens: 16\n  phi_convict_threshold: 12", "Line 2 is not understood")]
     public void An_invalid_value_is_an_error_with_its_range(string text, string error) =>
         Assert.Contains(error, Read(text).Error, StringComparison.Ordinal);
 

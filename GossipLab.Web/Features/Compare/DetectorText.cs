@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Detectors;
+using GossipLab.Simulation.Protocols.Redis;
 
 namespace GossipLab.Web.Features.Compare;
 
@@ -14,11 +15,12 @@ internal static class DetectorText
     public const string Dots = "measured on the real program";
     public const string Slider = "Length of the pause (s)";
     public const string Clusters = "Clusters";
+    public const string Limit = "compare 2 to 4";
     public const string Pause = "Pause";
     public const string Killed = "n3 is killed";
     public const string Kill = "kill";
     public const string Unchecked = "from its source, not checked against the program";
-    public const string Tune = "Find the timeout for your configuration";
+    public const string Tune = "Size matters: find the timeout for your cluster";
     public const string BadPause = "The parameter \"pause\" must be \"kill\", or 0.5 to 30 in steps of 0.5.";
     public const string BadSeed = "The parameter \"seed\" must be a whole number from 0 on.";
     public const string Measuring = "measuring…";
@@ -32,7 +34,8 @@ internal static class DetectorText
         ? $"{done} of {PauseCurve.Seeds} simulated runs per point" : $"{done} simulated runs per point";
 
     public static string Source(ComparedDetector detector) =>
-        detector.Program is { } program ? $"checked against {program}" : Unchecked;
+        (detector.Node.MembershipKind == RedisProtocol.Definition ? "6 primaries, no replicas; " : "")
+        + (detector.Program is { } program ? $"checked against {program}" : Unchecked);
 
     public static string Reading(PauseCurve curve, int place) => place < PauseCurve.Lengths.Count
         ? $"dead in {curve.DeathsAt(place)} of {curve.BySeed.Count} runs"

@@ -6,8 +6,7 @@ namespace GossipLab.Web.Features.Tune;
 internal static class PauseText
 {
     public const string Question = "Which timeout survives your pauses?";
-    public const string Nodes = "Nodes, without replicas";
-    public const string Pause = "Longest pause (s)";
+    public const string Pause = "Longest pause plus a margin (s)";
     public const string Start = "Find the timeout";
     public const string Cancel = "Cancel";
     public const string Deaths = "False deaths";
@@ -20,12 +19,16 @@ internal static class PauseText
         + "false death, so enter more than the longest one that you have seen. The timeout can be shorter than the "
         + "pause, because detection takes longer than the timeout.";
 
+    public static string Nodes(DetectorConfiguration configuration) => $"Number of {configuration.Members}";
+
     public static string Progress(int runs) => $"{runs} runs simulated…";
 
     public static string Row(bool isGiven, string value) => $"{(isGiven ? "Now" : "With")} {value}";
 
     public static string Read(DetectorConfiguration configuration) => "Read as a configuration of "
-        + $"{configuration.Program}. {configuration.Key} is {configuration.ValueOf(configuration.Node)}.";
+        + $"{configuration.Program}." + (configuration.Error is not null ? ""
+            : $" {configuration.Key} is {(configuration.IsTimeoutSet ? "" : "not set, so it is ")}"
+                + $"{configuration.ValueOf(configuration.Node)}.");
 }
 
 /// <summary>The test ids of the search for a timeout that survives pauses.</summary>

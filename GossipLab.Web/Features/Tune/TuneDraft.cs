@@ -76,6 +76,12 @@ public sealed class TuneDraft
     /// <summary>The factor for the number of runs. Default 1.</summary>
     public int Effort { get; set; } = 1;
 
+    /// <summary>The number of nodes in the search for a timeout. Default 3, the smallest Redis cluster.</summary>
+    public int PauseNodes { get; set; } = 3;
+
+    /// <summary>The pause that the timeout must survive, in seconds. Default 8.</summary>
+    public double PauseSeconds { get; set; } = 8;
+
     /// <summary>The parsed configuration.</summary>
     [JsonIgnore]
     public GossipConfiguration Configuration => GossipConfiguration.Read(Text, Pool, Program);

@@ -15,7 +15,7 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
 {
     /// <summary>Query keys with which a link fills in the cluster and the configuration.</summary>
     public const string NodesKey = "nodes", LossKey = "loss", SlowKey = "slow", SlowByKey = "slow-by",
-        PresetKey = "preset";
+        PresetKey = "preset", PauseKey = "pause";
 
     private const int MaxEdited = 65_536; // A key press sends the whole text, see Program.cs.
 
@@ -62,6 +62,9 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     [SupplyParameterFromQuery(Name = PresetKey)]
     private string? Preset { get; set; }
 
+    [SupplyParameterFromQuery(Name = PauseKey)]
+    private string? PauseSeconds { get; set; }
+
     private string PresetName => (_preset ?? TunePreset.All[0]).Name;
 
     public ValueTask DisposeAsync() => _saver.DisposeAsync();
@@ -73,6 +76,7 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
         _draft.LossPercent = Number(LossPercent, _draft.LossPercent);
         _draft.SlowNodes = (int)Number(SlowNodes, _draft.SlowNodes);
         _draft.SlowByMs = Number(SlowByMs, _draft.SlowByMs);
+        _draft.PauseSeconds = Number(PauseSeconds, _draft.PauseSeconds);
     }
 
     protected override void OnParametersSet()

@@ -7,7 +7,7 @@ export function read(key) {
   let fields = null;
   try {
     const saved = JSON.parse(sessionStorage.getItem(key));
-    if (saved?.query === location.search) fields = saved.fields;
+    if (saved?.queries.includes(location.search)) fields = saved.fields;
   } catch {
     // Storage is unavailable, or the entry is damaged.
   }
@@ -16,17 +16,18 @@ export function read(key) {
 
 /** Stores the fields of a form when its page is reloaded or left. */
 export function create(key, form) {
-  function keep(query) {
+  function keep(...queries) {
     // A select shows the label of its value.
     const fields = Object.fromEntries([...form.querySelectorAll("[name]")].map((field) =>
       [field.name, field.type === "number" && field.value === "" ? null : field.dataset.value ?? field.value]));
     try {
-      sessionStorage.setItem(key, JSON.stringify({ query, fields }));
+      sessionStorage.setItem(key, JSON.stringify({ queries, fields }));
     } catch {
       // Storage is full or unavailable.
     }
   }
 
+  const openedWith = location.search;
   const onHide = () => keep(location.search);
   addEventListener("pagehide", onHide);
   // The browser cannot point at an invalid field that is folded away.
@@ -35,7 +36,7 @@ export function create(key, form) {
   return {
     dispose() {
       removeEventListener("pagehide", onHide);
-      if (form) keep(""); // The address is already that of the next page.
+      if (form) keep("", openedWith); // For a link and for "Back". The address is already that of the next page.
     },
   };
 }
