@@ -60,7 +60,8 @@ public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
     private static ILocator Button(IPage page, string name) =>
         page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
-    private static async Task<IPage> JoinAsync(Classroom room, string nickname, int width, int height)
+    /// <summary>Lets a student join on a screen of a size, in pixels.</summary>
+    public static async Task<IPage> JoinAsync(Classroom room, string nickname, int width, int height)
     {
         var page = await room.OpenAsync(width, height);
         await page.GotoAsync(new Uri(room.Server.Address, $"/join/{room.Code}").ToString());

@@ -68,8 +68,12 @@ public sealed record ClassView(ClassPage Page)
 /// <param name="HasBranch">Whether the student has a branch that can be projected.</param>
 public sealed record StudentRow(int Number, string Name, bool IsConnected, bool IsAway, bool HasBranch);
 
-/// <summary>A question of an exercise, and the numbers of its answers; the right ones only at the end.</summary>
-public sealed record ExerciseRow(string Title, int Answered, int? Right);
+/// <summary>A question of an exercise, and the numbers of its answers.</summary>
+/// <param name="Title">The title of the question.</param>
+/// <param name="Answered">All answers.</param>
+/// <param name="Right">The right and the close ones; null before the end.</param>
+/// <param name="Unknown">The answers "I don't know".</param>
+public sealed record ExerciseRow(string Title, int Answered, int? Right, int Unknown);
 
 /// <summary>What all phones show. It never has a result before the projector does.</summary>
 /// <param name="Kind">The activity.</param>

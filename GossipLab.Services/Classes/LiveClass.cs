@@ -285,8 +285,7 @@ public sealed class LiveClass : IAsyncDisposable
             case StudentAction.Branch when _view is { Page.CanBranch: true, Lab: { } lab }:
                 _runs.Branch(seat, lab.View);
                 break;
-            case not (StudentAction.Answer or StudentAction.Back or StudentAction.Branch or StudentAction.Watch)
-                when RunOf(seat) is { } run:
+            case not (StudentAction.Answer or StudentAction.Branch or StudentAction.Watch) when RunOf(seat) is { } run:
                 error = await run.ActAsync(request);
                 break;
             default:

@@ -124,9 +124,6 @@ public enum StudentAction
     /// <summary>Restarts a crashed node.</summary>
     Restart,
 
-    /// <summary>Takes back the last answer of an exercise, to give it again.</summary>
-    Back,
-
     /// <summary>Chooses a nickname, after joining without one.</summary>
     Name,
 
@@ -147,7 +144,7 @@ public sealed record StudentRequest(StudentAction Action)
     /// <summary>The node in the student's own run. In the cluster of the class it is always the student's.</summary>
     public int Node { get; init; }
 
-    /// <summary>The value to set, the moment in ms, the index of a run, or the number of a question from 1.</summary>
+    /// <summary>The value to set, the moment in ms, or the index of a run.</summary>
     public long Number { get; init; }
 
     /// <summary>The nickname that the student chooses.</summary>

@@ -21,6 +21,29 @@ public sealed class ClassJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task In_an_exercise_a_student_sees_a_typing_error_before_the_answer_is_final()
+    {
+        await using var profile = await browser.NewProfileAsync();
+        await using var room = new Classroom(profile.Browser!); // The profile is in a browser.
+        await room.StartAsync("/learn/two-truths");
+        var phone = await ClassJourney.JoinAsync(room, "Ada", 390, 844);
+        await room.ChooseAsync("class-activity", "Exercise two-truths");
+        var form = phone.Locator("form[data-question='two-truths/1/exercise']");
+
+        foreach (var typed in new[] { "22", "2" })
+        {
+            await form.GetByLabel("Your answer").FillAsync(typed);
+            await form.GetByText("Send answer").ClickAsync();
+            await Expect(form.GetByRole(AriaRole.Alert)).ToContainTextAsync($"({typed} values) cannot be changed");
+        }
+
+        await form.GetByText("Send answer").ClickAsync();
+        await Expect(phone.GetByText("Question 2 of 6")).ToBeVisibleAsync();
+        await room.AdvanceAsync("result");
+        await Expect(phone.GetByTestId("exercise-result")).ToContainTextAsync(": right");
+    }
+
+    [Fact]
     public async Task A_run_of_16_nodes_and_30_seconds_is_a_small_accessible_file_that_plays_without_a_network()
     {
         var path = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid()}.html");

@@ -43,7 +43,8 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
             Action = IsOver ? ClassText.Reopen : ClassText.EndExercise,
             Answered = answers[lesson.Steps.Count - 1].Count(),
             Exercise = [.. lesson.Steps.Select((step, index) => new ExerciseRow(step.Title, answers[index].Count(),
-                IsOver ? answers[index].Count(answer => answer.Mark is "right" or "close") : null))],
+                IsOver ? answers[index].Count(answer => answer.Mark is "right" or "close") : null,
+                answers[index].Count(answer => answer.Values.Count == 0)))],
         });
     }
 
@@ -68,13 +69,6 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
             && Enumerable.Range(0, step).Any(done => ExerciseQuestion.KeyOf(lesson, done) == request.Question))
         {
             return null; // The phone has sent it twice. The first answer counts.
-        }
-
-        if (request.Action == StudentAction.Back && !IsOver && request.Number == step && step > 0)
-        {
-            student.Answers.RemoveAll(one => (one.Lesson, one.Step, one.Round) == (lesson.Slug, step - 1, 0));
-            StudentRuns.Replace(seat, null);
-            return null;
         }
 
         if (IsOver || step == lesson.Steps.Count || request.Question != ExerciseQuestion.KeyOf(lesson, step))

@@ -176,19 +176,17 @@ public sealed class LiveClassTests
     }
 
     [Fact]
-    public async Task In_an_exercise_a_student_takes_back_the_last_answer_and_a_second_tap_takes_no_other()
+    public async Task The_results_of_an_exercise_tell_no_idea_from_a_wrong_answer()
     {
         await using var rig = new ClassRig();
-        await rig.StartAsync(ClassRig.Lesson() with { Kind = ActivityKind.Exercise }, students: 1);
+        await rig.StartAsync(ClassRig.Lesson() with { Kind = ActivityKind.Exercise }, students: 3);
         await rig.AnswerAsync(1, "two-truths/1/exercise", 2);
-        await rig.AnswerAsync(1, "two-truths/2/exercise");
+        await rig.AnswerAsync(2, "two-truths/1/exercise", 9);
+        await rig.AnswerAsync(3, "two-truths/1/exercise");
 
-        Assert.Null(await rig.ActAsync(1, StudentAction.Back, number: 2));
-        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Back, number: 2));
-
-        Assert.Equal([1, 0], (await rig.ViewAsync()).Exercise.Take(2).Select(row => row.Answered));
         await rig.AdvanceAsync();
-        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Back, number: 1));
+
+        Assert.True((await rig.ViewAsync()).Exercise[0] is { Answered: 3, Right: 1, Unknown: 1 });
     }
 
     [Fact]

@@ -48,9 +48,14 @@ export class AnswerForm {
   #build(question, given) {
     const field = this.#field = Fields[question.kind](question, given);
     const alert = el("p", { role: "alert" });
+    // The next question of an exercise can give this one away, so its answer is final, and is confirmed first.
+    let checked = null;
     const send = (values) => {
-      alert.textContent = values ? "" : `${field.missing}, or choose "I don't know".`;
-      if (values) this.#send(question.key, values);
+      const isOpen = question.key.endsWith("/exercise") && checked !== `${values}`;
+      checked = `${values}`;
+      alert.textContent = !values ? `${field.missing}, or choose "I don't know".`
+        : isOpen ? `${describe(question, values)} cannot be changed later. Press the button again to confirm.` : "";
+      if (values && !isOpen) this.#send(question.key, values);
     };
     const submit = (event) => {
       event.preventDefault();
@@ -61,6 +66,11 @@ export class AnswerForm {
       el("fieldset", {}, el("legend", {}, question.text), field.element), alert,
       el("div.row", {}, el("button.main", {}, "Send answer"), button("I don't know", () => send([]))));
   }
+}
+
+function describe({ kind, unit }, values) {
+  if (values.length === 0) return `"I don't know"`;
+  return kind === "number" ? `Your answer (${`${values[0]} ${unit}`.trim()})` : "Your answer";
 }
 
 /** Many keyboards have only a decimal comma. Before three digits it could also separate thousands. */

@@ -158,8 +158,6 @@ export class ClassScreen {
     const heading = (above, words) => [el("p.note", {}, above), el("h1", {}, words)];
     const watch = (name, number) => button(name ? `Watch: ${name}` : "Watch my run",
       () => this.#act({ action: "watch", question: task.question.key, number }));
-    const back = () => exercise.done > 0 && button(`Answer question ${exercise.done} again`,
-      () => this.#act({ action: "back", number: exercise.done }), ".link");
     update(this.#parts.text, [place, title, text, phase, isAway, task, exercise?.done, Boolean(node)], () => {
       if (isAway) {
         return [
@@ -170,15 +168,13 @@ export class ClassScreen {
       if (task) {
         return [
           heading(`Question ${exercise.done + 1} of ${exercise.count} · your seed is ${exercise.seed}`, task.title),
-          el("p", {}, task.text), el("div.row", {}, task.runs.map(watch), back()),
+          el("p", {}, task.text), el("div.row", {}, task.runs.map(watch)),
         ];
       }
       if (exercise) {
-        return [heading(`${place} · your seed is ${exercise.seed}`, title), phase === "asking"
-          && (exercise.done < exercise.count ? el("p", {}, "Your run is being prepared…") : [
-            el("p", {}, "You have answered all questions. The results appear when the teacher ends the exercise."),
-            el("div.row", {}, back()),
-          ])];
+        return [heading(`${place} · your seed is ${exercise.seed}`, title), phase === "asking" && el("p", {},
+          exercise.done < exercise.count ? "Your run is being prepared…"
+            : "You have answered all questions. The results appear when the teacher ends the exercise.")];
       }
       if (kind === "nodes") return heading(place, node ? "What your node knows" : "Your node has not started yet");
       return [heading(place, title), question && phase !== "asking" ? el("p.semibold", {}, question.text)
