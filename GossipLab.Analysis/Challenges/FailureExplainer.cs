@@ -96,7 +96,7 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, 
         }
         else if (lost is [.., var last])
         {
-            _turningPoint = last.Flight.SentAt;
+            _turningPoint = lost.Min(entry => entry.Flight.SentAt);
             _sentences.Add($"{last.Flight.From} sent {Quote(last)} to {node} at {last.Flight.SentAt}. {FateOf(last)}");
             _sentences.Add((lost.Count > 1 ? $"That was the last of {lost.Count} attempts, all lost. " : "")
                 + $"No node sent {value} to {node} again.");

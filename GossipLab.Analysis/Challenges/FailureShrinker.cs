@@ -61,6 +61,7 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
             .SelectMany(fault => fault.Starts, (_, cut) => new[] { cut })], keep: 1),
         JoinFaults,
         ShortenFaults,
+        NarrowPartitions,
         EndEarlier,
     }.SelectMany(step => step());
 
@@ -129,6 +130,20 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
             {
                 var at = within[^1].At + length;
                 yield return Commands.Select(one => one == end ? one with { At = at } : one);
+            }
+        }
+    }
+
+    // One node behind a wall is easier to follow than two sides that alternate around the stage.
+    private IEnumerable<IEnumerable<TimedCommand>> NarrowPartitions()
+    {
+        foreach (var wide in Commands.Where(timed => timed.Command is CreatePartition { Side.Count: > 1 }).ToList())
+        {
+            var (before, partition) = (Best, (CreatePartition)wide.Command);
+            foreach (var node in partition.Side.TakeWhile(_ => Best == before))
+            {
+                var narrow = wide with { Command = partition with { Side = [node] } };
+                yield return Commands.Select(one => one == wide ? narrow : one);
             }
         }
     }

@@ -41,6 +41,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-status", "paused");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         await TypeAsync(visit, ExamplePrograms.SolutionOf("3c"));
+        await Expect(visit.Page.GetByText("This verdict is for the code before.")).ToBeVisibleAsync();
         await visit.ReloadAsync();
         await visit.Find("build-run-again").ClickAsync();
         await Expect(visit.Find("build-verdict")).ToContainTextAsync("This run passes now");

@@ -38,6 +38,7 @@ public sealed partial class BuildPage(
     private Scenario? _failure;
     private ProgramOptions? _opened;
     private string? _problem;
+    private bool _isEdited;
     private Lab? _lab;
     private Lab? _hiddenLab;
     private LabLink _link = null!; // Set with the lab.
@@ -130,6 +131,7 @@ public sealed partial class BuildPage(
     private async Task RunAsync(Scenario? replay)
     {
         var challenge = _challenge;
+        _isEdited = false;
         if (await Editor.ReadAsync() is not { } code || challenge != _challenge
             || await CheckAsync(() => sandbox.Open(code), new CheckOptions { Replay = replay }) is not { } report)
         {

@@ -34,6 +34,8 @@ internal static class CommandSentences
 
     private static (StageSentence, string) OfNetwork(ClusterCommand command) => command switch
     {
+        CreatePartition { Side: [var alone] } => (
+            new($"A partition cuts off {alone}.", Tone.Plain, "No message crosses it."), "partition"),
         CreatePartition { Side: [var one, var other] } => (
             new($"A partition cuts off {one} and {other}.", Tone.Plain, "They reach only each other."), "partition"),
         CreatePartition partition => (

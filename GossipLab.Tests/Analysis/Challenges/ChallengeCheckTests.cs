@@ -64,11 +64,12 @@ public sealed class ChallengeCheckTests
     {
         var report = Check("3c", ExamplePrograms.SolutionOf("3b"));
 
+        Assert.Equal("A partition cuts off n0 from 0.200 s to 0.301 s.", report.Steps[0]);
         Assert.Equal("Why does n0 not have 7001?", report.Explanation?.Question);
         Assert.Equal(
             [
-                """n1 sent {"type":"gossip","message":7001} to n0 at 0.201 s. The partition stopped it.""",
-                "No node sent 7001 to n0 again.",
+                """n3 sent {"type":"gossip","message":7001} to n0 at 0.207 s. The partition stopped it.""",
+                "That was the last of 2 attempts, all lost. No node sent 7001 to n0 again.",
                 "Checked: in the same run without the partition at 0.200 s, every node gets the value.",
             ],
             report.Explanation!.Answer);

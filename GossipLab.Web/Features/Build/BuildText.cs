@@ -30,6 +30,7 @@ internal static class BuildText
     public const string Waiting = "Press Run. Your code is checked in many runs, each with other timing and faults "
         + "from a random seed. One of them appears here.";
     public const string Canceled = "The check was canceled, so there is no verdict.";
+    public const string Edited = "The code has changed. This verdict is for the code before.";
     public const string Passed = "Passed";
     public const string Fixed = "This run passes now";
     public const string FixedText = "One run is no verdict. Press Run to check all seeds.";

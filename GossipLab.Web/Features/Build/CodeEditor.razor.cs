@@ -26,6 +26,10 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
     [Parameter]
     public EventCallback RunWanted { get; set; }
 
+    /// <summary>Raised for the first change after <see cref="ReadAsync"/>.</summary>
+    [Parameter]
+    public EventCallback Changed { get; set; }
+
     /// <summary>Returns the code; null, after a message to the visitor, if it is too long.</summary>
     public async Task<string?> ReadAsync()
     {
@@ -56,6 +60,10 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
     /// <summary>Called by the editor. It does not wait for the check.</summary>
     [JSInvokable]
     public void RunPressed() => RunWanted.InvokeAsync().Observe();
+
+    /// <summary>Called by the editor; see <see cref="Changed"/>.</summary>
+    [JSInvokable]
+    public Task CodeChanged() => Changed.InvokeAsync();
 
     /// <summary>Called by the editor when the browser refuses to keep the code.</summary>
     [JSInvokable]

@@ -34,15 +34,19 @@ const theme = EditorView.theme({
 
 let current = null;
 
+/** Whether the server knows the present code. */
+let isRead = false;
+
 /** Returns the code of the open editor as bytes. */
 export function read() {
+  isRead = true;
   return new TextEncoder().encode(current?.state.doc.toString() || "\n");
 }
 
 /**
  * @param {HTMLElement} parent
  * @param {{prefix: string, name: string, before: ?string, starter: string, label: string}} challenge
- * @param {object} component implements RunPressed() and StorageFailed()
+ * @param {object} component implements RunPressed(), CodeChanged() and StorageFailed()
  */
 export function create(parent, { prefix, name, before, starter, label }, component) {
   const tell = (method) => component.invokeMethodAsync(method).catch(() => {});
@@ -50,6 +54,8 @@ export function create(parent, { prefix, name, before, starter, label }, compone
 
   function onUpdate(update) {
     if (!update.docChanged) return;
+    if (isRead) tell("CodeChanged");
+    isRead = false;
     const wasKept = isKept;
     isKept = keep(`${prefix}-${name}`, update.state.doc.toString());
     if (wasKept && !isKept) tell("StorageFailed");
