@@ -64,6 +64,9 @@ public sealed record ComparedDetector(string Key, string Name, GossipNodeOptions
     /// <summary>The pauses of the real program: SIGSTOP, on the loopback network. Default none.</summary>
     public IReadOnlyList<MeasuredPause> Pauses { get; init; } = [];
 
+    /// <summary>What the six nodes are, where operators may expect something else; otherwise null.</summary>
+    public string? Cluster => Node.MembershipKind == RedisProtocol.Definition ? "6 primaries, no replicas" : null;
+
     /// <summary>The words of the program for the states of members.</summary>
     public MemberWords Words => (Node.MembershipKind as ProtocolDefinition)?.Words ?? MemberWords.Default;
 

@@ -19,8 +19,8 @@ public sealed partial class DetectorConfiguration
     private static readonly Format Redis = new("Redis or Valkey", ComparedDetector.Redis15.Node, " ", Step: 500,
         [("cluster-node-timeout", RedisProtocol.NodeTimeout),
             ("cluster-require-full-coverage", RedisProtocol.RequiresFullCoverage)],
-        "Simulated is the failure detection of Redis; Valkey notices a kill up to a quarter later. Replication has "
-            + "limits of its own: check repl-timeout and min-replicas-max-lag too.");
+        "Simulated is the failure detection of Redis, without replicas; Valkey notices a kill up to a quarter later. "
+            + "Replication has limits of its own: check repl-timeout and min-replicas-max-lag too.");
 
     private static readonly Format Akka = new("Akka", ComparedDetector.Akka.Node, " = ", Step: 500,
     [

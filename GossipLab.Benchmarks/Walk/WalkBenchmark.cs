@@ -27,18 +27,19 @@ internal static class WalkBenchmark
         {
             actions, seed, seeds, replays, start, program,
         };
-        command.SetAction(async (given, _) => await RunAsync(given.GetValue(seed) ?? 1, given.GetValue(seeds) ?? 5,
+        command.SetAction(async (given, _) => await RunAsync(
+            Enumerable.Range(given.GetValue(seed) ?? 1, given.GetValue(seeds) ?? 5),
             given.GetValue(actions) ?? 2_000, given.GetValue(replays) ?? 12, given.GetValue(start),
             given.GetValue(program)?.FullName ?? typeof(App).Assembly.Location) ? 0 : 1);
         return command;
     }
 
     private static async Task<bool> RunAsync(
-        int firstSeed, int seedCount, int actionCount, int maxReplays, string? start, string program)
+        IEnumerable<int> seeds, int actionCount, int maxReplays, string? start, string program)
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await StageBenchmark.LaunchAsync(playwright);
-        var violations = await Task.WhenAll(Enumerable.Range(firstSeed, seedCount).Select(async seed =>
+        var violations = await Task.WhenAll(seeds.Select(async seed =>
         {
             // A lab that a visit has left at its maximum speed would occupy a processor for 30 s.
             using var dashboard = await DashboardProcess.StartProgramAsync(program, "--labs-park-after=00:00:03");

@@ -121,7 +121,7 @@ public sealed class ScriptTests
 
         Assert.Equal("n2 received 7001 from n1 at 0.202 s", causes[0].Text);
         Assert.Contains(causes, cause => cause.Form == CauseForm.Command);
-        Assert.Equal((1, ""), (absence.OpportunityCount, absence.Model));
+        Assert.Equal((2, ""), (absence.OpportunityCount, absence.Model)); // n1 and n3 are the neighbors of n0.
     }
 
     [Fact]

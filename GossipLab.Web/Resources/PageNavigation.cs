@@ -25,7 +25,7 @@ public static class PageNavigation
         this NavigationManager navigation, IJSRuntime js, string path, string address, bool replace = false)
     {
         if (navigation.CurrentPath() == path
-            && !await js.CallModuleAsync<bool>(Module, "navigateFrom", path, address, replace))
+            && await js.CallModuleAsync<bool?>(Module, "navigateFrom", path, address, replace) is not true)
         {
             navigation.NavigateTo(address, replace: replace);
         }

@@ -41,6 +41,19 @@ public sealed class DetectorTests
         Assert.False(DetectorFigure.OfBytes("", 1_000, 1_101).Agrees);
     }
 
+    // Redis 8.8.0 with 3 primaries, 80 pauses of 6 s by SIGSTOP. Among 6 primaries such a pause is harmless.
+    [Theory]
+    [InlineData(5, 14)]
+    [InlineData(5.5, 0)]
+    public void Three_primaries_flag_a_pause_as_often_as_real_ones(double timeoutSeconds, int realDeaths)
+    {
+        var trial = new DetectorTrial(ComparedDetector.RedisWith(timeoutSeconds), TimeSpan.FromSeconds(6));
+
+        var runs = new RecordedDetectors(seeds: 100).Play(trial with { Nodes = 3 });
+
+        Assert.True(DetectorFigure.OfCount("", realDeaths, 80, runs, run => run.FirstDeath is not null).Agrees);
+    }
+
     [Fact]
     public void Each_point_of_a_curve_is_what_its_run_shows() => Assert.All(ComparedDetector.All, detector =>
         Assert.Equal(PauseCurve.Measure(detector, seed: 3).Deaths, PauseCurve.Lengths.Select(seconds =>

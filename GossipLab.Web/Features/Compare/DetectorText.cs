@@ -1,5 +1,4 @@
 using GossipLab.Analysis.Detectors;
-using GossipLab.Simulation.Protocols.Redis;
 
 namespace GossipLab.Web.Features.Compare;
 
@@ -34,7 +33,7 @@ internal static class DetectorText
         ? $"{done} of {PauseCurve.Seeds} simulated runs per point" : $"{done} simulated runs per point";
 
     public static string Source(ComparedDetector detector) =>
-        (detector.Node.MembershipKind == RedisProtocol.Definition ? "6 primaries, no replicas; " : "")
+        (detector.Cluster is { } cluster ? $"{cluster}; " : "")
         + (detector.Program is { } program ? $"checked against {program}" : Unchecked);
 
     public static string Reading(PauseCurve curve, int place) => place < PauseCurve.Lengths.Count
