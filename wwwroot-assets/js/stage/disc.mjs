@@ -193,9 +193,10 @@ function drawTexts(ctx, palette, disc) {
     : palette.css(slot === Fill.Alive ? 'aliveWord' : slot === Fill.Stale ? 'text' : 'text2');
   if (belief && hasWords) {
     const size = Math.max(9.5, r * 0.38);
-    const about = belief.about.length <= 4 ? `${belief.about}:` : '';
-    if (about) write(ctx, palette, about, { x, y: y - size * 0.85, size, weight: 500 });
-    write(ctx, palette, belief.word, { x, y: y + (about ? size * 0.3 : 0), size, weight: 700, maxWidth: r * 1.75 });
+    // A long name does not fit, and "dead" alone would read as the state of this node.
+    const about = belief.about.length <= 4 ? `${belief.about}:` : 'says:';
+    write(ctx, palette, about, { x, y: y - size * 0.85, size, weight: 500 });
+    write(ctx, palette, belief.word, { x, y: y + size * 0.3, size, weight: 700, maxWidth: r * 1.75 });
   } else if (belief) {
     write(ctx, palette, Signs[belief.ring], { x, y, size: r * 1.1, weight: 700 });
   } else if (disc.fill & FillBit.NoValue) {
