@@ -21,6 +21,7 @@ public sealed class LabScreenState(
     : ClusterScreenState(lab, LayoutOf(link), dialogs, snackbar)
 {
     private readonly string _page = navigation.CurrentPath();
+    private Task _lastRestart = Task.CompletedTask;
     private Scenario? _presented;
     private string _presentAddress = "";
 
@@ -99,7 +100,7 @@ public sealed class LabScreenState(
     /// <param name="speed">
     /// The speed in simulated seconds per second; null for a speed at which single messages are visible.
     /// </param>
-    public async Task RestartAsync(Scenario scenario, double? speed = null)
+    public Task RestartAsync(Scenario scenario, double? speed = null) => InTurnAsync(async () =>
     {
         var next = link with
         {
@@ -113,7 +114,7 @@ public sealed class LabScreenState(
         {
             OfferUndo(before, whole);
         }
-    }
+    });
 
     /// <summary>Restarts the run with other settings or another seed, at the same speed.</summary>
     public Task ReplayAsync(Scenario scenario) => RestartAsync(
@@ -181,8 +182,21 @@ public sealed class LabScreenState(
             Snackbar.Add(ScenarioText.ActionsRemoved, Severity.Info, options =>
             {
                 (options.Action, options.VisibleStateDuration) = (ScenarioText.Undo, 15_000);
-                options.OnClick = _ => OpenAsync(link with { Scenario = whole, StandAt = before.Now, PlaysOn = false });
+                options.OnClick = _ =>
+                    InTurnAsync(() => OpenAsync(link with { Scenario = whole, StandAt = before.Now, PlaysOn = false }));
             });
+        }
+    }
+
+    // A restart has several waits. Two that overlap could leave the run of one with the address of the other.
+    private Task InTurnAsync(Func<Task> restart)
+    {
+        return _lastRestart = AfterAsync(_lastRestart);
+
+        async Task AfterAsync(Task earlier)
+        {
+            await Task.WhenAny(earlier); // Its caller gets its error.
+            await restart();
         }
     }
 

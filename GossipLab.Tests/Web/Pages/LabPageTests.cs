@@ -1,11 +1,14 @@
 using Bunit;
 using GossipLab.Services.Labs;
 using GossipLab.Services.Visitors;
+using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Pages;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
+using MudBlazor;
 
 namespace GossipLab.Tests.Web.Pages;
 
@@ -32,6 +35,30 @@ public sealed class LabPageTests : MudContext
         Render<LabPage>();
 
         Assert.Contains("lab=", _navigation.Uri, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_second_restart_begins_only_when_the_address_names_the_first()
+    {
+        _navigation.NavigateTo("/lab?s=hello");
+        var browser = JSInterop.SetupModule("./js/lab/navigation.mjs").Setup<bool?>("navigateFrom", _ => true);
+        await using var lab = LabRig.Open();
+        var link = new LabLink { Scenario = LabRig.Rumour(), Plays = false };
+        var state = new LabScreenState(
+            lab, link, Services.GetRequiredService<IDialogService>(), Services.GetRequiredService<ISnackbar>(),
+            _navigation) { Band = null!, Js = JSInterop.JSRuntime }; // A restart does not use the band.
+
+        var both = Task.WhenAll(state.RestartAsync(LabRig.Rumour(seed: 1)), state.RestartAsync(LabRig.Rumour(seed: 2)));
+        var seed = 0UL;
+        while (seed == 0 && !both.IsCompleted)
+        {
+            seed = await lab.ReadAsync(run => browser.Invocations.Count == 0 ? 0 : run.Options.Seed);
+        }
+
+        browser.SetResult(false);
+        await both;
+
+        Assert.Equal((1UL, 2UL), (seed, LabLinkReader.Read(new Uri(_navigation.Uri)).Scenario.Seed));
     }
 
     [Fact]
