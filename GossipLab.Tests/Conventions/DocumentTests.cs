@@ -1,4 +1,6 @@
+using System.Text.RegularExpressions;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.Resources;
 
 namespace GossipLab.Tests.Conventions;
 
@@ -6,6 +8,8 @@ namespace GossipLab.Tests.Conventions;
 public sealed class DocumentTests
 {
     private static readonly string[] Roots = [.. Repository.Projects, "wwwroot-assets", "docs", "deploy", "findings"];
+
+    private static IEnumerable<string> Documents => Repository.FilesBelow(".").Where(path => path.EndsWith(".md"));
 
     [Fact]
     public void FOLDERS_lists_every_folder_and_no_other()
@@ -20,13 +24,42 @@ public sealed class DocumentTests
     [Fact]
     public void Relative_links_between_documents_lead_somewhere()
     {
-        var broken = from path in Repository.FilesBelow(".")
-                     where path.EndsWith(".md")
+        var broken = from path in Documents
                      from target in MarkdownLinks.TargetsIn(Repository.Read(path))
                      where !Path.Exists(Path.Combine(Repository.PathOf(path), "..", target))
                      select $"{path} links to {target}";
 
         Faults.AssertNone(broken);
+    }
+
+    [Fact]
+    public void Every_document_has_text_below_its_title() => Faults.AssertNone(
+        from path in Documents
+        where File.ReadLines(Repository.PathOf(path)).All(line => line.StartsWith('#') || line.Trim() is "")
+        select $"{path} is empty");
+
+    [Fact]
+    public void Every_picture_is_shown_by_a_document()
+    {
+        var shown = from path in Documents
+                    from target in MarkdownLinks.TargetsIn(Repository.Read(path))
+                    select Path.GetFullPath(Path.Combine(Repository.PathOf(path), "..", target));
+        var pictures = Repository.FilesBelow("docs").Except(Documents)
+            .Select(path => Path.GetFullPath(Repository.PathOf(path)));
+
+        Faults.AssertNone(pictures.Except(shown).Select(path => $"no document shows {path}"));
+    }
+
+    [Fact]
+    public void A_guide_names_the_address_of_every_page()
+    {
+        var guides = string.Concat(Repository.FilesBelow("docs/guide").Select(path => Repository.Read(path)));
+        var pages = DashboardPages.All.Where(page => page.Routes[0] is not (PageRoutes.Error or PageRoutes.NotFound));
+
+        Faults.AssertNone(
+            from page in pages
+            where !page.Routes.Any(route => AddressOf(route).IsMatch(guides))
+            select $"no guide names {page.Routes[0]}");
     }
 
     [Fact]
@@ -46,6 +79,13 @@ public sealed class DocumentTests
             """;
 
         Assert.Equal(["a", "a/b", "a/c", "a/e/f"], FoldersOnMap(map));
+    }
+
+    // An address stands in backticks or after the port. A guide writes a parameter as a word: /watch/ID.
+    private static Regex AddressOf(string route)
+    {
+        var steps = route.Split('/').Select(step => step.StartsWith('{') ? @"[\w-]+" : step);
+        return new Regex($@"(`|:5080){string.Join('/', steps)}(?![\w/-])");
     }
 
     // A folder is a word that ends with a slash, at the start of a line. Its parent is the nearest line above with less
