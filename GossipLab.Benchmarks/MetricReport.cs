@@ -10,9 +10,9 @@ using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Expressions;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Labs.Narration;
+using GossipLab.Labs.Expressions;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Benchmarks;

@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Runtime.Loader;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 
 namespace GossipLab.Benchmarks;
 

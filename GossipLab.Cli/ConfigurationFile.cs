@@ -1,6 +1,6 @@
 using System.Text;
 using GossipLab.Analysis.Configuration;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 
 namespace GossipLab.Cli;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.RealClusters.Polling;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Cli;
 

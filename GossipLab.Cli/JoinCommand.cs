@@ -2,9 +2,9 @@ using System.CommandLine;
 using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Membership;
 using GossipLab.Node.Settings;
-using GossipLab.Services.RealClusters.Joining;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Joining;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Polling;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 

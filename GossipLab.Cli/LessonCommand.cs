@@ -1,5 +1,5 @@
 using System.CommandLine;
-using GossipLab.Services.Lessons;
+using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Cli;
 

@@ -3,7 +3,7 @@ using System.Text.Json;
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 

@@ -3,9 +3,9 @@ using System.Globalization;
 using System.Runtime.ExceptionServices;
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Sweeps;
-using GossipLab.Services.Visitors;
 using Microsoft.Extensions.Logging.Abstractions;
 using Spectre.Console;
 

@@ -4,9 +4,9 @@ using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
+using GossipLab.Labs.Visitors;
+using GossipLab.Operations.Tuning;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Tuning;
-using GossipLab.Services.Visitors;
 using Microsoft.Extensions.Logging.Abstractions;
 using Spectre.Console;
 

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using GossipLab.Analysis.Tuning;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 
 namespace GossipLab.Cli;
 

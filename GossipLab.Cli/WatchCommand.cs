@@ -3,9 +3,9 @@ using System.Net;
 using System.Net.Sockets;
 using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Node.Settings;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.RealClusters.Polling;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Cli;
 

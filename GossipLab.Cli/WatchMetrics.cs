@@ -1,6 +1,6 @@
 using System.Net;
 using GossipLab.Node.Api;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Verdicts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,8 +1,8 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters.Polling;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Cli;
 

@@ -2,11 +2,11 @@ using System.Security.Claims;
 using System.Text;
 using System.Text.Json;
 using GossipLab.Cli;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Labs.Visitors;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GossipLab.Benchmarks.LiveClusters;

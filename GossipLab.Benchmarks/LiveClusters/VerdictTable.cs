@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Benchmarks.LiveClusters;
 

@@ -6,7 +6,7 @@ using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Node.Json;
 using GossipLab.Node.Settings;
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Nodes;
 
 namespace GossipLab.Benchmarks.RealNodes;
 

@@ -2,7 +2,7 @@ using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Benchmarks.LiveClusters;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 
 namespace GossipLab.Benchmarks.Tuning;
 

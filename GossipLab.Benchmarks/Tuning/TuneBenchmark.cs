@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using GossipLab.Analysis.Tuning;
+using GossipLab.Labs.Visitors;
+using GossipLab.Operations.Tuning;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Tuning;
-using GossipLab.Services.Visitors;
 using GossipLab.Web.Features.Tune;
 using Microsoft.Extensions.Logging.Abstractions;
 

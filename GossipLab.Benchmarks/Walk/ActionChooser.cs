@@ -1,5 +1,5 @@
-using GossipLab.Services.Lessons;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Web.Features.Keyboard;
 
 namespace GossipLab.Benchmarks.Walk;

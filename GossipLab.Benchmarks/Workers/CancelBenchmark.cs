@@ -1,8 +1,8 @@
 using System.Globalization;
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
 using GossipLab.Workers;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
 using GossipLab.Workers;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -3,7 +3,7 @@ using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Services.Sweeps;
 using GossipLab.Simulation.Scenarios;
 

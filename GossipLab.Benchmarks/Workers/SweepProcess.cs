@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using GossipLab.Cli;
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Nodes;
 
 namespace GossipLab.Benchmarks.Workers;
 

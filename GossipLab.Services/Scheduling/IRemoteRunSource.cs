@@ -1,3 +1,5 @@
+using GossipLab.Labs.Scheduling;
+
 namespace GossipLab.Services.Scheduling;
 
 /// <summary>Runs that other machines can measure, too.</summary>

@@ -1,5 +1,6 @@
 using GossipLab.Core.Hosting;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Services.Scheduling;
 
@@ -8,7 +9,7 @@ namespace GossipLab.Services.Scheduling;
 /// cref="RunLimits.StopAfter"/> after its last page was closed.
 /// </summary>
 #pragma warning disable CA1001 // A token source without a timer or a wait handle needs no disposal.
-public sealed class RunJob
+public sealed class RunJob : IRunJob
 #pragma warning restore CA1001
 {
     private readonly RunScheduler _scheduler;
@@ -29,28 +30,28 @@ public sealed class RunJob
         _stopTimer = time.CreateTimer(_ => StopWithoutPage(), null, stopAfter, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>The visitor who submitted the job; only this visitor may cancel it.</summary>
+    /// <inheritdoc/>
     public VisitorId Owner { get; }
 
     /// <summary>Whether the visitor waits for the result. Such jobs have priority over sweeps and searches.</summary>
     public bool IsAnswer { get; internal init; }
 
-    /// <summary>The source of the runs.</summary>
+    /// <inheritdoc/>
     public IRunSource Source { get; }
 
-    /// <summary>Completes when the job has ended. It never fails.</summary>
+    /// <inheritdoc/>
     public Task Ended => _ended.Task;
 
-    /// <summary>Whether the job has not ended yet.</summary>
+    /// <inheritdoc/>
     public bool IsRunning => !_ended.Task.IsCompleted;
 
-    /// <summary>The exception of the run that ended the job; null if no run failed.</summary>
+    /// <inheritdoc/>
     public Exception? Failure { get; private set; }
 
-    /// <summary>The position of the job in the queue; 0 while its runs are being measured.</summary>
+    /// <inheritdoc/>
     public int Position => _scheduler.PositionOf(this);
 
-    /// <summary>Whether the job continues without an open page. Default false.</summary>
+    /// <inheritdoc/>
     public bool KeepsRunning
     {
         get => _keepsRunning;
@@ -85,10 +86,7 @@ public sealed class RunJob
     /// </summary>
     internal long EmptySince { get; set; } = RunScheduler.Never;
 
-    /// <summary>
-    /// Registers a page that shows the results. Jobs with an open page have priority over jobs without one.
-    /// </summary>
-    /// <returns>An object to dispose when the page is closed.</returns>
+    /// <inheritdoc/>
     public IDisposable RegisterPage()
     {
         lock (_turn)
@@ -100,7 +98,7 @@ public sealed class RunJob
         return new Attendance(this);
     }
 
-    /// <summary>Cancels the job. Its source keeps the results so far.</summary>
+    /// <inheritdoc/>
     public void Cancel()
     {
         Stop();

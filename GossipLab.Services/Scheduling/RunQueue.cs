@@ -1,4 +1,4 @@
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Services.Scheduling;
 

@@ -1,4 +1,5 @@
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Services.Scheduling;
 
@@ -8,7 +9,7 @@ namespace GossipLab.Services.Scheduling;
 /// visitor waits, interrupt the runs of sweeps and searches. The order does not affect the results, because each run is
 /// determined by its scenario. Other machines can help with sweeps and searches, see <see cref="UseAsync"/>.
 /// </summary>
-public sealed partial class RunScheduler : IDisposable
+public sealed partial class RunScheduler : IRunScheduler, IDisposable
 {
     /// <summary>The <see cref="RunJob.EmptySince"/> of a job whose source may have an open run.</summary>
     internal const long Never = -1;
@@ -101,6 +102,10 @@ public sealed partial class RunScheduler : IDisposable
     /// <param name="visitor">The visitor.</param>
     public RunJob? Find(IRunSource source, VisitorId visitor) => Jobs.Where(job => job.Source == source)
         .OrderByDescending(job => job.Owner == visitor).FirstOrDefault(job => !job.IsStopping);
+
+    IRunJob IRunScheduler.SubmitAnswer(VisitorId owner, IRunSource source) => SubmitAnswer(owner, source);
+
+    IRunJob? IRunScheduler.Find(IRunSource source, VisitorId visitor) => Find(source, visitor);
 
     /// <summary>Cancels all jobs and waits up to 2 s for the threads to end.</summary>
     public void Dispose()

@@ -1,5 +1,5 @@
 using GossipLab.Analysis.Detectors;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Scheduling;
 
 namespace GossipLab.Services.Sweeps;
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using GossipLab.Services.RealClusters;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Tests.Browser;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.DependencyInjection;

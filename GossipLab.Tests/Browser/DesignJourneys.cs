@@ -1,6 +1,6 @@
 using System.Text.Json;
 using GossipLab.Cli;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Design;
 using GossipLab.Web.Features.Scenarios;

@@ -1,5 +1,5 @@
 using System.Text;
-using GossipLab.Services.Lessons;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;

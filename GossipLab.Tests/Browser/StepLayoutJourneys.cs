@@ -1,4 +1,4 @@
-using GossipLab.Services.Lessons;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
 using static Microsoft.Playwright.Assertions;
 

@@ -152,7 +152,7 @@ public sealed class CommandLineTests : IDisposable
     public async Task The_claims_of_a_lesson_are_counted()
     {
         var code = await RunAsync(
-            "lesson", "claims", Repository.PathOf("GossipLab.Services", "Lessons", "Library", "12-two-crowns.yaml"),
+            "lesson", "claims", Repository.PathOf("GossipLab.Teaching", "Lessons", "Library", "12-two-crowns.yaml"),
             "--seeds", "2");
 
         Assert.Equal(ExitCode.Done, code);

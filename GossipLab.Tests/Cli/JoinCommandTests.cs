@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Cli;
 using GossipLab.Node.Settings;
-using GossipLab.Services.RealClusters;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Tests.Services.RealClusters;
 using GossipLab.Tests.TestKit;
 

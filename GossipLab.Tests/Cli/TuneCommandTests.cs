@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using GossipLab.Cli;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Web.Features.Tune;
 

@@ -41,7 +41,7 @@ public sealed partial class LanguageTests
     [Fact]
     public void Texts_on_screen_use_standard_terms()
     {
-        var texts = from file in SourceFile.Of("GossipLab.Web", "GossipLab.Services")
+        var texts = from file in SourceFile.Of(["GossipLab.Web", .. Layers.BelowScreens])
                     from type in file.Types
                     where NameOf(type).EndsWith("Text")
                     from token in type.DescendantTokens()

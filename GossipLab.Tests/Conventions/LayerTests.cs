@@ -22,6 +22,16 @@ public sealed partial class LayerTests
     [Fact]
     public void Services_use_no_higher_layer() => Faults.AssertNone(ErrorsIn("GossipLab.Services", Layers.OfServices));
 
+    [Fact]
+    public void Labs_use_no_higher_layer() => Faults.AssertNone(ErrorsIn("GossipLab.Labs", Layers.OfLabs));
+
+    [Fact]
+    public void Teaching_uses_no_higher_layer() => Faults.AssertNone(ErrorsIn("GossipLab.Teaching", Layers.OfTeaching));
+
+    [Fact]
+    public void Operations_use_no_higher_layer() =>
+        Faults.AssertNone(ErrorsIn("GossipLab.Operations", Layers.OfOperations));
+
     [Theory]
     [InlineData("GossipLab.Core", "")]
     [InlineData("GossipLab.Simulation", "GossipLab.Core")]
@@ -34,7 +44,10 @@ public sealed partial class LayerTests
     }
 
     [Theory]
+    [InlineData("GossipLab.Labs")]
+    [InlineData("GossipLab.Teaching")]
     [InlineData("GossipLab.Services")]
+    [InlineData("GossipLab.Operations")]
     [InlineData("gossiplab")]
     public void Services_and_the_command_line_use_no_screens(string project) => Assert.DoesNotContain(
         NamesUsedBy(project), name => name is Web || name.Contains("Blazor") || name.Contains(".Components"));
@@ -46,7 +59,7 @@ public sealed partial class LayerTests
     [Fact]
     public void Only_the_project_for_workers_loads_Orleans()
     {
-        var used = NamesUsedBy("GossipLab.Services").Concat(NamesUsedBy(Web));
+        var used = Layers.BelowScreens.Append(Web).SelectMany(NamesUsedBy);
 
         Assert.DoesNotContain(used, name => name.StartsWith("Orleans", StringComparison.Ordinal));
     }
@@ -88,7 +101,7 @@ public sealed partial class LayerTests
     public void Every_file_belongs_to_a_layer()
     {
         var outside = from file in SourceFile.Of(
-                          Core, "GossipLab.Simulation", "GossipLab.Analysis", "GossipLab.Services", Node, Web)
+                          [Core, "GossipLab.Simulation", "GossipLab.Analysis", .. Layers.BelowScreens, Node, Web])
                       where file.Path.Split('/').Length == 2 && !CompositionRoots.Contains(file.Path)
                       select file.Path;
 

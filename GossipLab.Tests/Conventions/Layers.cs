@@ -32,13 +32,27 @@ internal sealed class Layers
         ["Api"],
         ["Running"]);
 
-    public static Layers OfServices { get; } = new("GossipLab.Services",
-        ["Expressions", "Visitors", "Files"],
+    public static Layers OfLabs { get; } = new("GossipLab.Labs",
+        ["Expressions", "Visitors"],
         ["Scheduling", "Clusters"],
-        ["Labs"],
-        ["RealClusters", "Lessons", "Sweeps", "Tuning"],
+        ["Playback"]);
+
+    public static Layers OfTeaching { get; } = new("GossipLab.Teaching",
+        ["Lessons"],
         ["Storytelling", "Recordings"],
         ["Classes"]);
+
+    public static Layers OfServices { get; } = new("GossipLab.Services",
+        ["Scheduling", "Files"],
+        ["Sweeps"]);
+
+    public static Layers OfOperations { get; } = new("GossipLab.Operations",
+        ["RealClusters", "Tuning"],
+        ["Storytelling"]);
+
+    /// <summary>The projects with all that dashboard and command line do without a screen.</summary>
+    public static IReadOnlyList<string> BelowScreens { get; } =
+        ["GossipLab.Labs", "GossipLab.Teaching", "GossipLab.Services", "GossipLab.Operations"];
 
     public static Layers OfWeb { get; } = new("GossipLab.Web",
         ["Resources"],

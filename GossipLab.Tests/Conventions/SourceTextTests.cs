@@ -55,7 +55,9 @@ public sealed partial class SourceTextTests
     [Fact]
     public void The_dashboard_reads_no_number_with_a_style_that_skips_commas()
     {
-        Faults.AssertNone(Texts.Where(path => path.Split('/')[0] is "GossipLab.Web" or "GossipLab.Services"
+        string[] projects = ["GossipLab.Web", .. Layers.BelowScreens];
+
+        Faults.AssertNone(Texts.Where(path => projects.Contains(path.Split('/')[0])
             && SkipsCommas().IsMatch(Repository.Read(path))));
     }
 

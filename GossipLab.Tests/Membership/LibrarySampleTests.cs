@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Membership;

@@ -68,7 +68,7 @@ public sealed class ScriptSandboxTests
         using var sandbox = new ScriptSandbox(new ScriptLimits(), _time);
         using var program = sandbox.Open(Counter);
         var first = Next(program);
-        GossipLab.Services.RealClusters.Nodes.Signals.Stop(sandbox.ProcessIds[0]);
+        GossipLab.Operations.RealClusters.Nodes.Signals.Stop(sandbox.ProcessIds[0]);
 
         var turn = Task.Run(() => Next(program, first));
         Assert.True(SpinWait.SpinUntil(() => sandbox.IsBusy, Patience.Max));

@@ -1,5 +1,5 @@
 using Bunit;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Web.Server;
 using GossipLab.Web.Visitors;

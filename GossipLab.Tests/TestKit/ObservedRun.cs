@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Expressions;
+using GossipLab.Labs.Expressions;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using GossipLab.Benchmarks.RealNodes;
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Nodes;
 
 namespace GossipLab.Tests.TestKit;
 

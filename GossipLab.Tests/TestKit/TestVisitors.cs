@@ -1,6 +1,6 @@
 using System.Net;
 using System.Security.Claims;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Tests.TestKit;
 

@@ -1,4 +1,4 @@
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Causes;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Matrix;

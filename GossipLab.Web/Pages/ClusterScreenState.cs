@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Stage;

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Resources;

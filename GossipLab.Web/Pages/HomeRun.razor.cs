@@ -1,8 +1,8 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Faults;
 using GossipLab.Web.Features.Home;

@@ -1,11 +1,12 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Playback;
 using GossipLab.Web.Features.Why;
+using GossipLab.Web.Pages.Labs;
 
 namespace GossipLab.Web.Pages;
 

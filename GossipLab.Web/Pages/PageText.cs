@@ -1,3 +1,5 @@
+using GossipLab.Web.Pages.Labs;
+
 namespace GossipLab.Web.Pages;
 
 /// <summary>The texts of the pages that belong to no single feature.</summary>

@@ -1,4 +1,4 @@
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Parts;

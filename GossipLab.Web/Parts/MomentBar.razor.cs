@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using Microsoft.AspNetCore.Components;
 using static System.FormattableString;
 

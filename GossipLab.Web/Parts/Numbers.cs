@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 
 namespace GossipLab.Web.Parts;
 

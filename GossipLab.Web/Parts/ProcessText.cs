@@ -1,5 +1,5 @@
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Parts;

@@ -1,6 +1,6 @@
 using System.Net;
-using GossipLab.Services.Classes;
-using GossipLab.Services.RealClusters.Joining;
+using GossipLab.Operations.RealClusters.Joining;
+using GossipLab.Teaching.Classes;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.Repositories;

@@ -1,6 +1,6 @@
 using System.Security.Claims;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Files;
-using GossipLab.Services.Visitors;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Authentication;

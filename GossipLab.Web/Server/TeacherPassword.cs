@@ -2,7 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Threading.RateLimiting;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Web.Server;
 

@@ -1,5 +1,5 @@
 using GossipLab.Core.Hosting;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
 using GossipLab.Web.Server;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Routing;

@@ -1,4 +1,4 @@
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

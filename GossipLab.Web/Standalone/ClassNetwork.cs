@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using GossipLab.Core.Hosting;
-using GossipLab.Services.Classes;
+using GossipLab.Teaching.Classes;
 using GossipLab.Web.Server;
 using GossipLab.Web.Shell;
 

@@ -3,10 +3,11 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using GossipLab.Services.Classes;
-using GossipLab.Services.Recordings;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
+using GossipLab.Teaching.Classes;
+using GossipLab.Teaching.Recordings;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Shell;
 

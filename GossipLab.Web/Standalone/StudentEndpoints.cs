@@ -1,6 +1,6 @@
 using System.Text.Json;
-using GossipLab.Services.Classes;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
+using GossipLab.Teaching.Classes;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Shell;
 

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using GossipLab.Services.Classes;
+using GossipLab.Teaching.Classes;
 using Microsoft.AspNetCore.SignalR;
 
 namespace GossipLab.Web.Standalone;

@@ -1,5 +1,5 @@
 using System.Security.Claims;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Web.Visitors;
 

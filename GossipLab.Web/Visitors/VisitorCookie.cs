@@ -1,6 +1,6 @@
 using System.Security.Claims;
 using System.Security.Cryptography;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Microsoft.AspNetCore.DataProtection;

@@ -1,5 +1,5 @@
 using System.Security.Claims;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Visitors;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Components.Server.Circuits;
 using Microsoft.AspNetCore.DataProtection;

@@ -1,5 +1,5 @@
-using GossipLab.Services.Classes;
-using GossipLab.Services.Lessons;
+using GossipLab.Teaching.Classes;
+using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Tests.Services.Classes;
 

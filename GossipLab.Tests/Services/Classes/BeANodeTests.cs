@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using GossipLab.Cli;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Classes;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Classes;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.Classes;

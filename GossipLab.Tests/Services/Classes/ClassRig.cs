@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using GossipLab.Services.Classes;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Lessons;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
+using GossipLab.Teaching.Classes;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Logging.Abstractions;
 

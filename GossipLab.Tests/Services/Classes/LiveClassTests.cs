@@ -1,7 +1,7 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Classes;
-using GossipLab.Services.Classes.Activities;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Classes;
+using GossipLab.Teaching.Classes.Activities;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.Classes;

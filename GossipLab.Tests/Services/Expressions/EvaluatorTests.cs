@@ -1,4 +1,4 @@
-using GossipLab.Services.Expressions;
+using GossipLab.Labs.Expressions;
 using Jint;
 
 namespace GossipLab.Tests.Services.Expressions;

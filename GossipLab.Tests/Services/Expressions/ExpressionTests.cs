@@ -1,7 +1,7 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Expressions;
+using GossipLab.Labs.Expressions;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Expressions;
-using GossipLab.Services.Lessons;
+using GossipLab.Labs.Expressions;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.Expressions;

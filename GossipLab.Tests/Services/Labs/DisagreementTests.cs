@@ -1,7 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Engine;
 using GossipLab.Tests.TestKit;

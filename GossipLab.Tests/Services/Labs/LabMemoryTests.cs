@@ -2,7 +2,7 @@ using System.Globalization;
 using GossipLab.Benchmarks;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Services.Labs;

@@ -1,4 +1,4 @@
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 

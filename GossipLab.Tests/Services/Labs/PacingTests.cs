@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Labs.Narration;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Checkpoints;
 
 namespace GossipLab.Tests.Services.Labs;

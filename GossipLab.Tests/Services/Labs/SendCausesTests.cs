@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;

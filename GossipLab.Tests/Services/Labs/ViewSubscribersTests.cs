@@ -1,5 +1,5 @@
-using GossipLab.Services.Labs;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Tests.Services.Labs;
 

@@ -1,6 +1,6 @@
-using GossipLab.Services.Labs;
-using GossipLab.Services.Lessons;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Topology;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.Services.Labs;
 
 namespace GossipLab.Tests.Services.Lessons;

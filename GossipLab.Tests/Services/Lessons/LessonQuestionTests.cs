@@ -1,5 +1,5 @@
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Questions;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 
 namespace GossipLab.Tests.Services.Lessons;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using GossipLab.Services.Expressions;
-using GossipLab.Services.Lessons;
+using GossipLab.Labs.Expressions;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Time.Testing;

@@ -1,9 +1,9 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Recordings;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Recordings;
 
 namespace GossipLab.Tests.Services.Lessons;
 

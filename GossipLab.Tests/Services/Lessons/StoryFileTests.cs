@@ -1,5 +1,5 @@
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Stories;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Stories;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.Lessons;

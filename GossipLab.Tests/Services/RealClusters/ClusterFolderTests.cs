@@ -1,4 +1,4 @@
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Nodes;
 
 namespace GossipLab.Tests.Services.RealClusters;
 

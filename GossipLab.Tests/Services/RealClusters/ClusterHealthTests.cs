@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Operations.RealClusters.Watching;
 
 namespace GossipLab.Tests.Services.RealClusters;
 

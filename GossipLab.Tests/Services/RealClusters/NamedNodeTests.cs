@@ -1,11 +1,11 @@
 using System.Net;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Labs.Playback;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Tests.TestKit;
-using NodeCard = GossipLab.Services.RealClusters.Nodes.NodeReportMapper;
+using NodeCard = GossipLab.Operations.RealClusters.Nodes.NodeReportMapper;
 
 namespace GossipLab.Tests.Services.RealClusters;
 

@@ -1,8 +1,8 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs.Frames;
-using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback.Frames;
+using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Services.RealClusters;

@@ -1,13 +1,13 @@
 using System.Threading.Channels;
 using Bunit;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Pages;
+using GossipLab.Web.Pages.Operate;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace GossipLab.Tests.Services.RealClusters;

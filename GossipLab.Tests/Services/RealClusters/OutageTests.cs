@@ -1,9 +1,9 @@
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters.SimulatedBaseline;
-using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.SimulatedBaseline;
+using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Services.RealClusters;

@@ -1,7 +1,7 @@
+using GossipLab.Labs.Visitors;
 using GossipLab.Node.Settings;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.Visitors;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
-using GossipLab.Services.RealClusters;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 

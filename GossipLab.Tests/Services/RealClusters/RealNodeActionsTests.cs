@@ -1,9 +1,9 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Services.RealClusters;

@@ -1,10 +1,10 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.SimulatedBaseline;
-using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.SimulatedBaseline;
+using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Tests.Services.Scheduling;
 
 namespace GossipLab.Tests.Services.RealClusters;

@@ -1,4 +1,4 @@
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Scheduling;
 
 namespace GossipLab.Tests.Services.Scheduling;
 

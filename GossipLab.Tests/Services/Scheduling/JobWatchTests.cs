@@ -1,4 +1,4 @@
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,5 +1,5 @@
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GossipLab.Tests.Services.Scheduling;

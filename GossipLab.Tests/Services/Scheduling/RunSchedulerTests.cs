@@ -1,10 +1,11 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Analysis.Tuning;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
+using GossipLab.Operations.Tuning;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Sweeps;
-using GossipLab.Services.Tuning;
-using GossipLab.Services.Visitors;
 using GossipLab.Tests.Analysis;
 using GossipLab.Tests.Analysis.Tuning;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,5 +1,5 @@
 using GossipLab.Analysis.Runs;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Tests.Services.Labs;
 
 namespace GossipLab.Tests.Services.Scheduling;

@@ -1,7 +1,8 @@
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
+using GossipLab.Operations.Tuning;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Sweeps;
-using GossipLab.Services.Tuning;
-using GossipLab.Services.Visitors;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,11 +1,12 @@
 using System.Net;
 using System.Net.Http.Headers;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Stories;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.Storytelling;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.Storytelling;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Stories;
+using GossipLab.Teaching.Storytelling;
 using GossipLab.Tests.Services.RealClusters;
 using GossipLab.Tests.TestKit;
 

@@ -1,9 +1,10 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Stories;
-using GossipLab.Services.Storytelling;
+using GossipLab.Labs.Playback;
+using GossipLab.Operations.Storytelling;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Stories;
+using GossipLab.Teaching.Storytelling;
 using GossipLab.Tests.Services.Labs;
 
 namespace GossipLab.Tests.Services.Storytelling;

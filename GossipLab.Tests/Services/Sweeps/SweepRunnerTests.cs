@@ -1,8 +1,9 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Sweeps;
-using GossipLab.Services.Visitors;
 using GossipLab.Tests.Analysis;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,7 +1,7 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Sweeps;
-using GossipLab.Services.Visitors;
 using GossipLab.Tests.Analysis;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Web.Features.Sweep;

@@ -1,10 +1,10 @@
 using System.Net;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
+using GossipLab.Operations.Tuning;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Tuning;
-using GossipLab.Services.Visitors;
 using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Tests.TestKit;
 using GossipLab.Tests.Web;

@@ -1,8 +1,8 @@
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
+using GossipLab.Operations.Tuning;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Tuning;
 using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Tests.Services.Scheduling;
 

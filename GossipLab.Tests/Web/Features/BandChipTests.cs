@@ -1,7 +1,7 @@
 using System.Globalization;
 using Bunit;
 using GossipLab.Analysis.Runs;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Curve;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Matrix;

@@ -2,7 +2,7 @@ using Bunit;
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;

@@ -1,7 +1,7 @@
 using Bunit;
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;

@@ -2,7 +2,7 @@ using Bunit;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.Topology;
 using GossipLab.Tests.Services.Labs;

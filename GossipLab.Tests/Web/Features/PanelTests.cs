@@ -1,6 +1,6 @@
 using Bunit;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;

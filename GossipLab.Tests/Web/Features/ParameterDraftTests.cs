@@ -1,6 +1,6 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Parameters;
 

@@ -1,5 +1,5 @@
 using Bunit;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Parameters;

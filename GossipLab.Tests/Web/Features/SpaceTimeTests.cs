@@ -4,7 +4,7 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;

@@ -1,4 +1,4 @@
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Web.Features.Playback;
 
 namespace GossipLab.Tests.Web.Features;

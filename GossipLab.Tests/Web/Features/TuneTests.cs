@@ -4,7 +4,7 @@ using GossipLab.Analysis.Detectors;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 using GossipLab.Tests.Analysis.Tuning;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Tune;

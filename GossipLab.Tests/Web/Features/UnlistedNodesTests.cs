@@ -1,8 +1,8 @@
 using Bunit;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Labs.Narration;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Causes;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Nodes;

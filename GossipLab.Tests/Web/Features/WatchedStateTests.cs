@@ -1,11 +1,12 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Verdicts;
-using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Matrix;
 using GossipLab.Web.Features.Watch;
+using GossipLab.Web.Pages.Operate;
 
 namespace GossipLab.Tests.Web.Features;
 
@@ -77,6 +78,6 @@ public sealed class WatchedStateTests
             Nodes = 3, Names = _cluster.Names, Outages = [new(new(10_000_000), new KillNode(new(2)))],
         };
 
-        Assert.Equal(["web-0", "web-1", "web-2"], GossipLab.Web.Pages.WatchLinks.ScenarioOf(view).NodeNames);
+        Assert.Equal(["web-0", "web-1", "web-2"], WatchLinks.ScenarioOf(view).NodeNames);
     }
 }

@@ -1,13 +1,14 @@
 using AngleSharp.Dom;
 using Bunit;
-using GossipLab.Services.Labs;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Services.Scheduling;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Design;
-using GossipLab.Web.Pages;
+using GossipLab.Web.Pages.Labs;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
@@ -24,6 +25,7 @@ public sealed class DesignPageTests : MudContext
         Services.AddSingleton(TimeProvider.System);
         Services.AddSingleton(new RunLimits());
         Services.AddSingleton<RunScheduler>();
+        Services.AddSingleton<IRunScheduler>(services => services.GetRequiredService<RunScheduler>());
         Services.AddSingleton<VisitorRuns>();
         Services.AddSingleton<LabDirectory>();
         Services.AddSingleton(new RealClusterLimits());

@@ -1,10 +1,10 @@
 using Bunit;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Pages;
+using GossipLab.Web.Pages.Labs;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;

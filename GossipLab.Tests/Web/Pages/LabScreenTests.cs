@@ -1,7 +1,7 @@
 using Bunit;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Visitors;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
@@ -10,6 +10,7 @@ using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Pages;
+using GossipLab.Web.Pages.Labs;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 using MudBlazor;

@@ -2,7 +2,7 @@ using Bunit;
 using GossipLab.Tests.Analysis;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Pages;
+using GossipLab.Web.Pages.Labs;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
 using Bunit;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Parts;

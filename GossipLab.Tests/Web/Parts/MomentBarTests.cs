@@ -1,10 +1,10 @@
 using Bunit;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
-using GossipLab.Web.Pages;
+using GossipLab.Web.Pages.Learn;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Tests.Web.Parts;

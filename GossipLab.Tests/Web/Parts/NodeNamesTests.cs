@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 
 namespace GossipLab.Tests.Web.Parts;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Security.Claims;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
-using GossipLab.Services.Visitors;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Tests.TestKit;

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text;
-using GossipLab.Services.Classes;
+using GossipLab.Teaching.Classes;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Standalone;
 using Microsoft.AspNetCore.Routing;

@@ -1,5 +1,5 @@
 using GossipLab.Analysis.Challenges;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using static System.FormattableString;
 
 namespace GossipLab.Web.Features.Build;

@@ -1,4 +1,4 @@
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using static System.FormattableString;
 
 namespace GossipLab.Web.Features.Classes;

@@ -1,6 +1,6 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.RealClusters;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

@@ -1,7 +1,7 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Curve;

@@ -1,5 +1,5 @@
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.SimulatedBaseline;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.SimulatedBaseline;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Curve;

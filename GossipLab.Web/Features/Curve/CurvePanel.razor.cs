@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Hosting;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

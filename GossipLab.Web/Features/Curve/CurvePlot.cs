@@ -1,8 +1,8 @@
 using GossipLab.Analysis.Models;
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
-using GossipLab.Services.RealClusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Operations.RealClusters;
 
 namespace GossipLab.Web.Features.Curve;
 

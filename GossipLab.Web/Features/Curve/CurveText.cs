@@ -1,6 +1,6 @@
 using System.Globalization;
 using GossipLab.Analysis.Runs;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 
 namespace GossipLab.Web.Features.Curve;
 

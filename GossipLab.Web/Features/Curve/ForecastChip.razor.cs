@@ -1,8 +1,8 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

@@ -1,6 +1,6 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 

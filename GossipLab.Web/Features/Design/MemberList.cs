@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;

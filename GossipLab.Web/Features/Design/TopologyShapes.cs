@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Net;
-using GossipLab.Services.Labs.Frames;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Topology;
 
 namespace GossipLab.Web.Features.Design;

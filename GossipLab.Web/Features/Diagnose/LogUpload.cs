@@ -1,6 +1,6 @@
 using GossipLab.Analysis.Diagnosis;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Services.Files;
-using GossipLab.Services.Scheduling;
 
 namespace GossipLab.Web.Features.Diagnose;
 

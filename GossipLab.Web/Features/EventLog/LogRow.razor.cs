@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
 using Microsoft.AspNetCore.Components;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using MudBlazor;

@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;

@@ -1,4 +1,4 @@
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Faults;

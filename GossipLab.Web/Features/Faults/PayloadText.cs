@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Observers;
 using GossipLab.Web.Resources;
 

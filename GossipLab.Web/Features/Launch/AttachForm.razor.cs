@@ -1,5 +1,5 @@
 using GossipLab.Node.Settings;
-using GossipLab.Services.RealClusters;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

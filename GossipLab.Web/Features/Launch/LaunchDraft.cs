@@ -1,6 +1,6 @@
 using GossipLab.Core.Values;
 using GossipLab.Node.Settings;
-using GossipLab.Services.RealClusters;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Launch;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Questions;
+using GossipLab.Labs.Playback;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Lessons;

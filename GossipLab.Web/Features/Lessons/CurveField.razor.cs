@@ -1,6 +1,6 @@
 using System.Globalization;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Questions;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

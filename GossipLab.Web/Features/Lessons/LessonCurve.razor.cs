@@ -1,6 +1,6 @@
 using System.Globalization;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Questions;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Lessons;

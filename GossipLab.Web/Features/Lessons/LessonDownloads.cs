@@ -1,5 +1,5 @@
 using System.Text;
-using GossipLab.Services.Lessons;
+using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Web.Features.Lessons;
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Lessons;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Web.Resources;
 using Microsoft.JSInterop;
 

@@ -1,5 +1,5 @@
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Questions;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Services.Lessons;
+using GossipLab.Teaching.Lessons;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Lessons;

@@ -1,6 +1,6 @@
 using System.Text;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Teaching.Lessons;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.JSInterop;

@@ -1,7 +1,7 @@
-using GossipLab.Services.Labs;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Lessons.Questions;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Lessons;

@@ -1,6 +1,7 @@
-using GossipLab.Services.Labs;
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Storytelling;
+using GossipLab.Labs.Playback;
+using GossipLab.Operations.Storytelling;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Storytelling;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Lessons;

@@ -1,5 +1,6 @@
-using GossipLab.Services.Lessons;
-using GossipLab.Services.Storytelling;
+using GossipLab.Operations.Storytelling;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Storytelling;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

@@ -1,6 +1,6 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

@@ -1,5 +1,5 @@
 using GossipLab.Analysis.Models;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Scheduling;
 
 namespace GossipLab.Web.Features.Models;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Nodes;

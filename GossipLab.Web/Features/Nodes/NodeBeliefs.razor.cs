@@ -1,7 +1,7 @@
 using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Causes;
 using Microsoft.AspNetCore.Components;
 

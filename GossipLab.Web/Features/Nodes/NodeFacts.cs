@@ -2,7 +2,7 @@ using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 

@@ -1,5 +1,5 @@
 using GossipLab.Core.Settings;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using Microsoft.AspNetCore.Components;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 
 namespace GossipLab.Web.Features.Playback;
 

@@ -1,4 +1,4 @@
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 
 namespace GossipLab.Web.Features.Playback;
 

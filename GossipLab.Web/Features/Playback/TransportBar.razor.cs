@@ -1,4 +1,4 @@
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Playback;

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Presenter;

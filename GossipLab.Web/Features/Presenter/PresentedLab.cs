@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;

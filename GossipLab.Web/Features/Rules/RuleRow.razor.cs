@@ -1,5 +1,5 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs.Rules;
+using GossipLab.Labs.Playback.Rules;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

@@ -1,6 +1,6 @@
-using GossipLab.Services.Expressions;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Labs.Rules;
+using GossipLab.Labs.Expressions;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Rules;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Rules;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Settings;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.WebUtilities;

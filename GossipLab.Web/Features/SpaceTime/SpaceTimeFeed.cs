@@ -1,4 +1,4 @@
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;

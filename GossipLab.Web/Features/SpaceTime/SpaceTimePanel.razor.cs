@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
 using GossipLab.Web.Parts;

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Labs.Frames;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 

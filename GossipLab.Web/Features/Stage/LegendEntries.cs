@@ -1,6 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Web.Resources;
 

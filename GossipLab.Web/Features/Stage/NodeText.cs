@@ -1,4 +1,4 @@
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Stage;

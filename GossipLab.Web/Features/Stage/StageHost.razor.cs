@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
-using GossipLab.Services.RealClusters;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.SignalR;
 

@@ -1,8 +1,8 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Stage;

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Observers;
 using GossipLab.Web.Parts;

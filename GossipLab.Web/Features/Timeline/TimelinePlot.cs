@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
+using GossipLab.Labs.Playback;
 
 namespace GossipLab.Web.Features.Timeline;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using GossipLab.Analysis.Tuning;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 
 namespace GossipLab.Web.Features.Tune;
 

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 using GossipLab.Simulation.Network;
 
 namespace GossipLab.Web.Features.Tune;

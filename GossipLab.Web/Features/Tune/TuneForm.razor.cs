@@ -2,7 +2,7 @@ using System.Globalization;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
 using GossipLab.Analysis.Tuning;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;

@@ -3,7 +3,7 @@ using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Settings;
-using GossipLab.Services.Tuning;
+using GossipLab.Operations.Tuning;
 
 namespace GossipLab.Web.Features.Tune;
 

@@ -1,4 +1,4 @@
-using GossipLab.Services.RealClusters.Joining;
+using GossipLab.Operations.RealClusters.Joining;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Features.Watch;

@@ -1,8 +1,8 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Verdicts;
-using GossipLab.Services.RealClusters.Watching;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Watch;

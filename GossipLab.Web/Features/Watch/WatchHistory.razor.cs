@@ -1,4 +1,4 @@
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 

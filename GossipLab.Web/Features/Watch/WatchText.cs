@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Services.RealClusters;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Watch;

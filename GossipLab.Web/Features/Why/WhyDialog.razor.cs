@@ -1,7 +1,7 @@
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Scheduling;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Scenarios;
 

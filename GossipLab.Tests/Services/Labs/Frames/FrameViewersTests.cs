@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using GossipLab.Core.Primitives;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Labs.Frames;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Services.Labs.Frames;

@@ -1,8 +1,8 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Values;
-using GossipLab.Services.Labs;
-using GossipLab.Services.Labs.Rules;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Rules;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;

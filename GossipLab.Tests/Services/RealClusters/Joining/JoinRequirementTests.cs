@@ -1,8 +1,8 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Joining;
-using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Joining;
+using GossipLab.Operations.RealClusters.Polling;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GossipLab.Tests.Services.RealClusters.Joining;

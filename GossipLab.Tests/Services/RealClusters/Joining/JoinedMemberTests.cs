@@ -1,9 +1,9 @@
 using GossipLab.Core.Membership;
 using GossipLab.Membership;
 using GossipLab.Node.Settings;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Joining;
-using GossipLab.Services.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Joining;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.RealClusters.Joining;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.RealClusters.Polling;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Time.Testing;
 

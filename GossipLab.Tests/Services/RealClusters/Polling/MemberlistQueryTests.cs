@@ -5,7 +5,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
-using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;

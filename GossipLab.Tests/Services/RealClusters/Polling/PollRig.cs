@@ -1,8 +1,8 @@
 using GossipLab.Core.Wire.Memberlist;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.RealClusters.Polling;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;

@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Polling;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
 

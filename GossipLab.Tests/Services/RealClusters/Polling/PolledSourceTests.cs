@@ -1,6 +1,6 @@
-using GossipLab.Services.Clusters;
-using GossipLab.Services.Labs;
-using GossipLab.Services.RealClusters;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Operations.RealClusters;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;

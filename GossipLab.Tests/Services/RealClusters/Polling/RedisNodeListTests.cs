@@ -1,5 +1,5 @@
 using GossipLab.Core.Protocol;
-using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Polling;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
 

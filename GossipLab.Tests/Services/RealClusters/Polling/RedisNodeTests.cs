@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters;
-using GossipLab.Services.RealClusters.Nodes;
-using GossipLab.Services.RealClusters.Polling;
-using GossipLab.Services.RealClusters.Verdicts;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Simulation.Protocols.Redis;
 using GossipLab.Tests.TestKit;
 

@@ -1,6 +1,6 @@
+using GossipLab.Labs.Clusters;
 using GossipLab.Membership;
-using GossipLab.Services.Clusters;
-using GossipLab.Services.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Polling;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;

@@ -1,0 +1,69 @@
+namespace GossipLab.Labs.Clusters;
+
+/// <summary>The actions on a node.</summary>
+public enum NodeActionKind
+{
+    /// <summary>Sets a value at the node.</summary>
+    SetValue,
+
+    /// <summary>Ends the process of the node.</summary>
+    Kill,
+
+    /// <summary>Starts the process again with its disk.</summary>
+    Restart,
+
+    /// <summary>Starts the process again with an empty disk.</summary>
+    RestartEmpty,
+
+    /// <summary>Pauses the process until it is resumed.</summary>
+    Pause,
+
+    /// <summary>Pauses the process for some time.</summary>
+    PauseFor,
+
+    /// <summary>Resumes the paused process.</summary>
+    Resume,
+
+    /// <summary>Adds a delay to each message of the node.</summary>
+    Slow,
+
+    /// <summary>Loses a share of the messages from and to the node.</summary>
+    Lossy,
+
+    /// <summary>Cuts the link to another node.</summary>
+    CutLink,
+
+    /// <summary>Lets the node leave the cluster.</summary>
+    Leave,
+}
+
+/// <summary>What the source of a cluster knows and can do. The default is a cluster that can only be watched.</summary>
+public sealed record ClusterCapabilities
+{
+    /// <summary>The capabilities of a simulated run.</summary>
+    public static ClusterCapabilities Simulation { get; } = new()
+    {
+        KnowsTruth = true,
+        HasValues = true,
+        CanAddNodes = true,
+        NodeActions = Enum.GetValues<NodeActionKind>(),
+    };
+
+    /// <summary>
+    /// Whether the actual state of every node and message is known. Otherwise only what nodes reported is known, and
+    /// the rest is unknown.
+    /// </summary>
+    public bool KnowsTruth { get; init; }
+
+    /// <summary>Whether nodes hold a value that spreads by gossip. Otherwise only membership is shown.</summary>
+    public bool HasValues { get; init; }
+
+    /// <summary>Whether nodes can be added while the cluster runs.</summary>
+    public bool CanAddNodes { get; init; }
+
+    /// <summary>The possible actions on a node; empty if the cluster can only be watched.</summary>
+    public IReadOnlyList<NodeActionKind> NodeActions { get; init; } = [];
+
+    /// <summary>Whether commands can change the nodes and their network.</summary>
+    public bool CanControl => NodeActions.Count > 0;
+}

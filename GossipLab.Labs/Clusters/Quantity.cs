@@ -1,0 +1,26 @@
+using System.Globalization;
+
+namespace GossipLab.Labs.Clusters;
+
+/// <summary>Writes numbers, and the nouns and verbs that must agree with them.</summary>
+public static class Quantity
+{
+    /// <summary>Writes a count with thousands separators, for example <c>10,000</c>.</summary>
+    public static string Of(long count) => count.ToString("N0", CultureInfo.InvariantCulture);
+
+    /// <summary>Writes a count with its words, for example <c>1 node has</c> or <c>2 nodes have</c>.</summary>
+    /// <param name="count">The count.</param>
+    /// <param name="singular">The words for one.</param>
+    /// <param name="plural">The words for other counts; null for the singular with an s.</param>
+    public static string Of(long count, string singular, string? plural = null) =>
+        $"{Of(count)} {(count == 1 ? singular : plural ?? singular + "s")}";
+
+    /// <summary>Writes how many nodes have a value, for example <c>1 node has the value 5</c>.</summary>
+    public static string Holders(long count, long value) =>
+        FormattableString.Invariant($"{Of(count, "node has", "nodes have")} the value {value}");
+
+    /// <summary>Writes a duration for a sentence: <c>40 ms</c> or <c>6.2 s</c>.</summary>
+    public static string Of(TimeSpan span) => span.TotalSeconds < 1
+        ? FormattableString.Invariant($"{span.TotalMilliseconds:0} ms")
+        : FormattableString.Invariant($"{span.TotalSeconds:#,0.0} s");
+}

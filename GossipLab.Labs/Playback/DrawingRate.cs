@@ -1,0 +1,73 @@
+namespace GossipLab.Labs.Playback;
+
+/// <summary>
+/// The frame rate and view rate of all labs of a server. While ticks start on time, there are 30 frames and 4 views per
+/// second. When ticks start late, the intervals grow step by step to 10 frames and 1 view per second. This affects only
+/// what is drawn of a run, never the run itself.
+/// </summary>
+/// <param name="time">The clock.</param>
+public sealed class DrawingRate(TimeProvider time)
+{
+    /// <summary>Shortest time between two frames: 33 ms.</summary>
+    public static readonly TimeSpan MinFrameInterval = TimeSpan.FromMilliseconds(33);
+
+    /// <summary>Longest time between two frames: 100 ms, minus the possible delay of a timer.</summary>
+    public static readonly TimeSpan MaxFrameInterval = TimeSpan.FromMilliseconds(95);
+
+    private static readonly TimeSpan MinViewInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan MaxViewInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxBudget = TimeSpan.FromMilliseconds(24);
+    private static readonly TimeSpan MinBudget = TimeSpan.FromMilliseconds(6);
+
+    // Lateness is averaged over this time, which is long enough to ignore a pause of the garbage collector.
+    private static readonly TimeSpan Window = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(15);
+    private static readonly TimeSpan OnTime = TimeSpan.FromMilliseconds(8); // Timers alone are up to 5 ms late.
+
+    private const double StepUp = 0.25, StepDown = 0.05;
+
+    private readonly Lock _lock = new(); // All labs report their lateness here.
+    private long _windowStart = time.GetTimestamp();
+    private TimeSpan _lateness;
+    private int _ticks;
+    private double _load;
+
+    /// <summary>Position between the shortest intervals (0) and the longest intervals (1).</summary>
+    public double Load => Volatile.Read(ref _load);
+
+    /// <summary>Time between two frames.</summary>
+    public TimeSpan FrameInterval => IsAnimated ? Between(MinFrameInterval, MaxFrameInterval) : MaxFrameInterval;
+
+    /// <summary>Whether frames show motion. Default true; otherwise the lowest frame rate is enough.</summary>
+    public bool IsAnimated { get; init; } = true;
+
+    /// <summary>Time between two views for the panels.</summary>
+    public TimeSpan ViewInterval => Between(MinViewInterval, MaxViewInterval);
+
+    /// <summary>Processor time that one tick of a lab may take.</summary>
+    public TimeSpan Budget => Between(MaxBudget, MinBudget);
+
+    /// <summary>Records how late a tick started.</summary>
+    /// <param name="late">Time between the moment when the tick was due and its start.</param>
+    public void RecordLateness(TimeSpan late)
+    {
+        lock (_lock)
+        {
+            _lateness += late;
+            _ticks++;
+            if (time.GetElapsedTime(_windowStart) < Window)
+            {
+                return;
+            }
+
+            var mean = _lateness / _ticks;
+            var step = mean > Late ? StepUp : mean < OnTime ? -StepDown : 0;
+            Volatile.Write(ref _load, Math.Clamp(_load + step, 0, 1));
+            _windowStart = time.GetTimestamp();
+            _lateness = TimeSpan.Zero;
+            _ticks = 0;
+        }
+    }
+
+    private TimeSpan Between(TimeSpan idle, TimeSpan busy) => idle + (busy - idle) * Load;
+}

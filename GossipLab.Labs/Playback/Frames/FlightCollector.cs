@@ -1,0 +1,173 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Labs.Playback.Frames;
+
+/// <summary>What happens to a message, as the stage draws it.</summary>
+public enum FlightFate : byte
+{
+    /// <summary>The message arrives.</summary>
+    Arrives,
+
+    /// <summary>The message is lost by the network.</summary>
+    Lost,
+
+    /// <summary>The message stops at a partition or a cut link.</summary>
+    Stopped,
+
+    /// <summary>The message was removed by a command.</summary>
+    Dropped,
+
+    /// <summary>The receiver is not running.</summary>
+    ReceiverDown,
+
+    /// <summary>The message is held back by a command.</summary>
+    Held,
+}
+
+/// <summary>A message as the stage draws it.</summary>
+public readonly record struct FlightMark(
+    long Id, NodeId From, NodeId To, Instant SentAt, Instant DueAt, MessageKind Kind, byte Color, byte Pips,
+    FlightFate Fate, byte FateAt)
+{
+    internal const byte Redundant = 1, Joins = 2, NamesUpdate = 4;
+
+    /// <summary>The bits of the frame format that say how the message is labeled.</summary>
+    public byte Traits { get; init; }
+
+    /// <summary>The index of the member that the label names.</summary>
+    public int Member { get; init; }
+}
+
+/// <summary>
+/// Collects the messages that were sent since the last frame, and the messages in flight that do not end with the
+/// arrival they were drawn with.
+/// </summary>
+public sealed class FlightCollector : IRewindable, IMessageObserver
+{
+    private readonly List<FlightMark> _marks = [];
+    private readonly Dictionary<long, int> _places = [];
+    private readonly Func<VersionedValue, byte> _colorOf;
+    private readonly MessageFilter _filter;
+
+    /// <summary>Creates a collector.</summary>
+    /// <param name="colorOf">Returns the color of a value that a message carries.</param>
+    /// <param name="filter">Selects the messages about the subject of the stage.</param>
+    public FlightCollector(Func<VersionedValue, byte> colorOf, MessageFilter filter) =>
+        (_colorOf, _filter) = (colorOf, filter);
+
+    /// <summary>The messages collected since the last <see cref="Clear"/>.</summary>
+    public IReadOnlyList<FlightMark> Marks => _marks;
+
+    /// <summary>Whether messages are collected. False for clusters that are drawn without messages.</summary>
+    public bool IsEnabled { get; set; } = true;
+
+    /// <summary>Number of messages about the subject that were sent since the last <see cref="Clear"/>.</summary>
+    public int Total { get; private set; }
+
+    /// <summary>Removes all collected messages.</summary>
+    public void Clear()
+    {
+        _marks.Clear();
+        _places.Clear();
+        Total = 0;
+    }
+
+    /// <inheritdoc/>
+    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
+    {
+        if (IsEnabled && Mark(flight, message) is { } mark)
+        {
+            Total++;
+            Keep(mark);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
+    {
+        if (!IsEnabled || Mark(flight, message) is not { } mark)
+        {
+            return;
+        }
+
+        var fate = reason switch
+        {
+            LossReason.Partition or LossReason.Cut => FlightFate.Stopped,
+            LossReason.Dropped => FlightFate.Dropped,
+            LossReason.ReceiverDown => FlightFate.ReceiverDown,
+            _ => FlightFate.Lost,
+        };
+        var whole = Math.Max(1, (flight.DueAt - flight.SentAt).Ticks);
+        var share = Math.Clamp((double)(lostAt - flight.SentAt).Ticks / whole, 0, 1);
+        Keep(mark with { Fate = fate, FateAt = (byte)Math.Round(share * byte.MaxValue) });
+    }
+
+    /// <inheritdoc/>
+    public void OnCommand(in TraceStamp stamp, ClusterCommand command)
+    {
+    }
+
+    /// <inheritdoc/>
+    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message)
+    {
+    }
+
+    /// <inheritdoc/>
+    public void OnReported(in TraceStamp stamp, in NodeEvent what)
+    {
+    }
+
+    /// <inheritdoc/>
+    public ObserverState Save() => new Nothing();
+
+    /// <inheritdoc/>
+    public void Restore(ObserverState state) => Clear();
+
+    /// <summary>Returns a message as the stage draws it; null if it is not about the subject.</summary>
+    public FlightMark? Mark(in Flight flight, in Message message)
+    {
+        var relevance = _filter.Judge(flight, message, out var update);
+        if (relevance == Relevance.None)
+        {
+            return null;
+        }
+
+        var joins = message is { Kind: MessageKind.SyncRequest or MessageKind.SyncReply, Flag: true };
+        return new FlightMark(
+            flight.Id, flight.From, flight.To, flight.SentAt, flight.DueAt, message.Kind, ColorOf(message, update),
+            (byte)Math.Min(message.Updates.Count, byte.MaxValue), FlightFate.Arrives, byte.MaxValue)
+        {
+            Traits = (byte)((relevance == Relevance.Redundant ? FlightMark.Redundant : 0)
+                | (joins ? FlightMark.Joins : 0) | (update is null ? 0 : FlightMark.NamesUpdate)),
+            Member = Math.Max(0, (update?.Subject ?? message.Subject).Index),
+        };
+    }
+
+    private void Keep(in FlightMark mark)
+    {
+        if (_places.TryGetValue(mark.Id, out var place))
+        {
+            _marks[place] = mark;
+            return;
+        }
+
+        _places[mark.Id] = _marks.Count;
+        _marks.Add(mark);
+    }
+
+    private byte ColorOf(in Message message, MemberUpdate? update) => update?.State switch
+    {
+        null when message.Body is Simulation.Programs.ProgramMessage { Value: { } value } => _colorOf(value),
+        null => message.CarriesValue ? _colorOf(message.Value) : (byte)0,
+        MemberState.Suspect => 5,
+        MemberState.Dead => 6,
+        MemberState.Alive => 7,
+        _ => 8,
+    };
+
+    private sealed record Nothing() : ObserverState(Bytes: 24);
+}

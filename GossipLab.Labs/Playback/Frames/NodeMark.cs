@@ -1,0 +1,130 @@
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback.Narration;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+
+namespace GossipLab.Labs.Playback.Frames;
+
+/// <summary>A node as the stage draws it: the fields of a node in a frame except its index, and its label.</summary>
+public readonly record struct NodeMark(
+    byte Fill, byte Ring, byte Badges, byte RingAux, long Value, uint Generation,
+    uint Incarnation)
+{
+    internal const byte Stale = 4, Hot = 8, Quiet = 16, Tie = 32, NoValue = 64;
+    internal const byte Alive = 1, Suspect = 2, Dead = 3, Left = 4, Unknown = 6;
+    internal const byte Down = 1, Paused = 2, Slow = 4, Crown = 8, Lossy = 16, HasLeft = 32, Cue = 64;
+    internal const byte NotStarted = 128;
+
+    /// <summary>What the node believes about the subject of the stage, as a ring; 0 for nothing.</summary>
+    public byte Belief { get; init; }
+
+    /// <summary>The index plus 1 of the node that sent it its value; 0 for none.</summary>
+    public byte InformedBy { get; init; }
+
+    /// <summary>The round in which it learned its value; 0 if that is unknown.</summary>
+    public byte Round { get; init; }
+
+    /// <summary>The index plus 1 of the node that sent it its <see cref="Belief"/>; 0 for none.</summary>
+    public byte ToldBy { get; init; }
+
+    /// <summary>Returns the mark of a node.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="id">The node.</param>
+    /// <param name="lens">The node whose view is shown; null for the actual state.</param>
+    /// <param name="cue">The index of a node to highlight.</param>
+    public static NodeMark Of(LabRun run, NodeId id, NodeId? lens, int? cue)
+    {
+        var cluster = run.Cluster;
+        var node = cluster.Node(id);
+        var condition = cluster.Condition(id);
+        var (ring, aux) = lens is { } observer ? RingOf(run, id, observer) : RingOfMost(run, id);
+        var value = node.Store.Current;
+        return new NodeMark(
+            FillOf(run, node, condition), ring, BadgesOf(run, id, condition, lens, cue), aux, value.Value,
+            (uint)Math.Clamp(value.Generation.Number, 0, uint.MaxValue),
+            node.Detector?.Incarnation.Number ?? 0).WithSubject(id, run.Narrator, run.Narration, lens);
+    }
+
+    /// <summary>Returns the mark with what the node knows about the subject, and from whom.</summary>
+    internal NodeMark WithSubject(NodeId id, Narrator narrator, IClusterFacts facts, NodeId? lens)
+    {
+        var (sender, round) = narrator.Trees.OfValue(id);
+        return narrator.Subject.Member is { } member && member != id && lens is null && facts.DetectsFailures
+            ? this with
+            {
+                Belief = facts.BeliefOf(id, member) is { } belief and not ObservedBelief.Unknown
+                    ? RingOf(belief) : (byte)0,
+                ToldBy = narrator.Trees.OfBelief(id, member),
+            }
+            : this with { InformedBy = sender, Round = round };
+    }
+
+    /// <summary>Returns the state in which an observer lists a member; null if it does not list the member.</summary>
+    public static MemberState? Believed(LabRun run, NodeId observer, NodeId subject) =>
+        MemberBeliefs.StateOf(run.Cluster.Node(observer), subject);
+
+    /// <summary>Returns the ring for the belief of a selected observer.</summary>
+    internal static byte RingOf(ObservedBelief belief) => belief switch
+    {
+        ObservedBelief.Alive => Alive,
+        ObservedBelief.Suspect => Suspect,
+        ObservedBelief.Dead => Dead,
+        ObservedBelief.Left => Left,
+        _ => Unknown,
+    };
+
+    /// <summary>
+    /// Returns the ring without a selected observer: the most frequent problem that other nodes see and the number of
+    /// these nodes; null if they see none.
+    /// </summary>
+    internal static (byte Ring, byte Aux)? RingOfMost(int suspecting, int dead) =>
+        suspecting == 0 && dead == 0 ? null
+        : dead >= suspecting ? (Dead, (byte)Math.Min(dead, byte.MaxValue))
+        : (Suspect, (byte)Math.Min(suspecting, byte.MaxValue));
+
+    private static byte FillOf(LabRun run, GossipNode node, in NodeCondition condition)
+    {
+        var census = run.Cluster.Census;
+        var slot = condition.IsUp ? census.SlotOf(node.Store) : 0;
+        if (slot == 0)
+        {
+            return node.Store.IsWritten ? Stale : (byte)0;
+        }
+
+        var fill = (byte)slot;
+        fill |= run.IsPushMode ? node.IsSpreading ? Hot : Quiet : (byte)0;
+        return census.Values.Count > 1 ? (byte)(fill | Tie) : fill;
+    }
+
+    private static byte BadgesOf(LabRun run, NodeId id, in NodeCondition condition, NodeId? lens, int? cue)
+    {
+        var badges = 0;
+        badges |= condition is { IsUp: false, HasLeft: false } ? Down : 0;
+        badges |= condition.HasLeft ? HasLeft : 0;
+        badges |= condition.IsPaused ? Paused : 0;
+        badges |= condition.ProcessingDelay > TimeSpan.Zero ? Slow : 0;
+        badges |= lens == id ? Crown : 0;
+        badges |= run.Cluster.Network.NodeLoss.ContainsKey(id.Index) ? Lossy : 0;
+        badges |= cue == id.Index ? Cue : 0;
+        return (byte)badges;
+    }
+
+    private static (byte Ring, byte Aux) RingOf(LabRun run, NodeId subject, NodeId observer) =>
+        run.Cluster.Node(observer).Detector is null
+            ? ((byte)0, (byte)0) : (RingOf(ObservedBeliefs.Of(Believed(run, observer, subject))), (byte)0);
+
+    private static (byte Ring, byte Aux) RingOfMost(LabRun run, NodeId subject)
+    {
+        if (RingOfMost(run.Beliefs.Suspecting(subject), run.Beliefs.BelievingDead(subject)) is { } ring)
+        {
+            return ring;
+        }
+
+        var condition = run.Cluster.Condition(subject);
+        return condition.HasLeft ? (Left, (byte)0)
+            : condition.IsUp && run.Beliefs.Forgetting(subject) is > 0 and var forgetting
+                ? (Unknown, (byte)Math.Min(forgetting, byte.MaxValue)) : ((byte)0, (byte)0);
+    }
+}

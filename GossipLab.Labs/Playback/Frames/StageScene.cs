@@ -1,0 +1,120 @@
+using GossipLab.Core.Dissemination;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback.Narration;
+using GossipLab.Simulation.Network;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Topology;
+
+namespace GossipLab.Labs.Playback.Frames;
+
+/// <summary>The data of the stage that changes rarely.</summary>
+/// <param name="Nodes">Number of nodes.</param>
+/// <param name="Epoch">Number of the run on this stage, counted from 1.</param>
+public sealed record StageScene(int Nodes, int Epoch)
+{
+    /// <summary>The names that the cluster gives its members.</summary>
+    public MemberNames Names { get; init; } = MemberNames.None;
+
+    /// <summary>The zone of each node; null if there is only one zone.</summary>
+    public IReadOnlyList<int>? Zones { get; init; }
+
+    /// <summary>The network at the start of the run, with the names and links of the zones.</summary>
+    public NetworkOptions Network { get; init; } = new();
+
+    /// <summary>Where the nodes and zones were drawn.</summary>
+    public DrawnLayout Layout { get; init; } = new();
+
+    /// <summary>The neighbors of each node; null if every node may contact every other.</summary>
+    public Overlay? Overlay { get; init; }
+
+    /// <summary>The active partitions: a name and the nodes on one side.</summary>
+    public IReadOnlyList<(string Name, IReadOnlyList<int> Side)> Partitions { get; init; } = [];
+
+    /// <summary>The links that deliver no messages, from one node to another.</summary>
+    public IReadOnlyList<(int From, int To)> Cuts { get; init; } = [];
+
+    /// <summary>The links with loss or latency of their own, sorted; empty for a large cluster.</summary>
+    public IReadOnlyList<(int From, int To, Ratio Loss, TimeSpan Latency)> Links { get; init; } = [];
+
+    /// <summary>The node whose view is shown; null for the actual state.</summary>
+    public NodeId? Lens { get; init; }
+
+    /// <summary>The newest values and the color slots in which they are drawn.</summary>
+    public IReadOnlyList<(int Slot, long Value)> Values { get; init; } = [];
+
+    /// <summary>The protocol whose own messages need symbols; null if there is none.</summary>
+    public ProtocolDefinition? Protocol { get; init; }
+
+    /// <summary>The index of a node to highlight.</summary>
+    public int? Cue { get; init; }
+
+    /// <summary>What the stage is about.</summary>
+    public StageSubject Subject { get; init; }
+
+    /// <summary>The generation of <see cref="Values"/>.</summary>
+    public long Generation { get; init; }
+
+    /// <summary>The messages that stay as arrows besides the infection tree.</summary>
+    public IReadOnlyList<PastMessage> PastMessages { get; init; } = [];
+
+    /// <summary>Returns the scene of a run.</summary>
+    /// <param name="run">The run.</param>
+    /// <param name="epoch">Number of the run on this stage, counted from 1.</param>
+    public static StageScene Of(LabRun run, int epoch)
+    {
+        ArgumentNullException.ThrowIfNull(run);
+        var network = run.Cluster.Network;
+        return new StageScene(run.Cluster.NodeCount, epoch)
+        {
+            Zones = run.Options.Network.Zones < 2 ? null
+                : [.. Enumerable.Range(0, run.Cluster.NodeCount).Select(index => network.ZoneOf(new NodeId(index)))],
+            Network = run.Options.Network,
+            Layout = run.Layout,
+            Names = run.Names,
+            Overlay = run.Cluster.Overlay,
+            Partitions =
+            [
+                .. network.Partitions.Select(
+                    partition => (partition.Name, (IReadOnlyList<int>)[.. partition.Side.Order()]))
+            ],
+            Cuts = [.. network.Links.Where(link => link.Value.IsCut).Select(link => link.Key).Order()],
+            Links = run.Cluster.NodeCount > FrameBuilder.MaxLabelled ? [] :
+            [
+                .. from link in network.Links
+                   let state = link.Value
+                   where !state.IsCut && !(state.Loss.IsZero && state.ExtraLatency == TimeSpan.Zero)
+                   orderby link.Key
+                   select (link.Key.From, link.Key.To, state.Loss, state.ExtraLatency),
+            ],
+            Lens = run.Lens,
+            Values = [.. run.Cluster.Census.Values.Select(held => (held.Slot, held.Value))],
+            Protocol = run.Options.Protocol,
+            Cue = run.Cue,
+            Subject = run.Narrator.Subject,
+            Generation = run.Cluster.Census.Newest.Number,
+            PastMessages = [.. run.Narrator.PastMessages],
+        };
+    }
+
+    /// <summary>
+    /// Returns whether two scenes are equal. Lists are compared by their elements, except those that a run never
+    /// changes.
+    /// </summary>
+    /// <param name="other">The other scene.</param>
+    public bool Equals(StageScene? other) => other is not null
+        && (Nodes, Epoch, Lens, Cue) == (other.Nodes, other.Epoch, other.Lens, other.Cue)
+        && ReferenceEquals(Names, other.Names) && ReferenceEquals(Overlay, other.Overlay)
+        && Layout == other.Layout && Network == other.Network && Protocol == other.Protocol
+        && Links.SequenceEqual(other.Links) && PastMessages.SequenceEqual(other.PastMessages)
+        && (Subject, Generation) == (other.Subject, other.Generation)
+        && (Zones ?? []).SequenceEqual(other.Zones ?? [])
+        && Cuts.SequenceEqual(other.Cuts) && Values.SequenceEqual(other.Values)
+        && Partitions.Count == other.Partitions.Count
+        && Partitions.Zip(other.Partitions).All(pair => pair.First.Name == pair.Second.Name
+            && pair.First.Side.SequenceEqual(pair.Second.Side));
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Nodes, Epoch, Lens, Cue);
+}

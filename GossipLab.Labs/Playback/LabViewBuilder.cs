@@ -1,0 +1,194 @@
+using GossipLab.Analysis.Runs;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback.Frames;
+using GossipLab.Labs.Playback.Narration;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Labs.Playback;
+
+/// <summary>Builds the view of a run on the pump's thread: bounded copies of the data that the panels show.</summary>
+public sealed class LabViewBuilder
+{
+    private const int MaxFlights = 40;
+    private const int MaxCurvePoints = 400;
+
+    /// <summary>The node selected for the inspector.</summary>
+    public NodeId? Selected { get; set; }
+
+    /// <summary>The id of the selected message in flight.</summary>
+    public long? SelectedFlight { get; set; }
+
+    /// <summary>The log. While time runs, it may be one view older than the other data.</summary>
+    public LogCopy Log { get; } = new();
+
+    /// <summary>Builds a view of the present state.</summary>
+    public LabView Build(LabRun run, LabPlayer player, CaptionWriter captionWriter, int epoch, bool isParked)
+    {
+        // A long log is copied only if somebody reads it; most pages show something else while time runs.
+        Log.Update(run.Log.Entries, run.Log.Forgotten, onlyIfRead: player.IsPlaying);
+        var cluster = run.Cluster;
+        var beliefs = run.Beliefs.Summarize();
+        var view = AddSelection(run, new LabView
+        {
+            Epoch = epoch,
+            Now = cluster.Now,
+            Event = cluster.EventCount,
+            Status = StatusOf(player, isParked),
+            IsManual = player.IsManual,
+            Pace = player.Pace,
+            CurrentSpeed = player.CurrentSpeed,
+            IsCpuLimited = player.IsCpuLimited,
+            TraceHash = run.HashText,
+            Nodes = cluster.NodeCount,
+            Names = run.Names,
+            Running = cluster.Census.Running,
+            FirstAwake = FindAwake(cluster),
+            Informed = run.InformedShown,
+            Newest = cluster.Census.Newest,
+            IsConverged = run.IsConverged,
+            Values = [.. cluster.Census.Values],
+            Mode = FrameBuilder.ModeFor(cluster.NodeCount),
+            Lens = run.Lens,
+            Counters = CounterView.Of(cluster.Counters, run.Options.Protocol),
+            BytesPerNodeSecond = SteadyTraffic.BytesPerNodeSecond(cluster, cluster.Now - Instant.Zero),
+            Beliefs = beliefs,
+            Observers = cluster.Census.Running - (IsRunning(cluster, beliefs.MostBelievedDead) ? 1 : 0),
+            FalseSuspicions = run.Beliefs.FalseSuspicions,
+            FalseDeaths = run.Beliefs.FalseDeaths,
+            Refutations = run.Beliefs.Refutations,
+            ObservedNodes = cluster.NodeCount,
+            NodeRows = cluster.NodeCount <= FrameBuilder.MaxLabelled
+                ? [.. Enumerable.Range(0, cluster.NodeCount).Select(index => NodeOf(run, new NodeId(index)))] : [],
+            Curve = run.Curve.Points(cluster.Now, MaxCurvePoints),
+            Disagreement = run.Disagreement.Points(cluster.Now, MaxCurvePoints),
+            Timeline = TimelineView.Of(run),
+            Partitions = [.. cluster.Network.Partitions.Select(partition => new PartitionView(
+                partition.Name, [.. partition.Side.Order().Select(index => new NodeId(index))]))],
+            LinksChanged = cluster.Network.Links.Count + cluster.Network.NodeLoss.Count,
+            Loss = cluster.Network.Loss.Value,
+            Latency = cluster.Network.Latency,
+            SetAt = run.Curve.SetAt,
+            InformedAt = run.Curve.InformedAt,
+            RoundsToInformed = run.Curve.Rounds(run.Options.Node.Dissemination),
+            MessagesToInformed = run.Curve.Messages,
+            Rules = run.Rules.View(),
+            RulesSkipReason = run.Rules.SkipReason,
+            PausesOnViolation = run.Rules.PausesOnViolation,
+            Scenario = cluster.Scenario,
+            InitialScenario = run.Options,
+        });
+        view = captionWriter.AddTo(view, run.Narrator, run.Narration.Moments);
+        return player.IsPlaying || player.IsSeeking ? view : AddFlights(cluster, view);
+    }
+
+    private LabView AddSelection(LabRun run, LabView view)
+    {
+        var state = run.FindNode(Selected) is { } id ? run.Cluster.View(id) : null;
+        return view with
+        {
+            Selected = state is null ? null : NodeOf(run, state.Id),
+            SelectedState = state,
+            SelectedLog = state is null ? null : ProgramNode.Of(run.Cluster.Node(state.Id))?.ReadLog(),
+            SelectedBeliefs = state is null ? [] : BeliefsOf(run, state),
+            SelectedFlight = SelectedFlight is { } flight ? FindFlight(run, flight) : null,
+        };
+    }
+
+    private static bool IsRunning(SimulatedCluster cluster, NodeId node) =>
+        node.IsValid && cluster.Condition(node).IsUp;
+
+    private static NodeId? FindAwake(SimulatedCluster cluster) => Enumerable.Range(0, cluster.NodeCount)
+        .Select(index => (NodeId?)new NodeId(index))
+        .FirstOrDefault(id => id is { } node && cluster.Condition(node) is { IsUp: true, IsPaused: false });
+
+    private static LabStatus StatusOf(LabPlayer player, bool isParked) =>
+        isParked && player.IsPlaying ? LabStatus.Parked
+        : player.IsSeeking ? LabStatus.Seeking
+        : player.IsPlaying ? LabStatus.Live : LabStatus.Paused;
+
+    private static ClusterNode NodeOf(LabRun run, NodeId id)
+    {
+        var (node, condition) = (run.Cluster.Node(id), run.Cluster.Condition(id));
+        return new ClusterNode(id)
+        {
+            Name = run.NodeNames.ElementAtOrDefault(id.Index) is { Length: > 0 } name ? name : null,
+            Process = condition.IsUp ? condition.IsPaused ? ProcessState.Paused : ProcessState.Running
+                : condition.HasLeft ? ProcessState.Left : ProcessState.Ended,
+            IsLeaving = condition is { IsUp: true, HasLeft: true },
+            Starts = 1 + condition.Life / 2,
+            Slowness = condition.ProcessingDelay,
+            IsObserved = true,
+            Value = node.Store.IsWritten || run.Options.Program is null ? node.Store.Current : null,
+            Slot = condition.IsUp ? run.Cluster.Census.SlotOf(node.Store) : 0,
+            Incarnation = node.Detector?.Incarnation.Number,
+            Suspecting = run.Beliefs.Suspecting(id),
+            BelievingDead = run.Beliefs.BelievingDead(id),
+            NotListing = run.Beliefs.Forgetting(id),
+            Believed = run.Lens is { } lens ? ObservedBeliefs.Of(NodeMark.Believed(run, lens, id)) : null,
+        };
+    }
+
+    // A stopped node lists the members that it knew last. It misses none, because it does not need any.
+    private static List<BeliefRow> BeliefsOf(LabRun run, NodeView node)
+    {
+        var rows = new List<BeliefRow>();
+        foreach (var (member, suspicion) in node.Membership?.Members ?? [])
+        {
+            if (member.Id != node.Id)
+            {
+                rows.Add(new BeliefRow(
+                    member.Id, ObservedBeliefs.Of(member.State), member.Incarnation.Number, member.Since, suspicion));
+            }
+        }
+
+        for (var index = 0; index < run.Cluster.NodeCount && run.Cluster.Condition(node.Id).IsUp; index++)
+        {
+            var id = new NodeId(index);
+            if (id != node.Id && NodeMark.Believed(run, node.Id, id) is null)
+            {
+                rows.Add(new BeliefRow(id, ObservedBelief.Absent, 0, run.Beliefs.MissingSince(node.Id, id)));
+            }
+        }
+
+        return rows;
+    }
+
+    private static LabView AddFlights(SimulatedCluster cluster, LabView view)
+    {
+        var flights = new List<FlightView>();
+        foreach (var (flight, message) in cluster.InFlight())
+        {
+            flights.Add(FlightOf(cluster, flight, message));
+        }
+
+        flights.Sort((left, right) => left.Flight.DueAt != right.Flight.DueAt
+            ? left.Flight.DueAt.CompareTo(right.Flight.DueAt) : left.Flight.Id.CompareTo(right.Flight.Id));
+        return view with { InFlight = [.. flights.Take(MaxFlights)], InFlightCount = flights.Count };
+    }
+
+    private static FlightView? FindFlight(LabRun run, long id)
+    {
+        foreach (var (flight, message) in run.Cluster.InFlight())
+        {
+            if (flight.Id == id)
+            {
+                return FlightOf(run.Cluster, flight, message) with
+                {
+                    Payload = PayloadItem.Of(run.Cluster, flight, message),
+                    Sent = run.SendCauses.Find(id),
+                };
+            }
+        }
+
+        return null;
+    }
+
+    private static FlightView FlightOf(SimulatedCluster cluster, in Flight flight, in Message message) =>
+        new(flight, message, cluster.IsHeld(flight.Id), MessageSize.Of(message, flight.From), [], null);
+}

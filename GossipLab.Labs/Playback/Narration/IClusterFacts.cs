@@ -1,0 +1,41 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Values;
+using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Observers;
+
+namespace GossipLab.Labs.Playback.Narration;
+
+/// <summary>What the narrator may ask about the present state of a simulated or real cluster.</summary>
+public interface IClusterFacts
+{
+    /// <summary>Number of nodes.</summary>
+    int NodeCount { get; }
+
+    /// <summary>The newest generation, its values, and the numbers of running nodes that hold one and in all.</summary>
+    (Generation Newest, IReadOnlyList<ValueCensus.HeldValue> Values, int Informed, int Running) Holders { get; }
+
+    /// <summary>Whether nodes have beliefs about each other.</summary>
+    bool DetectsFailures { get; }
+
+    /// <summary>Whether generations belong to the protocol. For a user's program they only order the colors.</summary>
+    bool HasGenerations => true;
+
+    /// <summary>The rule for two values of one generation; null if it is unknown.</summary>
+    TieBreak? TieBreak { get; }
+
+    /// <summary>Number of messages about the value so far; null if it is unknown.</summary>
+    long? ValueMessages { get; }
+
+    /// <summary>Returns the number of the round after a set in which a moment is; null if it is unknown.</summary>
+    int? RoundOf(Instant setAt, Instant at);
+
+    /// <summary>Returns the state of the process of a node.</summary>
+    ProcessState ProcessOf(NodeId node);
+
+    /// <summary>Returns the value of a node; null if it is unknown.</summary>
+    VersionedValue? ValueOf(NodeId node);
+
+    /// <summary>Returns what a node believes about a member; null if its process does not exist.</summary>
+    ObservedBelief? BeliefOf(NodeId observer, NodeId member);
+}

@@ -1,0 +1,315 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
+using static System.FormattableString;
+
+namespace GossipLab.Labs.Playback.Narration;
+
+/// <summary>
+/// Follows the events of a simulated or real cluster, and knows what to say about its subject. It has no clock, so the
+/// same events give the same sentences; <see cref="CaptionWriter"/> decides when they are shown.
+/// </summary>
+/// <param name="facts">The present state of the cluster.</param>
+/// <param name="words">The protocol's words for the states of members.</param>
+public sealed class Narrator(IClusterFacts facts, MemberWords words)
+{
+    // Without a command, time slows for this many accused members. Further ones are routine.
+    private const int MaxNotableMembers = 2;
+
+    // An accused member becomes the subject if the present one has had the first time and is finished, or has not
+    // changed for the second.
+    private static readonly TimeSpan MinSubjectTime = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan MaxSubjectSilence = TimeSpan.FromSeconds(30);
+
+    // For this time an event of a protocol hides less important ones.
+    private static readonly TimeSpan MaxLead = TimeSpan.FromSeconds(1);
+
+    private ValueNarrator _value = new(facts);
+    private MemberNarrator? _member;
+    private (TraceStamp Stamp, Rule Rule, Tone Tone)? _rule;
+    private (Instant At, int Importance) _event;
+    private Instant? _followedAt;
+    private int _adopted;
+    private (Type? Kind, int Remark, int Count) _repeated;
+    private bool _isChanged;
+
+    /// <summary>The latest remarks and the named moments.</summary>
+    public RemarkLog Log { get; private set; } = new();
+
+    /// <summary>Who told whom.</summary>
+    public InfectionTrees Trees { get; private set; } = new();
+
+    /// <summary>The protocol's words for the states of members.</summary>
+    public MemberWords Words => words;
+
+    /// <summary>Number of commands so far.</summary>
+    public int Commands { get; private set; }
+
+    /// <summary>The chosen subject, and the number of commands until which it holds; null for the whole run.</summary>
+    internal (StageSubject Subject, int? Commands)? Choice { get; set; }
+
+    /// <summary>The subject: a visitor's choice until the next command, or else that of the last command.</summary>
+    public StageSubject Subject =>
+        Choice is var (chosen, commands) && (commands ?? Commands) == Commands
+        && !(chosen.Member?.Index >= facts.NodeCount) ? chosen : Followed;
+
+    /// <summary>The subject of the last command, or a member that was accused since.</summary>
+    public StageSubject Followed => _member is null ? StageSubject.Value : StageSubject.Of(_member.Member);
+
+    /// <summary>Whether an ending is still to come.</summary>
+    public bool IsOpen => _value.IsOpen || _member is { IsOpen: true, IsRoutine: false };
+
+    /// <summary>Whether a suspicion of the followed member counts down.</summary>
+    public bool HasTimer => _member is { HasTimer: true, IsRoutine: false };
+
+    /// <summary>Whether the probes of the followed member will decide what happens next.</summary>
+    public bool AwaitsSuspicion => _member is { AwaitsSuspicion: true, IsRoutine: false };
+
+    /// <summary>Whether so many members were accused that time no longer slows for them.</summary>
+    public bool IsRoutine => _member is { IsRoutine: true };
+
+    /// <summary>The latest remark, if nothing has happened to the subject since; otherwise null.</summary>
+    public Remark? Remark => Log.IsAtRemark && (Subject == Followed || Subject.IsAllMessages) ? Log.Last : null;
+
+    /// <summary>The messages that stay on the stage besides the infection tree.</summary>
+    public IEnumerable<PastMessage> PastMessages => Subject == Followed ? _member?.Messages ?? [] : [];
+
+    /// <summary>The rule that a node ran last for the followed subject; null if none ran since the command.</summary>
+    public RunningRule? RunningRule => _rule is var (stamp, rule, tone)
+        && (stamp.Protocol?.FindRule(rule) is { } own ? own.Code : BuiltInCode.Find(rule)) is { } code
+            ? new RunningRule(stamp.Node, stamp.NameOf(rule), code, tone) : null;
+
+    /// <summary>Returns the state of the subject. Sentences of the same phase differ in numbers and names.</summary>
+    public (StageSentence Sentence, int Phase) Describe()
+    {
+        var subject = Subject.IsAllMessages ? Followed : Subject;
+        return subject.Member is not { } member ? _value.Describe()
+            : _member?.Member == member ? _member.Describe() : MemberNarrator.Describe(facts, words, member, null);
+    }
+
+    /// <summary>Chooses the subject until the next command; null or an unknown member follows the run again.</summary>
+    public void Choose(StageSubject? subject) =>
+        Choice = subject is { } chosen && !(chosen.Member?.Index < 0) ? (chosen, Commands) : null;
+
+    /// <summary>Returns an independent copy.</summary>
+    public Narrator Copy()
+    {
+        var copy = (Narrator)MemberwiseClone();
+        (copy._value, copy._member) = (_value.Copy(), _member?.Copy());
+        (copy.Log, copy.Trees) = (Log.Copy(), Trees.Copy());
+        return copy;
+    }
+
+    /// <summary>Takes a command that is possible, before it takes effect.</summary>
+    public void OnCommand(Instant at, ClusterCommand command)
+    {
+        var node = command is AddNode ? new NodeId(facts.NodeCount) : CommandValidator.NodeOf(command);
+        _isChanged = true;
+        if (command is ProtectMessage || (command is KillNode && facts.ProcessOf(node) == ProcessState.Left))
+        {
+            return; // The first belongs to a what-if run, and the second ends the process of a node that left.
+        }
+
+        if (command is SendRequest request)
+        {
+            OnRequest(at, request);
+            return;
+        }
+
+        if (command is not (DropMessage or HoldMessage or DeliverMessage or DuplicateMessage))
+        {
+            (_adopted, _rule) = (0, null);
+            Commands++;
+        }
+
+        if (command is SetValue set)
+        {
+            (_member, _followedAt) = (null, at);
+            _value.OnRequested(at, set, Log);
+            return;
+        }
+
+        if (command is KillNode or RestartNode)
+        {
+            Trees.Clear(node);
+        }
+
+        Say(at, command, node);
+        if ((command is CutLink cut ? cut.To : node) is { IsValid: true } member && facts.DetectsFailures)
+        {
+            Follow(member, at).OnCommand(at, command);
+        }
+    }
+
+    /// <summary>Takes an event of a node.</summary>
+    /// <param name="stamp">The node and the time of the event.</param>
+    /// <param name="what">The event.</param>
+    /// <param name="sender">The sender of the message that caused it; <see cref="NodeId.None"/> if unknown.</param>
+    public void OnReported(in TraceStamp stamp, in NodeEvent what, NodeId sender)
+    {
+        if (what.Kind == NodeEventKind.ValueChanged || what.Rule == Rule.ValueTieLost)
+        {
+            OnValue(stamp, what);
+            return;
+        }
+
+        if (what.Kind == NodeEventKind.BeliefChanged)
+        {
+            Trees.OnBelief(stamp.Node, what.Subject, sender);
+            AdoptIfAccused(stamp, what);
+        }
+
+        var about = what.Rule is Rule.JoinTried or Rule.SelfRefuted ? stamp.Node : what.Subject;
+        if (_member is { } member && member.Member == about && member.OnReported(stamp, what, Log))
+        {
+            var tone = what.Kind == NodeEventKind.Probe ? Tone.Plain : MemberNarrator.ToneOf(what.State);
+            (_rule, _isChanged) = ((stamp, what.Rule, tone), true);
+        }
+        else if (what.Kind != NodeEventKind.BeliefChanged
+            && RemarkLog.RuleOf(stamp, what.Rule) is { Importance: > 0 } rule)
+        {
+            OnOther(stamp, what, rule.Importance);
+        }
+    }
+
+    /// <summary>Takes the request of a node that a helper should ping a member.</summary>
+    public void OnHelperAsked(in Flight flight, NodeId member)
+    {
+        if (_member?.Member == member)
+        {
+            _member.OnHelperAsked(flight.From, flight.To, flight.SentAt);
+        }
+    }
+
+    /// <summary>Says the endings that were reached. Call it when the facts contain all events so far.</summary>
+    /// <param name="at">The present time.</param>
+    /// <param name="isChanged">Whether the facts may have changed without an event.</param>
+    public void Settle(Instant at, bool isChanged = false)
+    {
+        if (_isChanged || isChanged)
+        {
+            _isChanged = false;
+            _value.Settle(at, Log);
+            _member?.Settle(at, Log);
+        }
+    }
+
+    // The clients of a failure detector ask all the time.
+    private void OnRequest(Instant at, SendRequest request)
+    {
+        if (!facts.DetectsFailures)
+        {
+            var body = Simulation.Programs.NodeLine.Shorten(request.Body);
+            var sentence = new StageSentence($"A client asks {request.Node}:", Tone.Plain, body);
+            Log.Add(new Remark(at, request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable, sentence));
+        }
+    }
+
+    private MemberNarrator Follow(NodeId member, Instant at)
+    {
+        _member = _member?.Member == member ? _member : new MemberNarrator(facts, words, member);
+        _member.IsRoutine = _adopted > MaxNotableMembers;
+        _followedAt = at;
+        return _member;
+    }
+
+    private void Say(Instant at, ClusterCommand command, NodeId node)
+    {
+        var isFirstStart = command is AddNode || (node.IsValid && facts.ProcessOf(node) == ProcessState.NotStarted);
+        var (sentence, label) = CommandSentences.Of(command, node, isFirstStart);
+        if (command is KillNode or AddNode && _repeated.Kind == command.GetType()
+            && _repeated.Remark == Log.Last?.Number && Log.HasJustSaid(Log.Last.Topic, at))
+        {
+            var count = Quantity.Of(++_repeated.Count, "node");
+            var (verb, action) = command is KillNode ? ("are killed", "kill") : ("start", "start");
+            Log.Amend(new($"{count} {verb}.", sentence.Lead[0].Tone, sentence.Detail), $"{action} {count}");
+            return;
+        }
+
+        sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
+        Log.Add(new Remark(at, RemarkRank.Essential, sentence) { Topic = node.ToString() }, label);
+        _repeated = (command.GetType(), Log.LastNotable, 1);
+    }
+
+    private void AdoptIfAccused(in TraceStamp stamp, in NodeEvent what)
+    {
+        if (what.State == MemberState.Alive || what.Rule == Rule.MemberReaped || !what.Subject.IsValid
+            || what.Subject == stamp.Node || what.Subject.Index >= facts.NodeCount)
+        {
+            return;
+        }
+
+        var isBusy = _member?.IsOpen ?? _value.IsOpen;
+        var isAgain = _member?.Member == what.Subject;
+        if (isAgain ? !isBusy && what.State == MemberState.Suspect && stamp.At - _followedAt >= MinSubjectTime
+            : !(stamp.At - _followedAt < MinSubjectTime) && (!isBusy || stamp.At - Log.ChangedAt > MaxSubjectSilence))
+        {
+            _adopted++;
+            Follow(what.Subject, stamp.At);
+        }
+    }
+
+    private void OnValue(in TraceStamp stamp, in NodeEvent what)
+    {
+        var isChange = what.Kind == NodeEventKind.ValueChanged;
+        _isChanged |= isChange;
+        if (what.Rule == Rule.ValueSet)
+        {
+            (_member, _followedAt) = (null, stamp.At);
+            _value.OnSet(stamp, what, Log);
+        }
+        else if (isChange)
+        {
+            _value.OnLearned(stamp, what, Log);
+            OnLearned(stamp, what);
+        }
+
+        if (isChange)
+        {
+            Trees.OnValue(stamp.Node, what.From, _value.RoundAt(stamp.At));
+        }
+
+        if (what.Rule is Rule.ValueTieLost or Rule.ValueTieWon or Rule.ValueSiblingKept)
+        {
+            _value.OnTie(stamp, what, Log);
+        }
+
+        if (_member is null || (isChange && _member.Member == stamp.Node))
+        {
+            _rule = (stamp, what.Rule, Tone.Value);
+        }
+    }
+
+    private void OnLearned(in TraceStamp stamp, in NodeEvent what)
+    {
+        if (_member is null)
+        {
+            Log.NoteChange(stamp.At);
+        }
+        else if (_member is { IsRoutine: false } && _member.Member == stamp.Node && what.Rule == Rule.ValueAccepted)
+        {
+            var from = what.From.IsValid ? $" from {what.From}" : "";
+            var sentence = new StageSentence(Invariant($"{stamp.Node} learns {what.Value}{from}."), Tone.Value,
+                Invariant($"Generation {what.Number} is higher than its own."));
+            Log.Add(new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = stamp.Node }),
+                Invariant($"learns {what.Value}"));
+        }
+    }
+
+    // Rules that are no part of the course of a value or a member. Time slows only for urgent ones.
+    private void OnOther(in TraceStamp stamp, in NodeEvent what, int importance)
+    {
+        const int Urgent = 8;
+        var isHidden = importance <= _event.Importance && stamp.At - _event.At < MaxLead;
+        var isUnrelated = what.Rule == Rule.ReconnectTried && (_member?.Member != what.Subject || !_member.IsOpen);
+        if (!isHidden && !isUnrelated && RemarkLog.SentenceOf(stamp, what, Tone.Plain) is { } sentence)
+        {
+            (_event, _rule) = ((stamp.At, importance), (stamp, what.Rule, Tone.Plain));
+            var rank = importance >= Urgent ? RemarkRank.Notable : RemarkRank.Routine;
+            Log.Add(new Remark(stamp.At, rank, sentence with { At = stamp.At }));
+        }
+    }
+}

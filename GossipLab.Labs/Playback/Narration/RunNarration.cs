@@ -1,0 +1,185 @@
+using System.Collections.Immutable;
+using GossipLab.Core.Dissemination;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Values;
+using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Labs.Playback.Narration;
+
+/// <summary>Connects a narrator to a simulated run, and takes it along when the run goes back in time.</summary>
+public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
+{
+    private const int NarratorBytes = 1_000;
+
+    private readonly Scenario _scenario;
+    private readonly Func<RunHistory> _history;
+    private readonly Dictionary<int, ImmutableList<Moment>> _byBranch = [];
+    private ImmutableList<Moment> _recorded = [];
+    private (long Event, NodeId Sender) _arrival = (-1, NodeId.None);
+
+    /// <summary>Creates the narration of a run that has not started.</summary>
+    /// <param name="scenario">The run.</param>
+    /// <param name="history">Returns the history of the run. Not called while the nodes start.</param>
+    public RunNarration(Scenario scenario, Func<RunHistory> history)
+    {
+        (_scenario, _history) = (scenario, history);
+        Narrator = new Narrator(this, scenario.Protocol?.Words ?? MemberWords.Default);
+    }
+
+    /// <summary>The narrator at the present moment of the run.</summary>
+    public Narrator Narrator { get; private set; }
+
+    /// <summary>The moments of the current branch, also those after the present moment.</summary>
+    public IReadOnlyList<Moment> Moments => Narrator.Log.Moments is var past
+        && _byBranch.TryGetValue(_history().Branch.Id, out var all) && LastOf(all) > LastOf(past) ? all : past;
+
+    /// <inheritdoc/>
+    public int NodeCount => Cluster.NodeCount;
+
+    /// <inheritdoc/>
+    public (Generation Newest, IReadOnlyList<ValueCensus.HeldValue> Values, int Informed, int Running) Holders =>
+        (Cluster.Census.Newest, Cluster.Census.Values, Cluster.Census.Informed, Cluster.Census.Running);
+
+    /// <inheritdoc/>
+    public bool DetectsFailures => _scenario.Node.MembershipKind.DetectsFailures;
+
+    /// <inheritdoc/>
+    public TieBreak? TieBreak => _scenario.Node.Value.TieBreak;
+
+    /// <inheritdoc/>
+    public long? ValueMessages => Cluster.Counters.SentAboutValue();
+
+    /// <inheritdoc/>
+    public bool HasGenerations => _scenario.Program is null;
+
+    private SimulatedCluster Cluster => _history().Cluster;
+
+    /// <inheritdoc/>
+    public int? RoundOf(Instant setAt, Instant at) =>
+        !HasGenerations ? null : (int)new GossipRounds(_scenario.Node.Dissemination, setAt).CountUntil(at);
+
+    /// <inheritdoc/>
+    public ProcessState ProcessOf(NodeId node) => Cluster.Condition(node) switch
+    {
+        { HasLeft: true } => ProcessState.Left,
+        { IsUp: false } => ProcessState.Ended,
+        { IsPaused: true } => ProcessState.Paused,
+        _ => ProcessState.Running,
+    };
+
+    /// <inheritdoc/>
+    public VersionedValue? ValueOf(NodeId node) =>
+        HasGenerations || Cluster.Node(node).Store.IsWritten ? Cluster.Node(node).Store.Current : null;
+
+    /// <inheritdoc/>
+    public ObservedBelief? BeliefOf(NodeId observer, NodeId member) => Cluster.Condition(observer).IsUp
+        ? ObservedBeliefs.Of(MemberBeliefs.StateOf(Cluster.Node(observer), member)) : null;
+
+    /// <summary>Returns whether an update would change a belief of a node, or make it refute.</summary>
+    public bool IsNewTo(NodeId receiver, in MemberUpdate update) => Cluster.Node(receiver) is var node
+        && (node.Swim is null || PayloadItem.Compare(node, update).Effect is UpdateEffect.New or UpdateEffect.Refuted);
+
+    /// <summary>Removes the moments of a deleted branch.</summary>
+    public void Remove(int branch) => _byBranch.Remove(branch);
+
+    /// <inheritdoc/>
+    public void OnCommand(in TraceStamp stamp, ClusterCommand command)
+    {
+        if (Cluster.ErrorOf(command) is null)
+        {
+            Narrator.OnCommand(stamp.At, (command is SetValue set ? _scenario.Protocol?.RequestOf(set) : null) switch
+            {
+                null when command is SendRequest { Follows: { } value } request => new SetValue(request.Node, value),
+                { Follows: null } request => request,
+                _ => command,
+            });
+        }
+    }
+
+    /// <inheritdoc/>
+    public void OnReported(in TraceStamp stamp, in NodeEvent what)
+    {
+        if (!HasGenerations && what.Kind == NodeEventKind.Self
+            && ProgramNode.Of(Cluster.Node(stamp.Node)) is { } program)
+        {
+            OnProgram(stamp, program.Error, program.FindReply(what.Number));
+        }
+        else if (what.Rule is not (Rule.ValueKnown or Rule.ValueOlder or Rule.ProbeStarted)
+            && (stamp.At > Instant.Zero || stamp.CauseKind != CauseKind.Start))
+        {
+            Narrator.OnReported(stamp, what, stamp.Cause == _arrival.Event ? _arrival.Sender : NodeId.None);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
+    {
+        if (message.Kind == MessageKind.PingRequest)
+        {
+            Narrator.OnHelperAsked(flight, message.Subject);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message) =>
+        _arrival = (stamp.Id, flight.From);
+
+    /// <inheritdoc/>
+    public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
+    {
+    }
+
+    /// <inheritdoc/>
+    public void OnStep(SimulatedCluster cluster)
+    {
+        Narrator.Settle(cluster.Now);
+        if (Narrator.Log.Moments is var moments && moments != _recorded)
+        {
+            _recorded = moments;
+            var branch = _history().Branch.Id;
+            if (!_byBranch.TryGetValue(branch, out var known) || LastOf(moments) >= LastOf(known))
+            {
+                _byBranch[branch] = moments;
+            }
+        }
+    }
+
+    /// <inheritdoc/>
+    public ObserverState Save() => new State(Narrator.Copy());
+
+    /// <inheritdoc/>
+    public void Restore(ObserverState state)
+    {
+        var choice = Narrator.Choice;
+        Narrator = ((State)state).Narrator.Copy();
+        Narrator.Choice = choice;
+        _arrival = (-1, NodeId.None);
+    }
+
+    // Replies are told, except for those that only confirm a followed value, and the many of a detector.
+    private void OnProgram(in TraceStamp stamp, ProgramError? error, NodeLine? reply)
+    {
+        if (error is not null)
+        {
+            var sentence = new StageSentence($"{stamp.Node} stops.", Tone.Dead, NodeLine.Shorten(error.ToString()));
+            Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = stamp.Node }), "error");
+        }
+        else if (!DetectsFailures && reply is not null
+            && (reply.Type == "read_ok" || _scenario.Program?.FollowsValues is false))
+        {
+            var sentence = new StageSentence($"{stamp.Node} answers:", Tone.Plain, NodeLine.Shorten(reply.Body));
+            Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }));
+        }
+    }
+
+    private static Instant LastOf(ImmutableList<Moment> moments) => moments.IsEmpty ? Instant.Zero : moments[^1].At;
+
+    private sealed record State(Narrator Narrator) : ObserverState(NarratorBytes + Narrator.Trees.Bytes);
+}

@@ -1,0 +1,106 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text.Json;
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Playback.Rules;
+using GossipLab.Simulation.Checkpoints;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Labs.Playback;
+
+/// <summary>Everything that is needed to open a lab again where it was. A browser keeps it, or a class.</summary>
+/// <param name="Initial">The scenario as the run was started.</param>
+/// <param name="Played">The same scenario with the commands and branches that visitors have added.</param>
+/// <param name="Playback">The position and the settings of the player.</param>
+public sealed record SavedLab(Scenario Initial, Scenario Played, SavedPlayback Playback)
+{
+    /// <summary>Maximum size of the text of a saved lab, in bytes: two scenario files and the playback.</summary>
+    public const int MaxBytes = 3 * ScenarioJson.MaxBytes;
+
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+    };
+
+    /// <summary>Returns both scenarios as JSON; null if one is too large to be read again.</summary>
+    public string? WriteRun()
+    {
+        var files = new ScenarioFiles(ScenarioJson.Write(Initial), ScenarioJson.Write(Played));
+        return Math.Max(files.Initial.Length, files.Played.Length) <= ScenarioJson.MaxBytes
+            ? JsonSerializer.Serialize(files, Json) : null;
+    }
+
+    /// <summary>Returns the playback as JSON. It changes all the time, and the scenarios seldom.</summary>
+    public string WritePlayback() => JsonSerializer.Serialize(Playback, Json);
+
+    /// <summary>Returns the text that <see cref="Read"/> takes; null if the run is too large.</summary>
+    public string? Write() => WriteRun() is { } run ? $$"""{"run":{{run}},"playback":{{WritePlayback()}}}""" : null;
+
+    /// <summary>Returns whether another saved lab has the same scenarios.</summary>
+    public bool HasRunOf(SavedLab? other) => ReferenceEquals(Initial, other?.Initial)
+        && Played.Commands.SequenceEqual(other.Played.Commands)
+        && Played.Branches.Count == other.Played.Branches.Count
+        && Played.Branches.Zip(other.Played.Branches).All(pair => pair.First.Commands.SequenceEqual(
+            pair.Second.Commands) && pair.First with { Commands = pair.Second.Commands } == pair.Second);
+
+    /// <summary>Reads a saved lab; null if the text has any error.</summary>
+    /// <param name="text">
+    /// <c>{"run": …, "playback": …}</c> with the results of <see cref="WriteRun"/> and <see cref="WritePlayback"/>. It
+    /// comes from a browser and is not trusted.
+    /// </param>
+    public static SavedLab? Read(string text)
+    {
+        StoredLab? stored = null;
+        if (ParserGuard.FindError(() => stored = JsonSerializer.Deserialize<StoredLab>(text, Json)) is not null
+            || stored is null || !ScenarioJson.TryRead(stored.Run.Initial, out var initial, out _)
+            || !ScenarioJson.TryRead(stored.Run.Played, out var read, out _))
+        {
+            return null;
+        }
+
+        var played = initial with { Commands = read.Commands, Branches = read.Branches };
+        return ScenarioValidator.Validate(played).Count == 0 && stored.Playback.IsValid()
+            ? new SavedLab(initial, played, stored.Playback) : null;
+    }
+
+    private sealed record ScenarioFiles(string Initial, string Played);
+
+    [SuppressMessage("Performance", "CA1812", Justification = "The JSON serializer creates it.")]
+    private sealed record StoredLab(ScenarioFiles Run, SavedPlayback Playback);
+}
+
+/// <summary>The position and the settings of a lab's player.</summary>
+/// <param name="Edges">The end of each open branch, in the order of the scenario; the first branch first.</param>
+/// <param name="Branch">Index of the current branch in <paramref name="Edges"/>.</param>
+/// <param name="Position">The position in the current branch.</param>
+/// <param name="IsPlaying">Whether time runs.</param>
+/// <param name="Pace">The requested pace.</param>
+/// <param name="Selected">Index of the selected node, or null.</param>
+/// <param name="Lens">Index of the node whose view is shown, or null.</param>
+/// <param name="Rules">The conditions of the visitor's own rules.</param>
+/// <param name="PausesOnViolation">Whether the run pauses when a rule is violated for the first time.</param>
+public sealed record SavedPlayback(
+    IReadOnlyList<SavedPosition> Edges, int Branch, SavedPosition Position, bool IsPlaying, Pace Pace, int? Selected,
+    int? Lens, IReadOnlyList<string> Rules, bool PausesOnViolation)
+{
+    private const long MaxMicroseconds = 3_650 * TimeSpan.MicrosecondsPerDay;
+
+    /// <summary>Returns whether all values are within their ranges.</summary>
+    public bool IsValid() => Edges.Count <= RunHistory.MaxBranches && Branch >= 0 && Branch < Edges.Count
+        && Edges.Append(Position).All(at => at is { Step: >= 0, Microseconds: >= 0 and <= MaxMicroseconds })
+        && Enum.IsDefined(Pace.Kind) && Pace.Speed is >= Pace.Slowest and <= Pace.Fastest
+        && Selected is null or >= 0 && Lens is null or >= 0
+        && Rules.Count <= RuleWatch.MaxCustom && Rules.All(rule => rule is not null);
+}
+
+/// <summary>A position in a branch, as plain numbers.</summary>
+/// <param name="Step">Number of messages, timers and commands handled since the start.</param>
+/// <param name="Microseconds">Virtual time since the start.</param>
+public readonly record struct SavedPosition(long Step, long Microseconds)
+{
+    /// <summary>Returns the numbers of a position.</summary>
+    public static SavedPosition Of(RunPosition position) => new(position.Step, position.At.Microseconds);
+
+    /// <summary>Returns the destination of a jump to this position.</summary>
+    public Destination ToDestination() => Destination.To(new RunPosition(Step, new Instant(Microseconds)));
+}

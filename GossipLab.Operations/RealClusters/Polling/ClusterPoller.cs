@@ -1,0 +1,311 @@
+using System.Runtime.CompilerServices;
+using System.Threading.Channels;
+using GossipLab.Core.Hosting;
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Clusters;
+using GossipLab.Node.Settings;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Verdicts;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>Watches a cluster by asking all its members in turn. The cluster does not list the one who asks.</summary>
+/// <param name="query">Asks a member.</param>
+/// <param name="time">The clock.</param>
+/// <param name="expected">The number of members that the operator expects; 0 if it was not given.</param>
+internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int expected = 0)
+{
+    private const int FirstAttempts = 3;
+
+    private static readonly TimeSpan ReportEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan ReportLifetime = TimeSpan.FromSeconds(5);
+
+    private readonly long _startedAt = time.GetTimestamp();
+    private readonly PollSchedule _schedule = new();
+    private readonly WatchRecorder _recorder = new();
+    private readonly HashSet<int> _moved = []; // Members that have not answered at their new address yet.
+    private readonly HashSet<string> _asking = []; // A member that has failed can have the address of a new one.
+    private MemberAssessor? _assessor;
+    private int _scheduled;
+    private volatile IReadOnlyList<PolledMember> _listed = [];
+    private volatile Tuple<WatchReport, Instant>? _report;
+
+    /// <summary>
+    /// The verdict and the history. Can be read at any time; the verdict is unknown if watching has stalled or ended.
+    /// </summary>
+    public WatchReport Report => _report is not var (report, at) ? WatchReport.None
+        : Now - at <= ReportLifetime ? report : report with { Verdict = ClusterVerdict.Outdated };
+
+    /// <summary>The answers so far. It changes only while the next update is awaited.</summary>
+    public PolledCluster Cluster { get; } = new();
+
+    /// <summary>The members in the last answer, as they announce themselves. Can be read at any time.</summary>
+    public IReadOnlyList<PolledMember> Listed => _listed;
+
+    /// <summary>The program of the members; empty until one of them answered.</summary>
+    public string Program { get; private set; } = "";
+
+    /// <summary>The default intervals and timeouts of the program; LAN if they are unknown.</summary>
+    public MembershipPreset Preset { get; private set; } = MembershipPreset.Lan;
+
+    /// <summary>Whether the members are nodes of a Redis Cluster.</summary>
+    public bool IsRedis => query is RedisQuery;
+
+    /// <summary>The time since the start.</summary>
+    public Instant Now => Instant.Zero + time.GetElapsedTime(_startedAt);
+
+    /// <summary>
+    /// Finds the members of a cluster by asking one of them. Members behind address translation announce addresses that
+    /// cannot be reached, so each further contact is asked who it is, and later always at this address.
+    /// </summary>
+    /// <param name="contacts">The host and port of any member, or of all members.</param>
+    /// <param name="cancel">Cancels the question.</param>
+    /// <returns>Null, or the reason why a contact did not answer, after its address.</returns>
+    public async Task<string?> FindMembersAsync(IReadOnlyList<string> contacts, CancellationToken cancel)
+    {
+        if (await FindMembersAsync(contacts[0], cancel) is { } problem)
+        {
+            return $"{contacts[0]}: {problem}";
+        }
+
+        foreach (var contact in contacts.Count > 1 ? contacts : [])
+        {
+            var answer = await AskPatientlyAsync(contact, cancel);
+            if (answer.Problem is null)
+            {
+                Add(answer.Members);
+            }
+
+            if (Cluster.Find(answer.Self) is not { } member)
+            {
+                return $"{contact}: {answer.Problem ?? "the member does not tell its name"}";
+            }
+
+            Cluster.FixAddress(member, contact);
+        }
+
+        return null;
+    }
+
+    private async Task<string?> FindMembersAsync(string contact, CancellationToken cancel)
+    {
+        var answer = await AskPatientlyAsync(contact, cancel);
+        (Program, Preset) = (answer.Program, answer.Preset);
+        if (answer.Problem is null)
+        {
+            _listed = answer.Members;
+            Add(answer.Members);
+        }
+
+        return answer.Problem ?? (answer.Members.Count switch
+        {
+            0 => "the member lists nobody",
+            > PolledCluster.MaxMembers => FormattableString.Invariant(
+                $"the cluster has {answer.Members.Count:N0} members, more than {PolledCluster.MaxMembers:N0}"),
+            _ => null,
+        });
+    }
+
+    /// <summary>Asks the members until canceled, and returns each answer.</summary>
+    public async IAsyncEnumerable<PollUpdate> WatchAsync([EnumeratorCancellation] CancellationToken cancel)
+    {
+        // Bounded by the schedule: each member has at most one question under way.
+        var answers = Channel.CreateUnbounded<(int Number, PolledMember Asked, PollAnswer Answer)>();
+        var hasAnswer = answers.Reader.WaitToReadAsync(CancellationToken.None).AsTask();
+        while (!cancel.IsCancellationRequested)
+        {
+            while (_schedule.TryTake(Now, out var member))
+            {
+                Ask(member, answers.Writer, cancel);
+            }
+
+            using var delay = CancellationTokenSource.CreateLinkedTokenSource(cancel);
+            await Task.WhenAny(hasAnswer, DelayAsync(delay.Token));
+            await delay.CancelAsync(); // An answer came first: releases the timer.
+            while (!cancel.IsCancellationRequested && answers.Reader.TryRead(out var answer))
+            {
+                _asking.Remove(answer.Asked.Address);
+                if (Cluster.Member(answer.Number).Name != answer.Asked.Name)
+                {
+                    _schedule.OnAnswered(answer.Number, Now); // A new member has taken the number.
+                    continue;
+                }
+
+                var update = Apply(answer.Number, answer.Answer);
+                UpdateReport(isUrgent: update is not { Changes: [], Found: [], IsFirst: false, Problem: null });
+                yield return update;
+            }
+
+            UpdateReport(isUrgent: false);
+            hasAnswer = hasAnswer.IsCompleted
+                ? answers.Reader.WaitToReadAsync(CancellationToken.None).AsTask() : hasAnswer;
+        }
+    }
+
+    // The first answer also waits for this program to start, which takes seconds on a busy machine.
+    private async Task<PollAnswer> AskPatientlyAsync(string contact, CancellationToken cancel)
+    {
+        var answer = await query.AskAsync(contact, cancel);
+        for (var attempt = 1; attempt < FirstAttempts && answer.Problem == ReachText.TimedOut; attempt++)
+        {
+            answer = await query.AskAsync(contact, cancel);
+        }
+
+        return answer;
+    }
+
+    private IReadOnlyList<int> Add(IEnumerable<PolledMember> members)
+    {
+        var moved = Cluster.Add(members);
+        var found = Cluster.TakeFound();
+        for (; _scheduled < Cluster.Count; _scheduled++)
+        {
+            _schedule.Add(Now);
+        }
+
+        _moved.UnionWith(moved);
+        foreach (var member in moved.Concat(found))
+        {
+            _schedule.AskSoon(member, Now);
+        }
+
+        return found;
+    }
+
+    private void UpdateReport(bool isUrgent)
+    {
+        var now = Now;
+        if (!isUrgent && now - _report?.Item2 < ReportEvery)
+        {
+            return;
+        }
+
+        _assessor ??= new MemberAssessor(Cluster) { Expected = expected };
+        var (members, facts) = _assessor.Read(now);
+        _report = Tuple.Create(_recorder.Record(members, facts, time.GetLocalNow()), now);
+
+        // Others tell when a member returns. If nobody answers, a new member may have its address.
+        foreach (var (number, member) in members.Any(member => member.Answers) ? members.Index() : [])
+        {
+            if (member.Condition == MemberCondition.Gone && Cluster.ProblemOf(number) is not null)
+            {
+                _schedule.Postpone(number, now);
+            }
+        }
+    }
+
+    // At least 1 ms: a shorter delay would end at once, and one of -1 ms never.
+    private Task DelayAsync(CancellationToken cancel) => Task.Delay(
+        _schedule.NextAt == Instant.Max ? ReportEvery : TimeSpan.FromMilliseconds(
+            Math.Clamp((_schedule.NextAt - Now).TotalMilliseconds, 0, ReportEvery.TotalMilliseconds) + 1),
+        time, cancel);
+
+    // Every question gets an answer, also after a bug. Otherwise the member would never be asked again.
+    private void Ask(int number, ChannelWriter<(int, PolledMember, PollAnswer)> answers, CancellationToken cancel)
+    {
+        var member = Cluster.Member(number);
+        async Task AskAsync() => answers.TryWrite((number, member, await query.AskAsync(member.Address, cancel)));
+
+        if (_asking.Add(member.Address))
+        {
+            AskAsync().Observe(error => answers.TryWrite(
+                (number, member, PollAnswer.Failed($"its answer cannot be read ({PollText.Clean(error.Message)})"))));
+        }
+        else
+        {
+            _schedule.OnAnswered(number, Now);
+        }
+    }
+
+    private PollUpdate Apply(int asked, PollAnswer answer)
+    {
+        if (answer.Problem is { } problem)
+        {
+            return Fail(asked, problem);
+        }
+
+        _listed = answer.Members;
+        var found = Add(answer.Members);
+        var observer = Cluster.Find(answer.Self) ?? asked;
+        if (observer != asked)
+        {
+            return Fail(asked, $"{answer.Self} has its address") with { Found = found };
+        }
+
+        var isFirst = _moved.Remove(observer) || !Cluster.IsCurrent(observer);
+        var before = Cluster.BeliefOf(observer, observer).Incarnation;
+        var role = Cluster.AnsweredAt(observer) is null ? null : Cluster.Member(observer).Role;
+        var changes = Cluster.OnAnswered(observer, answer, Now);
+        var incarnation = Cluster.BeliefOf(observer, observer).Incarnation;
+        _schedule.OnAnswered(asked, Now, answer.Bytes);
+        foreach (var change in changes)
+        {
+            if (change.Now.Belief == ObservedBelief.Alive && Cluster.ProblemOf(change.Subject) is not null)
+            {
+                _schedule.AskSoon(change.Subject, Now);
+            }
+        }
+
+        return new PollUpdate(observer, changes)
+        {
+            IsFirst = isFirst,
+            Found = found,
+            Notes = NotesOf(answer),
+            OtherAddresses = Cluster.FindOtherAddresses(answer.Members),
+            NewIncarnation = before > 0 && incarnation > before ? incarnation : null,
+            NewRole = role is not null && role != Cluster.Member(observer).Role ? Cluster.Member(observer).Role : null,
+        };
+    }
+
+    private List<(int Subject, string Text)> NotesOf(PollAnswer answer)
+    {
+        var notes = new List<(int Subject, string Text)>();
+        foreach (var member in answer.Members)
+        {
+            if (member.Note is { } note && Cluster.Find(member.Name) is { } subject)
+            {
+                notes.Add((subject, note));
+            }
+        }
+
+        return notes;
+    }
+
+    private PollUpdate Fail(int member, string problem)
+    {
+        var isNew = Cluster.ProblemOf(member) != problem;
+        Cluster.OnFailed(member, problem);
+        _schedule.OnFailed(member, Now);
+        return new PollUpdate(member, []) { Problem = isNew ? problem : null };
+    }
+}
+
+/// <summary>What an answer changed.</summary>
+/// <param name="Member">The member that was asked.</param>
+/// <param name="Changes">The beliefs that it changed since its last answer.</param>
+internal sealed record PollUpdate(int Member, IReadOnlyList<BeliefChange> Changes)
+{
+    /// <summary>Whether the member answered for the first time, at a new address, or after a failure.</summary>
+    public bool IsFirst { get; init; }
+
+    /// <summary>Why the member suspects others, as far as it tells.</summary>
+    public IReadOnlyList<(int Subject, string Text)> Notes { get; init; } = [];
+
+    /// <summary>The members that it lists at another address than the one at which they answer.</summary>
+    public IReadOnlyList<(int Member, string Address)> OtherAddresses { get; init; } = [];
+
+    /// <summary>The numbers of the members that the answer added.</summary>
+    public IReadOnlyList<int> Found { get; init; } = [];
+
+    /// <summary>The member's own role, if it differs from that in its previous answer. Otherwise null.</summary>
+    public string? NewRole { get; init; }
+
+    /// <summary>
+    /// The member's own incarnation, if it is higher than in its previous answer: the member refuted a suspicion, which
+    /// may have been too short to be seen, or it announced new data. Otherwise null.
+    /// </summary>
+    public uint? NewIncarnation { get; init; }
+
+    /// <summary>The reason why the question failed, if the previous one did not fail for the same reason.</summary>
+    public string? Problem { get; init; }
+}

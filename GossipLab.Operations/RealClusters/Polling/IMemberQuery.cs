@@ -1,0 +1,93 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Node.Settings;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>
+/// Asks members of a cluster for their member lists without joining the cluster. Each supported program has its own
+/// implementation.
+/// </summary>
+internal interface IMemberQuery
+{
+    /// <summary>Asks one member. A failure is an answer with a problem.</summary>
+    /// <param name="address">The host and port of the member.</param>
+    /// <param name="cancel">Cancels the question.</param>
+    Task<PollAnswer> AskAsync(string address, CancellationToken cancel);
+}
+
+/// <summary>The answer of a member.</summary>
+/// <param name="Self">The name of the member that answered; null if its list does not tell.</param>
+/// <param name="Members">The members that it lists, itself included.</param>
+/// <param name="Problem">The reason why there is no answer; null after an answer.</param>
+internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Members, string? Problem = null)
+{
+    /// <summary>The program of the members, such as "Redis Cluster"; empty if there is no answer.</summary>
+    public string Program { get; init; } = "";
+
+    /// <summary>The default intervals and timeouts of the program; LAN if they are unknown.</summary>
+    public MembershipPreset Preset { get; init; } = MembershipPreset.Lan;
+
+    /// <summary>The Redis ids of the nodes that it suspects or calls failed.</summary>
+    public IReadOnlyList<string> FailingIds { get; init; } = [];
+
+    /// <summary>Size of the answer in bytes, uncompressed as far as that is known.</summary>
+    public long Bytes { get; init; }
+
+    /// <summary>Whether the members are nodes of a Redis Cluster, or of a program with its commands.</summary>
+    public bool IsRedis { get; init; }
+
+    /// <summary>Whether the program declares members dead. Default true.</summary>
+    public bool DetectsFailures { get; init; } = true;
+
+    /// <summary>Whether the program keeps a failed member until somebody removes it.</summary>
+    public bool RemembersFailures { get; init; }
+
+    /// <summary>The members that Serf remembers as failed after memberlist has dropped them.</summary>
+    public IReadOnlyList<string> FailedNames { get; init; } = [];
+
+    /// <summary>The members that Serf remembers as left.</summary>
+    public IReadOnlySet<string> LeftNames { get; init; } = new HashSet<string>();
+
+    /// <summary>The sentence in which this member says that the cluster does not work; null if it works.</summary>
+    public string? Outage { get; init; }
+
+    /// <summary>Creates an answer for a question that failed.</summary>
+    public static PollAnswer Failed(string problem) => new(null, [], problem);
+}
+
+/// <summary>A member as another member lists it.</summary>
+/// <param name="Name">The unique name of the member.</param>
+/// <param name="Address">The host and port at which it can be asked.</param>
+/// <param name="State">The state that the other member believes it to be in.</param>
+/// <param name="Incarnation">The incarnation that the other member knows; 0 if the program has none.</param>
+internal sealed record PolledMember(string Name, string Address, MemberState State, uint Incarnation)
+{
+    /// <summary>Why the other member suspects it, as far as it tells; null if it does not.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>The version of the program, or else of its protocol; null if the list contains neither.</summary>
+    public string? Version { get; init; }
+
+    /// <summary>The data center or rack that the member's tags name; null if they name none.</summary>
+    public string? Zone { get; init; }
+
+    /// <summary>Whether it is dead for memberlist and has left for Serf, as after a forced leave.</summary>
+    public bool IsRemoved { get; init; }
+
+    /// <summary>The servers of Consul or Nomad to which it belongs; null if it is none, or has no such tags.</summary>
+    public ServerGroup? Servers { get; init; }
+
+    /// <summary>Its role in the words of its program, such as "replica of 1a2b3c4d"; null if it has none.</summary>
+    public string? Role { get; init; }
+
+    /// <summary>Whether it is a primary of a Redis Cluster.</summary>
+    public bool IsPrimary { get; init; }
+
+    /// <summary>Whether it serves slots of a Redis Cluster.</summary>
+    public bool HasSlots { get; init; }
+}
+
+/// <summary>The servers of a datacenter of Consul, or of a region of Nomad.</summary>
+/// <param name="Name">The name of the datacenter or region.</param>
+/// <param name="Expected">The number of servers that a member was configured with (bootstrap_expect).</param>
+internal sealed record ServerGroup(string Name, int Expected);

@@ -1,0 +1,231 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Verdicts;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>
+/// Reads the condition of each member from the fresh answers. It remembers failures, because clusters forget them:
+/// memberlist drops a dead member after 30 s, and Consul and Nomad turn a failed server into one that left.
+/// </summary>
+/// <param name="cluster">The answers.</param>
+internal sealed class MemberAssessor(PolledCluster cluster)
+{
+    private readonly List<Memory> _memories = [];
+    private int _failures;
+
+    /// <summary>Number of members that the operator expects; 0 if it was not given.</summary>
+    public int Expected { get; init; }
+
+    /// <summary>Returns the members in the order of their numbers, and the facts about the whole cluster.</summary>
+    public (IReadOnlyList<MemberReading> Members, ClusterFacts Facts) Read(Instant now)
+    {
+        var all = Enumerable.Range(0, cluster.Count).ToArray();
+        Array.ForEach(all, Remember);
+        var observers = Array.FindAll(all, member => cluster.IsFresh(member, now)
+            && cluster.BeliefOf(member, member).Belief == ObservedBelief.Alive);
+        observers = Array.FindAll(observers, member => !WasRemovedFromRedis(member, observers));
+        var answers = observers.Select(cluster.AnswerOf).OfType<PollAnswer>().ToList();
+        var left = answers.Select(answer => answer.LeftNames).Distinct().ToList();
+        var failed = answers.Select(answer => answer.FailedNames).Distinct().SelectMany(names => names).ToHashSet();
+        failed.RemoveWhere(name => left.Exists(names => names.Contains(name)));
+        var tallies = Array.ConvertAll(all, member => Count(member, observers, failed));
+        Array.ForEach(all, member => Update(_memories[member], tallies[member], answers));
+        Replace(tallies, answers.Exists(answer => answer.RemembersFailures));
+        var members = Array.ConvertAll(all, member => ReadingOf(member, tallies[member], now));
+        return (members, new ClusterFacts
+        {
+            Expected = Expected,
+            MissingServers = Expected > 0 ? 0 : CountMissingServers(members),
+            Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
+            Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
+            Doubt = FindDoubt(answers, tallies),
+        });
+    }
+
+    private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
+
+    private void Remember(int member)
+    {
+        if (member == _memories.Count)
+        {
+            _memories.Add(new Memory(cluster.Member(member).Name, _failures));
+        }
+        else if (_memories[member].Name != cluster.Member(member).Name)
+        {
+            _memories[member] = new Memory(cluster.Member(member).Name, _failures);
+        }
+    }
+
+    // After CLUSTER FORGET and CLUSTER RESET, a node continues to answer as a cluster of its own.
+    private bool WasRemovedFromRedis(int member, int[] observers) => observers.Length > 2
+        && cluster.AnswerOf(member) is { IsRedis: true } && !cluster.Member(member).HasSlots
+        && Array.TrueForAll(
+            observers, other => other == member || cluster.BeliefOf(member, other).Belief == ObservedBelief.Absent)
+        && Array.TrueForAll(
+            observers, other => other == member || cluster.BeliefOf(other, member).Belief == ObservedBelief.Absent);
+
+    private Tally Count(int member, int[] observers, HashSet<string> failed)
+    {
+        var tally = new Tally();
+        var isPrimary = cluster.BeliefOf(member, member).IsPrimary;
+        foreach (var observer in observers)
+        {
+            var belief = cluster.BeliefOf(observer, member);
+            tally.Answers |= observer == member;
+            if (observer != member)
+            {
+                tally.Others++;
+                tally.Alive += belief.Belief == ObservedBelief.Alive ? 1 : 0;
+                tally.Suspect += belief.Belief == ObservedBelief.Suspect ? 1 : 0;
+                tally.Dead += belief.Belief == ObservedBelief.Dead ? 1 : 0;
+                tally.Left += belief is { Belief: ObservedBelief.Left, IsRemoved: false } ? 1 : 0;
+                tally.Removed += belief.IsRemoved ? 1 : 0;
+                tally.HasOtherRole |= belief.Belief == ObservedBelief.Alive && belief.IsPrimary != isPrimary;
+            }
+        }
+
+        tally.IsListed = tally.Alive + tally.Suspect + tally.Dead + tally.Left + tally.Removed > 0;
+        tally.Dead += !tally.IsListed && failed.Contains(cluster.Member(member).Name) ? 1 : 0;
+        return tally;
+    }
+
+    private void Update(Memory memory, Tally tally, List<PollAnswer> answers)
+    {
+        if (answers.Count == 0)
+        {
+            return;
+        }
+
+        // Garnet never declares a node dead.
+        var isDead = tally.Dead > 0 || (!tally.Answers && tally.Suspect > 0 && tally.Suspect == tally.Others
+            && answers.Exists(answer => !answer.DetectsFailures));
+        var fate = tally switch
+        {
+            { Answers: true, Dead: > 0 } => Fate.Failed,
+            { Answers: true } => tally.Alive < tally.Others && memory.Fate == Fate.Failed ? Fate.Failed : Fate.Present,
+            { Alive: 0, Left: > 0 } => Fate.Left,
+            _ when memory.Fate is Fate.Left or Fate.Replaced && tally.Alive + tally.Suspect == 0 => memory.Fate,
+            _ when isDead => Fate.Failed,
+            { Suspect: > 0 } => memory.Fate == Fate.Failed ? Fate.Failed : Fate.Suspected,
+            { Alive: > 0 } => memory.Fate is Fate.Failed or Fate.Suspected && tally.Alive < tally.Others
+                ? memory.Fate : Fate.Present,
+            _ when memory.Fate is Fate.Failed or Fate.Suspected => Fate.Failed,
+
+            // Old versions of memberlist list a member that left as they list one that failed and was removed.
+            { Removed: > 0 } => memory.Fate == Fate.Present ? Fate.Left : Fate.Unseen,
+
+            // Redis removes a node only by command, memberlist also after a failure.
+            _ => memory.Fate == Fate.Unseen || answers[0].IsRedis
+                || answers.Exists(answer => answer.LeftNames.Contains(memory.Name)) ? Fate.Left : Fate.Failed,
+        };
+        memory.FailureNumber = fate == Fate.Failed && memory.Fate != Fate.Failed ? ++_failures : memory.FailureNumber;
+        memory.Fate = fate;
+    }
+
+    // A failed member is no longer expected when the cluster has given it up, and another has taken its place.
+    private void Replace(Tally[] tallies, bool remembersFailures)
+    {
+        var answering = Enumerable.Range(0, tallies.Length).Where(member => tallies[member].Answers).ToList();
+        foreach (var (member, memory) in _memories.Index().Where(one => one.Item.Fate is Fate.Failed or Fate.Unseen))
+        {
+            var tally = tallies[member];
+            if (!IsRemoved(tally) && (remembersFailures || tally is not { Answers: false, Alive: 0, Suspect: 0 }))
+            {
+                continue;
+            }
+
+            var heir = answering.FindIndex(other => cluster.Member(other).Address == cluster.Member(member).Address);
+            heir = heir >= 0 || !IsRemoved(tally) || memory.Fate != Fate.Failed ? heir : answering.FindIndex(
+                other => !_memories[other].IsHeir && _memories[other].FailuresBefore >= memory.FailureNumber);
+            if (heir >= 0)
+            {
+                _memories[answering[heir]].IsHeir = true;
+            }
+
+            var isComplete = IsRemoved(tally) && Expected > 0 && answering.Count >= Expected;
+            memory.Fate = heir >= 0 || isComplete ? Fate.Replaced : memory.Fate;
+        }
+    }
+
+    private MemberReading ReadingOf(int member, Tally tally, Instant now)
+    {
+        var fate = _memories[member].Fate;
+        var condition = tally.Answers
+            ? tally.Alive < tally.Others || tally.HasOtherRole ? MemberCondition.Disputed : MemberCondition.Healthy
+            : fate == Fate.Failed ? MemberCondition.Down
+            : fate is Fate.Left or Fate.Replaced || (fate == Fate.Unseen && tally.Removed > 0) ? MemberCondition.Gone
+            : MemberCondition.Silent;
+        var isOver = condition is MemberCondition.Gone or MemberCondition.Down && tally.Alive + tally.Suspect == 0;
+        cluster.SetVacancy(member, condition == MemberCondition.Gone && !tally.IsListed && !cluster.IsCurrent(member)
+            ? Vacancy.Free : isOver ? Vacancy.IfFull : Vacancy.None);
+        return new MemberReading(_memories[member].Name, condition)
+        {
+            AnswerAge = now - cluster.AnsweredAt(member),
+            IsPending = !tally.Answers && condition != MemberCondition.Gone && cluster.ProblemOf(member) is null,
+            Doubters = tally.Others - tally.Alive,
+            IsSuspected = tally.Suspect > 0,
+            HasFailed = fate == Fate.Failed,
+            Incarnation = cluster.BeliefOf(member, member).Incarnation,
+            Role = cluster.AnsweredAt(member) is null ? null : cluster.Member(member).Role,
+        };
+    }
+
+    private int CountMissingServers(MemberReading[] members) => members.Index()
+        .Where(one => one.Item.Condition != MemberCondition.Gone).Select(one => cluster.Member(one.Index).Servers)
+        .OfType<ServerGroup>().GroupBy(servers => servers.Name)
+        .Sum(group => Math.Max(0, group.Max(servers => servers.Expected) - group.Count()));
+
+    private string? FindDoubt(List<PollAnswer> answers, Tally[] tallies)
+    {
+        var unclear = _memories.Where((memory, member) => memory.Fate == Fate.Unseen && tallies[member].Removed > 0);
+        return answers.Exists(answer => answer.Members.Count > 0)
+            ? $"The cluster has more than {PolledCluster.MaxMembers:N0} members; the others are not asked."
+            : unclear.Select(memory => memory.Name).ToList() is [_, ..] names
+                ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began." : null;
+    }
+
+    private enum Fate
+    {
+        Unseen,
+        Present,
+        Suspected,
+        Failed,
+        Left,
+        Replaced,
+    }
+
+    /// <summary>The beliefs of the other members that answer.</summary>
+    private sealed class Tally
+    {
+        public bool Answers { get; set; }
+
+        public bool IsListed { get; set; }
+
+        public bool HasOtherRole { get; set; }
+
+        public int Others { get; set; }
+
+        public int Alive { get; set; }
+
+        public int Suspect { get; set; }
+
+        public int Dead { get; set; }
+
+        public int Left { get; set; }
+
+        public int Removed { get; set; }
+    }
+
+    /// <summary>What earlier answers showed of a member.</summary>
+    /// <param name="Name">The name of the member.</param>
+    /// <param name="FailuresBefore">Number of failures in the cluster before it was found.</param>
+    private sealed record Memory(string Name, int FailuresBefore)
+    {
+        public Fate Fate { get; set; }
+
+        public int FailureNumber { get; set; }
+
+        public bool IsHeir { get; set; }
+    }
+}

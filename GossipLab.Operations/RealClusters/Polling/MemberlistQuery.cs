@@ -1,0 +1,185 @@
+using System.Net;
+using System.Net.Security;
+using System.Security.Cryptography;
+using GossipLab.Core.Hosting.Memberlist;
+using GossipLab.Core.Membership;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Wire.Memberlist;
+using GossipLab.Node.Settings;
+using GossipLab.Operations.RealClusters.Nodes;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>
+/// Asks members of Serf, Consul and other programs that use memberlist. The question is a push/pull message without
+/// members: the receiver answers with its own list and learns nothing about the one who asks.
+/// </summary>
+/// <param name="connections">Opens the connections.</param>
+/// <param name="access">The label and keys of the cluster. They stay in memory.</param>
+internal sealed class MemberlistQuery(GuardedConnections connections, MemberlistAccess access) : IMemberQuery
+{
+    /// <summary>The port that memberlist uses by default.</summary>
+    public const int DefaultPort = 7946;
+
+    private static readonly PushPullMessage Question = new(IsJoin: false, [], default);
+
+    // The test for TLS is an error line in the log of a member, so it is made once.
+    private volatile bool _isTlsExcluded;
+
+    public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
+    {
+        var nonce = access.Keys.Count > 0 ? RandomNumberGenerator.GetBytes(EncryptionKey.NonceBytes) : null;
+        var question = MemberlistCodec.WriteStream(Question, access, new MemberlistFormat { Nonce = nonce });
+        var reply = await PollConnection.AskAsync(
+            connections, address, new PollQuestion(question, MemberlistCodec.MaxBytes), cancel);
+
+        // Alertmanager with TLS leaves the connection open until its garbage collector closes it.
+        var isUnanswered = reply.Problem is null ? reply.Bytes is [] or [0x15, 0x03, ..]
+            : reply.Problem == ReachText.TimedOut;
+        if (isUnanswered && !_isTlsExcluded && await SpeaksTlsAsync(address, cancel))
+        {
+            return PollAnswer.Failed("the member uses TLS, as Alertmanager does with --cluster.tls-config; GossipLab "
+                + "cannot watch such a cluster");
+        }
+
+        _isTlsExcluded = true;
+        if (reply.Problem is { } problem)
+        {
+            return PollAnswer.Failed(problem);
+        }
+
+        var answer = Read(reply.Bytes, reply.Endpoint);
+        return answer with { Bytes = Math.Max(answer.Bytes, reply.Length) };
+    }
+
+    private async Task<bool> SpeaksTlsAsync(string address, CancellationToken cancel)
+    {
+        var hasCertificate = false;
+        await PollConnection.AskAsync(connections, address, new PollQuestion([], 0)
+        {
+            Encrypt = async (stream, late) =>
+            {
+                await using var secure = new SslStream(stream, leaveInnerStreamOpen: true, (_, certificate, _, _) =>
+                {
+                    hasCertificate = certificate is not null;
+                    return false;
+                });
+                await secure.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "" }, late);
+                return stream;
+            },
+        }, cancel);
+        return hasCertificate;
+    }
+
+    private PollAnswer Read(byte[] bytes, IPEndPoint? endpoint)
+    {
+        if (bytes.Length == 0)
+        {
+            return PollAnswer.Failed(access.Label.Length > 0
+                ? "the member closed the connection without an answer: the label is wrong, or the cluster has none"
+                : "the member closed the connection without an answer: the cluster needs a label, or another program "
+                    + "uses this port");
+        }
+
+        var error = MemberlistCodec.TryReadStream(bytes, access, out var message);
+        if (message is null && access.Keys.Count == 0)
+        {
+            message = MemberlistCodec.TryReadListStart(bytes, MemberlistCodec.MaxBytes);
+        }
+
+        return message switch
+        {
+            PushPullMessage list => Read(list, endpoint),
+            ErrorMessage refusal => PollAnswer.Failed(TextOf(refusal)),
+            _ => PollAnswer.Failed(TextOf(error)),
+        };
+    }
+
+    /// <summary>Reads the answer of a member.</summary>
+    /// <param name="list">The answer.</param>
+    /// <param name="endpoint">The address that was asked.</param>
+    internal static PollAnswer Read(PushPullMessage list, IPEndPoint? endpoint)
+    {
+        // A member that left on purpose can be listed as dead. Serf's own state tells the difference.
+        var serf = SerfCodec.TryRead(list.State, out var state) == MemberlistError.None ? state as SerfState : null;
+        var left = (serf?.LeftMembers ?? []).Select(PollText.NameOf).ToHashSet();
+        var hasBuilds = list.Members.Any(member => BuildOf(member) is not null);
+        var members = new List<PolledMember>();
+        var self = default(PolledMember);
+        foreach (var listed in list.Members)
+        {
+            var (name, address) = (PollText.NameOf(listed.Name),
+                listed.Address.Length is 4 or 16 ? new IPAddress(listed.Address.Span) : IPAddress.Any);
+            var where = new IPEndPoint(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address, listed.Port);
+            var isRemoved = listed.State == MemberState.Dead && left.Contains(name);
+            var member = new PolledMember(
+                name, where.ToString(), isRemoved ? MemberState.Left : listed.State, listed.Incarnation)
+            {
+                IsRemoved = isRemoved,
+                Servers = ServersOf(listed),
+                Version = hasBuilds ? BuildOf(listed) : ProtocolOf(listed),
+                Zone = ZoneOf(listed),
+            };
+            members.Add(member);
+
+            // Several names can have the same address, but only one of them is alive there.
+            if (where.Equals(endpoint) && (self is null || member.State == MemberState.Alive))
+            {
+                self = member;
+            }
+        }
+
+        var program = ClusterProgram.Of(list);
+        return new PollAnswer(self?.Name, [.. members.OrderBy(member => member.Name.Length)
+            .ThenBy(member => member.Name, StringComparer.Ordinal)])
+        {
+            Program = program.Name,
+            Bytes = list.State.Length,
+            RemembersFailures = serf is not null,
+            LeftNames = left,
+            FailedNames =
+            [
+                .. (serf?.StatusTimes ?? []).Select(status => PollText.NameOf(status.Node))
+                    .Except(members.Select(member => member.Name)).Except(left).Order(StringComparer.Ordinal)
+                    .Take(PolledCluster.MaxMembers),
+            ],
+            Preset = program.Defaults == MembershipOptions.Wan ? MembershipPreset.Wan : MembershipPreset.Lan,
+        };
+    }
+
+    private static ServerGroup? ServersOf(ListedMember member)
+    {
+        var tags = SerfTags.Read(member.Meta).DistinctBy(tag => tag.Name).ToDictionary();
+        return tags.GetValueOrDefault("role") is ("consul" or "nomad") and var role && tags.ContainsKey("build")
+            ? new ServerGroup(tags.GetValueOrDefault(role == "nomad" ? "region" : "dc", ""),
+                byte.TryParse(tags.GetValueOrDefault("expect"), out var expected) ? expected : 0)
+            : null;
+    }
+
+    // The order of tags differs between members, so they are sorted.
+    private static string? ZoneOf(ListedMember member) => SerfTags.Read(member.Meta)
+        .Where(tag => tag.Name is "dc" or "datacenter" or "zone" or "region" or "rack")
+        .OrderBy(tag => tag.Name, StringComparer.Ordinal).Select(tag => PollText.Clean(tag.Value)).FirstOrDefault();
+
+    // Consul announces its version as "1.17.2:7f3c2e1d", the part after the colon is the commit. Nomad has no colon.
+    private static string? BuildOf(ListedMember member) => SerfTags.Read(member.Meta)
+        .Where(tag => tag.Name == "build").Select(tag => PollText.Clean(tag.Value.Split(':')[0])).FirstOrDefault();
+
+    // Serf announces no version of the program, only that of its protocol: the last of six numbers.
+    private static string? ProtocolOf(ListedMember member) => member.Versions.Length == 6 && member.Versions.Span[5] > 0
+        ? FormattableString.Invariant($"protocol {member.Versions.Span[5]}") : null;
+
+    private static string TextOf(ErrorMessage refusal) =>
+        refusal.Error.Contains("encryption is not configured", StringComparison.Ordinal)
+            ? "the cluster is not encrypted: remove the key"
+            : $"the member refused the question: {PollText.Clean(refusal.Error)}";
+
+    private static string TextOf(MemberlistError error) => error switch
+    {
+        MemberlistError.KeyMissing => "the cluster is encrypted: enter its key",
+        MemberlistError.KeyWrong => "the key is wrong: it does not decrypt the member's answer",
+        MemberlistError.Truncated => "the answer is incomplete",
+        MemberlistError.TooLarge => "the answer is too large",
+        _ => "the program at this address is not Serf, Consul or memberlist",
+    };
+}

@@ -1,0 +1,245 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Clusters;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>
+/// What the members of a cluster answered: who believes what about whom, and since when. A belief that no member
+/// reported is unknown. Not thread-safe.
+/// </summary>
+internal sealed class PolledCluster
+{
+    /// <summary>Maximum number of members. New ones take the numbers of those that are gone, or are ignored.</summary>
+    public const int MaxMembers = 1_000;
+
+    private readonly List<Row> _rows = [];
+    private readonly Dictionary<string, int> _numbers = new(StringComparer.Ordinal);
+    private readonly List<int> _found = [];
+    private PollAnswer? _lastAnswer;
+
+    /// <summary>Number of known members. They have the numbers from 0.</summary>
+    public int Count => _rows.Count;
+
+    /// <summary>Returns a member as it was last reported alive.</summary>
+    public PolledMember Member(int member) => _rows[member].Member;
+
+    /// <summary>Returns the time of the last answer of a member; null if it never answered.</summary>
+    public Instant? AnsweredAt(int member) => _rows[member].AnsweredAt;
+
+    /// <summary>Returns the reason why the last question to a member failed; null if it was answered.</summary>
+    public string? ProblemOf(int member) => _rows[member].Problem;
+
+    /// <summary>Returns whether a member answered its last question, so that its beliefs are current.</summary>
+    public bool IsCurrent(int member) => _rows[member] is { AnsweredAt: not null, Problem: null };
+
+    /// <summary>Returns whether the beliefs of a member are current, and its next answer is not overdue.</summary>
+    public bool IsFresh(int member, Instant now) => IsCurrent(member)
+        && now - _rows[member].AnsweredAt <= PollSchedule.LifetimeOf(AnswerOf(member)?.Bytes ?? 0, Count);
+
+    /// <summary>
+    /// Returns the last answer of a member; null if it never answered. Of its members, only one is kept: a running one
+    /// for which the list has no room.
+    /// </summary>
+    public PollAnswer? AnswerOf(int member) => _rows[member].Answer;
+
+    /// <summary>Sets whether a new member may take the number of another.</summary>
+    public void SetVacancy(int member, Vacancy vacancy) => _rows[member].Vacancy = vacancy;
+
+    /// <summary>Returns the numbers that new members got since the last call.</summary>
+    public IReadOnlyList<int> TakeFound()
+    {
+        List<int> found = [.. _found];
+        _found.Clear();
+        return found;
+    }
+
+    /// <summary>Returns what a member believes about another one, and since when.</summary>
+    public PolledBelief BeliefOf(int observer, int subject) => _rows[observer] switch
+    {
+        { AnsweredAt: null } => default,
+        { Beliefs: var beliefs } when subject < beliefs.Count => beliefs[subject],
+        { AnsweredAt: { } answered } => new PolledBelief(ObservedBelief.Absent, 0, answered),
+    };
+
+    /// <summary>Adds the members of a list that are not known yet, and updates the addresses of the others.</summary>
+    /// <param name="members">The members that somebody listed.</param>
+    /// <returns>The members that have a new address or can be expected to answer again.</returns>
+    public IReadOnlyList<int> Add(IEnumerable<PolledMember> members)
+    {
+        var moved = new List<int>();
+        foreach (var member in members)
+        {
+            if (!_numbers.TryGetValue(member.Name, out var number))
+            {
+                AddNew(member);
+            }
+            else if (HasMoved(_rows[number], member))
+            {
+                _rows[number].Member = member;
+                moved.Add(number);
+            }
+        }
+
+        return moved;
+    }
+
+    /// <summary>Sets the only address at which a member is asked, whatever others say.</summary>
+    public void FixAddress(int member, string address) =>
+        (_rows[member].Member, _rows[member].IsFixed) = (Member(member) with { Address = address }, true);
+
+    /// <summary>Returns the number of a member; null if it is unknown.</summary>
+    public int? Find(string? name) => name is not null && _numbers.TryGetValue(name, out var number) ? number : null;
+
+    /// <summary>Returns the members that a list has at another address than the one at which they answer.</summary>
+    /// <param name="members">All members of the list.</param>
+    public IReadOnlyList<(int Member, string Address)> FindOtherAddresses(IReadOnlyList<PolledMember> members) =>
+    [
+        .. from member in members
+           where member.State == Core.Protocol.MemberState.Alive
+           let number = Find(member.Name)
+           where number is { } known && IsCurrent(known) && !_rows[known].IsFixed
+               && Member(known).Address != member.Address
+           select (number.Value, member.Address),
+    ];
+
+    /// <summary>Records the member list of a member.</summary>
+    /// <param name="observer">The member that answered.</param>
+    /// <param name="answer">Its answer.</param>
+    /// <param name="now">The time of the answer.</param>
+    /// <returns>The beliefs that differ from its previous answer; none after the first one.</returns>
+    public IReadOnlyList<BeliefChange> OnAnswered(int observer, PollAnswer answer, Instant now)
+    {
+        var row = _rows[observer];
+        var isFirst = row.AnsweredAt is null;
+        var listed = new PolledMember?[Count];
+        foreach (var member in answer.Members)
+        {
+            if (Find(member.Name) is { } number)
+            {
+                listed[number] = member;
+            }
+        }
+
+        var changes = new List<BeliefChange>();
+        for (var subject = 0; subject < listed.Length; subject++)
+        {
+            var belief = listed[subject] is { } member ? ObservedBeliefs.Of(member.State) : ObservedBelief.Absent;
+            var incarnation = listed[subject]?.Incarnation ?? 0;
+            if (subject == row.Beliefs.Count)
+            {
+                // A member that an earlier list did not contain.
+                row.Beliefs.Add(new PolledBelief(isFirst ? belief : ObservedBelief.Absent, incarnation, now));
+            }
+
+            var before = row.Beliefs[subject];
+            row.Beliefs[subject] = new PolledBelief(belief, incarnation, before.Belief == belief ? before.Since : now)
+            {
+                IsRemoved = listed[subject]?.IsRemoved ?? false, IsPrimary = listed[subject]?.IsPrimary ?? false,
+            };
+            if (before.Belief != belief)
+            {
+                changes.Add(new BeliefChange(now, observer, subject, before.Belief, row.Beliefs[subject]));
+            }
+        }
+
+        row.Member = listed[observer] is { } self ? self with { Address = row.Member.Address } : row.Member;
+        (row.AnsweredAt, row.Answer, row.Problem) = (now, Shrink(answer), null);
+        return changes;
+    }
+
+    /// <summary>Records that a question to a member failed. Its last beliefs are kept, but not current.</summary>
+    public void OnFailed(int member, string problem) => _rows[member].Problem = problem;
+
+    // Most members remember the same names, so their answers share them.
+    private PollAnswer Shrink(PollAnswer answer) => _lastAnswer = answer with
+    {
+        Members = [.. answer.Members.Where(member => IsRunning(member) && Find(member.Name) is null).Take(1)],
+        LeftNames = _lastAnswer?.LeftNames is { } left && left.SetEquals(answer.LeftNames) ? left : answer.LeftNames,
+        FailedNames = _lastAnswer?.FailedNames is { } failed && failed.SequenceEqual(answer.FailedNames)
+            ? failed : answer.FailedNames,
+    };
+
+    private static bool IsRunning(PolledMember member) => member.State <= Core.Protocol.MemberState.Suspect;
+
+    private void AddNew(PolledMember member)
+    {
+        var number = _rows.FindIndex(row => row.Vacancy == Vacancy.Free);
+        number = number >= 0 ? number : Count < MaxMembers ? Count
+            : IsRunning(member) ? _rows.FindIndex(row => row.Vacancy == Vacancy.IfFull) : -1;
+        if (number == Count)
+        {
+            _rows.Add(new Row(member));
+        }
+        else if (number >= 0)
+        {
+            _numbers.Remove(Member(number).Name);
+            _rows[number] = new Row(member);
+            foreach (var row in _rows.Where(row => number < row.Beliefs.Count))
+            {
+                row.Beliefs[number] = new PolledBelief(ObservedBelief.Absent, 0, row.AnsweredAt ?? default);
+            }
+        }
+
+        if (number >= 0)
+        {
+            _numbers[member.Name] = number;
+            _found.Add(number);
+        }
+    }
+
+    // A member keeps its address while it answers there. Another member's list may contain an older one.
+    private static bool HasMoved(Row row, PolledMember member) => member.State == Core.Protocol.MemberState.Alive
+        && member.Address != row.Member.Address && !row.IsFixed
+        && (row.Problem is not null || member.Incarnation > row.Member.Incarnation);
+
+    private sealed class Row(PolledMember member)
+    {
+        public PolledMember Member { get; set; } = member;
+
+        public bool IsFixed { get; set; }
+
+        public Instant? AnsweredAt { get; set; }
+
+        public PollAnswer? Answer { get; set; }
+
+        public string? Problem { get; set; }
+
+        public Vacancy Vacancy { get; set; }
+
+        public List<PolledBelief> Beliefs { get; } = [];
+    }
+}
+
+/// <summary>What a member believes about another one.</summary>
+/// <param name="Belief">The belief; unknown if the member never answered.</param>
+/// <param name="Incarnation">The incarnation to which the belief refers.</param>
+/// <param name="Since">The time of the first answer with this belief. The member may have changed it earlier.</param>
+internal readonly record struct PolledBelief(ObservedBelief Belief, uint Incarnation, Instant Since)
+{
+    /// <summary>See <see cref="PolledMember.IsRemoved"/>.</summary>
+    public bool IsRemoved { get; init; }
+
+    /// <summary>See <see cref="PolledMember.IsPrimary"/>.</summary>
+    public bool IsPrimary { get; init; }
+}
+
+/// <summary>Whether a new member may take the number of another.</summary>
+internal enum Vacancy
+{
+    /// <summary>The other one may be running.</summary>
+    None,
+
+    /// <summary>The other one has failed or is listed. A running member takes it if the list is full.</summary>
+    IfFull,
+
+    /// <summary>The other one is gone, and nobody lists it.</summary>
+    Free,
+}
+
+/// <summary>A difference between two answers of a member.</summary>
+/// <param name="At">The time of the second answer.</param>
+/// <param name="Observer">The member that answered.</param>
+/// <param name="Subject">The member whose state it sees differently.</param>
+/// <param name="Before">The belief of the first answer.</param>
+/// <param name="Now">The belief of the second answer.</param>
+internal sealed record BeliefChange(Instant At, int Observer, int Subject, ObservedBelief Before, PolledBelief Now);

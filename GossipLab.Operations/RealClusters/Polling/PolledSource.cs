@@ -1,0 +1,163 @@
+using System.Net;
+using System.Threading.Channels;
+using GossipLab.Analysis.Detectors;
+using GossipLab.Core.Hosting;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Protocol;
+using GossipLab.Core.Wire.Memberlist;
+using GossipLab.Membership;
+using GossipLab.Node.Settings;
+using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Verdicts;
+using GossipLab.Operations.RealClusters.Watching;
+using GossipLab.Simulation.Protocols;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>A cluster of another program, which is watched by asking its members.</summary>
+/// <param name="Poller">The members that were found, and the query that asks them.</param>
+/// <param name="Logs">The logs of agents that are read too; null for none.</param>
+internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
+    : WatchedCluster([.. MembersOf(Poller.Cluster)])
+{
+    // The traffic of Redis grows with the square of this number, and so does the time for 200 simulated deaths.
+    private const int MaxSimulatedRedisNodes = 100;
+
+    /// <inheritdoc/>
+    public override string Program => Poller.Program;
+
+    /// <inheritdoc/>
+    public override bool UsesSwim => !Poller.IsRedis;
+
+    internal override MemberWords Words => Poller.IsRedis ? ComparedDetector.Redis15.Words : MemberWords.Default;
+
+    internal override WatchReport Report => Poller.Report;
+
+    /// <summary>Finds the members of a cluster.</summary>
+    /// <param name="request">The program, the address and the secrets.</param>
+    /// <param name="limits">The limits for the number of members and for their networks.</param>
+    /// <param name="time">The clock.</param>
+    /// <param name="cancel">Cancels the search.</param>
+    /// <returns>The options for watching the cluster, or an error message.</returns>
+    public static async Task<(RealClusterOptions? Options, string? Error)> FindAsync(
+        WatchRequest request, RealClusterLimits limits, TimeProvider time, CancellationToken cancel)
+    {
+        var connections = new GuardedConnections(new AllowedNetworks(limits.Networks));
+        var access = new RedisAccess(request.User, request.Secret);
+        try
+        {
+            access = request.UsesTls ? access.OverTls(request.Certificates) : access;
+        }
+        catch (FormatException invalid)
+        {
+            return (null, invalid.Message);
+        }
+
+        if (TryReadKeys(request) is not { } keys)
+        {
+            return (null, "Key: must be 16, 24 or 32 bytes in Base64, as \"serf keygen\" prints it.");
+        }
+
+        IMemberQuery query = request.Program == WatchedProgram.Redis
+            ? new RedisQuery(connections, access)
+            : new MemberlistQuery(connections, new MemberlistAccess { Label = request.Label, Keys = keys });
+        var port = query is RedisQuery ? RedisQuery.DefaultPort : MemberlistQuery.DefaultPort;
+        var contacts = request.Address.Split(',', StringSplitOptions.TrimEntries)
+            .Select(entry => OwnAddress.TryComplete(entry, port)).ToArray();
+        if (contacts.Contains(null) || contacts.Length > limits.MaxInProcess)
+        {
+            return (null, $"Address: \"{request.Address}\" is not a host or host:port, such as 10.0.0.7:7946.");
+        }
+
+        var poller = new ClusterPoller(query, time);
+        if (await poller.FindMembersAsync([.. contacts.OfType<string>()], cancel) is { } problem)
+        {
+            return (null, $"{problem}.");
+        }
+
+        var hosts = Enumerable.Range(0, poller.Cluster.Count)
+            .Select(member => poller.Cluster.Member(member).Address).Select(one => one[..one.LastIndexOf(':')]);
+        var (logs, error) = AgentLogs.Of(request, hosts, connections, time);
+        if (error is not null)
+        {
+            return (null, error);
+        }
+
+        return poller.Cluster.Count > limits.MaxInProcess
+            ? (null, FormattableString.Invariant(
+                $"The cluster has {poller.Cluster.Count:N0} members; this server can watch {limits.MaxInProcess:N0}."))
+            : (new RealClusterOptions
+            {
+                Kind = NodeKind.Watched,
+                Nodes = poller.Cluster.Count,
+                Membership = request.Settings ?? poller.Preset,
+                Watched = new PolledSource(poller, logs)
+                {
+                    Protocol = FindProtocol(query, poller.Listed),
+                    NonVoters = poller.IsRedis ? poller.Listed.Count(member => !member.HasSlots) : 0,
+                    Joining = poller.IsRedis ? null : () => FindMembership(request, poller.Listed, limits),
+                },
+            }, null);
+    }
+
+    // The simulator has no failover, so with replicas it shows the flags, but no refused writes.
+    private static GossipNodeOptions? FindProtocol(IMemberQuery query, IReadOnlyList<PolledMember> members) =>
+        query is RedisQuery { NodeTimeout: { TotalSeconds: >= 0.5 and <= 600 } timeout }
+            && members.Count <= MaxSimulatedRedisNodes
+        ? ComparedDetector.RedisWith(timeout.TotalSeconds, requiresFullCoverage: members.All(one => one.HasSlots))
+        : null;
+
+    internal override IClusterReader Open(ChannelWriter<NodeObservation> observations, NodeReach reach)
+    {
+        reach.Connections.Dispose(); // They are for HTTP.
+        return new PolledClusterReader(Poller, Members, observations, Logs);
+    }
+
+    /// <summary>
+    /// Finds the settings with which GossipLab can join a cluster. A member must reach all others, or it suspects them.
+    /// </summary>
+    /// <param name="request">The label, the key and the intervals of the cluster.</param>
+    /// <param name="listed">The members as they announce themselves.</param>
+    /// <param name="limits">The networks to which the server may connect.</param>
+    internal static (GossipMembershipOptions? Options, string? Problem) FindMembership(
+        WatchRequest request, IReadOnlyList<PolledMember> listed, RealClusterLimits limits)
+    {
+        var networks = new AllowedNetworks(limits.Networks);
+        var living = listed.Where(member => member.State == MemberState.Alive).ToList();
+        if (living.Find(member => !IPEndPoint.TryParse(member.Address, out var end)
+            || !networks.Contains(end.Address)) is { } hidden)
+        {
+            return (null, $"This server may not connect to {hidden.Name} at {hidden.Address}, and would suspect it. "
+                + "--real-networks lists the allowed networks.");
+        }
+
+        var contacts = living.Take(NodeHostOptions.MaxContacts).Select(member => member.Address).ToList();
+        var options = new GossipMembershipOptions
+        {
+            BindAddress = contacts.TrueForAll(address =>
+                IPEndPoint.TryParse(address, out var end) && IPAddress.IsLoopback(end.Address))
+                ? "127.0.0.1" : "0.0.0.0",
+            Port = 0,
+            Label = request.Label,
+            Protocol = request.Settings is { } preset ? NodeSettings.OptionsOf(preset) : null,
+            AllowsAddress = networks.Contains,
+        };
+        contacts.ForEach(options.Contacts.Add);
+        options.Tags.Add("role", "gossiplab");
+        if (!string.IsNullOrWhiteSpace(request.Secret))
+        {
+            options.EncryptionKeys.Add(request.Secret.Trim());
+        }
+
+        return (options, null);
+    }
+
+    private static EncryptionKey[]? TryReadKeys(WatchRequest request) =>
+        request.Program == WatchedProgram.Redis || string.IsNullOrWhiteSpace(request.Secret) ? []
+        : EncryptionKey.TryParse(request.Secret, out var key) ? [key!] // Parsed.
+        : null;
+
+    private static IEnumerable<WatchedMember> MembersOf(PolledCluster cluster) =>
+        Enumerable.Range(0, cluster.Count).Select(cluster.Member).Select(member => new WatchedMember(
+            member.Name, member.Address, member.State == MemberState.Alive));
+}

@@ -1,0 +1,171 @@
+using System.Globalization;
+using GossipLab.Core.Hosting;
+using GossipLab.Core.Protocol;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>
+/// Reads the reply to CLUSTER NODES. Each line describes a node: id, address, flags, primary, two times, epoch, link
+/// state and slots. A node that suspects another one adds the flag "fail?"; "fail" means that a majority agreed.
+/// Garnet sets no flags: a broken link or an old pong counts as its suspicion.
+/// </summary>
+/// <param name="address">The address of the node that replied, because its own line may lack the host.</param>
+internal sealed class RedisNodeList(string address)
+{
+    private const int IdLetters = 40;
+
+    // The first letters of an id are enough to tell nodes apart, and short enough for a table.
+    private const int NameLetters = 8;
+    private const int Slots = 16_384;
+
+    // Four of Garnet's default gossip intervals.
+    private const long MaxGarnetSilenceMs = 20_000;
+
+    // Garnet's times are ticks of .NET, which are far above all times in ms since 1970.
+    private const long MinTicks = 1L << 55;
+
+    /// <summary>The clock of the node that replied, in ms since 1970; null if it is unknown.</summary>
+    public long? Now { get; init; }
+
+    /// <summary>The number of primaries that reported a node as failed to the one that replied, by id.</summary>
+    public IReadOnlyDictionary<string, string> Votes { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>The replies to CLUSTER INFO and INFO, as lines of name:value; empty if they were refused.</summary>
+    public string Facts { get; init; } = "";
+
+    /// <summary>Returns the milliseconds since 1970 from the reply to TIME: seconds and microseconds.</summary>
+    public static long? TimeOf(string reply) => reply.Split('\n') is [var seconds, var micros]
+        && long.TryParse(seconds, CultureInfo.InvariantCulture, out var whole)
+        && long.TryParse(micros, CultureInfo.InvariantCulture, out var part) ? 1000 * whole + part / 1000 : null;
+
+    /// <summary>Reads the lines of a reply.</summary>
+    public PollAnswer Read(string lines)
+    {
+        var nodes = lines.Split('\n').Select(Parse).OfType<NodeLine>().ToList();
+        if (nodes.Find(node => node.IsSelf) is not { } self)
+        {
+            return PollAnswer.Failed("the program at this address is not Redis");
+        }
+
+        var isGarnet = Fact("garnet_version") is not null || nodes.Exists(node => node.Pong > MinTicks);
+        var program = isGarnet ? "Garnet" : Fact("valkey_version") is not null ? "Valkey" : "Redis";
+        var version = Fact($"{program.ToLowerInvariant()}_version");
+        var members = nodes.Select(node => MemberOf(node, isGarnet) with { Version = node.IsSelf ? version : null });
+        return new PollAnswer(self.Id[..NameLetters], [.. members.OrderBy(one => one.Address, StringComparer.Ordinal)])
+        {
+            Program = $"{program} Cluster",
+            IsRedis = true,
+            DetectsFailures = !isGarnet,
+            RemembersFailures = true,
+            FailingIds = [.. nodes.Where(node => StateOf(node.Flags) != MemberState.Alive).Select(node => node.Id)],
+            Outage = OutageOf(nodes, self),
+        };
+    }
+
+    // A slot that moves is in brackets, and counts where it is listed without them.
+    private static int CountSlots(IEnumerable<string> ranges) => ranges.Sum(range => range.Trim().Split('-') switch
+    {
+        [var one] when ushort.TryParse(one, CultureInfo.InvariantCulture, out _) => 1,
+        [var first, var last] when ushort.TryParse(first, CultureInfo.InvariantCulture, out var from)
+            && ushort.TryParse(last, CultureInfo.InvariantCulture, out var to) => Math.Clamp(to - from + 1, 0, Slots),
+        _ => 0,
+    });
+
+    private static string RoleOf(NodeLine node) => (!node.IsPrimary ? $"replica of {node.Primary}"
+        : node.Slots == 0 ? "primary without slots" : $"primary of {node.Slots:N0} slots in epoch {node.Epoch}")
+        + (node.Host.Length > 0 ? $" on {node.Host}" : "");
+
+    private NodeLine? Parse(string line)
+    {
+        if (line.Split(' ') is not [{ Length: IdLetters } id, var place, var flagList, var primary, _, var pong,
+            var epoch, var link, .. var slots] || !id.All(char.IsAsciiHexDigitLower))
+        {
+            return null;
+        }
+
+        var flags = flagList.Split(',');
+        var where = flags.Contains("myself") ? address : WithBrackets(place.Split('@')[0]);
+        return flags.Contains("handshake") ? null // The node is not a member yet.
+            : new NodeLine(id, AddressBook.IsAddress(where) ? where : ":0", flags, PollText.Clean(link.Trim()))
+            {
+                Host = PollText.Clean(place.Split(',').ElementAtOrDefault(1) ?? ""),
+                Primary = PollText.Clean(primary[..Math.Min(primary.Length, NameLetters)]),
+                Epoch = PollText.Clean(epoch),
+                Pong = long.TryParse(pong, CultureInfo.InvariantCulture, out var at) ? at : 0,
+                Slots = CountSlots(slots.Take(Slots)),
+            };
+    }
+
+    private string? Fact(string name) => Facts.Split('\n')
+        .Where(line => line.StartsWith($"{name}:", StringComparison.Ordinal))
+        .Select(line => PollText.Clean(line[(name.Length + 1)..].Trim())).FirstOrDefault();
+
+    private PolledMember MemberOf(NodeLine node, bool isGarnet)
+    {
+        var pongMs = node.Pong > MinTicks
+            ? (node.Pong - DateTime.UnixEpoch.Ticks) / TimeSpan.TicksPerMillisecond : node.Pong;
+        var now = isGarnet ? Now ?? DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() : Now;
+        var silence = node.Pong <= 0 ? null : now - pongMs;
+        var hasLink = node.IsSelf || (node.Link == "connected" && (!isGarnet || silence <= MaxGarnetSilenceMs));
+        var state = isGarnet && !hasLink ? MemberState.Suspect : StateOf(node.Flags);
+        return new PolledMember(node.Id[..NameLetters], node.Address, state, Incarnation: 0)
+        {
+            Note = state == MemberState.Alive && hasLink ? null : NoteOf(node, silence),
+            Role = RoleOf(node),
+            IsPrimary = node.IsPrimary,
+            HasSlots = node.Slots > 0,
+        };
+    }
+
+    // CLUSTER NODES alone shows the two lasting causes of CLUSTERDOWN. Garnet reports "ok" in any case.
+    private string? OutageOf(List<NodeLine> nodes, NodeLine self)
+    {
+        var primaries = nodes.FindAll(node => node.Slots > 0);
+        var served = primaries.Where(node => !node.Flags.Contains("fail")).Sum(node => (long)node.Slots);
+        var reached = primaries.Count(node => StateOf(node.Flags) == MemberState.Alive);
+        var cause = served < Slots ? $"{Slots - served:N0} of {Slots:N0} slots have no working primary"
+            : 2 * reached <= primaries.Count ? $"it reaches only {reached} of {primaries.Count} primaries"
+            : Fact("cluster_state") is not (null or "ok") and var state ? $"cluster_state is {state}" : null;
+        return cause is null ? null : $"{self.Id[..NameLetters]} cannot serve all requests: {cause}.";
+    }
+
+    // Redis writes IPv6 addresses without brackets.
+    private static string WithBrackets(string place)
+    {
+        var colon = place.LastIndexOf(':');
+        return place.IndexOf(':') < colon ? $"[{place[..colon]}]{place[colon..]}" : place;
+    }
+
+    private static MemberState StateOf(string[] flags) => flags.Contains("fail") ? MemberState.Dead
+        : flags.Contains("fail?") ? MemberState.Suspect : MemberState.Alive;
+
+    private string NoteOf(NodeLine node, long? silenceMs)
+    {
+        var flag = StateOf(node.Flags) switch
+        {
+            MemberState.Dead => "fail",
+            MemberState.Suspect => "fail?",
+            _ => "no failure flag",
+        };
+        var age = silenceMs is { } ms ? $", last pong {Math.Max(0, ms) / 1000.0:0.0} s ago" : "";
+        var votes = Votes.TryGetValue(node.Id, out var count) ? $", failure reports: {PollText.Clean(count)}" : "";
+        return $"{flag}, link {node.Link}{age}{votes}";
+    }
+
+    private sealed record NodeLine(string Id, string Address, string[] Flags, string Link)
+    {
+        public required string Host { get; init; }
+
+        public required string Primary { get; init; }
+
+        public required string Epoch { get; init; }
+
+        public long Pong { get; init; }
+
+        public int Slots { get; init; }
+
+        public bool IsSelf => Flags.Contains("myself");
+
+        public bool IsPrimary => Flags.Contains("master");
+    }
+}

@@ -1,0 +1,142 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Text;
+using GossipLab.Operations.RealClusters.Nodes;
+
+namespace GossipLab.Operations.RealClusters.Polling;
+
+/// <summary>
+/// Asks the nodes of a Redis, Valkey or Garnet cluster with CLUSTER NODES. An own client opens no connections
+/// by itself, and keeps to the allowed networks; the user needs only the permission +cluster|nodes. With +time and
+/// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure, with
+/// +cluster|info the state of the cluster, and with +info the program and its version. The first question asks
+/// for the node timeout, which needs +config|get.
+/// </summary>
+/// <param name="connections">Opens the connections.</param>
+/// <param name="access">The user and the encryption.</param>
+internal sealed class RedisQuery(GuardedConnections connections, RedisAccess access) : IMemberQuery
+{
+    /// <summary>The port that Redis uses by default.</summary>
+    public const int DefaultPort = 6379;
+
+    private const int MaxBytes = 1 << 20;
+    private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
+    private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
+
+    // Votes are asked for a few nodes only: each costs the server a command.
+    private const int MaxVotes = 8;
+
+    private readonly ConcurrentDictionary<string, string[]> _failing = new(StringComparer.Ordinal);
+
+    // A refused command is an entry in the security log of the node, so it is not sent again.
+    private readonly ConcurrentDictionary<string, bool> _skipped = new(StringComparer.Ordinal);
+
+    /// <summary>The setting <c>cluster-node-timeout</c> of the first node; null if it did not tell.</summary>
+    public TimeSpan? NodeTimeout { get; private set; }
+
+    public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
+    {
+        var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
+        string[] extras = [.. votes.Concat(["TIME", "CLUSTER INFO", "INFO server", TimeoutCommand])
+            .Where(one => !_skipped.ContainsKey(KindOf(one)))];
+        var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
+        {
+            Encrypt = access.UsesTls ? access.EncryptAsync : null,
+        };
+        var reply = await PollConnection.AskAsync(connections, address, question, cancel);
+        if (reply.Problem is not null || reply.Length > MaxBytes)
+        {
+            return PollAnswer.Failed(reply.Problem ?? "the answer is too large");
+        }
+
+        // Latin1 keeps one letter per byte, so that lengths are right.
+        var replies = RedisReply.ReadAll(Encoding.Latin1.GetString(reply.Bytes));
+        var answer = Read(replies, address, extras, access);
+        if (_failing.Count >= 2 * PolledCluster.MaxMembers)
+        {
+            _failing.Clear(); // Nodes come and go.
+        }
+
+        _failing[address] = [.. answer.FailingIds.Take(MaxVotes)];
+        foreach (var (command, result) in extras.Zip(replies.Skip(access.Password.Length > 0 ? 2 : 1)))
+        {
+            if (answer.Problem is null && result.IsError && result.Text.StartsWith("NOPERM", StringComparison.Ordinal))
+            {
+                _skipped[KindOf(command)] = true;
+            }
+            else if (answer.Problem is null && command == TimeoutCommand && _skipped.TryAdd(command, true)
+                && answer.DetectsFailures
+                && int.TryParse(result.Text.Split('\n')[^1], CultureInfo.InvariantCulture, out var milliseconds))
+            {
+                NodeTimeout = TimeSpan.FromMilliseconds(milliseconds);
+            }
+        }
+
+        return answer;
+    }
+
+    /// <summary>Reads the replies of a node.</summary>
+    /// <param name="replies">
+    /// The replies to AUTH, if it was sent, CLUSTER NODES and the further commands.
+    /// </param>
+    /// <param name="address">The address of the node.</param>
+    /// <param name="extras">The further commands.</param>
+    /// <param name="access">The user and the encryption.</param>
+    internal static PollAnswer Read(
+        IReadOnlyList<RedisReply> replies, string address, IReadOnlyList<string> extras, RedisAccess access)
+    {
+        var rest = access.Password.Length > 0 && replies is [{ IsError: false }, ..]
+            ? replies.Skip(1).ToArray() : replies;
+        if (rest is not [var nodes, ..])
+        {
+            return PollAnswer.Failed(access.UsesTls ? "the program at this address is not Redis"
+                : "the program at this address is not Redis, or it accepts only TLS");
+        }
+
+        if (nodes.IsError)
+        {
+            return PollAnswer.Failed(TextOf(nodes.Text));
+        }
+
+        if (rest.Count <= extras.Count)
+        {
+            return PollAnswer.Failed("the answer is incomplete");
+        }
+
+        var results = extras.Zip(rest.Skip(1)).Where(pair => !pair.Second.IsError).DistinctBy(pair => pair.First)
+            .ToDictionary(pair => pair.First, pair => pair.Second.Text);
+        var list = new RedisNodeList(address)
+        {
+            Now = RedisNodeList.TimeOf(results.GetValueOrDefault("TIME", "")),
+            Votes = results.Where(result => KindOf(result.Key) == VotesCommand)
+                .ToDictionary(result => result.Key.Split(' ')[^1], result => result.Value),
+            Facts = $"{results.GetValueOrDefault("CLUSTER INFO")}\n{results.GetValueOrDefault("INFO server")}",
+        };
+        return list.Read(nodes.Text);
+    }
+
+    private static string KindOf(string command) =>
+        command.StartsWith(VotesCommand, StringComparison.Ordinal) ? VotesCommand : command;
+
+    private static string Command(params string[] words) => $"*{words.Length}\r\n"
+        + string.Concat(words.Select(word => $"${Encoding.UTF8.GetByteCount(word)}\r\n{word}\r\n"));
+
+    private static string TextOf(string error) => error.Split(' ')[0] switch
+    {
+        "NOAUTH" => "the node needs a password",
+        "WRONGPASS" => "the user or the password is wrong",
+        "NOPERM" => "the user needs the permission +cluster|nodes",
+        "ERR" when error.Contains("cluster support disabled", StringComparison.Ordinal) =>
+            "this Redis server is not part of a cluster",
+        _ => $"the node refused the question: {PollText.Clean(error)}",
+    };
+
+    // Redis closes the connection after QUIT, which ends the answer.
+    private string CommandsFor(string[] extras)
+    {
+        var login = access.Password.Length == 0 ? "" : access.User.Length == 0 ? Command("AUTH", access.Password)
+            : Command("AUTH", access.User, access.Password);
+        var more = string.Concat(extras.Select(command => Command(command.Split(' '))));
+        return login + Command("CLUSTER", "NODES") + more + Command("QUIT");
+    }
+}

@@ -1,0 +1,103 @@
+namespace GossipLab.Operations.RealClusters.Verdicts;
+
+/// <summary>The possible verdicts on a watched cluster.</summary>
+public enum VerdictKind
+{
+    /// <summary>The evidence is not enough for another verdict.</summary>
+    Unknown,
+
+    /// <summary>Every expected member has just answered, and all believe each other alive.</summary>
+    Healthy,
+
+    /// <summary>Members have failed or are missing, or the cluster says that it does not work.</summary>
+    Down,
+
+    /// <summary>Members that answer do not believe each other alive.</summary>
+    Disagree,
+}
+
+/// <summary>
+/// The one conclusion about a watched cluster, for the page, the command, its JSON, its metrics and its exit code.
+/// </summary>
+/// <param name="Kind">The conclusion.</param>
+/// <param name="Headline">The conclusion as a sentence.</param>
+public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
+{
+    private const int MaxNames = 8;
+
+    /// <summary>The verdict before the first answer.</summary>
+    public static ClusterVerdict None { get; } = new(VerdictKind.Unknown, "No member has answered yet.");
+
+    /// <summary>The verdict when the answers are no longer evaluated.</summary>
+    public static ClusterVerdict Outdated { get; } = new(VerdictKind.Unknown, "The last answers are out of date.");
+
+    /// <summary>Number of members that the cluster should have.</summary>
+    public int Expected { get; init; }
+
+    /// <summary>The names of the members that have failed.</summary>
+    public IReadOnlyList<string> Down { get; init; } = [];
+
+    /// <summary>The names of the members that answer, and about which others disagree.</summary>
+    public IReadOnlyList<string> Disputed { get; init; } = [];
+
+    /// <summary>The names of the members that do not answer and have not failed.</summary>
+    public IReadOnlyList<string> Silent { get; init; } = [];
+
+    /// <summary>Sentences about the cluster as a whole.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>The headline, the names and the notes.</summary>
+    public string Text => string.Join(' ', new[]
+    {
+        Headline, Sentence("Down:", Down), Sentence("Disputed:", Disputed), Sentence("No answer from", Silent),
+    }.OfType<string>().Concat(Notes));
+
+    /// <summary>Draws the conclusion.</summary>
+    /// <param name="members">What is known of each member.</param>
+    /// <param name="facts">What is known of the cluster as a whole.</param>
+    public static ClusterVerdict Of(IReadOnlyList<MemberReading> members, ClusterFacts facts)
+    {
+        string[] NamesOf(MemberCondition condition) =>
+            [.. members.Where(member => member.Condition == condition).Select(member => member.Name)];
+
+        var known = members.Count(member => member.Condition != MemberCondition.Gone) + facts.Failed.Count;
+        var missing = Math.Max(facts.Expected - known, facts.MissingServers);
+        var verdict = None with
+        {
+            Expected = known + missing,
+            Down = [.. NamesOf(MemberCondition.Down), .. facts.Failed],
+            Disputed = NamesOf(MemberCondition.Disputed),
+            Silent = NamesOf(MemberCondition.Silent),
+            Notes = [.. new[] { MissingNote(facts, missing), facts.Outage, facts.Doubt }.OfType<string>()],
+        };
+        var (down, all) = (verdict.Down.Count + missing, verdict.Expected);
+        var (kind, headline) = verdict switch
+        {
+            _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
+            _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down."),
+            { Disputed.Count: > 0 and var disputed } =>
+                (VerdictKind.Disagree, $"The members disagree about {disputed:N0} of {all:N0} members."),
+            _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),
+            { Silent.Count: > 0 and var silent } =>
+                (VerdictKind.Unknown, $"{Share(silent, all, "does", "do")} not answer GossipLab."),
+            _ when facts.Doubt is not null => (VerdictKind.Unknown, "The state of the cluster is unknown."),
+            _ => (VerdictKind.Healthy,
+                all == 1 ? "The only member answers." : $"All {all:N0} members answer and agree."),
+        };
+        return verdict with { Kind = kind, Headline = headline };
+    }
+
+    /// <summary>Returns the first names of a list, and the number of the others.</summary>
+    public static string Join(IReadOnlyList<string> names) => string.Join(", ", names.Take(MaxNames))
+        + (names.Count > MaxNames ? $" and {names.Count - MaxNames:N0} more" : "");
+
+    private static string? Sentence(string start, IReadOnlyList<string> names) =>
+        names.Count == 0 ? null : $"{start} {Join(names)}.";
+
+    private static string Share(int count, int all, string singular, string plural) =>
+        $"{count:N0} of {all:N0} members {(count == 1 ? singular : plural)}";
+
+    private static string? MissingNote(ClusterFacts facts, int missing) => missing == 0 ? null
+        : missing == facts.MissingServers ? $"The cluster lists {missing:N0} fewer servers than its bootstrap_expect."
+        : $"The cluster lists {missing:N0} fewer members than expected.";
+}

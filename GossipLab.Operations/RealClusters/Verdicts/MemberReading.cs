@@ -1,0 +1,69 @@
+namespace GossipLab.Operations.RealClusters.Verdicts;
+
+/// <summary>What the evidence says about a member of a watched cluster.</summary>
+public enum MemberCondition
+{
+    /// <summary>It has no fresh answer, and has neither failed nor left.</summary>
+    Silent,
+
+    /// <summary>It answers, and all others that answer believe it alive.</summary>
+    Healthy,
+
+    /// <summary>It answers, but others do not believe it alive, or give it another role.</summary>
+    Disputed,
+
+    /// <summary>It does not answer, and others have declared it dead. A later removal does not change that.</summary>
+    Down,
+
+    /// <summary>It left on purpose, or a new member has taken its place. It is no longer expected.</summary>
+    Gone,
+}
+
+/// <summary>A member of a watched cluster at one moment.</summary>
+/// <param name="Name">The name of the member.</param>
+/// <param name="Condition">What the evidence says about it.</param>
+public sealed record MemberReading(string Name, MemberCondition Condition)
+{
+    /// <summary>Whether it is expected and has a fresh answer.</summary>
+    public bool Answers => Condition is MemberCondition.Healthy or MemberCondition.Disputed;
+
+    /// <summary>Time since its last answer; null if there was none.</summary>
+    public TimeSpan? AnswerAge { get; init; }
+
+    /// <summary>Whether a question to it is still open, so that it may turn out to answer.</summary>
+    public bool IsPending { get; init; }
+
+    /// <summary>Number of members that answer and do not believe it alive.</summary>
+    public int Doubters { get; init; }
+
+    /// <summary>Whether a member that answers suspects it.</summary>
+    public bool IsSuspected { get; init; }
+
+    /// <summary>Whether others have declared it dead, and it has not returned for all of them.</summary>
+    public bool HasFailed { get; init; }
+
+    /// <summary>Its own incarnation; 0 if it is unknown, or if the program has none.</summary>
+    public uint Incarnation { get; init; }
+
+    /// <summary>Its role in the words of its program, such as "replica of 1a2b3c4d"; null if it has none.</summary>
+    public string? Role { get; init; }
+}
+
+/// <summary>What is known of a watched cluster beyond the members that it lists.</summary>
+public sealed record ClusterFacts
+{
+    /// <summary>Number of members that the operator expects; 0 if it was not given.</summary>
+    public int Expected { get; init; }
+
+    /// <summary>Number of servers that Consul or Nomad lacks to have those that it was configured with.</summary>
+    public int MissingServers { get; init; }
+
+    /// <summary>The names of further members, which the cluster remembers as failed.</summary>
+    public IReadOnlyList<string> Failed { get; init; } = [];
+
+    /// <summary>A sentence with which a member says that the cluster does not work; null if none does.</summary>
+    public string? Outage { get; init; }
+
+    /// <summary>A sentence that says why the evidence is incomplete; null if it is complete.</summary>
+    public string? Doubt { get; init; }
+}

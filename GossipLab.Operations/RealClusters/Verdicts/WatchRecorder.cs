@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+
+namespace GossipLab.Operations.RealClusters.Verdicts;
+
+/// <summary>Turns successive readings of a cluster into reports with a history. Not thread-safe.</summary>
+internal sealed class WatchRecorder
+{
+    /// <summary>Maximum number of episodes; the oldest ones are removed first.</summary>
+    public const int MaxEpisodes = 2_000;
+
+    /// <summary>The time for which episodes are kept after their end.</summary>
+    public static readonly TimeSpan Length = TimeSpan.FromHours(1);
+
+    private Dictionary<string, MemberReading> _before = [];
+    private WatchReport? _last;
+
+    /// <summary>Returns the report of the present moment.</summary>
+    public WatchReport Record(IReadOnlyList<MemberReading> members, ClusterFacts facts, DateTimeOffset now)
+    {
+        var present = members.DistinctBy(member => member.Name).ToDictionary(member => member.Name);
+        var history = (_last?.History ?? []).Where(episode => !(episode.To < now - Length))
+            .Select(episode => episode.To is null && !Lasts(episode.Kind, present.GetValueOrDefault(episode.Member))
+                ? episode with { To = now } : episode).ToList();
+        var started = present.Values.SelectMany(member => Begin(member, now)).ToList();
+        _before = present;
+        var since = _last?.Since ?? now;
+        return _last = new WatchReport(ClusterVerdict.Of(members, facts), members)
+        {
+            Since = since > now - Length ? since : now - Length,
+            At = now,
+            History = history.Concat(started).TakeLast(MaxEpisodes).ToImmutableArray(),
+            Suspicions = (_last?.Suspicions ?? 0) + started.Count(episode => episode.Kind == EpisodeKind.Suspected),
+            Refutations = (_last?.Refutations ?? 0) + started.Count(episode => episode.Kind == EpisodeKind.Refuted),
+        };
+    }
+
+    private static bool Lasts(EpisodeKind kind, MemberReading? member) =>
+        member is { Condition: not MemberCondition.Gone } && kind switch
+        {
+            EpisodeKind.Silent => member is { Condition: MemberCondition.Silent, IsPending: false },
+            EpisodeKind.Suspected => member is { IsSuspected: true, HasFailed: false },
+            _ => member.HasFailed,
+        };
+
+    private IEnumerable<MemberEpisode> Begin(MemberReading member, DateTimeOffset now)
+    {
+        var before = _before.GetValueOrDefault(member.Name);
+        foreach (var kind in (EpisodeKind[])[EpisodeKind.Silent, EpisodeKind.Suspected, EpisodeKind.Failed])
+        {
+            if (Lasts(kind, member) && !Lasts(kind, before))
+            {
+                yield return new MemberEpisode(member.Name, kind, now, To: null);
+            }
+        }
+
+        var isGone = member.Condition == MemberCondition.Gone;
+        var change = _last is null ? null
+            : isGone != (before?.Condition is null or MemberCondition.Gone)
+                ? !isGone ? "joined" : before!.HasFailed ? "was replaced" : "left" // It was not gone, so it is known.
+            : before?.Role is not null && member.Role is not null && member.Role != before.Role ? $"is {member.Role}"
+            : null;
+        if (change is not null)
+        {
+            yield return new MemberEpisode(member.Name, EpisodeKind.Changed, now, now, change);
+        }
+        else if (before is { Incarnation: > 0 } && member.Incarnation > before.Incarnation)
+        {
+            yield return new MemberEpisode(member.Name, EpisodeKind.Refuted, now, now);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Verdicts;
+
+namespace GossipLab.Operations.RealClusters.Watching;
+
+/// <summary>
+/// Finds the members with problems and remembers since when. A dead member stays in the list when the others no longer
+/// list it, until it answers or is alive again.
+/// </summary>
+internal sealed class ProblemTracker
+{
+    // What is wrong in the first seconds may have begun earlier.
+    private static readonly TimeSpan FirstLook = TimeSpan.FromSeconds(3);
+
+    private readonly Dictionary<NodeId, MemberProblem> _problems = [];
+
+    /// <summary>Returns the problems of the present moment, the worst first.</summary>
+    /// <param name="cluster">The beliefs.</param>
+    /// <param name="report">The report of the reader, which knows who is down or gone; null if it has none.</param>
+    public IReadOnlyList<MemberProblem> Update(ObservedCluster cluster, WatchReport? report = null)
+    {
+        foreach (var node in cluster.Nodes)
+        {
+            var before = _problems.GetValueOrDefault(node.Id);
+            var reading = report?.Members.ElementAtOrDefault(node.Id.Index);
+            if (Combine(Find(cluster, node, before), cluster, node, reading) is not { } problem)
+            {
+                _problems.Remove(node.Id);
+                continue;
+            }
+
+            var isDeadToAll = problem.Belief == ObservedBelief.Dead && problem.Believers == problem.Observers;
+            _problems[node.Id] = problem with
+            {
+                Since = before is not null ? before.Since
+                    : cluster.Now > Instant.Zero + FirstLook ? cluster.Now : null,
+                Problem = node.IsObserved ? null : node.Problem,
+                Detection = before?.Detection ?? (isDeadToAll && before is { Since: not null }
+                    && node is { IsObserved: false, LastObservedAt: { } last } ? cluster.Now - last : null),
+                Lines = cluster.Evidence.LinesAbout(node.Id, cluster.Names),
+            };
+        }
+
+        return [.. _problems.Values.OrderByDescending(problem => problem.Belief == ObservedBelief.Dead)
+            .ThenByDescending(problem => problem.Belief == ObservedBelief.Suspect)
+            .ThenByDescending(problem => problem.Believers).ThenBy(problem => problem.Member.Index)];
+    }
+
+    /// <summary>Returns the members of a cluster whose reader has no report.</summary>
+    public static IReadOnlyList<MemberReading> ReadingsOf(
+        ObservedCluster cluster, IReadOnlyList<MemberProblem> problems)
+    {
+        var beliefs = problems.ToDictionary(problem => problem.Member, problem => problem.Belief);
+        return [.. cluster.Nodes.Select(node =>
+        {
+            var others = cluster.Beliefs.CountsOf(node.Id);
+            var doubters = others.Suspect + others.Dead + others.Left + others.Absent;
+            var hasFailed = beliefs.GetValueOrDefault(node.Id) == ObservedBelief.Dead;
+            var condition = node.IsObserved ? doubters > 0 ? MemberCondition.Disputed : MemberCondition.Healthy
+                : hasFailed ? MemberCondition.Down
+                : others is { Alive: 0, Suspect: 0 } && doubters > 0 ? MemberCondition.Gone : MemberCondition.Silent;
+            return new MemberReading(cluster.Names.FullOf(node.Id), condition)
+            {
+                AnswerAge = cluster.Now - node.LastObservedAt,
+                IsPending = !node.IsObserved && node.Problem is null,
+                Doubters = doubters,
+                IsSuspected = others.Suspect > 0,
+                HasFailed = hasFailed,
+                Incarnation = node.Incarnation ?? 0,
+            };
+        })];
+    }
+
+    private static MemberProblem? Combine(
+        MemberProblem? found, ObservedCluster cluster, ClusterNode node, MemberReading? reading)
+    {
+        var others = cluster.Beliefs.CountsOf(node.Id);
+        var removed = others.Left + others.Absent;
+        return reading is null || reading.Name != node.Name ? found : reading.Condition switch
+        {
+            MemberCondition.Gone or MemberCondition.Healthy => null,
+            MemberCondition.Down when found is null || (others.Left > 0 && others.Dead == 0) =>
+                new MemberProblem(node.Id, ObservedBelief.Dead, removed, removed) { IsRemoved = true },
+            MemberCondition.Disputed when found is null && removed > 0 =>
+                new MemberProblem(node.Id, ObservedBelief.Absent, removed, removed + others.Alive),
+            _ => found is { Belief: ObservedBelief.Dead } && others.Dead == 0 && !reading.HasFailed ? null : found,
+        };
+    }
+
+    private static MemberProblem? Find(ObservedCluster cluster, ClusterNode node, MemberProblem? before)
+    {
+        var others = cluster.Beliefs.CountsOf(node.Id);
+        var observers = others.Alive + others.Suspect + others.Dead + others.Left + others.Absent;
+
+        // Members drop a dead one from their lists after a while, each at its own time.
+        var dead = others.Dead + (before?.Belief == ObservedBelief.Dead ? others.Absent : 0);
+        return others switch
+        {
+            { Dead: > 0 } => new MemberProblem(node.Id, ObservedBelief.Dead, dead, observers),
+            { Suspect: > 0 } => new MemberProblem(node.Id, ObservedBelief.Suspect, others.Suspect, observers),
+            { Alive: > 0 } when !node.IsObserved && node.Problem is not null =>
+                new MemberProblem(node.Id, ObservedBelief.Alive, others.Alive, observers),
+            { Alive: 0, Left: 0, Absent: > 0 } when !node.IsObserved && before?.Belief == ObservedBelief.Dead =>
+                before with { Believers = dead, Observers = observers },
+            _ => null,
+        };
+    }
+}
+
+/// <summary>A member that others suspect or believe dead, or that does not answer.</summary>
+/// <param name="Member">The member.</param>
+/// <param name="Belief">The worst belief of another member; alive if the member only does not answer.</param>
+/// <param name="Believers">Number of other members with this belief.</param>
+/// <param name="Observers">Number of other members whose beliefs are known.</param>
+public sealed record MemberProblem(NodeId Member, ObservedBelief Belief, int Believers, int Observers)
+{
+    /// <summary>The moment when the problem was first seen; null if it was there when watching began.</summary>
+    public Instant? Since { get; init; }
+
+    /// <summary>Whether the cluster has removed the member after its failure.</summary>
+    public bool IsRemoved { get; init; }
+
+    /// <summary>The reason why the member does not answer; null if it answers.</summary>
+    public string? Problem { get; init; }
+
+    /// <summary>
+    /// Time from the last answer of the member until all others believed it dead; null if that was not seen.
+    /// </summary>
+    public TimeSpan? Detection { get; init; }
+
+    /// <summary>Lines of agents' logs about the member, oldest first.</summary>
+    public IReadOnlyList<string> Lines { get; init; } = [];
+}

@@ -1,0 +1,268 @@
+using System.Threading.Channels;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons.Stories;
+using GossipLab.Teaching.Storytelling;
+
+namespace GossipLab.Operations.Storytelling;
+
+/// <summary>
+/// Plays a story on real processes. They cannot wait for the reader or go back in time, so one loop carries out the
+/// steps in order and records their results, and steps without a button follow their predecessor at once.
+/// </summary>
+public sealed class RealStoryPlayer : StoryPlayer
+{
+    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(50);
+
+    // Processes take longer than simulated nodes: they have to start, and the machine may be busy.
+    private static readonly TimeSpan MaxWait = 2 * StoryRun.MaxWait;
+
+    private readonly RealClusterDirectory _clusters;
+    private readonly Visitor _visitor;
+    private readonly TimeProvider _time;
+    private readonly StoryOutcome?[] _outcomes;
+    private readonly Channel<bool> _wishes =
+        Channel.CreateBounded<bool>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite });
+
+    private readonly HashSet<NodeId> _stopped = []; // By commands of the story. Used only by the loop.
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Task _loop;
+    private volatile RealCluster? _cluster;
+    private volatile int _played;
+    private volatile int _wanted;
+    private IDisposable? _subscription;
+    private StoryState _state = StoryState.Empty;
+
+    /// <summary>Creates a player. No process starts before a step needs it.</summary>
+    /// <param name="story">The story.</param>
+    /// <param name="clusters">Starts and stops the processes.</param>
+    /// <param name="visitor">The reader.</param>
+    /// <param name="time">The wall clock.</param>
+    public RealStoryPlayer(Story story, RealClusterDirectory clusters, Visitor visitor, TimeProvider time)
+        : base(story)
+    {
+        (_clusters, _visitor, _time) = (clusters, visitor, time);
+        _outcomes = new StoryOutcome?[story.Steps.Count];
+        _loop = Task.Run(RunAsync);
+    }
+
+    /// <summary>The processes; null before the first one has started.</summary>
+    public RealCluster? Cluster => _cluster;
+
+    /// <summary>Whether the processes go on after the story is closed, because another page shows them.</summary>
+    public bool KeepsCluster { get; set; }
+
+    /// <summary>Number of steps that the processes have been through.</summary>
+    public int PlayedCount => _played;
+
+    /// <summary>Whether the processes have carried out a command of a later step than the one that is shown.</summary>
+    public bool IsAhead => Story.Steps.Take(_played).Skip(Index + 1)
+        .Any(step => step.Button is not null && !step.IsOptional);
+
+    /// <inheritdoc/>
+    public override IClusterSession? Session => _cluster;
+
+    /// <inheritdoc/>
+    public override StoryPhase Phase =>
+        Outcome is { } outcome ? outcome.Problem is null ? StoryPhase.Done : StoryPhase.Failed
+        : _played < Index ? StoryPhase.Preparing
+        : _wanted > Index || Step.Button is null ? StoryPhase.Running : StoryPhase.Waiting;
+
+    /// <inheritdoc/>
+    public override StoryOutcome? Outcome => _outcomes[Index]
+        ?? _outcomes.Take(Index).FirstOrDefault(outcome => outcome?.Problem is not null);
+
+    /// <inheritdoc/>
+    protected override StoryState StateBefore =>
+        _outcomes.Take(Index).LastOrDefault(outcome => outcome is not null)?.State ?? StoryState.Empty;
+
+    /// <inheritdoc/>
+    public override NodeAccess AccessTo(NodeId node) => new(_cluster?.AddressOf(node) ?? "",
+        _cluster?.View.NodeRows.ElementAtOrDefault(node.Index)?.ProcessId, _cluster?.TokenFile);
+
+    /// <summary>Returns whether the reader went past an optional step, which the processes then left out.</summary>
+    public bool WasSkipped => Index < _played && !IsTaken(Index);
+
+    /// <inheritdoc/>
+    protected override Task ShowAsync()
+    {
+        if (_played <= Index && _wanted <= Index)
+        {
+            Reset(Index);
+        }
+
+        return WantAsync(Step.Button is null ? Index + 1 : Index);
+    }
+
+    /// <inheritdoc/>
+    protected override Task StartAsync() => WantAsync(Index + 1);
+
+    /// <inheritdoc/>
+    protected override async Task CloseAsync()
+    {
+        await _stop.CancelAsync().ConfigureAwait(false);
+        await _loop.ConfigureAwait(false);
+        _subscription?.Dispose();
+        if (_cluster is { } cluster && !KeepsCluster)
+        {
+            await _clusters.StopAsync(cluster.Id).ConfigureAwait(false);
+        }
+
+        _stop.Dispose();
+    }
+
+    // Returns whether the reports of the nodes show that a command was carried out.
+    private static bool HasTakenEffect(ClusterCommand command, StoryState before, StoryState now) => command switch
+    {
+        SetValue set => now.ValueOf(set.Node)?.Generation > before.ValueOf(set.Node)?.Generation,
+        KillNode kill => !now.Beliefs.IsUp(kill.Node.Index),
+        LeaveNode leave => !now.Beliefs.IsUp(leave.Node.Index),
+        _ => true,
+    };
+
+    private Task WantAsync(int count)
+    {
+        _wanted = Math.Max(_wanted, count);
+        _ = _wishes.Writer.TryWrite(true);
+        return NotifyAsync();
+    }
+
+    private async Task RunAsync()
+    {
+        try
+        {
+            while (_played < Story.Steps.Count && _outcomes.All(outcome => outcome?.Problem is null))
+            {
+                if (_played >= _wanted && (_played == 0 || Story.Steps[_played].Button is not null))
+                {
+                    _ = await _wishes.Reader.ReadAsync(_stop.Token).ConfigureAwait(false);
+                    continue;
+                }
+
+                _outcomes[_played] = IsTaken(_played)
+                    ? await PlayAsync(_played).ConfigureAwait(false) : new StoryOutcome(_state, null);
+                _played++;
+                await NotifyAsync().ConfigureAwait(false);
+            }
+        }
+        catch (OperationCanceledException) when (_stop.IsCancellationRequested)
+        {
+            // The reader has left.
+        }
+    }
+
+    private async Task<StoryOutcome> PlayAsync(int index)
+    {
+        var step = Story.Steps[index];
+        try
+        {
+            var problem = step.NewCluster is null ? null : await OpenAsync(index).ConfigureAwait(false);
+            _state = _state with { Node = ChosenAt(index) ?? _state.Node };
+            problem ??= await PostAsync(step).ConfigureAwait(false)
+                ?? await WaitAsync(step.Goal).ConfigureAwait(false);
+            if (problem is null && step.Hold > TimeSpan.Zero && index >= Index)
+            {
+                await Task.Delay(step.Hold, _time, _stop.Token).ConfigureAwait(false);
+                await ObserveAsync().ConfigureAwait(false);
+                problem = _state.Has(step.Goal) ? null : StoryOutcome.DescribeMissedGoal(step.Goal, _state);
+            }
+
+            var nodes = step.Reads && problem is null ? StoryOutcome.NodesToRead(_state) : [];
+            return new StoryOutcome(_state, problem)
+            {
+                Answers = await Task.WhenAll(nodes.Select(ReadAsync)).ConfigureAwait(false),
+            };
+        }
+        catch (LabLimitException refusal)
+        {
+            return new StoryOutcome(_state, refusal.Message); // The server is full, or the cluster was stopped.
+        }
+    }
+
+    private async Task<string?> OpenAsync(int index)
+    {
+        var scenario = Story.Steps[index].NewCluster!; // Checked by the caller.
+        _subscription?.Dispose();
+        if (_cluster is { } previous)
+        {
+            await _clusters.StopAsync(previous.Id).ConfigureAwait(false);
+        }
+
+        var cluster = await _clusters.OpenAsync(new RealClusterOptions
+        {
+            Nodes = scenario.Nodes,
+            SpareNodes = Story.CountAddedFrom(index),
+            Interval = scenario.Node.Dissemination.Interval,
+            FanOut = scenario.Node.Dissemination.FanOut,
+            TieBreak = scenario.Node.Value.TieBreak,
+        }, _visitor).ConfigureAwait(false);
+        (_cluster, _state) = (cluster, StoryState.Empty);
+        _stopped.Clear();
+        _subscription = cluster.Subscribe(NotifyAsync, _visitor);
+        return await WaitAsync(StoryGoal.Joined).ConfigureAwait(false);
+    }
+
+    // The requests of all commands are on their way at the same time.
+    private async Task<string?> PostAsync(StoryStep step)
+    {
+        await ObserveAsync().ConfigureAwait(false);
+        var (before, cluster) = (_state, _cluster!); // The first step starts a cluster.
+        var commands = step.Commands.Select(given => given.For(before.Node)).ToList();
+        var errors = await Task.WhenAll(commands.Select(command => cluster.PostAsync(command).AsTask()))
+            .ConfigureAwait(false);
+        if (Array.Find(errors, error => error is not null) is { } error)
+        {
+            return error;
+        }
+
+        _stopped.UnionWith(commands.Where(one => one is KillNode or LeaveNode).Select(CommandValidator.NodeOf));
+        _stopped.ExceptWith(commands.OfType<RestartNode>().Select(restart => restart.Node));
+        if (commands.Exists(command => command is AddNode))
+        {
+            _state = _state with { Node = new NodeId(cluster.View.Nodes - 1) };
+        }
+
+        return await WaitAsync(StoryGoal.Done, now => commands.TrueForAll(one => HasTakenEffect(one, before, now)))
+            .ConfigureAwait(false);
+    }
+
+    private async Task<string?> WaitAsync(StoryGoal goal, Func<StoryState, bool>? also = null)
+    {
+        var start = _time.GetTimestamp();
+        await ObserveAsync().ConfigureAwait(false);
+        while (FindEnded() is not null || !_state.Has(goal) || also?.Invoke(_state) == false)
+        {
+            if (FindEnded() is { } ended)
+            {
+                return $"the process of {ended} ended without a command of the story";
+            }
+
+            // Nodes that agree will not split without another command.
+            if (_time.GetElapsedTime(start) > MaxWait || (goal == StoryGoal.Split && _state.Has(StoryGoal.Informed)))
+            {
+                return StoryOutcome.DescribeMissedGoal(goal, _state);
+            }
+
+            await Task.Delay(LookEvery, _time, _stop.Token).ConfigureAwait(false);
+            await ObserveAsync().ConfigureAwait(false);
+        }
+
+        return null;
+    }
+
+    // Without this, the remaining nodes could reach a goal that is meant for all of them.
+    private NodeId? FindEnded() => Enumerable.Range(0, _state.Beliefs.Nodes).Select(index => (NodeId?)new NodeId(index))
+        .FirstOrDefault(node => node is { } id && !_state.Beliefs.IsUp(id.Index) && !_stopped.Contains(id));
+
+    private async Task ObserveAsync() => _state = _state with
+    {
+        Beliefs = await _cluster!.ReadBeliefsAsync().ConfigureAwait(false), // The first step starts a cluster.
+    };
+
+    private async Task<(NodeId Node, long? Value)> ReadAsync(NodeId node) =>
+        (node, await _cluster!.ReadValueAsync(node).ConfigureAwait(false)); // The first step starts a cluster.
+}

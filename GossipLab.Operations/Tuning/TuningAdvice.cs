@@ -1,0 +1,152 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Tuning;
+using static GossipLab.Operations.Tuning.TuningFigures;
+
+namespace GossipLab.Operations.Tuning;
+
+/// <summary>The answer of a search in words, for page and command.</summary>
+/// <param name="Sentence">What to do and what it brings. Names of settings stand between backticks.</param>
+/// <param name="Reason">How the settings relate to the limits, and what to do if none are within them.</param>
+public sealed record TuningAdvice(string Sentence, string Reason)
+{
+    // Smaller differences between two settings can be chance.
+    private const double MinTrafficChange = 1.03;
+    private const double MinTimeChange = 1.1;
+    private const double MinRateChange = 1.5;
+
+    private const double MinOverloadedRate = 24; // Once an hour.
+
+    /// <summary>Returns the answer; null before the given settings have results.</summary>
+    /// <param name="picture">The state of the search.</param>
+    /// <param name="changes">The differences between the given and the best settings.</param>
+    public static TuningAdvice? Of(TuningPicture picture, IReadOnlyList<SettingChange> changes)
+    {
+        ArgumentNullException.ThrowIfNull(picture);
+        if (picture is not { Given: { } given, Best: { } best })
+        {
+            return null;
+        }
+
+        var advice = Of(picture.Plan, given, best, changes);
+        return best.SlowDeathsPerDay.Value < MinOverloadedRate ? advice : advice with
+        {
+            Reason = $"{advice.Reason} Overloaded nodes are still declared dead {About(best.SlowDeathsPerDay)} times "
+                + "a day: reduce their load.",
+        };
+    }
+
+    private static TuningAdvice Of(
+        TuningPlan plan, CandidateResult given, CandidateResult best, IReadOnlyList<SettingChange> changes)
+    {
+        if (best == given)
+        {
+            return given.Verdict == TuningVerdict.Holds
+                ? new($"{(plan.IsCheck ? "Your settings" : "Keep your settings: they")} are within all limits.",
+                    $"Expect {Deaths(given.FalseDeaths.PerDay)}, crashes detected within "
+                    + $"{Seconds(given.Detection.Percentile95)}, and {Bandwidth(given.Bytes.Value)} per node.")
+                : new($"Your settings {Failures(plan, given)}.", WayOut(plan, given));
+        }
+
+        var set = List(changes.Select(change => $"`{change.Key}` to {change.After}"));
+        var effect = Effect(plan, given, best);
+        return best.Verdict == TuningVerdict.Holds
+            ? new($"Set {set}: {effect}.", given.Verdict == TuningVerdict.Holds ? "Both are within all limits."
+                : $"Your settings {Failures(plan, given)}. The new ones are within all limits.")
+            : new($"No settings tried are shown to be within all limits. To come nearest, set {set}: {effect}.",
+                $"The new settings {Failures(plan, best)}. {Remedy(plan, best)}");
+    }
+
+    private static string WayOut(TuningPlan plan, CandidateResult given) => plan switch
+    {
+        { IsCheck: true } when given.Verdict == TuningVerdict.Breaks => "A search can look for settings that hold.",
+        { IsCheck: true } => Remedy(plan, given),
+        { Profiles.Count: 1 } => $"This program has no settings for gossip. {Remedy(plan, given)}",
+        _ => $"No other settings tried come clearly nearer to the limits. {Remedy(plan, given)}",
+    };
+
+    private static string Remedy(TuningPlan plan, CandidateResult result)
+    {
+        var cause = plan.Cluster.SlowNodes > 0 ? "Relieve the overloaded nodes, reduce the loss," : "Reduce the loss";
+        return result switch
+        {
+            { FalseDeathsVerdict: TuningVerdict.Breaks, DetectionVerdict: not TuningVerdict.Breaks }
+                when plan.CanChange(nameof(plan.Options.ProbeInterval)) =>
+                $"{cause} or allow more time to detect a crash: slower probes cause fewer false deaths.",
+            { Verdict: TuningVerdict.Breaks, DetectionVerdict: not TuningVerdict.Breaks } =>
+                $"{cause} or relax the limit.",
+            { Verdict: TuningVerdict.Breaks } => "Relax the limits.",
+            { IsUnconfirmed: true, FullSize: null } =>
+                "The whole cluster has too many suspicions to be simulated, so nothing is confirmed. Reduce the loss.",
+            { IsUnconfirmed: true } => "Runs of the whole cluster differ from what the smaller one predicts.",
+            _ => "More effort narrows the bounds, but cannot decide a figure that is close to its limit.",
+        };
+    }
+
+    // Completes "Your settings ...". A broken limit matters more than an undecided one.
+    private static string Failures(TuningPlan plan, CandidateResult result)
+    {
+        var limits = plan.Limits;
+        (TuningVerdict Verdict, Func<string> Text)[] all =
+        [
+            (result.FalseDeathsVerdict, () => $"{Count(limits.FalseDeathsPerDay, "false death")} a day "
+                + $"({About(result.FalseDeaths.PerDay)})"),
+            (result.DetectionVerdict, () => $"{Seconds(limits.DetectWithin?.TotalSeconds ?? 0)} to detect a crash "
+                + $"({Seconds(result.Detection.Percentile95)})"),
+            (result.TrafficVerdict, () => $"{Bandwidth(limits.BytesPerNodeSecond ?? 0)} per node "
+                + $"({Bandwidth(result.Bytes.Value)})"),
+            (result.SlowDeathsVerdict, () => $"{Count(limits.SlowDeathsPerDay, "false death")} of overloaded nodes "
+                + $"a day ({About(result.SlowDeathsPerDay)})"),
+        ];
+        var failed = all.Where(limit => limit.Verdict == result.Verdict).Select(limit => limit.Text()).ToList();
+        return $"{(result.Verdict == TuningVerdict.Breaks ? "break" : "may break")} the "
+            + $"{(failed.Count > 1 ? "limits" : "limit")} of {List(failed)}";
+    }
+
+    private static string Effect(TuningPlan plan, CandidateResult given, CandidateResult best)
+    {
+        var (gains, costs) = (new List<string>(), new List<string>());
+        Compare(plan.Cluster.SlowNodes > 0 ? "false deaths of healthy nodes" : "false deaths",
+            given.FalseDeaths.PerDay, best.FalseDeaths.PerDay);
+        if (plan.Limits.SlowDeathsPerDay is not null)
+        {
+            Compare("false deaths of overloaded nodes", given.SlowDeathsPerDay, best.SlowDeathsPerDay);
+        }
+
+        var (before, after) = (given.Detection.Percentile95, best.Detection.Percentile95);
+        Add(gains, MinTimeChange * after < before, $"crashes are detected within {Seconds(after)}"
+            + (double.IsFinite(before) ? $" instead of {Seconds(before)}" : ""));
+        Add(costs, after > MinTimeChange * before, $"detection within {Seconds(after)} instead of {Seconds(before)}");
+        var traffic = best.Bytes.Value / given.Bytes.Value;
+        var percent = Number(Math.Round(100 * Math.Abs(traffic - 1)));
+        Add(gains, MinTrafficChange * traffic < 1, $"traffic falls by {percent} %");
+        Add(costs, traffic > MinTrafficChange, $"{percent} % more traffic");
+        Add(costs, costs.Count == 0 && MinTrafficChange * traffic >= 1, "about the same traffic");
+        return (gains.Count > 0 ? List(gains) : "the figures differ little")
+            + (costs.Count > 0 ? $", for {List(costs)}" : "");
+
+        void Compare(string what, Estimate old, Estimate now)
+        {
+            Add(gains, MinRateChange * now.Value < old.Value && old.Value >= MinRate,
+                $"{what} fall from {About(old)} a day to {(now.Value < MinRate ? About(now) : Rough(now.Value))}");
+            Add(costs, now.Low > old.High && now.Value >= MinRate, $"{About(now)} {what} a day instead of {Rate(old)}");
+        }
+
+        static void Add(List<string> parts, bool isTrue, string text) => parts.AddRange(isTrue ? [text] : []);
+    }
+
+    private static string Deaths(Estimate rate) =>
+        rate.High == 0 ? "no false deaths" : $"{About(rate)} false deaths of healthy nodes a day";
+
+    private static string About(Estimate rate) => rate switch
+    {
+        { High: 0 } => "none",
+        { Value: 0, High: >= MinRate } => $"at most {Rough(rate.High)}",
+        { Value: < MinRate } => $"less than {Rough(MinRate)}",
+        _ => $"about {Rough(rate.Value)}",
+    };
+
+    private static string Count(double? count, string noun) => $"{Number(count ?? 0)} {noun}{(count == 1 ? "" : "s")}";
+
+    private static string List(IEnumerable<string> parts) => parts.ToList() is [_, .., var last] all
+        ? $"{string.Join(", ", all[..^1])} and {last}" : string.Concat(parts);
+}

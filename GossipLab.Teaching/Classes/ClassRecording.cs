@@ -1,0 +1,50 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Playback;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Recordings;
+using static System.FormattableString;
+
+namespace GossipLab.Teaching.Classes;
+
+/// <summary>What a student takes home. It has no nicknames, and no answer that the class has not seen.</summary>
+/// <param name="Key">Equal for recordings that show the same, or whose runs differ by a few seconds.</param>
+/// <param name="Plan">The parts.</param>
+public sealed record ClassRecording(string Key, RecordingPlan Plan)
+{
+    /// <summary>Returns the stories that a class has opened, the questions it has finished, and its runs.</summary>
+    /// <returns>Null if there is nothing yet.</returns>
+    internal static ClassRecording? Of(SavedClass saved, LessonCatalog catalog)
+    {
+        bool IsOver(string key) => saved.Polls.GetValueOrDefault(key)?.Phase == ClassPhase.Result;
+        var lessons =
+            from lesson in saved.Earlier.Append(saved.Content).Select(one => catalog.Find(one.Slug)).OfType<Lesson>()
+            let steps = Enumerable.Range(0, lesson.Steps.Count).Where(
+                step => IsOver(ClassPoll.KeyOf(lesson, step)) || IsOver(ClassPoll.ExerciseKeyOf(lesson))).ToList()
+            where lesson.Story is not null || steps.Count > 0
+            select new ClassRecording($"{lesson.Slug} {string.Join(',', steps)}", RecordingPlan.Of(lesson, steps));
+        List<ClassRecording> all =
+        [
+            .. lessons.DistinctBy(one => one.Key),
+            .. new[] { Of(saved.LabRun, null), Of(saved.NodeRun, ClassText.Nodes) }.OfType<ClassRecording>(),
+        ];
+        return all.Count <= 1 ? all.FirstOrDefault() : new(string.Join(';', all.Select(one => one.Key)),
+            new RecordingPlan("class", ClassText.Recording, all.SelectMany(one => one.Plan.Parts)));
+    }
+
+    /// <summary>Returns the run of a saved lab; null if there is none.</summary>
+    /// <param name="lab">The text of the saved lab.</param>
+    /// <param name="title">The heading; null for the name of the scenario.</param>
+    internal static ClassRecording? Of(string? lab, string? title)
+    {
+        if (lab is null || SavedLab.Read(lab) is not { } saved)
+        {
+            return null;
+        }
+
+        var edge = new Instant(saved.Playback.Edges[0].Microseconds);
+        var plan = RecordingPlan.Of(saved.Played, edge);
+        var heading = title ?? plan.Title;
+        return new(Invariant($"{heading} {(long)edge.Seconds / 10} {saved.WriteRun()}"),
+            plan with { Title = heading, Parts = plan.Parts.Select(part => part with { Title = heading }) });
+    }
+}

@@ -1,0 +1,383 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using GossipLab.Core.Hosting;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
+using GossipLab.Teaching.Classes.Activities;
+
+namespace GossipLab.Teaching.Classes;
+
+/// <summary>
+/// A teacher, the students, and what they do together. Requests are carried out one at a time, and are confirmed only
+/// when their effect is on disk. Those that can fail return null or the reason.
+/// </summary>
+[SuppressMessage("Usage", "CA2213", Justification = "Requests may still wait at the semaphore, which has no handle.")]
+public sealed class LiveClass : IAsyncDisposable
+{
+    /// <summary>How pages are written as JSON, and requests are read.</summary>
+    public static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false) },
+    };
+
+    // All phones together get about this many frames per second; each draws the movement between its frames itself.
+    private const double FramesPerSecond = 3_000;
+
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly ViewSubscribers _teachers = new();
+    private readonly ViewSubscribers _refresh = new(); // Joins many changes into one refresh.
+    private readonly SavedClass _saved;
+    private readonly ClassHost _host;
+    private readonly Roster _roster;
+    private readonly StudentRuns _runs;
+    private readonly ClassFile _file;
+    private readonly IDisposable _refreshing;
+    private ClassActivity? _activity;
+    private volatile ClassView? _view;
+    private byte[] _shared = [];
+    private string? _problem;
+
+    internal LiveClass(SavedClass saved, ClassHost host)
+    {
+        (_saved, _host) = (saved, host);
+        _roster = new Roster(saved, host.Limits.MaxStudents);
+        _runs = new StudentRuns(_roster, host, TouchAsync);
+        _file = new ClassFile(host.Store, saved.Code, SerializeAsync, _refresh.Notify);
+        _refreshing = _refresh.Add(RefreshAsync);
+    }
+
+    /// <summary>The code with which students join.</summary>
+    public string Code => _saved.Code;
+
+    /// <summary>The visitor who teaches.</summary>
+    public VisitorId Teacher => new(_saved.Teacher);
+
+    /// <summary>The time at which the class is deleted.</summary>
+    public DateTimeOffset EndsAt => _saved.EndsAt;
+
+    /// <summary>What the teacher has decided.</summary>
+    public ClassSettings Settings => _saved.Settings;
+
+    /// <summary>The teacher's screen; null before the first <see cref="RefreshAsync"/>.</summary>
+    public ClassView? View => _view;
+
+    /// <summary>Whether the class has ended.</summary>
+    public bool IsClosed { get; private set; }
+
+    /// <summary>Calls a page of the teacher when the view has changed, until the result is disposed.</summary>
+    public IDisposable Subscribe(Func<Task> changed, Visitor? visitor = null) => _teachers.Add(changed, visitor);
+
+    /// <summary>Brings all screens up to date.</summary>
+    public Task RefreshAsync() => InTurnAsync(async () =>
+    {
+        await PublishAsync(isForAll: false);
+        return null;
+    });
+
+    /// <summary>Begins another activity. The answers to earlier ones are kept.</summary>
+    /// <param name="content">The activity.</param>
+    /// <param name="lab">A lab to continue; null for the last one.</param>
+    public Task<string?> ShowAsync(ClassContent content, SavedLab? lab = null) => TeachAsync(async () =>
+    {
+        await (_activity?.SaveAsync() ?? Task.CompletedTask);
+        if (lab is not null && lab.Write() is var text)
+        {
+            _saved.LabRun = text ?? throw new LabLimitException(ClassText.RunTooLarge);
+        }
+
+        var left = _activity is null ? null : _saved.Content;
+        await OpenAsync(content);
+        _saved.Earlier.RemoveAll(one => left?.IsSameAs(one) is true);
+        _saved.Earlier.AddRange(left is null ? [] : [left with { File = null }]);
+        foreach (var seat in _roster.Seats)
+        {
+            await StudentRuns.SaveAsync(seat);
+            StudentRuns.Replace(seat, null);
+            seat.Student.IsAway = false;
+        }
+
+        _saved.Projected = null;
+    });
+
+    /// <summary>Goes to a step, from 0, and shows the teacher's run again.</summary>
+    public Task<string?> GoToAsync(int step) => LeadAsync(activity => activity.GoToAsync(step));
+
+    /// <summary>Does what <see cref="ClassView.Action"/> says, unless the class has gone on in the meantime.</summary>
+    /// <param name="action">The label of the button that the teacher saw.</param>
+    public Task<string?> AdvanceAsync(string action) =>
+        LeadAsync(activity => action == _view?.Action ? activity.AdvanceAsync() : Task.CompletedTask);
+
+    /// <summary>Asks the question a second time, or starts a new cluster of the students.</summary>
+    public Task<string?> RepeatAsync() => LeadAsync(activity => activity.RepeatAsync());
+
+    /// <summary>Pauses the run of the step, or plays it.</summary>
+    public Task<string?> TogglePlayAsync() => LeadAsync(activity => activity.TogglePlayAsync());
+
+    /// <summary>Selects the node that the step of a story is about.</summary>
+    public Task<string?> ChooseAsync(NodeId node) => LeadAsync(activity => activity.ChooseAsync(node));
+
+    /// <summary>Changes the settings.</summary>
+    public Task<string?> ChangeAsync(Func<ClassSettings, ClassSettings> change) =>
+        TeachAsync(() => Task.FromResult(_saved.Settings = change(_saved.Settings)));
+
+    /// <summary>Shows the branch of a student to everyone, or the teacher's run again for null.</summary>
+    public Task<string?> ProjectAsync(int? student) => TeachAsync(async () =>
+    {
+        _saved.Projected = student;
+        await (student is not null && _activity?.Lab is { } lab ? lab.PauseAsync() : default);
+    });
+
+    /// <summary>Removes a student and deletes their answers.</summary>
+    public Task<string?> RemoveAsync(int student) => TeachAsync(() =>
+    {
+        if (_roster.Find(student) is { } seat)
+        {
+            _roster.Remove(seat);
+        }
+
+        return Task.CompletedTask;
+    });
+
+    /// <summary>Returns all answers as CSV.</summary>
+    public async Task<string> ToCsvAsync() => await InTurnAsync(() => Task.FromResult<string?>(_roster.ToCsv())) ?? "";
+
+    /// <summary>Adds a student, or does nothing if the token belongs to one.</summary>
+    /// <param name="token">32 random hexadecimal digits, by which the student is recognized from now on.</param>
+    /// <param name="nickname">The nickname; empty for none.</param>
+    public Task<string?> JoinAsync(string? token, string? nickname) =>
+        CommitAsync(() => Task.FromResult(_roster.Add(token, nickname)));
+
+    /// <summary>Carries out an action of the student with a token.</summary>
+    public Task<string?> ActAsync(string? token, StudentRequest request) =>
+        _roster.Find(token) is not { } seat ? Task.FromResult<string?>(ClassText.NotInClass)
+        : !seat.Admit(_host.Time) ? Task.FromResult<string?>(ClassText.TooFast)
+        : CommitAsync(async () =>
+        {
+            await (_activity is null ? PublishAsync(isForAll: true) : Task.CompletedTask);
+            seat.IsStale = true;
+            return _roster.Find(token) == seat ? await ActAsync(seat, request) : ClassText.NotInClass;
+        });
+
+    /// <summary>Returns the stream of a student, as <see cref="Seat"/> describes it; null for a wrong token.</summary>
+    public IAsyncEnumerable<byte[]>? FollowAsync(string? token, CancellationToken cancel) =>
+        _roster.Find(token) is { } seat ? seat.FollowAsync(() => TouchAsync(seat).Observe(), _host.Time, cancel) : null;
+
+    /// <summary>Returns what a student can take home: their branch, or what the class has finished.</summary>
+    /// <returns>Null if there is nothing yet, and for a wrong token.</returns>
+    public async Task<ClassRecording?> FindRecordingAsync(string? token)
+    {
+        ClassRecording? found = null;
+        await InTurnAsync(() =>
+        {
+            found = _roster.Find(token) is not { } seat || !seat.Admit(_host.Time) ? null
+                : seat.Student.IsAway ? ClassRecording.Of(seat.Student.Branch, ClassText.OwnBranch)
+                : ClassRecording.Of(_saved, _host.Lessons);
+            return Task.FromResult<string?>(null);
+        });
+        return found;
+    }
+
+    /// <summary>Closes the labs and ends all streams. The file stays.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await InTurnAsync(() =>
+        {
+            IsClosed = true;
+            _activity?.Dispose();
+            foreach (var seat in _roster.Seats)
+            {
+                StudentRuns.Replace(seat, null);
+                seat.End();
+            }
+
+            return Task.FromResult<string?>(null);
+        });
+        await _file.StoreAsync(); // A write that has begun ends before the file can be deleted.
+        _refreshing.Dispose();
+        _teachers.Notify();
+    }
+
+    /// <summary>Stores what has changed without a request, such as the position of a playing run.</summary>
+    internal async Task TickAsync()
+    {
+        var hasChanged = false;
+        await InTurnAsync(async () =>
+        {
+            hasChanged = await _runs.TickAsync(_saved.Projected);
+            hasChanged |= _activity is not null && await _activity.SaveAsync();
+            return null;
+        });
+        await (hasChanged || _file.Error is not null ? _file.StoreAsync() : Task.CompletedTask);
+    }
+
+    private Task<string?> LeadAsync(Func<ClassActivity, Task> act) => TeachAsync(() =>
+    {
+        _saved.Projected = null;
+        return _activity is null ? Task.CompletedTask : act(_activity);
+    });
+
+    // The phones see a step of the teacher before it is written.
+    private Task<string?> TeachAsync(Func<Task> act) => CommitAsync(async () =>
+    {
+        await act();
+        await PublishAsync(isForAll: true);
+        await (_activity?.SaveAsync() ?? Task.CompletedTask);
+        return null;
+    });
+
+    private async Task<string?> CommitAsync(Func<Task<string?>> change)
+    {
+        var error = await InTurnAsync(change);
+        if (error is null)
+        {
+            _refresh.Notify();
+            await _file.StoreAsync();
+        }
+
+        return error;
+    }
+
+    private async Task<string?> InTurnAsync(Func<Task<string?>> act)
+    {
+        await _turn.WaitAsync();
+        try
+        {
+            return IsClosed ? ClassText.NotInClass : await act();
+        }
+        catch (LabLimitException limit)
+        {
+            return limit.Message;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task<byte[]?> SerializeAsync()
+    {
+        byte[]? content = null;
+        await InTurnAsync(() =>
+        {
+            content = ClassStore.Serialize(_saved);
+            return Task.FromResult<string?>(null);
+        });
+        return content;
+    }
+
+    private async Task<string?> ActAsync(Seat seat, StudentRequest request)
+    {
+        string? error = null;
+        switch (request.Action)
+        {
+            case StudentAction.Leave:
+                _roster.Remove(seat);
+                return null;
+            case StudentAction.Name:
+                return _roster.Name(seat.Student, request.Nickname);
+            case StudentAction.Return:
+                seat.Student.IsAway = false;
+                await (seat.Run is { IsBranch: true } left ? left.Lab.Lab.PauseAsync() : default);
+                break;
+            case StudentAction.Branch when _view is { Page.CanBranch: true, Lab: { } lab }:
+                _runs.Branch(seat, lab.View);
+                break;
+            case not (StudentAction.Answer or StudentAction.Branch or StudentAction.Watch) when RunOf(seat) is { } run:
+                error = await run.ActAsync(request);
+                break;
+            default:
+                error = _activity is null ? ClassText.NotNow : await _activity.ActAsync(seat, request);
+                break;
+        }
+
+        await StudentRuns.SaveAsync(seat);
+        return error;
+    }
+
+    private StudentRun? RunOf(Seat seat) =>
+        seat.Student.IsAway ? _runs.FindBranch(seat) : seat.Run is { IsBranch: false } run ? run : null;
+
+    private Task TouchAsync(Seat seat)
+    {
+        seat.IsStale = true;
+        _refresh.Notify();
+        return Task.CompletedTask;
+    }
+
+    private async Task OpenAsync(ClassContent content)
+    {
+        var before = _saved.Content;
+        _saved.Content = content;
+        var next = ClassActivity.Create(new ActivityHost(_saved, _roster, _runs, _host, _refresh.Notify));
+        try
+        {
+            await (next ?? throw new LabLimitException(ClassText.LessonGone)).OpenAsync();
+            (_activity, next, before, _problem) = (next, _activity, _saved.Content, null);
+        }
+        finally
+        {
+            next?.Dispose();
+            _saved.Content = before;
+        }
+    }
+
+    private async Task<ClassView> DescribeAsync()
+    {
+        try
+        {
+            await (_activity is null ? OpenAsync(_saved.Content) : Task.CompletedTask);
+            return await _activity!.DescribeAsync(); // It was opened.
+        }
+        catch (LabLimitException limit)
+        {
+            _problem = limit.Message;
+            return new ClassView(new ClassPage(_saved.Content.Kind, "", ClassText.Waiting, ""));
+        }
+    }
+
+    private async Task PublishAsync(bool isForAll)
+    {
+        var view = await DescribeAsync();
+        var rows = _roster.Seats.Select(seat => new StudentRow(seat.Student.Number, _roster.NameOf(seat.Student),
+            seat.IsConnected, seat.Student.IsAway, seat.Student.Branch is not null)).ToList();
+        if (_roster.Find(_saved.Projected) is { } owner && _runs.FindBranch(owner)?.Lab.Lab is { } branch)
+        {
+            var row = rows.First(row => row.Number == _saved.Projected);
+            var page = view.Page with { Stage = StagePage.Of(branch) with { Note = ClassText.BranchOf(row.Name) } };
+            view = view with { Page = page, Lab = branch, Scene = null, Chosen = null, Projected = row };
+        }
+
+        _view = view with
+        {
+            Content = _saved.Content,
+            Earlier = [.. _saved.Earlier],
+            Settings = Settings,
+            Students = rows,
+            HasLabRun = _saved.LabRun is not null,
+            Problem = _problem ?? (_file.Error is { } error ? ClassText.NotStored(error) : null),
+        };
+        _teachers.Notify();
+
+        var shared = JsonSerializer.SerializeToUtf8Bytes(view.Page, Json);
+        var isNew = !shared.AsSpan().SequenceEqual(_shared);
+        _shared = isNew ? shared : _shared;
+        var gap = TimeSpan.FromMilliseconds((int)(1000 * rows.Count(row => row.IsConnected) / FramesPerSecond));
+        foreach (var seat in _roster.Seats.Where(seat => seat.IsConnected && (isNew || isForAll || seat.IsStale)))
+        {
+            seat.IsStale = false;
+            var run = RunOf(seat);
+            var own = (_activity?.PageOf(seat) ?? new StudentPage()) with
+            {
+                Name = seat.Student.Nickname is [_, ..] nickname ? nickname : _roster.NameOf(seat.Student),
+                CanChooseName = seat.Student.Nickname.Length == 0 && !Settings.IsLocked,
+                EndsAt = EndsAt,
+                Run = run is null ? null : await run.DescribeAsync(),
+            };
+            var lab = run?.Lab.Lab ?? (view.Page.Stage is null ? null : view.Lab);
+            seat.Show(new SeatScreen(_shared, JsonSerializer.SerializeToUtf8Bytes(own, Json), lab, gap));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+
+namespace GossipLab.Teaching.Classes;
+
+/// <summary>The students of a class: who may join, how each is recognized, and what they have answered.</summary>
+/// <param name="saved">The stored state of the class.</param>
+/// <param name="maxStudents">Maximum number of students.</param>
+internal sealed class Roster(SavedClass saved, int maxStudents)
+{
+    public const int MaxNickname = 20;
+
+    private const int TokenLength = 32;
+
+    private readonly ConcurrentDictionary<string, Seat> _seats = new(
+        saved.Students.Select(student => KeyValuePair.Create(student.TokenHash, new Seat(student))));
+
+    /// <summary>The seats, in the order of joining.</summary>
+    public IEnumerable<Seat> Seats => saved.Students.Select(student => _seats[student.TokenHash]);
+
+    /// <summary>Returns the seat of the student with a token. Any thread may call it.</summary>
+    public Seat? Find(string? token) => _seats.GetValueOrDefault(HashOf(token ?? ""));
+
+    public Seat? Find(int? number) =>
+        number is null ? null : Seats.FirstOrDefault(seat => seat.Student.Number == number);
+
+    /// <summary>Returns the name that others see.</summary>
+    public string NameOf(Student student) =>
+        student.Nickname.Length == 0 || saved.Settings.HidesNicknames
+            ? ClassText.Student(student.Number) : student.Nickname;
+
+    /// <summary>Adds a student. The browser chooses the token, so that it can repeat a request safely.</summary>
+    /// <returns>Null, or the reason why the student cannot join.</returns>
+    public string? Add(string? token, string? nickname)
+    {
+        var name = Tidy(nickname);
+        if (token?.Length != TokenLength || !token.All(char.IsAsciiHexDigit))
+        {
+            return ClassText.BadToken;
+        }
+
+        if (Find(token) is not null)
+        {
+            return null;
+        }
+
+        var error = saved.Settings.IsLocked ? ClassText.Locked
+            : saved.Students.Count >= maxStudents ? ClassText.Full(maxStudents) : FindError(name);
+        if (error is null)
+        {
+            var student = new Student(++saved.Joined, name, HashOf(token));
+            _seats[student.TokenHash] = new Seat(student);
+            saved.Students.Add(student);
+        }
+
+        return error;
+    }
+
+    /// <summary>Gives a nickname to a student who has none. One that the teacher has seen cannot change.</summary>
+    /// <returns>Null, or the reason why the student cannot have it.</returns>
+    public string? Name(Student student, string? nickname)
+    {
+        var name = Tidy(nickname);
+        var error = student.Nickname.Length > 0 || saved.Settings.IsLocked ? ClassText.NotAllowed : FindError(name);
+        student.Nickname = error is null ? name : student.Nickname;
+        return error;
+    }
+
+    /// <summary>Deletes a student with all their answers.</summary>
+    public void Remove(Seat seat)
+    {
+        saved.Students.Remove(seat.Student);
+        _seats.TryRemove(seat.Student.TokenHash, out _);
+        seat.Run?.Close();
+        seat.End();
+    }
+
+    /// <summary>Returns a line for each answer, as RFC 4180 describes it.</summary>
+    public string ToCsv()
+    {
+        IEnumerable<object[]> rows =
+            from student in saved.Students
+            from answer in student.Answers.OrderBy(one => (one.Lesson, one.Round > 0, one.Step, one.Round))
+            select new object[]
+            {
+                student.Number, NameOf(student), answer.Lesson, answer.Step + 1,
+                answer.Round == 0 ? "exercise" : $"prediction {answer.Round}", answer.Seed, answer.Text,
+                answer.Expected, answer.Mark,
+            };
+        return string.Concat(rows
+            .Prepend(["student", "nickname", "lesson", "step", "kind", "seed", "answer", "answer of the run", "mark"])
+            .Select(row => string.Join(',', row.Select(CellOf)) + "\r\n"));
+    }
+
+    private static string Tidy(string? nickname) =>
+        string.Join(' ', (nickname ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+
+    private string? FindError(string name) => !IsNickname(name) ? ClassText.BadNickname(MaxNickname)
+        : name.Length > 0 && saved.Students.Exists(
+            other => other.Nickname.Equals(name, StringComparison.OrdinalIgnoreCase)) ? ClassText.NicknameTaken : null;
+
+    // A spreadsheet would take a text that begins with one of these signs for a formula.
+    private static string CellOf(object value)
+    {
+        var text = Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
+        text = text is ['=' or '+' or '-' or '@', ..] ? $"'{text}" : text;
+        return text.AsSpan().ContainsAny(",;\"\r\n")
+            ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
+    }
+
+    // Invisible characters could turn the text around them, or make two nicknames look the same.
+    private static bool IsNickname(string name) => name.Length <= MaxNickname
+        && name.EnumerateRunes().All(rune => Rune.GetUnicodeCategory(rune)
+            is not (UnicodeCategory.Control or UnicodeCategory.Format) && rune != Rune.ReplacementChar)
+        && !(name.Split(' ') is [_, var last] && int.TryParse(last, CultureInfo.InvariantCulture, out var number)
+            && name.Equals(ClassText.Student(number), StringComparison.OrdinalIgnoreCase));
+
+    private static string HashOf(string token) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));
+}

@@ -1,0 +1,104 @@
+using GossipLab.Labs.Playback;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
+
+namespace GossipLab.Teaching.Classes;
+
+/// <summary>
+/// Opens and closes the labs of single students. A branch that nobody watches is kept only as text, and opened again
+/// when its student or the teacher looks at it.
+/// </summary>
+/// <param name="roster">The students.</param>
+/// <param name="host">The parts of the server.</param>
+/// <param name="changed">Called when the run of a student has changed.</param>
+internal sealed class StudentRuns(Roster roster, ClassHost host, Func<Seat, Task> changed)
+{
+    private static readonly TimeSpan CloseAfter = TimeSpan.FromSeconds(30);
+
+    /// <summary>Gives a student a copy of a run, paused at its present event, in place of their last branch.</summary>
+    /// <exception cref="LabLimitException">There is no room for another run.</exception>
+    public void Branch(Seat seat, LabView from)
+    {
+        var start = new LabStart { IsPlaying = false, PauseAt = from.Now, PauseAtEvent = from.Event };
+        Replace(seat, new StudentRun(Open(seat, from.Scenario with { Branches = [] }, start)));
+        seat.Student.IsAway = true;
+    }
+
+    /// <summary>Plays a run of an exercise for a student.</summary>
+    /// <exception cref="LabLimitException">There is no room for another run.</exception>
+    public Task WatchAsync(Seat seat, LessonAttempt attempt, int scene)
+    {
+        var lab = Open(seat, attempt.Scenario, new LabStart { IsPlaying = false });
+        var player = new LessonPlayer(lab.Lab, attempt);
+        Replace(seat, new StudentRun(lab, player));
+        return player.ShowAsync(scene);
+    }
+
+    /// <summary>Returns the student's branch, opened again if necessary; null if there is none or no room.</summary>
+    public StudentRun? FindBranch(Seat seat)
+    {
+        try
+        {
+            if (seat.Run is not { IsBranch: true } && seat.Student.Branch is { } text)
+            {
+                CheckRoom(seat);
+                var lab = ClassLab.Restore(host.Labs, text, () => changed(seat));
+                Replace(seat, lab is null ? null : new StudentRun(lab));
+            }
+        }
+        catch (LabLimitException)
+        {
+            // The student follows the teacher until there is room.
+        }
+
+        return seat.Run is { IsBranch: true } run ? run : null;
+    }
+
+    /// <summary>Stores the branch of a student.</summary>
+    /// <returns>Whether it had changed.</returns>
+    public static async Task<bool> SaveAsync(Seat seat)
+    {
+        var text = seat.Run is { IsBranch: true } run ? await run.Lab.SaveChangesAsync() : null;
+        seat.Student.Branch = text ?? seat.Student.Branch;
+        return text is not null;
+    }
+
+    /// <summary>Stores all branches, and closes the runs that nobody watches.</summary>
+    /// <param name="projected">The number of the student whose run stays open.</param>
+    /// <returns>Whether a branch had changed.</returns>
+    public async Task<bool> TickAsync(int? projected)
+    {
+        var hasChanged = false;
+        foreach (var seat in roster.Seats.Where(seat => seat.Run is not null))
+        {
+            hasChanged |= await SaveAsync(seat);
+            if (seat.Run?.Lab.Lab.Unwatched > CloseAfter && seat.Student.Number != projected)
+            {
+                Replace(seat, null);
+            }
+        }
+
+        return hasChanged;
+    }
+
+    /// <summary>Replaces the open run of a student.</summary>
+    public static void Replace(Seat seat, StudentRun? run)
+    {
+        seat.Run?.Close();
+        (seat.Run, seat.IsStale) = (run, true);
+    }
+
+    private ClassLab Open(Seat seat, Scenario scenario, LabStart start)
+    {
+        CheckRoom(seat);
+        return new ClassLab(host.Labs, scenario, start, () => changed(seat));
+    }
+
+    private void CheckRoom(Seat seat)
+    {
+        if (roster.Seats.Count(other => other != seat && other.Run is not null) >= host.Limits.MaxRuns)
+        {
+            throw new LabLimitException(ClassText.TooManyRuns(host.Limits.MaxRuns));
+        }
+    }
+}

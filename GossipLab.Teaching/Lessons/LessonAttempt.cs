@@ -1,0 +1,206 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Expressions;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons.Questions;
+
+namespace GossipLab.Teaching.Lessons;
+
+/// <summary>The phases of a lesson step.</summary>
+public enum LessonPhase
+{
+    /// <summary>The learner answers the question.</summary>
+    Predict,
+
+    /// <summary>The run is playing.</summary>
+    Run,
+
+    /// <summary>The prediction and the result are shown side by side.</summary>
+    Compare,
+}
+
+/// <summary>One learner's work on one step: the prediction, the run, and its result.</summary>
+public sealed class LessonAttempt
+{
+    private const double SecondsToWatch = 9;
+    private const double SecondsPerScene = 3;
+
+    private readonly Evaluator _evaluator = new();
+    private readonly LessonScene?[] _scenes;
+
+    /// <summary>Creates the step before its question is answered.</summary>
+    /// <param name="step">The step.</param>
+    /// <param name="scenario">The scenario of the step, or a variation of it.</param>
+    public LessonAttempt(LessonStep step, Scenario scenario)
+    {
+        Step = step;
+        Scenario = scenario;
+        Start = LessonRun.AtStart(step, scenario, _evaluator);
+        var options = step.Question.Options;
+        SceneNames = options.Any(option => option.Change is not null)
+            ? [.. options.Select(option => option.Label ?? Start.FormatOrDash(option.Text))] : [""];
+        _scenes = new LessonScene?[SceneNames.Count];
+    }
+
+    /// <summary>The step of the lesson.</summary>
+    public LessonStep Step { get; }
+
+    /// <summary>The question of the step.</summary>
+    public LessonQuestion Question => Step.Question;
+
+    /// <summary>The scenario of the run.</summary>
+    public Scenario Scenario { get; }
+
+    /// <summary>The current phase of the step.</summary>
+    public LessonPhase Phase { get; private set; }
+
+    /// <summary>The run at the moment where the step begins.</summary>
+    public LessonRun Start { get; }
+
+    /// <summary>The learner's answer; null for "I don't know".</summary>
+    public LessonAnswer? Prediction { get; private set; }
+
+    /// <summary>The run; null before it was played.</summary>
+    public LessonRun? Run { get; private set; }
+
+    /// <summary>The answer of this run; null before it was played.</summary>
+    public LessonAnswer? Answer { get; private set; }
+
+    /// <summary>The answers of runs with other seeds so far.</summary>
+    public LessonBand Band { get; set; } = LessonBand.Empty;
+
+    /// <summary>
+    /// The names of the runs that the stage shows in turn: one for each option if the question compares several runs,
+    /// otherwise one empty name.
+    /// </summary>
+    public IReadOnlyList<string> SceneNames { get; }
+
+    /// <summary>The run of the step's own scenario, for a stage that shows only one.</summary>
+    public LessonScene OwnScene => field ??= SceneOf(Scenario, isOneOfSeveral: false);
+
+    /// <summary>The introduction before the question.</summary>
+    public string Text => Start.FormatOrDash(Step.Text);
+
+    /// <summary>What the learner can do on the stage in the meantime; empty if there is no hint.</summary>
+    public string Hint => Start.FormatOrDash(Step.Hint);
+
+    /// <summary>The text of the question.</summary>
+    public string QuestionText => Start.FormatOrDash(Question.Text);
+
+    /// <summary>The curves, for a question about a curve; otherwise null.</summary>
+    public LessonCurvePlot? Plot => Question.PlotOf(this);
+
+    /// <summary>Maximum difference from the correct number that still counts as right.</summary>
+    public double Tolerance => Question.Tolerance is { } tolerance ? Run?.Find(tolerance) ?? 0 : 0;
+
+    /// <summary>The assessment of the prediction.</summary>
+    public LessonVerdict Verdict => Question.Judge(this);
+
+    /// <summary>The prediction in words.</summary>
+    public string PredictionText => Prediction is null ? "–" : Question.Format(Prediction, this);
+
+    /// <summary>The answer of this run in words.</summary>
+    public string AnswerText => Answer is null ? "–" : Question.Format(Answer, this);
+
+    /// <summary>The answers of runs with other seeds, in words.</summary>
+    public string BandText => Band.IsSignificant ? Question.FormatBand(this) : LessonText.Counting;
+
+    /// <summary>
+    /// The explanation of the result. The claims of a step hold for its own scenario only, so a variation without an
+    /// explanation shows that of the original run, with the numbers of that run.
+    /// </summary>
+    public string Explanation { get; private set; } = "";
+
+    /// <summary>
+    /// The explanation of the misconception that leads to the prediction; null if there is none, and in a variation.
+    /// </summary>
+    public string? Misconception
+    {
+        get
+        {
+            if (Run is not { } run || Prediction is not { Values: [var given] } || Prediction == Answer
+                || Step.FindVariation(Scenario) is not null)
+            {
+                return null;
+            }
+
+            var model = Question.Misconceptions.FirstOrDefault(
+                model => run.Find(model.Expression) is { } number && Math.Abs(number - given) < 1e-9);
+            return model is null ? null : run.FormatOrDash(model.Text);
+        }
+    }
+
+    private LessonRun OwnRun => field ??= LessonRun.Play(Step, Scenario, _evaluator);
+
+    /// <summary>Returns a run that the stage shows. It is played outside of any lab at the first call.</summary>
+    /// <param name="index">The index of the run in <see cref="SceneNames"/>.</param>
+    public LessonScene SceneAt(int index) => _scenes[index] ??= _scenes.Length == 1
+        ? OwnScene : SceneOf(Question.Options[index].Change?.ApplyTo(Scenario) ?? Scenario, isOneOfSeveral: true);
+
+    /// <summary>Returns the text of an option.</summary>
+    public string OptionText(int index) => (Run ?? Start).FormatOrDash(Question.Options[index].Text);
+
+    /// <summary>Stores the prediction and plays the run.</summary>
+    /// <param name="prediction">The learner's answer; null for "I don't know".</param>
+    public void Play(LessonAnswer? prediction)
+    {
+        Prediction = prediction;
+        Run = OwnRun;
+        Answer = Question.FindAnswer(Run);
+        Explanation = Step.FindVariation(Scenario) switch
+        {
+            null => Run.FormatOrDash(Step.Explanation),
+            { Explanation: { } own } => Run.FormatOrDash(own),
+            _ => LessonText.OfOriginalRun(
+                LessonRun.Play(Step, Step.Scenario, _evaluator).FormatOrDash(Step.Explanation)),
+        };
+        Phase = LessonPhase.Run;
+    }
+
+    /// <summary>Plays the step with other seeds, and updates <see cref="Band"/>.</summary>
+    /// <param name="catalog">Stores the results, which all learners share.</param>
+    /// <param name="watch">Watches the runs, and no longer those of the previous attempt.</param>
+    /// <param name="changed">Called after every update and at the end.</param>
+    public void FollowBand(LessonCatalog catalog, JobWatch watch, Func<Task> changed)
+    {
+        var series = catalog.RunsOf(Step, Scenario);
+        watch.Start(series, () =>
+        {
+            Band = series.Summary ?? LessonBand.Empty;
+            return changed();
+        });
+    }
+
+    /// <summary>Returns this attempt with the prediction of another learner. Both share their runs.</summary>
+    /// <param name="prediction">The answer; null for "I don't know".</param>
+    public LessonAttempt With(LessonAnswer? prediction)
+    {
+        var other = (LessonAttempt)MemberwiseClone();
+        other.Prediction = prediction;
+        return other;
+    }
+
+    /// <summary>Switches to the comparison after the run was shown.</summary>
+    public void Compare() => Phase = LessonPhase.Compare;
+
+    private LessonScene SceneOf(Scenario scenario, bool isOneOfSeveral)
+    {
+        var isOwn = ReferenceEquals(scenario, Scenario);
+        var start = (isOwn ? Start : LessonRun.AtStart(Step, scenario, _evaluator)).EndedAt;
+        var end = (isOwn ? OwnRun : LessonRun.Play(Step, scenario, _evaluator)).EndedAt;
+
+        // A few rounds are shown slowly enough to follow each message.
+        var isShort = !isOneOfSeveral && end - start <= 4 * scenario.Node.Dissemination.Interval;
+        var seconds = isOneOfSeveral ? SecondsPerScene : SecondsToWatch;
+        return new LessonScene(
+            scenario, start, end, isShort ? Pace.Watchable : Pace.At((end - start).TotalSeconds / seconds));
+    }
+}
+
+/// <summary>A run that the stage shows in a lesson step.</summary>
+/// <param name="Scenario">The run.</param>
+/// <param name="Start">The moment at which the step begins.</param>
+/// <param name="End">The moment at which the question is answered.</param>
+/// <param name="Pace">The playback speed: a long run takes 9 seconds, or 3 seconds if it is one of several.</param>
+public sealed record LessonScene(Scenario Scenario, Instant Start, Instant End, Pace Pace);

@@ -1,0 +1,146 @@
+using System.Runtime.CompilerServices;
+using System.Text;
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons.Questions;
+
+namespace GossipLab.Teaching.Lessons;
+
+/// <summary>
+/// All lessons: the built-in ones, those from a folder that is given at start, and those that visitors imported.
+/// </summary>
+public sealed class LessonCatalog
+{
+    private const int MaxFiles = 100;
+    private const string Library = "GossipLab.Teaching.Lessons.Library.";
+
+    /// <summary>Reads all lessons.</summary>
+    /// <param name="folder">A folder with additional lessons (*.yaml, *.yml), or null.</param>
+    public LessonCatalog(string? folder = null)
+    {
+        var lessons = new List<Lesson>();
+        var assembly = typeof(LessonCatalog).Assembly;
+        foreach (var name in assembly.GetManifestResourceNames().Where(name => name.StartsWith(Library)).Order())
+        {
+            // The name comes from the assembly itself.
+            using var file = new StreamReader(assembly.GetManifestResourceStream(name)!);
+            Add(lessons, name, file.ReadToEnd(), isOwn: false);
+        }
+
+        if (folder is not null)
+        {
+            AddFolder(lessons, folder);
+        }
+
+        All = [.. lessons.Where(lesson => lesson.Story is null).OrderBy(lesson => lesson.Number)];
+        Stories = [.. lessons.Where(lesson => lesson.Story is not null)];
+    }
+
+    /// <summary>The valid lessons with questions, built in or from the folder, in order.</summary>
+    public IReadOnlyList<Lesson> All { get; }
+
+    /// <summary>The valid stories: the built-in one, then those from the folder.</summary>
+    public IReadOnlyList<Lesson> Stories { get; }
+
+    /// <summary>The errors of the files that could not be used.</summary>
+    public IReadOnlyList<(string File, LessonError Error)> Errors => _errors;
+
+    private readonly List<(string File, LessonError Error)> _errors = [];
+
+    // Keyed by object identity: steps may share a scenario, and lessons may be garbage-collected.
+    private readonly ConditionalWeakTable<
+        LessonStep, ConditionalWeakTable<Scenario, RunSeries<LessonAnswer, LessonBand>>> _runs = [];
+
+    /// <summary>The lessons that visitors imported.</summary>
+    public ImportedLessons Imported { get; } = new(TimeProvider.System);
+
+    /// <summary>Returns the lesson or story with a slug; null if there is none.</summary>
+    public Lesson? Find(string slug) =>
+        All.Concat(Stories).FirstOrDefault(lesson => lesson.Slug == slug) ?? Imported.Find(slug);
+
+    /// <summary>Returns the next lesson; null after the last one and after an imported one.</summary>
+    public Lesson? After(Lesson lesson) => All.SkipWhile(other => other.Slug != lesson.Slug).Skip(1).FirstOrDefault();
+
+    /// <summary>
+    /// Returns the runs of a step with other seeds. All learners share them, because a class asks the same question at
+    /// the same time.
+    /// </summary>
+    /// <param name="step">The step.</param>
+    /// <param name="scenario">The scenario of the step, or of a variation.</param>
+    public RunSeries<LessonAnswer, LessonBand> RunsOf(LessonStep step, Scenario scenario) =>
+        _runs.GetOrCreateValue(step).GetValue(scenario, _ => LessonBand.RunsOf(step, scenario));
+
+    /// <summary>Parses a lesson without playing it.</summary>
+    /// <returns>The errors in the file; empty if there are none.</returns>
+    public static IReadOnlyList<LessonError> Read(string text, out Lesson? lesson) =>
+        LessonReader.Read(text, out lesson);
+
+    /// <summary>Parses a lesson and plays it once.</summary>
+    /// <returns>The errors of the lesson; empty if it can be used.</returns>
+    public static IReadOnlyList<LessonError> Check(string text, out Lesson? lesson, TimeProvider? time = null)
+    {
+        var errors = LessonReader.Read(text, out var read);
+        if (read is not null)
+        {
+            errors = LessonTestRun.Play(read, time ?? TimeProvider.System);
+        }
+
+        lesson = errors.Count == 0 ? read : null;
+        return errors;
+    }
+
+    // Errors are shown on the lessons page. They do not prevent the use of the other lessons.
+    private void AddFolder(List<Lesson> lessons, string folder)
+    {
+        if (!Directory.Exists(folder))
+        {
+            _errors.Add((folder, new LessonError(1, "the folder does not exist")));
+            return;
+        }
+
+        string[] files = [];
+        if (ParserGuard.FindError(() => files = Directory.GetFiles(folder)) is { } unlisted)
+        {
+            _errors.Add((folder, new LessonError(1, unlisted)));
+        }
+
+        foreach (var path in files.Where(IsLesson).Order().Take(MaxFiles))
+        {
+            var file = Path.GetFileName(path);
+            if (ParserGuard.FindError(() => Add(lessons, file, TextOf(path), isOwn: true)) is { } unreadable)
+            {
+                _errors.Add((file, new LessonError(1, unreadable)));
+            }
+        }
+    }
+
+    private static bool IsLesson(string path) => Path.GetExtension(path) is ".yaml" or ".yml";
+
+    private static string TextOf(string path) => new FileInfo(path).Length > 4L * YamlTree.MaxCharacters
+        ? new string(' ', YamlTree.MaxCharacters + 1) : File.ReadAllText(path);
+
+    // Built-in lessons are played by the tests. Playing them here would add a second to every start.
+    private void Add(List<Lesson> lessons, string file, string text, bool isOwn)
+    {
+        var errors = isOwn ? Check(text, out var lesson) : LessonReader.Read(text, out lesson);
+        _errors.AddRange(errors.Select(error => (file, error)));
+        if (lesson is not null && lessons.Exists(other => other.Slug == lesson.Slug))
+        {
+            _errors.Add((file, new LessonError(1, $"a lesson \"{lesson.Slug}\" already exists")));
+        }
+        else if (lesson is not null)
+        {
+            lessons.Add(lesson);
+        }
+    }
+}
+
+/// <summary>An error in a lesson file.</summary>
+/// <param name="Line">The line, counted from 1.</param>
+/// <param name="Reason">The description of the error and of the correct form, for users.</param>
+public sealed record LessonError(int Line, string Reason)
+{
+    /// <summary>Returns the line and the reason.</summary>
+    public override string ToString() => FormattableString.Invariant($"line {Line}: {Reason}");
+}

@@ -1,0 +1,69 @@
+using GossipLab.Labs.Expressions;
+
+namespace GossipLab.Teaching.Lessons.Questions;
+
+/// <summary>
+/// A question for a number, such as a count of rounds. An answer within the range of most runs is right, if some of
+/// them gave it.
+/// </summary>
+public sealed class NumberQuestion : LessonQuestion
+{
+    private readonly Expression _answer;
+
+    internal NumberQuestion(LessonReader reader, YamlPart ask)
+        : base(reader, ask) =>
+        _answer = reader.ReadExpression(ask, "answer", ExpressionType.Number)!; // The reader rejects a file without it.
+
+    /// <inheritdoc/>
+    public override bool HasScale => true;
+
+    /// <inheritdoc/>
+    public override string MissingAnswerText => LessonText.NumberWanted;
+
+    /// <inheritdoc/>
+    public override string Format(LessonAnswer answer, LessonAttempt attempt)
+    {
+        ArgumentNullException.ThrowIfNull(answer);
+        return $"{Phrase.FormatNumber(answer.Value)} {(answer.Value == 1 ? Unit.TrimEnd('s') : Unit)}".TrimEnd();
+    }
+
+    /// <inheritdoc/>
+    public override string FormatBand(LessonAttempt attempt)
+    {
+        ArgumentNullException.ThrowIfNull(attempt);
+        var band = attempt.Band;
+        var (low, _, high) = band.Range;
+        var (from, to) = (Phrase.FormatNumber(low), Phrase.FormatNumber(high));
+        return band.Answers.All(answer => answer.Value >= low && answer.Value <= high)
+            ? high - low == 1 && band.Answers.All(answer => double.IsInteger(answer.Value))
+                ? LessonText.Either(from, to) : LessonText.InAll(from, to)
+            : LessonText.BandOf(from, to);
+    }
+
+    private protected override LessonAnswer Compute(LessonRun run) => new(run.Answer(_answer).Number);
+
+    private protected override LessonVerdict JudgeDifference(LessonAnswer prediction, LessonAttempt attempt)
+    {
+        var (given, tolerance) = (prediction.Value, attempt.Tolerance);
+        if (attempt.Answer is { } answer && Math.Abs(given - answer.Value) <= tolerance)
+        {
+            return new LessonVerdict("right", LessonText.Within);
+        }
+
+        if (!attempt.Band.IsSignificant)
+        {
+            return new LessonVerdict("open", LessonText.Waiting);
+        }
+
+        // A close number is off by at most the width of the band, and by at most half of the band's nearer end.
+        var (low, _, high) = attempt.Band.Range;
+        var distance = Math.Max(low - given, given - high);
+        var count = attempt.Band.Answers.Count(other => Math.Abs(other.Value - given) <= tolerance);
+        var others = LessonText.OtherRuns(count, attempt.Band.Answers.Count,
+            LessonText.Between(Phrase.FormatNumber(given - tolerance), Phrase.FormatNumber(given + tolerance)));
+        return distance <= 0 && count > 0 ? new LessonVerdict("right", LessonText.InBand(others))
+            : distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(given < low ? low : high) / 2)
+                ? new LessonVerdict("close", LessonText.Close(others))
+            : base.JudgeDifference(prediction, attempt);
+    }
+}

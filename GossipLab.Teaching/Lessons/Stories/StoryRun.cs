@@ -1,0 +1,129 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Teaching.Lessons.Stories;
+
+/// <summary>
+/// Simulates the steps of a story one after the other, outside of any lab. The result of each step is a scenario with
+/// two moments, which a lab plays like any other run.
+/// </summary>
+public sealed class StoryRun
+{
+    /// <summary>Maximum time until a step reaches its goal.</summary>
+    public static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(60);
+
+    /// <summary>Maximum number of events in all steps together.</summary>
+    public const int MaxEvents = 100_000;
+
+    // The messages that were sent together with the decisive one arrive, so that the last picture is at rest.
+    private static readonly TimeSpan Settling = TimeSpan.FromMilliseconds(40);
+
+    private SimulatedCluster _cluster = null!; // The first step of a story starts a cluster.
+    private NodeId _node = new(0);
+    private long _events;
+
+    /// <summary>Plays every step with the suggested nodes, to find errors that parsing a file cannot find.</summary>
+    /// <returns>The first error; empty if every step reaches its goal, with and without the optional ones.</returns>
+    public static IReadOnlyList<LessonError> FindErrors(Story story)
+    {
+        ArgumentNullException.ThrowIfNull(story);
+        foreach (var withOptional in new[] { false, true })
+        {
+            var run = new StoryRun();
+            foreach (var step in story.Steps.Where(step => withOptional || !step.IsOptional))
+            {
+                if (run.Play(step, step.SuggestedNode).Outcome.Problem is { } problem)
+                {
+                    return [new LessonError(step.Line, $"\"{step.Title}\": {problem}")];
+                }
+            }
+        }
+
+        return [];
+    }
+
+    /// <summary>Plays the next step.</summary>
+    /// <param name="step">The step.</param>
+    /// <param name="chosen">The node that the step is about; null for that of the previous step.</param>
+    public StoryScene Play(StoryStep step, NodeId? chosen)
+    {
+        ArgumentNullException.ThrowIfNull(step);
+        if (step.NewCluster is { } scenario)
+        {
+            (_cluster, _node) = (new SimulatedCluster(scenario), new NodeId(0));
+        }
+
+        _node = chosen ?? _node;
+        var start = _cluster.Now;
+        var problem = _node.Index >= _cluster.NodeCount ? $"the cluster has no {_node}" : Post(step) ?? RunTo(step);
+        var state = Observe();
+        var outcome = new StoryOutcome(state, problem)
+        {
+            Answers = step.Reads && problem is null
+                ? [.. StoryOutcome.NodesToRead(state).Select(node => (node, state.ValueOf(node)?.Value))] : [],
+        };
+        return new StoryScene(_cluster.Scenario, start, _cluster.Now, outcome);
+    }
+
+    private string? Post(StoryStep step)
+    {
+        var commands = step.Commands.Select(given => given.For(_node)).ToList();
+        if (commands.Select(_cluster.ErrorOf).FirstOrDefault(error => error is not null) is { } error)
+        {
+            return error;
+        }
+
+        var at = _cluster.Now;
+        commands.ForEach(command => at = _cluster.Post(command).At);
+        _ = _cluster.RunUntil(at);
+        _node = commands.Exists(command => command is AddNode) ? new NodeId(_cluster.NodeCount - 1) : _node;
+        return null;
+    }
+
+    private string? RunTo(StoryStep step)
+    {
+        var deadline = _cluster.Now + MaxWait;
+        while (!Observe().Has(step.Goal))
+        {
+            if (!AdvanceOneMoment(deadline))
+            {
+                return _events >= MaxEvents
+                    ? StoryOutcome.TooManyEvents : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
+            }
+        }
+
+        var end = _cluster.Now + step.Hold + (step.Goal == StoryGoal.Done ? TimeSpan.Zero : Settling);
+        while (AdvanceOneMoment(end))
+        {
+            // The goal is judged again at the end only.
+        }
+
+        return _events >= MaxEvents ? StoryOutcome.TooManyEvents
+            : Observe().Has(step.Goal) ? null : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
+    }
+
+    private bool AdvanceOneMoment(Instant end)
+    {
+        if (_cluster.Now >= end || _events >= MaxEvents)
+        {
+            return false;
+        }
+
+        var before = _cluster.EventCount;
+        _ = _cluster.RunUntil(_cluster.NextDue < end ? _cluster.NextDue : end);
+        _events += Math.Max(1, _cluster.EventCount - before);
+        return true;
+    }
+
+    private StoryState Observe() => new(BeliefSnapshot.Of(_cluster), _node);
+}
+
+/// <summary>A simulated step of a story.</summary>
+/// <param name="Scenario">The run with the commands of this step and of the earlier ones.</param>
+/// <param name="Start">The moment before the commands of the step.</param>
+/// <param name="End">The moment at which the step ended.</param>
+/// <param name="Outcome">The result of the step.</param>
+public sealed record StoryScene(Scenario Scenario, Instant Start, Instant End, StoryOutcome Outcome);

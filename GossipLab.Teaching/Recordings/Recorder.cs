@@ -1,0 +1,150 @@
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Frames;
+using GossipLab.Labs.Playback.Narration;
+
+namespace GossipLab.Teaching.Recordings;
+
+/// <summary>
+/// Plays runs as a lab does, but with a clock of its own, and keeps the frames and sentences that a stage would get.
+/// </summary>
+/// <param name="isCancelled">Returns whether the recording is no longer needed.</param>
+/// <param name="maxBytes">Maximum size of all frames before compression. Default 32 MB.</param>
+public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
+{
+    /// <summary>Wall-clock time between two frames: 100 ms. The stage moves smoothly between them.</summary>
+    public static readonly TimeSpan FrameInterval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Maximum number of frames of a part: 3 minutes. A longer part is played at a higher speed.</summary>
+    public const int MaxFrames = 1_800;
+
+    /// <summary>Maximum number of events in all parts together.</summary>
+    public const int MaxEvents = 5_000_000;
+
+    private const int MinFrames = 20;
+
+    // A frame that takes longer to simulate covers less time, so that limits and cancellation are checked.
+    private static readonly TimeSpan FrameBudget = TimeSpan.FromSeconds(1);
+
+    private long _bytes;
+    private long _events;
+
+    /// <summary>Records all parts of a plan. At a limit the recording ends early, and says so.</summary>
+    public Recording Record(RecordingPlan plan)
+    {
+        var parts = new List<RecordedPart>();
+        foreach (var part in plan.Parts)
+        {
+            var before = _bytes;
+            var recorded = Record(part, part.Scene.Pace, epoch: parts.Count + 1);
+            while (recorded is { IsComplete: false, Frames.Count: > MinFrames } && !isCancelled()
+                && _events < MaxEvents)
+            {
+                // Half of the frames that fitted, because each of them will have more messages.
+                var wall = FrameInterval * (recorded.Frames.Count / 2);
+                var pace = new Pace(PaceKind.Fixed, (part.Scene.End - part.Scene.Start) / wall);
+                _bytes = before;
+                recorded = Record(part, pace, epoch: parts.Count + 1);
+            }
+
+            parts.Add(recorded);
+            if (!recorded.IsComplete)
+            {
+                break;
+            }
+        }
+
+        return new Recording(plan.Title, plan.KeyPoint, FrameInterval.TotalMilliseconds, parts);
+    }
+
+    private RecordedPart Record(RecordingPart part, Pace pace, int epoch)
+    {
+        var (scenario, start, end, _) = part.Scene;
+        var run = new LabRun(scenario);
+        var player = new LabPlayer(run, new LabStart
+        {
+            PauseAt = start,
+            PlaysOn = true,
+            PlaysTo = end,
+            Pace = pace,
+            Subject = part.Subject,
+        });
+        while (player.IsSeeking && GoesOn(run))
+        {
+            player.ContinueSeek(FrameBudget);
+        }
+
+        var (captions, builder, frames) = (new CaptionWriter(), new FrameBuilder(), new List<RecordedFrame>());
+        captions.Skip(run.Narrator);
+        var span = new FrameSpan(run.Cluster.Now, run.Cluster.Now, 0, IsPlaying: true, IsJump: true);
+        StageScene? shown = null;
+        while (true)
+        {
+            var wall = FrameInterval * frames.Count;
+            var (scene, sentence) = (StageScene.Of(run, epoch), captions.Sentence);
+            captions.Update(run.Narrator, wall, isPaused: !player.IsPlaying);
+            var frame = Capture(run, builder, span) with
+            {
+                Scene = scene.Equals(shown) ? null : SceneText.Of(scene),
+                Sentence = frames.Count > 0 && captions.Sentence.Text == sentence.Text
+                    ? null : PlainSentence.Of(captions.Sentence.With(run.Names)),
+            };
+            shown = scene;
+            frames.Add(frame);
+            _bytes += frame.Delta.Length + frame.Snapshot.Length + (frame.Scene?.Length ?? 0);
+            if (!player.IsPlaying || frames.Count == MaxFrames || !GoesOn(run))
+            {
+                break;
+            }
+
+            player.Caption = captions.StateAt(run.Narrator, wall);
+            span = player.Advance(FrameInterval, FrameBudget);
+        }
+
+        _events += run.Cluster.EventCount;
+        var moments = run.Narration.Moments.Where(moment => moment.At >= start && !moment.IsMinor).Select(moment =>
+            new RecordedMoment(frames.FindIndex(one => one.Ms >= moment.At.Milliseconds), run.Names.In(moment.Label)));
+        return new RecordedPart(
+            part.Title, part.Text, part.Result, part.Places, !player.IsPlaying, [.. moments], frames);
+    }
+
+    private bool GoesOn(LabRun run) =>
+        _bytes < maxBytes && _events + run.Cluster.EventCount < MaxEvents && !isCancelled();
+
+    private static RecordedFrame Capture(LabRun run, FrameBuilder builder, in FrameSpan span)
+    {
+        var delta = builder.BuildDelta(run, span);
+        var snapshot = builder.BuildSnapshot(run, new FrameSpan(span.To, span.To, 0, IsPlaying: false, IsJump: true));
+        builder.EndFrame(run, span, isMissed: false);
+        run.Flights.Clear();
+        return new RecordedFrame(span.To.Milliseconds, delta, snapshot);
+    }
+}
+
+/// <summary>Runs as a stage shows them, for a player that has no server.</summary>
+/// <param name="Title">The heading.</param>
+/// <param name="KeyPoint">The summary that follows the last part; empty for none.</param>
+/// <param name="FrameMs">Wall-clock time between two frames.</param>
+/// <param name="Parts">The parts; at least one.</param>
+public sealed record Recording(string Title, string KeyPoint, double FrameMs, IReadOnlyList<RecordedPart> Parts);
+
+/// <summary>The texts of a <see cref="RecordingPart"/> with its frames; not complete if it reached a limit.</summary>
+public sealed record RecordedPart(
+    string Title, string Text, string Result, int Places, bool IsComplete, IReadOnlyList<RecordedMoment> Moments,
+    IReadOnlyList<RecordedFrame> Frames);
+
+/// <summary>A named moment and the index of the first frame that shows it.</summary>
+public sealed record RecordedMoment(int Frame, string Label);
+
+/// <summary>One moment of a recording, in the frame format of the stage.</summary>
+/// <param name="Ms">The virtual time.</param>
+/// <param name="Delta">The changes since the previous frame, for playing.</param>
+/// <param name="Snapshot">The whole state, for scrubbing.</param>
+public sealed record RecordedFrame(double Ms, ReadOnlyMemory<byte> Delta, ReadOnlyMemory<byte> Snapshot)
+{
+    /// <summary>The scene as JSON; null if it has not changed.</summary>
+    public string? Scene { get; init; }
+
+    /// <summary>The sentence of the narrator; null if it has not changed.</summary>
+    public PlainSentence? Sentence { get; init; }
+}

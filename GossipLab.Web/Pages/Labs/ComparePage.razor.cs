@@ -1,0 +1,121 @@
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
+using GossipLab.Web.Features.Compare;
+using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
+using Microsoft.AspNetCore.Components;
+
+namespace GossipLab.Web.Pages.Labs;
+
+/// <summary>Two labs side by side at the same simulated time, with their first difference and their results.</summary>
+public sealed partial class ComparePage(
+    LabDirectory labs, Visitor visitor, VisitorRuns runs, NavigationManager navigation, BrowserPreferences preferences)
+    : IDisposable
+{
+    private ComparePair _pair = ComparePair.BuiltIn[0];
+    private LabGroup? _duo;
+    private Comparison? _comparison;
+    private string? _problem;
+    private ulong _seed;
+    private bool _showsDetectors;
+    private CancellationTokenSource _closing = new();
+
+    /// <summary>The key of a built-in comparison.</summary>
+    [SupplyParameterFromQuery(Name = "pair")]
+    public string? PairKey { get; set; }
+
+    private IEnumerable<SelectOption<string>> Pairs => ComparePair.BuiltIn.Append(_pair).DistinctBy(pair => pair.Key)
+        .Select(pair => new SelectOption<string>(pair.Key, pair.Title))
+        .Prepend(new(DetectorChoice.PairKey, DetectorText.Title));
+
+    private string Key => _showsDetectors ? DetectorChoice.PairKey : _pair.Key;
+
+    public void Dispose()
+    {
+        Close();
+        _closing.Dispose();
+    }
+
+    // Prerendered components are discarded after the response, so they must not open labs.
+    protected override async Task OnParametersSetAsync()
+    {
+        var wanted = ComparePair.Find(PairKey);
+        _showsDetectors = PairKey == DetectorChoice.PairKey;
+        if (_showsDetectors)
+        {
+            Close();
+        }
+        else if (!RendererInfo.IsInteractive)
+        {
+            _pair = wanted;
+        }
+        else if (_duo is null || (PairKey is not null && _pair.Key != wanted.Key && _pair.Key != "custom"))
+        {
+            await OpenAsync(wanted);
+        }
+    }
+
+    private async Task OpenAsync(ComparePair pair)
+    {
+        Close();
+        _closing.Dispose();
+        _closing = new CancellationTokenSource();
+        (_pair, _problem, _seed) = (pair, null, pair.First.Scenario.Seed);
+        _showsDetectors = false;
+        try
+        {
+            var start = LabGroup.StartOf(pair.Until);
+            var first = labs.Open(pair.First.Scenario, start, visitor);
+            _duo = new LabGroup([first, labs.Open(pair.Second.Scenario, start, visitor)], pair.Until)
+            {
+                PlaysAtOnce = !preferences.IsMotionReduced,
+            };
+        }
+        catch (LabLimitException limit)
+        {
+            _problem = limit.Message;
+            return;
+        }
+
+        _duo.Watch(() => InvokeAsync(RefreshAsync), visitor);
+        await RefreshAsync();
+        _comparison = new Comparison(pair);
+        _comparison = await runs.AnswerAsync(_comparison.Measure, _closing.Token);
+    }
+
+    private async Task RefreshAsync()
+    {
+        if (_duo is not { } duo)
+        {
+            return;
+        }
+
+        try
+        {
+            await duo.UpdateAsync();
+        }
+        catch (LabLimitException limit)
+        {
+            _problem = limit.Message; // One of the labs was closed in the meantime.
+        }
+
+        StateHasChanged();
+    }
+
+    private Task ChooseAsync(string key)
+    {
+        navigation.NavigateTo($"{PageRoutes.Compare}?pair={key}", replace: true);
+        return Key == "custom" && key != DetectorChoice.PairKey ? OpenAsync(ComparePair.Find(key)) : Task.CompletedTask;
+    }
+
+    private Task OtherSeedAsync() => OpenAsync(_pair.WithSeed(_seed + 1));
+
+    private void Close()
+    {
+        _duo?.Dispose();
+        _closing.Cancel();
+        (_duo, _comparison) = (null, null);
+    }
+}

@@ -1,0 +1,105 @@
+using GossipLab.Core.Hosting;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Web.Features.Scenarios;
+using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Routing;
+using Microsoft.JSInterop;
+using MudBlazor;
+
+namespace GossipLab.Web.Pages.Labs;
+
+/// <summary>
+/// Opens the lab that the address names, from the server or from the browser's copy. Otherwise opens a new one, whose
+/// identifier is then added to the address. An address that names nothing opens the first example.
+/// </summary>
+public sealed partial class LabPage(
+    LabDirectory labs, Visitor visitor, NavigationManager navigation, ISnackbar snackbar, IJSRuntime js) : IDisposable
+{
+    private LabLink _link = null!; // Set before the first render.
+    private Lab? _lab;
+    private string? _problem;
+
+    [Inject]
+    private BrowserPreferences Preferences { get; set; } = null!;
+
+    public void Dispose() => navigation.LocationChanged -= OnLocationChanged;
+
+    protected override Task OnInitializedAsync()
+    {
+        navigation.LocationChanged += OnLocationChanged;
+        return FollowAddressAsync();
+    }
+
+    // A link from one lab to another changes only the query, which gives this page no new parameters.
+    private void OnLocationChanged(object? sender, LocationChangedEventArgs change) => InvokeAsync(async () =>
+    {
+        try
+        {
+            await (navigation.CurrentPath() == PageRoutes.Lab ? FollowAddressAsync() : Task.CompletedTask);
+            StateHasChanged();
+        }
+        catch (Exception error) when (error is InvalidOperationException or ArgumentException or JSException)
+        {
+            await DispatchExceptionAsync(error);
+        }
+    }).Observe();
+
+    private async Task FollowAddressAsync()
+    {
+        var address = new Uri(navigation.Uri);
+        var link = LabLinkReader.Read(address);
+        link = link with
+        {
+            Scenario = address.Query.Length > 1 ? link.Scenario : ScenarioLibrary.All[0].Scenario,
+            Plays = link.Plays && !Preferences.IsMotionReduced,
+        };
+        if (_lab is not null && link.LabId == _lab.Id)
+        {
+            return;
+        }
+
+        (_link, _lab, _problem) = (link, labs.Find(link.LabId), null);
+
+        // Prerendered components are discarded after the response, so they must not open a lab.
+        if (_lab is null && RendererInfo.IsInteractive)
+        {
+            try
+            {
+                await OpenAsync(link);
+            }
+            catch (LabLimitException limit)
+            {
+                _problem = limit.Message;
+            }
+        }
+    }
+
+    private async Task OpenAsync(LabLink link)
+    {
+        var address = navigation.Uri;
+        var restored = await LabBackup.FindAsync(js, labs, visitor, link);
+        if (navigation.Uri != address)
+        {
+            return; // The visitor has followed a link in the meantime.
+        }
+
+        var lab = _lab = restored ?? labs.Open(link.Scenario, link.Start, visitor);
+        if (restored is not null)
+        {
+            return;
+        }
+
+        if (link.LabId is not null)
+        {
+            snackbar.Add(ScenarioText.RunGone, Severity.Info);
+        }
+
+        navigation.NavigateFromAsync(js, PageRoutes.Lab, LabLinkWriter.Open(link, lab.Id), replace: true).Observe();
+        await lab.SelectAsync(link.Selected);
+        await lab.SetLensAsync(link.Lens);
+    }
+}

@@ -1,0 +1,219 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Rules;
+using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Web.Features.Curve;
+using GossipLab.Web.Features.Matrix;
+using GossipLab.Web.Features.Scenarios;
+using GossipLab.Web.Features.Why;
+using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
+using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
+using MudBlazor;
+
+namespace GossipLab.Web.Pages.Labs;
+
+/// <summary>The state of one visitor's lab screen, and the actions that only a simulation has.</summary>
+public sealed class LabScreenState(
+    Lab lab, LabLink link, IDialogService dialogs, ISnackbar snackbar, NavigationManager navigation)
+    : ClusterScreenState(lab, LayoutOf(link), dialogs, snackbar)
+{
+    private readonly string _page = navigation.CurrentPath();
+    private Task _lastRestart = Task.CompletedTask;
+    private Scenario? _presented;
+    private string _presentAddress = "";
+
+    /// <summary>The lab.</summary>
+    public Lab Lab => lab;
+
+    /// <summary>The band of runs with other seeds around the curve.</summary>
+    public required BandService Band { get; init; }
+
+    /// <summary>The browser of the visitor.</summary>
+    public required IJSRuntime Js { get; init; }
+
+    /// <summary>The address of the presentation view of the run.</summary>
+    public string PresentAddress
+    {
+        get
+        {
+            // Cached, because creating the address serializes the whole scenario and the screen asks several times per
+            // second.
+            var scenario = lab.View.InitialScenario;
+            if (!ReferenceEquals(_presented, scenario))
+            {
+                _presented = scenario;
+                _presentAddress = LabLinkWriter.Open(link with { Scenario = scenario }, lab.Id, PageRoutes.Present);
+            }
+
+            return _presentAddress;
+        }
+    }
+
+    /// <summary>
+    /// Number of times the visitor compared the current branch with its parent by a keyboard shortcut.
+    /// </summary>
+    public int Comparisons { get; private set; }
+
+    /// <summary>Opens a branch at the current simulated time.</summary>
+    public async Task ForkAsync()
+    {
+        if (await lab.ForkAsync() is { } error)
+        {
+            Snackbar.Add(UiSentence.Of(error), Severity.Warning);
+        }
+    }
+
+    /// <summary>Compares the current branch with its parent.</summary>
+    public Task CompareAsync()
+    {
+        Comparisons++;
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Switches the band of the curve on or off, and shows the curve.</summary>
+    public void ToggleBand()
+    {
+        Band.SetOn(!Band.IsOn);
+        Show(Layout.Showing(LowerTab.Curve));
+    }
+
+    /// <inheritdoc/>
+    public override async Task UnselectAsync()
+    {
+        await lab.SelectFlightAsync(null);
+        await base.UnselectAsync();
+    }
+
+    /// <summary>Pauses the run, selects a message and shows the messages panel.</summary>
+    public override async Task SelectMessageAsync(long flight)
+    {
+        await lab.PauseAsync();
+        await lab.SelectFlightAsync(flight);
+        Show(Layout.Showing(RightTab.Messages));
+    }
+
+    /// <summary>Starts a new run in the same lab.</summary>
+    /// <param name="scenario">The scenario of the run.</param>
+    /// <param name="speed">
+    /// The speed in simulated seconds per second; null for a speed at which single messages are visible.
+    /// </param>
+    public Task RestartAsync(Scenario scenario, double? speed = null) => InTurnAsync(async () =>
+    {
+        var next = link with
+        {
+            Scenario = scenario,
+            Speed = speed,
+            StandAt = null,
+            Plays = lab.View.Status == LabStatus.Live || link.Plays,
+        };
+        var (before, whole) = (lab.View, await lab.ToScenarioAsync());
+        if (await OpenAsync(next))
+        {
+            OfferUndo(before, whole);
+        }
+    });
+
+    /// <summary>Restarts the run with other settings or another seed, at the same speed.</summary>
+    public Task ReplayAsync(Scenario scenario) => RestartAsync(
+        scenario with { Engine = Scenario.EngineVersion },
+        lab.View.Pace.Kind == PaceKind.Fixed ? lab.View.Pace.Speed : null);
+
+    /// <summary>
+    /// Shows a link to the current state: the run at this event, the observer, the selected node and the open panels.
+    /// </summary>
+    public Task ShareAsync()
+    {
+        var view = lab.View;
+        var path = LabLinkWriter.Share(new LabLink
+        {
+            Scenario = lab.CurrentScenario,
+            StandAt = view.Now,
+            StandAtEvent = view.Event,
+            Lens = view.Lens,
+            Selected = view.Selected?.Id,
+            Tab = Layout.Panels is [_, ..] panels ? panels : null,
+        });
+        var address = path is null ? null : navigation.ToAbsoluteUri(path).ToString();
+        var parameters = new DialogParameters<ShareDialog>
+        {
+            { dialog => dialog.Link, address },
+            { dialog => dialog.WatchLink, navigation.ToAbsoluteUri(PageRoutes.Watch(lab.WatchId)).ToString() },
+        };
+        var options = Wide with { MaxWidth = MaxWidth.Small };
+        return Dialogs.ShowAsync<ShareDialog>(ScenarioText.ShareTitle, parameters, options);
+    }
+
+    /// <summary>Answers a question about the current simulated time. Pauses the run first.</summary>
+    public async Task WhyAsync(CauseQuestion question)
+    {
+        await lab.PauseAsync();
+        await WhyDialog.ShowAsync(Dialogs, lab, question, (scenario, at) => LabLinkWriter.Share(scenario, at));
+    }
+
+    /// <summary>Explains a cell of the matrix.</summary>
+    public Task WhyAsync(MatrixChoice choice) => WhyAsync(choice switch
+    {
+        { Topic: MatrixTopic.Data, Kind: CellKind.Behind } => CauseQuestion.OfNotInformed(choice.Observer),
+        { Topic: MatrixTopic.Data } or { Kind: CellKind.Self } => CauseQuestion.OfValue(choice.Observer),
+        _ => CauseQuestion.OfBelief(choice.Observer, choice.Subject),
+    });
+
+    /// <summary>Goes to the violation of a rule and explains the event that caused it.</summary>
+    public async Task WhyBrokenAsync(RuleBreak broken)
+    {
+        await lab.ScrubAsync(broken.At);
+        await WhyAsync(CauseQuestion.OfChange(broken.Event));
+    }
+
+    // A scenario that sets no value is about failures, so the curve would be empty.
+    private static ScreenLayout LayoutOf(LabLink link) => ScreenLayout.Of(link.Tab) is var layout && !layout.IsLowerOpen
+        && link.Scenario.Commands is [_, ..] commands && !commands.Any(timed => timed.Command is SetValue)
+            ? layout with { Lower = LowerTab.Traffic } : layout;
+
+    // What the visitor did is not a part of the new run. The run with it can be brought back.
+    private void OfferUndo(LabView before, Scenario whole)
+    {
+        var count = before.Scenario.Commands.Count - before.InitialScenario.Commands.Count;
+        if (count > 0 || before.Timeline.Branches.Count > 1)
+        {
+            Snackbar.Add(ScenarioText.ActionsRemoved, Severity.Info, options =>
+            {
+                (options.Action, options.VisibleStateDuration) = (ScenarioText.Undo, 15_000);
+                options.OnClick = _ =>
+                    InTurnAsync(() => OpenAsync(link with { Scenario = whole, StandAt = before.Now, PlaysOn = false }));
+            });
+        }
+    }
+
+    // A restart has several waits. Two that overlap could leave the run of one with the address of the other.
+    private Task InTurnAsync(Func<Task> restart)
+    {
+        return _lastRestart = AfterAsync(_lastRestart);
+
+        async Task AfterAsync(Task earlier)
+        {
+            await Task.WhenAny(earlier); // Its caller gets its error.
+            await restart();
+        }
+    }
+
+    private async Task<bool> OpenAsync(LabLink next)
+    {
+        try
+        {
+            await lab.RestartAsync(next.Scenario, next.Start);
+        }
+        catch (LabLimitException limit)
+        {
+            Snackbar.Add(limit.Message, Severity.Warning);
+            return false;
+        }
+
+        await UnselectAsync();
+        await navigation.NavigateFromAsync(Js, _page, LabLinkWriter.Open(next, lab.Id), replace: true);
+        return true;
+    }
+}

@@ -1,0 +1,256 @@
+using System.Diagnostics.CodeAnalysis;
+using GossipLab.Analysis.Challenges;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
+using GossipLab.Programs;
+using GossipLab.Programs.Scripts;
+using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Web.Features.Build;
+using GossipLab.Web.Features.Scenarios;
+using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
+using GossipLab.Web.Visitors;
+using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
+using MudBlazor;
+
+namespace GossipLab.Web.Pages.Learn;
+
+/// <summary>
+/// An editor beside a lab. It checks the visitor's code, and opens a failure or an example in the lab.
+/// </summary>
+public sealed partial class BuildPage(
+    LabDirectory labs, ScriptSandbox sandbox, VisitorRuns runs, NavigationManager navigation, IJSRuntime js)
+    : IAsyncDisposable
+{
+    private const string Store = "./js/build/code-store.mjs";
+
+    private Challenge _challenge = ChallengeCatalog.All[0];
+    private Challenge? _restored;
+    private HashSet<string> _passed = [];
+
+    [SuppressMessage("Usage", "CA2213", Justification = "The check disposes it when it has stopped.")]
+    private CancellationTokenSource? _checking;
+    private ChallengeReport? _progress;
+    private ChallengeReport? _report;
+    private Scenario? _failure;
+    private ProgramOptions? _opened;
+    private string? _problem;
+    private bool _isEdited;
+    private Lab? _lab;
+    private Lab? _hiddenLab;
+    private LabLink _link = null!; // Set with the lab.
+    private MudMenu? _menu;
+    private ElementReference _outcome;
+
+    /// <summary>The name of the challenge; null for the first one that the visitor has not passed.</summary>
+    [Parameter]
+    public string? Name { get; set; }
+
+    [Inject]
+    private Visitor Visitor { get; set; } = null!;
+
+    [Inject]
+    private IDialogService Dialogs { get; set; } = null!;
+
+    [Inject]
+    private BrowserPreferences Preferences { get; set; } = null!;
+
+    private CodeEditor Editor { get; set; } = null!; // Set by the first render.
+
+    private string Starter => ExamplePrograms.StarterOf(_challenge.Name, _challenge.Continues);
+
+    private IEnumerable<SelectOption<string>> Options => ChallengeCatalog.All.Select(
+        one => new SelectOption<string>(one.Name, BuildText.TitleOf(one, _passed.Contains(one.Name))));
+
+    private EventCallback<int> LineChosen =>
+        _opened is null ? EventCallback.Factory.Create<int>(this, Editor.GoToAsync) : default;
+
+    public async ValueTask DisposeAsync() => await StopAsync();
+
+    protected override Task OnParametersSetAsync() =>
+        ShowAsync(ChallengeCatalog.Find(Name) ?? (Name is null ? _challenge : ChallengeCatalog.All[0]));
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (_restored != _challenge)
+        {
+            await RestoreFailureAsync(_restored = _challenge);
+        }
+
+        if (!firstRender)
+        {
+            return;
+        }
+
+        _passed = [.. await js.CallModuleAsync<string[]>(
+            Store, "findPassed", BrowserKeys.Code, ChallengeCatalog.All.Select(one => one.Name)) ?? []];
+        StateHasChanged();
+        if (Name is null && ChallengeCatalog.All.FirstOrDefault(one => !_passed.Contains(one.Name)) is { } open)
+        {
+            await navigation.NavigateFromAsync(js, PageRoutes.Build, PageRoutes.Challenge(open.Name), replace: true);
+        }
+    }
+
+    private async Task RestoreFailureAsync(Challenge challenge)
+    {
+        var text = await js.CallModuleAsync<string>(Store, "findFailure", BrowserKeys.Code, challenge.Name);
+        if (text is not null && challenge == _challenge && ScenarioJson.TryRead(text, out var failure, out _)
+            && failure.Program?.Challenge == challenge.Name)
+        {
+            _failure ??= failure;
+            StateHasChanged();
+        }
+    }
+
+    private async Task ShowAsync(Challenge challenge)
+    {
+        if (challenge != _challenge)
+        {
+            (_challenge, _hiddenLab, _lab) = (challenge, _lab ?? _hiddenLab, null);
+            (_report, _failure, _problem) = (null, null, null);
+            await StopAsync();
+        }
+    }
+
+    private async Task StopAsync()
+    {
+        var stopped = _checking;
+        (_checking, _progress) = (null, null);
+        await (stopped?.CancelAsync() ?? Task.CompletedTask);
+    }
+
+    private Task CancelAsync()
+    {
+        _problem = BuildText.Canceled;
+        return StopAsync();
+    }
+
+    private async Task RunAsync(Scenario? replay)
+    {
+        var challenge = _challenge;
+        _isEdited = false;
+        if (await Editor.ReadAsync() is not { } code || challenge != _challenge
+            || await CheckAsync(() => sandbox.Open(code), new CheckOptions { Replay = replay }) is not { } report)
+        {
+            return;
+        }
+
+        _opened = null;
+        if (report.FailsAtStart)
+        {
+            (_hiddenLab, _lab) = (_lab ?? _hiddenLab, null);
+            await js.CallModuleAsync(CodeEditor.Module, "reveal", _outcome);
+        }
+        else
+        {
+            await WatchAsync(report.ToScenario(code));
+            await js.CallModuleAsync(Store, "keepFailure", BrowserKeys.Code, challenge.Name,
+                _failure is null ? null : ScenarioJson.Write(_failure));
+        }
+
+        await Editor.MarkAsync(report.Failure?.Crash?.Error);
+        if (report.IsPassed && replay is null)
+        {
+            _passed.Add(challenge.Name);
+            await js.CallModuleAsync(Store, "notePassed", BrowserKeys.Code, challenge.Name, code);
+        }
+    }
+
+    private async Task OpenRunAsync()
+    {
+        await (_menu?.CloseMenuAsync() ?? Task.CompletedTask);
+        if (await OpenFileDialog.OpenAsync(Dialogs, BuildText.OpenRunText) is not { } scenario)
+        {
+            return;
+        }
+
+        if (scenario.Program is not { } setup || ChallengeCatalog.Find(setup.Challenge) is not { } challenge)
+        {
+            _problem = BuildText.NoProgram;
+            return;
+        }
+
+        await ShowAsync(challenge);
+        Name = challenge.Name;
+        navigation.NavigateTo(PageRoutes.Challenge(challenge.Name));
+        var record = RecordedProgram.Read(setup.Record ?? "") ?? RecordedProgram.Of([]);
+        var options = new CheckOptions { Replay = scenario, IsExact = setup.Script is not null };
+        if (await CheckAsync(() => setup.Script is null ? record : sandbox.Open(setup.Script), options) is { } report)
+        {
+            _opened = setup;
+            await WatchAsync((scenario, report.Explanation?.PauseAt));
+        }
+    }
+
+    // Returns null if the check was canceled, or replaced by another one.
+    private async Task<ChallengeReport?> CheckAsync(Func<INodeProgram> open, CheckOptions options)
+    {
+        await StopAsync();
+        using var checking = _checking = new CancellationTokenSource();
+        using var check = new ChallengeCheck(_challenge, open, options with { RepeatsFirstSeed = false });
+        (_progress, _report, _problem) = (check.Report, null, null);
+        StateHasChanged();
+        try
+        {
+            await js.CallModuleAsync(CodeEditor.Module, "reveal", _outcome);
+            await runs.PlayAsync(check.Continue, () =>
+            {
+                _progress = _checking == checking ? check.Report : _progress;
+                StateHasChanged();
+            }, checking.Token);
+            checking.Token.ThrowIfCancellationRequested();
+            _failure = check.Report.FailsAtStart ? _failure
+                : check.Report is { Failure.CanShrink: true, Run: { } run } ? run.Scenario : options.Replay;
+            return _report = check.Report;
+        }
+        catch (Exception error) when (error is OperationCanceledException or LabLimitException)
+        {
+            _problem = error is LabLimitException ? error.Message : _problem;
+            return null;
+        }
+        finally
+        {
+            (_checking, _progress) = _checking == checking ? (null, null) : (_checking, _progress);
+        }
+    }
+
+    private async Task WatchAsync((Scenario Scenario, Core.Primitives.Instant? PauseAt) run)
+    {
+        var isStill = Preferences.IsMotionReduced;
+        _link = new LabLink { Scenario = run.Scenario, StandAt = run.PauseAt, Plays = !isStill, Tab = "" };
+        try
+        {
+            // One lab serves all runs of the page, unless the server has closed it meanwhile.
+            var lab = labs.Find((_lab ?? _hiddenLab)?.Id);
+            await (lab?.RestartAsync(run.Scenario, _link.Start) ?? default);
+            _lab = lab ?? labs.Open(run.Scenario, _link.Start, Visitor);
+        }
+        catch (LabLimitException limit)
+        {
+            (_lab, _problem) = (null, limit.Message);
+        }
+
+        StateHasChanged();
+        await js.CallModuleAsync(CodeEditor.Module, "reveal", _outcome);
+    }
+
+    private async Task SaveCodeAsync()
+    {
+        if (await Editor.ReadAsync() is { } code)
+        {
+            await js.SaveAsync($"{_challenge.Name}.js", code.StartsWith("#!", StringComparison.Ordinal) ? code
+                : $"#!/usr/bin/env node\n{code}", "text/javascript");
+        }
+    }
+
+    private async Task SaveRunAsync()
+    {
+        if (_lab is not null)
+        {
+            await js.SaveAsync($"{_challenge.Name}.gossiplab.json", ScenarioJson.Write(await _lab.ToScenarioAsync()));
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using GossipLab.Labs.Scheduling;
+using GossipLab.Labs.Visitors;
+using GossipLab.Teaching.Classes;
+using GossipLab.Teaching.Classes.Activities;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Web.Features.Classes;
+using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
+using Microsoft.JSInterop;
+
+namespace GossipLab.Web.Pages.Learn;
+
+/// <summary>The exercise of a class on paper: a sheet for each seed, and one answer key for all.</summary>
+public sealed partial class ClassSheetsPage(
+    ClassDirectory classes, Visitor visitor, LessonCatalog catalog, VisitorRuns runs, IJSRuntime js) : IDisposable
+{
+    private const int MaxSheets = 1_000;
+
+    private static readonly int[] UsualCounts = [4, 10, 20, 30, 50, 100];
+
+    private readonly CancellationTokenSource _left = new();
+    private readonly List<List<ExerciseQuestion>> _sheets = [];
+    private Lesson? _lesson;
+    private int _students;
+    private int _count;
+    private bool _isPreparing;
+
+    private IEnumerable<SelectOption<int>> Counts => UsualCounts.Append(_students).Where(count => count > 0).Distinct()
+        .Order().Select(count => new SelectOption<int>(count, Numbers.Of(count)));
+
+    public void Dispose()
+    {
+        _left.Cancel();
+        _left.Dispose();
+    }
+
+    protected override async Task OnInitializedAsync()
+    {
+        var live = classes.Find(visitor);
+        await (live?.RefreshAsync() ?? Task.CompletedTask);
+        if (live?.View is { } view && catalog.Find(view.Content.Slug) is { Story: null } lesson)
+        {
+            (_lesson, _students) = (lesson, view.Students is [.., var last] ? Math.Min(last.Number, MaxSheets) : 0);
+            _count = _students > 0 ? _students : UsualCounts[0];
+        }
+    }
+
+    protected override Task OnAfterRenderAsync(bool firstRender) =>
+        _sheets.Count < _count ? PrepareAsync(_count) : Task.CompletedTask;
+
+    private static string AnswerOf(ExerciseQuestion question) => question is { Tolerance: > 0, Answer: not null }
+        ? TeacherText.Within(question.Expected, Phrase.FormatNumber(question.Tolerance)) : question.Expected;
+
+    private async Task PrepareAsync(int count)
+    {
+        _count = count;
+        if (_isPreparing || _lesson is not { } lesson)
+        {
+            return;
+        }
+
+        _isPreparing = true;
+        try
+        {
+            while (_sheets.Count < _count && !_left.IsCancellationRequested)
+            {
+                var student = _sheets.Count + 1;
+                _sheets.Add(await runs.AnswerAsync(
+                    _ => lesson.Steps.Select((_, step) => ExerciseQuestion.Of(lesson, step, student)).ToList(),
+                    _left.Token));
+                StateHasChanged();
+            }
+
+            _isPreparing = false;
+        }
+        catch (OperationCanceledException)
+        {
+            // The teacher has left the page.
+        }
+    }
+
+    private Task PrintAsync() => js.CallModuleAsync("./js/lab/print.mjs", "print");
+}

@@ -1,0 +1,203 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Classes;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Recordings;
+using GossipLab.Web.Features.Classes;
+using GossipLab.Web.Features.Scenarios;
+using GossipLab.Web.Features.Stage;
+using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
+using GossipLab.Web.Standalone;
+using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
+
+namespace GossipLab.Web.Pages.Learn;
+
+/// <summary>
+/// The screen of a teacher, made for a projector. All state is in the class, so a reload loses nothing.
+/// </summary>
+public sealed partial class TeachScreen(
+    Visitor visitor, LessonCatalog catalog, NavigationManager navigation, TimeProvider time, IJSRuntime js)
+        : IDisposable
+{
+    // Hundreds of answers arrive within seconds, and each changes the view.
+    private static readonly TimeSpan BetweenRenders = TimeSpan.FromMilliseconds(100);
+
+    private ClassView? _view;
+    private IDisposable? _subscription;
+    private IReadOnlyList<NodeId>? _marked;
+    private IReadOnlyList<Uri> _networkAddresses = [];
+    private long? _addressesAt;
+    private Board _board;
+    private string? _error;
+
+    private enum Board
+    {
+        Run,
+        Join,
+        Students,
+        Figure,
+    }
+
+    [Parameter, EditorRequired]
+    public LiveClass Live { get; set; } = null!;
+
+    /// <summary>Raised when the class has ended, or the visitor may no longer teach.</summary>
+    [Parameter]
+    public EventCallback Closed { get; set; }
+
+    [Inject]
+    private ClassNetwork Network { get; set; } = null!;
+
+    [Inject]
+    private ClassLimits Limits { get; set; } = null!;
+
+    private bool IsOnLaptop => new Uri(navigation.BaseUri).IsLoopback;
+
+    private string Deleted => TeacherText.Deleted(Live.EndsAt - time.GetUtcNow());
+
+    private string? NetworkError =>
+        Live.Settings.IsOnNetwork && Network.Error is { } error ? TeacherText.PortError(Limits.Port, error) : null;
+
+    private EventCallback NetworkWanted =>
+        IsOnLaptop && !Live.Settings.IsOnNetwork ? EventCallback.Factory.Create(this, OpenNetworkAsync) : default;
+
+    // A laptop may change its network while the page is open.
+    private IReadOnlyList<Uri> Addresses
+    {
+        get
+        {
+            if (!IsOnLaptop || !Live.Settings.IsOnNetwork || Network.Port is not { } port)
+            {
+                return IsOnLaptop ? [] : [navigation.ToAbsoluteUri(PageRoutes.Join)];
+            }
+
+            if (_addressesAt is not { } at || time.GetElapsedTime(at) > TimeSpan.FromSeconds(1))
+            {
+                _addressesAt = time.GetTimestamp();
+                _networkAddresses = [.. ClassNetwork.FindAddresses().Select(own => new Uri($"http://{own}:{port}"))];
+            }
+
+            return _networkAddresses;
+        }
+    }
+
+    public void Dispose() => _subscription?.Dispose();
+
+    /// <summary>Returns whether the run on the projector has no steps, so that the teacher controls its time.</summary>
+    internal static bool IsFree(ClassView view) =>
+        view.Projected is not null || view.Content.Kind is ActivityKind.Lab or ActivityKind.Nodes;
+
+    protected override async Task OnInitializedAsync()
+    {
+        if (RendererInfo.IsInteractive)
+        {
+            _subscription = Live.Subscribe(FollowAsync, visitor);
+            await Live.RefreshAsync();
+            TakeView();
+        }
+    }
+
+    private static string KeyOf(ClassContent content) => $"{content.Kind} {content.Slug}".TrimEnd();
+
+    private static bool IsChartLarge(ClassView view) =>
+        view is { Projected: null, Page: { Phase: ClassPhase.Answers, Question.Kind: not AnswerKind.Node } };
+
+    private static IEnumerable<SelectOption<int>> StepsOf(ClassView view) =>
+        view.Steps.Select((title, index) => new SelectOption<int>(index, TeacherText.Numbered(index + 1, title)));
+
+    private static List<StageTag> TagsOf(ClassView view) =>
+        view is { Projected: null, Page.Phase: ClassPhase.Answers }
+            ? [.. view.Votes.Select(vote => new StageTag(vote.Key, TeacherText.Votes(vote.Value)))] : [];
+
+    // A run without steps stays the run of the class, so that the students follow what is done in the lab.
+    private static string LabAddress(ClassView view, Lab lab) =>
+        IsFree(view) ? $"{PageRoutes.Lab}?{LinkKeys.Lab}={lab.Id}"
+        : LabLinkWriter.Share(view.Scene?.Scenario ?? lab.View.InitialScenario, view.Scene?.Start) ?? PageRoutes.Lab;
+
+    // A class without students opens with its code.
+    private void TakeView()
+    {
+        var view = Live.View;
+        _board = _view is null && view is { Students.Count: 0 } ? Board.Join : _board;
+        _view = view;
+    }
+
+    private async Task FollowAsync()
+    {
+        await InvokeAsync(() =>
+        {
+            TakeView();
+            StateHasChanged();
+            return Live.IsClosed || !visitor.IsTeacher ? Closed.InvokeAsync() : Task.CompletedTask;
+        });
+        await Task.Delay(BetweenRenders, time);
+    }
+
+    private async Task LeadAsync(Task<string?> command)
+    {
+        _board = Board.Run;
+        _error = await command;
+        _view = Live.View;
+        StateHasChanged();
+    }
+
+    private IEnumerable<(ClassContent Content, string Text, string? Group)> Contents(ClassView view)
+    {
+        var own = LessonOf(view) is { } shown && view.Content.File is not null ? [shown] : Array.Empty<Lesson>();
+        var lessons = catalog.All.Concat(own.Where(lesson => lesson.Story is null)).ToList();
+        return
+        [
+            .. catalog.Stories.Concat(own.Where(lesson => lesson.Story is not null))
+                .Select(story => (ClassContent.Of(story), story.Title, (string?)null)),
+            (new(ActivityKind.Nodes), ClassText.Nodes, null),
+            (new(ActivityKind.Lab), view.HasLabRun ? TeacherText.YourLab : ClassText.Lab, null),
+            .. lessons.Select(lesson =>
+                (ClassContent.Of(lesson), TeacherText.Numbered(lesson.Number, lesson.Title), TeacherText.Lessons)),
+            .. lessons.Select(lesson => (ClassContent.Of(lesson) with { Kind = ActivityKind.Exercise },
+                TeacherText.ExerciseOf(lesson.Number, lesson.Title), TeacherText.Exercises)),
+        ];
+    }
+
+    private IEnumerable<SelectOption<string>> Activities(ClassView view) =>
+        Contents(view).Select(one => new SelectOption<string>(KeyOf(one.Content), one.Text, one.Group));
+
+    private Choice<Board>[] Boards(ClassView view) =>
+    [
+        new(Board.Run, TeacherText.Run, ClassTestIds.ShowRun),
+        new(Board.Join, TeacherText.Join(Live.Code), ClassTestIds.ShowJoin),
+        new(Board.Students, TeacherText.Students(view.Students.Count), ClassTestIds.ShowStudents),
+    ];
+
+    private Task ShowAsync(string key) => _view is { } view && key != KeyOf(view.Content)
+        ? LeadAsync(Live.ShowAsync(
+            view.Earlier.Concat(Contents(view).Select(one => one.Content)).First(one => KeyOf(one) == key)))
+        : Task.CompletedTask;
+
+    private Lesson? LessonOf(ClassView view) => catalog.Find(view.Content.Slug);
+
+    private RecordingPlan PlanOf(ClassView view, Lab lab) =>
+        !IsFree(view) && LessonOf(view) is { } lesson ? RecordingPlan.Of(lesson) : RecordingPlan.Of(lab.View);
+
+    // The stage marks a node again only if it gets another list.
+    private IReadOnlyList<NodeId>? MarkOf(int? chosen) => _marked = chosen is not { } index ? null
+        : _marked is [var same] && same.Index == index ? _marked : [new NodeId(index)];
+
+    private Task ChooseAsync(ClassView view, Lab lab, NodeId node) =>
+        view.Chosen is null ? lab.SelectAsync(node).AsTask() : LeadAsync(Live.ChooseAsync(node));
+
+    private async Task OpenNetworkAsync()
+    {
+        _error = await Live.ChangeAsync(settings => settings with { IsOnNetwork = true });
+        await Network.UpdateAsync();
+    }
+
+    private async Task SaveScenarioAsync(Lab lab)
+    {
+        var scenario = await lab.ToScenarioAsync();
+        await js.SaveAsync($"{scenario.Name}.gossiplab.json", ScenarioJson.Write(scenario));
+    }
+}

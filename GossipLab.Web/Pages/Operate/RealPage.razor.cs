@@ -1,0 +1,127 @@
+using GossipLab.Core.Hosting;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
+using GossipLab.Operations.RealClusters;
+using GossipLab.Web.Features.Launch;
+using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
+using GossipLab.Web.Server;
+using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
+using MudBlazor;
+
+namespace GossipLab.Web.Pages.Operate;
+
+/// <summary>
+/// Shows the real cluster that the address names, or starts a new one whose identifier is then added to the address.
+/// </summary>
+public sealed partial class RealPage(
+    RealClusterDirectory clusters, ServerOptions server, Visitor visitor,
+    NavigationManager navigation, ISnackbar snackbar)
+{
+    private RealCluster? _cluster;
+    private string? _error;
+    private string? _attachError;
+    private bool _isBusy;
+    private bool _isLooking;
+    private bool _isOpening;
+    private ElementReference _heading;
+    private CancellationTokenSource? _looking;
+
+    /// <summary>The identifier of the cluster.</summary>
+    [SupplyParameterFromQuery(Name = "c")]
+    public string? ClusterId { get; set; }
+
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!;
+
+    private bool MayStart => visitor.IsTeacher && clusters.Limits.MaxClusters > 0;
+
+    private string WhyNot => clusters.Limits.MaxClusters == 0 ? AccessText.NoReal : AccessText.RealForTeacher;
+
+    private IReadOnlyList<RealCluster> Own => [.. clusters.All.Where(cluster => cluster.CanBeControlledBy(visitor))];
+
+    protected override void OnParametersSet()
+    {
+        _cluster = clusters.Find(ClusterId);
+        if (_cluster is null && ClusterId is not null)
+        {
+            _error = LaunchText.Gone;
+        }
+    }
+
+    /// <summary>
+    /// Moves the focus to the cluster that was opened. Its form may have been scrolled down, and is gone.
+    /// </summary>
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (_isOpening && _cluster is not null)
+        {
+            _isOpening = false;
+            await _heading.FocusAsync();
+        }
+    }
+
+    private static string AddressOf(RealCluster cluster) => PageRoutes.RealOf(cluster.Id);
+
+    private static string Describe(RealCluster cluster) =>
+        LaunchText.Title(cluster.Options.Nodes, ProcessText.KindOf(cluster.Options.Kind));
+
+    private async Task AttachAsync(WatchRequest request)
+    {
+        using var looking = new CancellationTokenSource();
+        (_isLooking, _attachError, _looking) = (true, null, looking);
+        StateHasChanged();
+        try
+        {
+            Open(await clusters.AttachAsync(request, visitor, looking.Token));
+        }
+        catch (LabLimitException limit)
+        {
+            _attachError = limit.Message;
+        }
+        catch (OperationCanceledException)
+        {
+            // The visitor canceled the search.
+        }
+        finally
+        {
+            (_isLooking, _looking) = (false, null);
+        }
+    }
+
+    private void Open(RealCluster cluster)
+    {
+        _isOpening = true;
+        navigation.NavigateFromAsync(Js, PageRoutes.Real, AddressOf(cluster)).Observe();
+    }
+
+    private async Task StartAsync(RealClusterOptions options)
+    {
+        (_isBusy, _error) = (true, null);
+        StateHasChanged();
+        try
+        {
+            Open(await clusters.OpenAsync(options, visitor));
+        }
+        catch (LabLimitException limit)
+        {
+            _error = limit.Message;
+        }
+        finally
+        {
+            _isBusy = false;
+        }
+    }
+
+    private async Task StoppedAsync()
+    {
+        if (_cluster is { } cluster)
+        {
+            await clusters.StopAsync(cluster.Id);
+            snackbar.Add(
+                cluster.Options.Kind == NodeKind.Watched ? AttachText.Stopped : LaunchText.Stopped, Severity.Info);
+            await navigation.NavigateFromAsync(Js, PageRoutes.Real, PageRoutes.Real);
+        }
+    }
+}
