@@ -9,23 +9,39 @@ public sealed class ProtocolFolderTests
     [Fact]
     public void Only_the_catalog_and_teaching_material_name_the_heartbeat_detector()
     {
-        string[] allowed = ["05-why-swim.yaml", "ComparePair.cs", "CompareText.cs", "Glossary.cs"];
+        string[] aboutDetector = ["05-why-swim.yaml", "ComparePair.cs", "CompareText.cs", "Glossary.cs"];
+        string[] aboutAkkasHeartbeats =
+            ["15-who-may-declare.yaml", "16-the-accuser-who-slept.yaml", "DetectorConfiguration.cs", "TunePreset.cs"];
+        string[] allowed = ["ProtocolCatalog.cs", .. aboutDetector, .. aboutAkkasHeartbeats];
 
         var naming = ProductFiles().Where(
-            path => Repository.Read(path).Contains("heartbeat", StringComparison.OrdinalIgnoreCase)
-                && !Repository.Read(path).Contains("Akka", StringComparison.Ordinal)); // It has heartbeats of its own.
+            path => Repository.Read(path).Contains("heartbeat", StringComparison.OrdinalIgnoreCase));
 
-        Assert.Equal(allowed, naming.Select(Path.GetFileName).Order());
+        Assert.Equal(allowed.Order(), naming.Select(Path.GetFileName).Order());
     }
 
+    /// <summary>The list is exact: a new use fails, and so does an entry that is no longer needed.</summary>
     [Fact]
-    public void Only_the_catalog_and_the_comparisons_use_the_types_of_a_protocol() => Faults.AssertNone(
-        from folder in ProtocolCatalog.All.Select(ProtocolFolders.Of)
-        from path in ProductFiles()
-        where Path.GetFileName(path) is not ("ProtocolCatalog.cs" or "ComparePair.cs")
-        where !path.StartsWith("GossipLab.Analysis/Detectors/", StringComparison.Ordinal)
-        where Repository.Read(path).Contains($"Protocols.{Path.GetFileName(folder)}", StringComparison.Ordinal)
-        select $"{path} uses {folder}");
+    public void Only_the_catalog_and_the_comparisons_use_the_types_of_a_protocol()
+    {
+        string[] allowed =
+        [
+            "ComparedDetector.cs: Akka, Cassandra, Redis",
+            "ComparePair.cs: Heartbeat",
+            "DetectorConfiguration.cs: Akka, Cassandra, Redis",
+            "DetectorTrial.cs: Akka, Cassandra, Redis",
+        ];
+        var folders = ProtocolCatalog.All.Select(ProtocolFolders.Of).Select(Path.GetFileName).Order().ToList();
+
+        var uses = from path in ProductFiles()
+                   where Path.GetFileName(path) != "ProtocolCatalog.cs"
+                   let text = Repository.Read(path)
+                   let used = folders.FindAll(folder => text.Contains($"Protocols.{folder}", StringComparison.Ordinal))
+                   where used.Count > 0
+                   select $"{Path.GetFileName(path)}: {string.Join(", ", used)}";
+
+        Assert.Equal(allowed.Order(), uses.Order());
+    }
 
     // All but the folders of protocols, which may use each other's words.
     private static IEnumerable<string> ProductFiles() =>

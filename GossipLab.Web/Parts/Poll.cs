@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Parts;
@@ -16,5 +17,5 @@ public sealed class Poll(TimeProvider time) : ComponentBase, IDisposable
     public void Dispose() => _timer?.Dispose();
 
     protected override void OnAfterRender(bool firstRender) =>
-        _timer ??= time.CreateTimer(_ => InvokeAsync(Elapsed.InvokeAsync), null, Interval, Interval);
+        _timer ??= time.CreateTimer(_ => InvokeAsync(Elapsed.InvokeAsync).Observe(), null, Interval, Interval);
 }

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Web.Parts;
@@ -71,7 +72,7 @@ public sealed class Presentation(Lab lab, IPresentable talk, TimeProvider time)
         public Subscription(Presentation presentation, Func<Task> changed, Visitor visitor)
         {
             _presentation = presentation;
-            _changed = (_, _) => _ = changed();
+            _changed = (_, _) => changed().Observe();
             presentation.Changed += _changed;
             presentation.Talk.Changed += _changed;
             _toLab = presentation.Lab.Subscribe(changed, visitor);
