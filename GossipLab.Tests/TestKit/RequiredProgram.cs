@@ -20,6 +20,10 @@ internal sealed record RequiredProgram(string Name, IProgramPackage Package)
 
     public static RequiredProgram NodeJs { get; } = new("node", new CondaPackage("nodejs", "26.10.0"));
 
+    /// <summary>The compiler that checks the types of our scripts. Its package also contains Node.js.</summary>
+    public static RequiredProgram TypeScript { get; } =
+        new("tsc", new CondaPackage("typescript", "5.9.3")) { NeedsExactVersion = true };
+
     public static RequiredProgram Python { get; } = new("python3", new CondaPackage("python", "3.15.1"));
 
     public static RequiredProgram Promtool { get; } =
@@ -35,6 +39,9 @@ internal sealed record RequiredProgram(string Name, IProgramPackage Package)
     /// <summary>Whether a missing program fails the test instead of skipping it. Default: CI=true.</summary>
     public bool IsMandatory { get; init; } = Environment.GetEnvironmentVariable("CI") == "true";
 
+    /// <summary>Whether only the version of the package will do, so that PATH is not searched. Default false.</summary>
+    public bool NeedsExactVersion { get; init; }
+
     private static string[] PathFolders => (Environment.GetEnvironmentVariable("PATH") ?? "")
         .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
 
@@ -43,7 +50,11 @@ internal sealed record RequiredProgram(string Name, IProgramPackage Package)
         names.Select(name => FindIn(PathFolders, name)).FirstOrDefault(path => path is not null);
 
     /// <summary>Returns the path of the program in PATH or in the cache, or null.</summary>
-    public string? Find() => FindInPath(Name) ?? FindIn(Cache.FoldersOf(Package), Name);
+    public string? Find()
+    {
+        var inPath = NeedsExactVersion ? null : FindInPath(Name);
+        return inPath ?? FindIn(Cache.FoldersOf(Package), Name);
+    }
 
     /// <summary>
     /// Returns the path of the program, and fetches it if it is missing. If that is not possible, the calling test is
@@ -62,8 +73,12 @@ internal sealed record RequiredProgram(string Name, IProgramPackage Package)
             return fetched;
         }
 
-        var reason = $"This test needs {Name}: {problem ?? $"the package {Package.Id} does not contain it"}. "
-            + $"Install it with: {Package.InstallCommand}";
+        var reason = $"This test needs {Name}: {problem ?? $"the package {Package.Id} does not contain it"}.";
+        if (!NeedsExactVersion)
+        {
+            reason += $" Install it with: {Package.InstallCommand}";
+        }
+
         Assert.SkipUnless(IsMandatory, reason);
         throw new InvalidOperationException(reason);
     }

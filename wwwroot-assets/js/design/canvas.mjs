@@ -8,7 +8,7 @@ const wide = matchMedia("(min-width: 1024px)");
 /** The script of the package declares globals, so it cannot be imported as a module. Only this page needs it. */
 function loadScript() {
   return new Promise((done, failed) => {
-    if (window.ZBlazorDiagrams) {
+    if ("ZBlazorDiagrams" in window) {
       done();
       return;
     }
@@ -53,9 +53,10 @@ function correctPointer(stage) {
 
 /** Moves the focus to the first field of the selected item in the table. */
 function edit() {
+  /** @type {HTMLElement | null} */
   const field = document.querySelector("tr.chosen :is(input, select)");
   field?.focus();
-  field?.select?.();
+  if (field instanceof HTMLInputElement) field.select();
 }
 
 /** Scrolls the table to an item that was selected on the canvas. Returns a function that ends it. */

@@ -8,6 +8,8 @@ const minDistance = 6; // A shorter move is a press.
  * @param {(tool: string, x: number, y: number) => void} drop gets the point relative to the stage
  */
 export function dragTool(press, stage, drop) {
+  if (!(press.target instanceof Element)) return;
+  /** @type {HTMLElement | null} */
   const tool = press.target.closest("[data-tool]");
   if (!tool || press.button !== 0) return;
   let isDragged = false;

@@ -6,7 +6,13 @@ const WAYS = {
   Home: [0, -Infinity], End: [0, Infinity], PageUp: [-10, 0], PageDown: [10, 0],
 };
 
-/** Returns the cell to which a key leads, clamped to the grid; null for other keys. */
+/** @typedef {[row: number, column: number]} Place */
+
+/**
+ * Returns the cell to which a key leads, clamped to the grid; null for other keys.
+ * @param {string} key @param {Place} from @param {[rows: number, columns: number]} size
+ * @returns {Place | null}
+ */
 export function stepOf(key, [row, column], [rows, columns]) {
   const way = WAYS[key];
   if (way === undefined) return null;
@@ -19,15 +25,18 @@ export function stepOf(key, [row, column], [rows, columns]) {
  * @param {object} component        implements Pressed(row, column)
  */
 export function create(table, component) {
+  /** @type {Place} */
   let place = [0, 0];
   const rows = () => [...table.tBodies[0].rows];
   const cellsOf = row => [...row.querySelectorAll("[role=gridcell]")];
 
+  /** @param {Place} place @returns {HTMLElement | null} */
   function cellAt([row, column]) {
     const line = rows()[row];
     return line === undefined ? null : cellsOf(line)[column] ?? null;
   }
 
+  /** @param {Element} cell @returns {Place} */
   function placeOf(cell) {
     const line = cell.closest("tr");
     return [rows().indexOf(line), cellsOf(line).indexOf(cell)];
@@ -35,7 +44,7 @@ export function create(table, component) {
 
   // One cell can be reached with the Tab key: the last focused one, or the first.
   function open() {
-    for (const cell of table.querySelectorAll("[role=gridcell][tabindex='0']")) cell.tabIndex = -1;
+    for (const cell of table.querySelectorAll("[role=gridcell][tabindex='0']")) cell.setAttribute("tabindex", "-1");
     const cell = cellAt(place) ?? cellAt([0, 0]);
     if (cell !== null) cell.tabIndex = 0;
   }

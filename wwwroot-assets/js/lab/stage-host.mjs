@@ -3,11 +3,16 @@
 import { create as createStage } from "../stage/stage.mjs";
 import { connect, connectEarly } from "../stage/connection.mjs";
 
-const hubOfPage = document.querySelector("script[data-hub]")?.dataset.hub;
+const hubOfPage = document.querySelector("script[data-hub]")?.getAttribute("data-hub");
 if (hubOfPage) connectEarly(hubOfPage);
 
 /**
- * @param {HTMLElement} root     the element in which the stage draws
+ * The element of a stage. Tests read its texts, and "Save the stage" its drawing.
+ * @typedef {HTMLElement & Partial<Pick<ReturnType<typeof createStage>, "textBoxes" | "toDrawing">>} StageElement
+ */
+
+/**
+ * @param {StageElement} root    the element in which the stage draws
  * @param {HTMLElement} frame    the element around it that also contains the list of nodes
  * @param {{watchId: string, hub: string, isStill: boolean}} options
  * @param {object} component implements NodePressed, FlightPressed, GroundPressed, MenuWanted, FlightMenuWanted,

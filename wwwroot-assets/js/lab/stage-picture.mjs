@@ -7,7 +7,9 @@ const FontSize = 17;
 
 /** Saves the stage of a page of the dashboard. @param {string} name @param {"svg" | "png"} format */
 export async function saveStageOfPage(name, format) {
-  const drawing = document.querySelector("[data-testid=stage]")?.toDrawing?.();
+  /** @type {import("./stage-host.mjs").StageElement | null} */
+  const stage = document.querySelector("[data-testid=stage]");
+  const drawing = stage?.toDrawing?.();
   const sentence = document.querySelector("[data-testid=caption] p")?.textContent ?? "";
   if (drawing) await savePicture(drawing, sentence, name, format);
 }

@@ -18,6 +18,7 @@ export function stepOf(event) {
  * @param {object} component   implements Scrubbed(microseconds), Nudged(share), Stepped(isBack)
  */
 export function create(track, component) {
+  /** @type {HTMLElement} */
   const head = track.querySelector("[data-head]");
   let end = 0;
   let isDragging = false;

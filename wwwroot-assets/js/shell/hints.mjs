@@ -45,13 +45,13 @@ function point(element) {
 }
 
 document.addEventListener("pointerover", ({ pointerType, target }) => {
-  if (pointerType === "mouse") point(target.closest("[title]"));
+  if (pointerType === "mouse" && target instanceof Element) point(target.closest("[title]"));
 });
 document.documentElement.addEventListener("pointerleave", ({ pointerType }) => {
   if (pointerType === "mouse") point(null);
 });
 document.addEventListener("focusin", ({ target }) => {
-  if (target.matches(":focus-visible") && target !== pointed?.element) show(target);
+  if (target instanceof Element && target.matches(":focus-visible") && target !== pointed?.element) show(target);
 });
 document.addEventListener("focusout", ({ target }) => {
   if (target === owner) hide();
@@ -63,6 +63,7 @@ document.addEventListener("keydown", ({ key }) => {
 
 document.addEventListener("pointerdown", ({ pointerType, target }) => {
   hide();
+  if (!(target instanceof Element)) return;
   const element = target.closest("[title]");
   if (pointerType !== "touch" || !element) return;
   timer = setTimeout(() => {
@@ -71,6 +72,7 @@ document.addEventListener("pointerdown", ({ pointerType, target }) => {
   }, element.closest(control) ? pressMs : 0);
 });
 document.addEventListener("pointerup", ({ target }) => {
-  if (!hint.isConnected && target.closest(control)) clearTimeout(timer); // A tap, not a press.
+  const isTap = !hint.isConnected && target instanceof Element && target.closest(control);
+  if (isTap) clearTimeout(timer);
 });
 document.addEventListener("pointercancel", hide);

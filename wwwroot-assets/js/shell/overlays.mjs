@@ -13,10 +13,13 @@ let early = document.activeElement;
  */
 function resumeFocus() {
   if (early === null || !document.querySelector("main[data-interactive]")) return;
-  const { tagName, textContent, dataset } = early;
+  const { tagName, textContent } = early;
+  const testId = early.getAttribute("data-testid");
   if (!early.isConnected && document.activeElement === document.body) {
-    const isSame = (element) => element.textContent === textContent && element.dataset.testid === dataset.testid;
-    [...document.querySelectorAll(tagName)].find(isSame)?.focus();
+    const isSame = (element) => element.textContent === textContent && element.dataset.testid === testId;
+    /** @type {NodeListOf<HTMLElement>} */
+    const candidates = document.querySelectorAll(tagName);
+    [...candidates].find(isSame)?.focus();
   }
   early = null;
 }
@@ -84,5 +87,5 @@ new MutationObserver((changes) => {
 }).observe(document.body, { childList: true, subtree: true, attributeFilter: ["class"] });
 document.addEventListener("keydown", onKey);
 document.addEventListener("focusin", ({ target }) => {
-  if (early !== null) early = target;
+  if (early !== null && target instanceof Element) early = target;
 });

@@ -26,6 +26,7 @@ state.addEventListener("components-reconnect-state-changed", (event) => {
 });
 
 bar.addEventListener("click", (event) => {
+  if (!(event.target instanceof HTMLElement)) return;
   const action = event.target.dataset.reconnect;
   if (action === "retry") {
     retry();

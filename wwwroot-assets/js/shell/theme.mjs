@@ -4,7 +4,8 @@ import { keep } from "./cookies.mjs";
 
 /** Switches the theme and stores it in the cookie that the server reads when it renders the page. */
 export function toggle(cookieName) {
-  const sheet = document.getElementById("tokens-dark");
+  /** @type {HTMLLinkElement | HTMLStyleElement} */
+  const sheet = document.querySelector("#tokens-dark");
   const next = matchMedia(sheet.media).matches ? "light" : "dark";
   sheet.media = next === "dark" ? "all" : "not all";
   document.documentElement.dataset.theme = next;

@@ -17,6 +17,8 @@ export class Camera {
   /** 0 shows simulated time, 1 the order of events; values between them occur during the transition. */
   order = 0;
   scroll = 0;
+  /** Whether events are too close for arrowheads and timer marks. */
+  isDense = false;
   #places = new Map();
   #units = new Map();
   #views = [{ from: 0, zoom: 1 }, { from: 0, zoom: 1 }];

@@ -15,6 +15,7 @@ const MaxLifelines = 64;
 export class Diagram {
   trace = new Trace();
   camera = new Camera();
+  /** @type {'none' | 'past' | 'future' | 'both'} */
   cone = 'none';
   chosen = null;
   hidden = new Set();

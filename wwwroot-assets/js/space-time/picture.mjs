@@ -10,7 +10,7 @@ const MinRoom = 0.6;
 const States = ['', 'suspect', 'dead', 'left'];
 
 /**
- * @param {import('./painters.mjs').CanvasPainter} painter
+ * @param {import('./painters.mjs').CanvasPainter | import('./painters.mjs').SvgPainter} painter
  * @param {import('./camera.mjs').Camera} camera
  * @param {object} scene  trace, spans, now, cone, chosen, subject, through
  */
@@ -23,7 +23,7 @@ export function draw(painter, camera, scene) {
   }
   drawEvents(painter, camera, scene);
   if (letters.length <= MaxLettered) {
-    for (const [at, letter] of letters) painter.text('text', ...at, letter, 'center', 10);
+    for (const [[x, y], letter] of letters) painter.text('text', x, y, letter, 'center', 10);
   }
   drawAxis(painter, camera, scene);
   drawLabels(painter, camera, scene);

@@ -98,7 +98,10 @@ function brokenWave(ctx) {
   ctx.lineTo(0, 0.46);
 }
 
-/** In order of importance. A disc has room for two. */
+/**
+ * In order of importance. A disc has room for two.
+ * @type {[bit: number, color: string, icon: (ctx: CanvasRenderingContext2D) => void][]}
+ */
 const Faults = [
   [Badge.Paused, 'paused', bars],
   [Badge.Slow, 'paused', snail],

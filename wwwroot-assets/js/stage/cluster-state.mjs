@@ -193,6 +193,7 @@ export class ClusterState {
     if (label) this.#applyLabel(label, wallMs);
   }
 
+  /** @param {import('./frame-decoder.mjs').NodeLabel} label @param {number} wallMs */
   #applyLabel({ index, value, ...parts }, wallMs) {
     const old = this.labels[index];
     const label = { text: shortValue(value), ...parts };
@@ -219,6 +220,7 @@ function timed(frame, arrivalOf) {
   return { frame, times, order, done: 0 };
 }
 
+/** @type {[least: bigint, letter: string][]} */
 const Units = [
   [10n ** 18n, 'E'], [10n ** 15n, 'P'], [10n ** 12n, 'T'], [10n ** 9n, 'G'], [10n ** 6n, 'M'], [1000n, 'k'],
 ];

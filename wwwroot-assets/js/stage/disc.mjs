@@ -36,8 +36,7 @@ const Signs = {
 export function drawDisc(ctx, palette, disc) {
   const isOut = (disc.badges & (Badge.Down | Badge.Left)) !== 0;
   if (disc.badges & Badge.NotStarted) {
-    drawSilhouette(ctx, palette, disc);
-    if (disc.r >= MinRadiusWithWords) drawLines(ctx, palette, disc, ['not', 'started']);
+    drawNotStarted(ctx, palette, disc);
   } else if (isOut) {
     drawStopped(ctx, palette, disc);
   } else if (disc.ring === Ring.Unknown) {
@@ -172,11 +171,28 @@ function drawHatch(ctx, palette, { x, y, r }) {
 /** Text height as a share of the radius, by the number of characters: with a second line, and without. */
 const TextShare = [[0, 0.74, 0.7, 0.62, 0.52, 0.44, 0.38], [0, 1, 0.92, 0.74, 0.58, 0.47, 0.4]];
 
+/**
+ * @param {CanvasRenderingContext2D} ctx
+ * @param {import('./palette.mjs').Palette} palette
+ * @param {string} text
+ * @param {{ x: number, y: number, size: number, weight: number, maxWidth?: number }} style
+ */
 function write(ctx, palette, text, { x, y, size, weight, maxWidth }) {
   ctx.font = `${weight} ${size.toFixed(1)}px ${palette.font}`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   ctx.fillText(text, x, y + size * 0.05, maxWidth);
+}
+
+/**
+ * Draws the place of a node that has not started.
+ * @param {CanvasRenderingContext2D} ctx
+ * @param {import('./palette.mjs').Palette} palette
+ * @param {Pick<Disc, 'x' | 'y' | 'r'>} place
+ */
+export function drawNotStarted(ctx, palette, place) {
+  drawSilhouette(ctx, palette, place);
+  if (place.r >= MinRadiusWithWords) drawLines(ctx, palette, place, ['not', 'started']);
 }
 
 function drawLines(ctx, palette, { x, y, r }, lines) {

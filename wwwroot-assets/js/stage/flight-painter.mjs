@@ -9,6 +9,20 @@ import { drawLink, linkBetween, pointOn } from './links.mjs';
 import { drawMark, labelOf, markOf } from './message-marks.mjs';
 import { stopShare } from './partitions.mjs';
 
+/**
+ * @typedef {object} FlightMark  A message at its place in this picture.
+ * @property {number} id
+ * @property {import('./flights.mjs').Flight} flight
+ * @property {import('./links.mjs').Link} link
+ * @property {number} share  position on the link, 0..1
+ * @property {number} x
+ * @property {number} y
+ * @property {number} ux     unit direction of flight
+ * @property {number} uy
+ * @property {string} [text] its label, if it has one
+ * @property {import('./labels.mjs').Box} [box] the place of the label
+ */
+
 const Margin = 5;
 /** Above this number of messages, letters and lines to the destination are omitted. */
 const MaxLettered = 90;
@@ -27,7 +41,7 @@ const isRedundant = flight => (flight.traits & Trait.Redundant) !== 0;
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./picture.mjs').Picture} picture
  * @param {Set<string>} legend receives the marks that need an entry in the legend
- * @returns {{ id: number, x: number, y: number }[]} the positions of the drawn messages
+ * @returns {FlightMark[]} the drawn messages
  */
 export function drawFlights(ctx, picture, legend) {
   const marks = collect(picture);
@@ -56,6 +70,7 @@ export function drawFlights(ctx, picture, legend) {
   return marks;
 }
 
+/** @param {import('./picture.mjs').Picture} picture @returns {FlightMark[]} */
 function collect(picture) {
   const { flights, playheadMs, layout, speed, cluster } = picture;
   const marks = [];
@@ -105,6 +120,7 @@ function brightness(picture, flight) {
   return picture.hoverFlight === flight.id ? 1 : dim * (isRedundant(flight) ? 0.3 : 1);
 }
 
+/** @param {CanvasRenderingContext2D} ctx @param {import('./picture.mjs').Picture} picture @param {FlightMark} mark */
 function drawWay(ctx, picture, { flight, link, box }) {
   const { palette, layout } = picture;
   const isStrong = box || picture.hoverFlight === flight.id;
@@ -135,7 +151,7 @@ function drawSymbol(ctx, picture, { flight, x, y, ux, uy }, hasLetter) {
  * Says what the message under the pointer carries, and when it is due.
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./picture.mjs').Picture} picture
- * @param {object[]} marks as returned by drawFlights
+ * @param {FlightMark[]} marks as returned by drawFlights
  */
 export function drawHovered(ctx, picture, marks) {
   const mark = marks.find(one => one.id === picture.hoverFlight);

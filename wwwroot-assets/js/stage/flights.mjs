@@ -10,13 +10,15 @@ const MaxTraces = 140;
 const MinFramesSeen = 5;
 
 /**
- * @typedef {import('./frame-decoder.mjs').FlightRecord & {
- *   endMs: number,       simulated time at which it stops moving
- *   stop: number | null, share of the link at which it is drawn to stop, if known more precisely than from the frame
- *   seen: number,        number of times it was drawn
- *   isSlow: boolean,     on the screen long enough for a label
- *   isTracer: boolean    leaves a line in any case
- * }} Flight
+ * @typedef {object} FlightState
+ * @property {number} endMs        simulated time at which it stops moving
+ * @property {number | null} stop  share of the link at which it is drawn to stop, if more precise than in the frame
+ * @property {number} seen         number of times it was drawn
+ * @property {boolean} isSlow      on the screen long enough for a label
+ * @property {boolean} isTracer    leaves a line in any case
+ *
+ * @typedef {import('./frame-decoder.mjs').FlightRecord & FlightState} Flight
+ *
  * @typedef {object} Ending
  * @property {'lost'|'stopped'|'dropped'|'down'|'trace'|'landing'} type
  * @property {Flight} flight

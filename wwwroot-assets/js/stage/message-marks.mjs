@@ -18,6 +18,7 @@ const Diamond = [[1.1, 0], [0, 0.9], [-1.1, 0], [0, -0.9]];
 const Triangle = [[1, 0], [-0.7, 0.95], [-0.7, -0.95]];
 const Square = [[0.82, 0.82], [-0.82, 0.82], [-0.82, -0.82], [0.82, -0.82]];
 
+/** @type {Map<number, Mark>} */
 const Marks = new Map([
   [Kind.Push, mark(Dart)],
   [Kind.PushFeedback, mark(Diamond, { name: 'feedback' })],
@@ -105,7 +106,7 @@ export function traceMark(ctx, shape, at, size) {
  * Draws a symbol with its letter and a clear rim.
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./palette.mjs').Palette} palette
- * @param {{ kind: number, color: number, x: number, y: number, ux: number, uy: number, size: number,
+ * @param {{ color: number, x: number, y: number, ux: number, uy: number, size: number,
  *   shape: Mark, hasLetter: boolean }} drawn
  */
 export function drawMark(ctx, palette, drawn) {

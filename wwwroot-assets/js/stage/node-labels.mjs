@@ -60,7 +60,9 @@ function placeNames(ctx, picture, board) {
   for (const index of [...layout.x.keys()].sort((a, b) => rank(b) - rank(a) || a - b)) {
     const size = { width: ctx.measureText(nameOf(cluster.scene, index)).width, height };
     const [lx, ly] = [layout.lx[index], layout.ly[index]];
+    /** @type {[number, number]} */
     const upright = [0, ly < -0.05 ? -1 : 1];
+    /** @type {[number, number][]} */
     const directions = layout.name === 'ring' && layout.x.length <= MaxRoomy
       ? [upright, [lx, ly]] : [[lx, ly], upright, [-lx, -ly]];
     const radius = layout.name === 'squares' ? layout.r + 3 : clearOf(layout);

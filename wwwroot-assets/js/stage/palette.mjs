@@ -97,7 +97,12 @@ export class Palette {
 
 /** @param {Rgb} from @param {Rgb} to @param {number} share @returns {Rgb} */
 export function mix(from, to, share) {
-  return [0, 1, 2].map(i => Math.round(from[i] + (to[i] - from[i]) * share));
+  return rgbOf(i => Math.round(from[i] + (to[i] - from[i]) * share));
+}
+
+/** @param {(index: number) => number} channel returns red for 0, green for 1, blue for 2 @returns {Rgb} */
+function rgbOf(channel) {
+  return [channel(0), channel(1), channel(2)];
 }
 
 /**
@@ -110,6 +115,7 @@ export function readPalette(element) {
   const nameSize = parseFloat(style.getPropertyValue('--stage-name-size')) || UsualNameSize;
   if (matchMedia('(forced-colors: active)').matches) return new Palette(systemColors(element), false, font, nameSize);
   const fallback = matchMedia('(prefers-color-scheme: dark)').matches ? Dark : Light;
+  /** @type {Record<string, Rgb>} */
   const colors = {};
   for (const [name, property] of Object.entries(Properties)) {
     colors[name] = parseColor(style.getPropertyValue(property)) ?? parseColor(fallback[name]);
@@ -129,6 +135,7 @@ function systemColors(element) {
   const probe = element.ownerDocument.createElement('i');
   probe.hidden = true;
   element.append(probe);
+  /** @type {Record<string, Rgb>} */
   const colors = {};
   for (const [name, system] of Object.entries(System)) {
     probe.style.color = system;
@@ -143,10 +150,10 @@ export function parseColor(text) {
   const hex = /^\s*#([0-9a-f]{3}|[0-9a-f]{6})\s*$/i.exec(text);
   if (hex) {
     const full = hex[1].length === 3 ? [...hex[1]].map(c => c + c).join('') : hex[1];
-    return [0, 2, 4].map(at => parseInt(full.slice(at, at + 2), 16));
+    return rgbOf(i => parseInt(full.slice(2 * i, 2 * i + 2), 16));
   }
   const rgb = /^\s*rgba?\(\s*([\d.]+)[,\s]+([\d.]+)[,\s]+([\d.]+)/i.exec(text);
-  return rgb ? [1, 2, 3].map(i => Math.min(255, Math.round(Number(rgb[i])))) : null;
+  return rgb ? rgbOf(i => Math.min(255, Math.round(Number(rgb[i + 1])))) : null;
 }
 
 /** @param {Rgb} color WCAG 2 relative luminance */

@@ -45,8 +45,11 @@ export class Picture {
    * @param {{ cluster: import('./cluster-state.mjs').ClusterState, flights: import('./flights.mjs').Flights,
    *   camera: import('./camera.mjs').Camera, palette: import('./palette.mjs').Palette }} parts
    */
-  constructor(parts) {
-    Object.assign(this, parts);
+  constructor({ cluster, flights, camera, palette }) {
+    this.cluster = cluster;
+    this.flights = flights;
+    this.camera = camera;
+    this.palette = palette;
     /** @type {import('./layouts.mjs').Layout} */
     this.layout = null;
     /** @type {import('./partitions.mjs').PartitionShape[]} */

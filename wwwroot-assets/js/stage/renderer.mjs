@@ -218,8 +218,8 @@ export class Renderer {
     camera.apply(ctx, dpr);
     const legend = new Set();
     drawEndings(ctx, picture, legend);
-    const { marks, share } = isCloud
-      ? drawStreaks(ctx, picture, legend) : { marks: drawFlights(ctx, picture, legend), share: 1 };
+    const symbols = isCloud ? [] : drawFlights(ctx, picture, legend);
+    const { marks, share } = isCloud ? drawStreaks(ctx, picture, legend) : { marks: symbols, share: 1 };
     this.marks = marks;
     const oneIn = Math.max(1, cluster.flightsTotal / Math.max(1, cluster.flightsSent)) / share;
     if (flights.count > 0 && oneIn >= 1.5) legend.add('sampled');
@@ -229,7 +229,7 @@ export class Renderer {
     camera.apply(top, dpr);
     const isMoving = drawOverlay(top, picture);
     if (!isCloud) drawNote(top, picture);
-    if (!isCloud && !picture.isPlaying) drawHovered(top, picture, marks);
+    if (!isCloud && !picture.isPlaying) drawHovered(top, picture, symbols);
     top.setTransform(dpr, 0, 0, dpr, 0, 0);
     if (isCloud) drawCloudLabels(top, picture);
     else drawFullName(top, picture);

@@ -3,8 +3,8 @@
  */
 import { drawBadges } from './badges.mjs';
 import { fillOfBelief } from './cluster-state.mjs';
-import { drawDisc } from './disc.mjs';
-import { Badge, Fill, FillMask, Ring } from './frame-format.mjs';
+import { drawDisc, drawNotStarted } from './disc.mjs';
+import { Fill, FillMask, Ring } from './frame-format.mjs';
 import { drawHealthRing } from './health-rings.mjs';
 import { clamp01, easeOut, Lasts, swell } from './motion.mjs';
 import { drawNodeLabels, planLabels } from './node-labels.mjs';
@@ -54,7 +54,7 @@ export class RingPainter {
     }
     ctx.globalAlpha = 1;
     for (let index = cluster.count; index < layout.x.length; index++) {
-      drawDisc(ctx, picture.palette, { x: layout.x[index], y: layout.y[index], r: layout.r, badges: Badge.NotStarted });
+      drawNotStarted(ctx, picture.palette, { x: layout.x[index], y: layout.y[index], r: layout.r });
     }
     drawNodeLabels(ctx, picture);
     ctx.globalAlpha = 1;

@@ -13,7 +13,8 @@ const MaxWithHelpers = 3;
 export const LabelShares = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
 /**
- * @typedef {{ from: number, to: number, color: string, alpha: number, text: string, isThin?: boolean }} Arrow
+ * @typedef {{ from: number, to: number, color: string, alpha: number, text: string, isThin?: boolean,
+ *   isDashed?: boolean }} Arrow
  * @param {import('./cluster-state.mjs').ClusterState} cluster
  * @returns {Arrow[]} the infection tree of the subject
  */
@@ -53,6 +54,7 @@ export function drawTree(ctx, picture, board) {
 
   // When the suspicion has spread, the helpers of the first probe would only add to the lines.
   const shown = cluster.scene.pastMessages.filter(message => message.isDirect || tree.length <= MaxWithHelpers);
+  /** @type {Arrow[]} */
   const past = shown.map(({ from, to, text, isDirect }) =>
     ({ from, to, text, color: 'text2', alpha: isDirect ? 1 : 0.6, isDashed: !isDirect }));
   const arrows = [...past, ...tree].filter(({ from, to }) => Math.max(from, to) < layout.x.length)

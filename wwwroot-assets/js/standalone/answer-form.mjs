@@ -125,7 +125,7 @@ function orderField(question, given) {
     click() {
       [order[from], order[from + by]] = [order[from + by], order[from]];
       fill();
-      const buttons = [...list.children[from + by].querySelectorAll("button:enabled")];
+      const buttons = [...list.children[from + by].querySelectorAll("button")].filter((one) => !one.disabled);
       buttons.at(by < 0 ? 0 : -1).focus();
     },
   }, sign);

@@ -19,6 +19,7 @@ export class ClassScreen {
   #own = null;
   #connection = null;
   #stageId;
+  /** @type {"ok" | "resync"} */
   #stageReply = "ok";
   #place = "";
   #ending = new AbortController();
@@ -73,6 +74,7 @@ export class ClassScreen {
     this.#state.textContent = state === "live" ? "" : "offline, reconnecting…";
   }
 
+  /** @param {Uint8Array} bytes @returns {"ok" | "resync"} */
   #take(bytes) {
     if (bytes[0] !== PageKind) {
       this.#stageReply = this.#view.stage?.push(bytes) ?? "ok";

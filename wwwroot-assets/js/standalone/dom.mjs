@@ -1,8 +1,23 @@
 // Builds the elements of the pages without Blazor. Texts only ever become text nodes, so none of them can be markup.
 
 /**
- * @param {string} name the tag, and classes after dots: "p.note"; "svg:" before it for an element of SVG
- * @param {Record<string, any>} attributes functions are listeners; false and undefined are left out
+ * The type of the element that a name such as "input.grow" stands for.
+ * @template {string} Name
+ * @typedef {Name extends `svg:${string}` ? SVGElement
+ *   : Name extends `${infer Tag}.${string}` ? ElementOfTag<Tag> : ElementOfTag<Name>} ElementNamed
+ */
+
+/**
+ * @template {string} Tag
+ * @typedef {Tag extends keyof HTMLElementTagNameMap ? HTMLElementTagNameMap[Tag] : HTMLElement} ElementOfTag
+ */
+
+/**
+ * @template {string} Name
+ * @param {Name} name the tag, and classes after dots: "p.note"; "svg:" before it for an element of SVG
+ * @param {Record<string, string | number | boolean | EventListener | undefined>} attributes functions are listeners;
+ * false and undefined are left out
+ * @returns {ElementNamed<Name>}
  */
 export function el(name, attributes = {}, ...children) {
   const [tag, ...classes] = name.split(".");
@@ -11,10 +26,10 @@ export function el(name, attributes = {}, ...children) {
   for (const style of classes.filter(Boolean)) element.classList.add(style);
   for (const [key, value] of Object.entries(attributes)) {
     if (typeof value === "function") element.addEventListener(key, value);
-    else if (value !== false && value !== undefined) element.setAttribute(key, value === true ? "" : value);
+    else if (value !== false && value !== undefined) element.setAttribute(key, value === true ? "" : `${value}`);
   }
   element.append(...present(children));
-  return element;
+  return /** @type {ElementNamed<Name>} */ (element);
 }
 
 /** @param {string} style classes after dots, such as ".main" */

@@ -14,7 +14,10 @@ export class Membership {
   isJoined = false;
   /** The numbers of each unconfirmed answer, by the key of its question. */
   unsent = {};
-  /** Called with an error or null when the server has confirmed or refused an answer. */
+  /**
+   * Called with an error or null when the server has confirmed or refused an answer.
+   * @type {(error: string | null) => void}
+   */
   onSent = () => {};
   #isSending = false;
 

@@ -41,7 +41,7 @@ export class NodeView {
     this.#act = act;
   }
 
-  /** @param {object} [node] @param {string[]} names */
+  /** @param {object | undefined} node @param {string[]} names */
   show(node, names) {
     this.element.hidden = !node;
     if (!node) return;

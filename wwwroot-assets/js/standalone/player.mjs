@@ -47,7 +47,7 @@ class Player {
     const part = this.#part;
     this.#view.open();
     this.#view.stage.setPlaces(part.places);
-    this.#slider.max = part.frames.length - 1;
+    this.#slider.max = `${part.frames.length - 1}`;
     update(this.#text, partIndex, () => [
       parts.length > 1 && [el("p.note", {}, `Step ${partIndex + 1} of ${parts.length}`), el("h2", {}, part.title)],
       el("p", {}, part.text),
@@ -101,7 +101,7 @@ class Player {
     if (scene) this.#view.stage.push(Uint8Array.of(FrameKind.Scene, ...new TextEncoder().encode(scene)));
     this.#view.stage.push(toBytes(frame));
     this.#view.say(this.#latest("sentence"));
-    this.#slider.value = this.#index;
+    this.#slider.value = `${this.#index}`;
     this.#time.textContent = formatTime(this.#frame.ms);
     this.#slider.setAttribute("aria-valuetext", `${this.#time.textContent}. ${this.#view.sentence}`);
     if (!this.#timer || this.#index % 25 === 0) update(this.#spoken, this.#view.sentence, () => this.#view.sentence);

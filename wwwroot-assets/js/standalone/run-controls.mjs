@@ -51,8 +51,8 @@ export class RunControls {
     this.#selected = node;
     if (!this.#run) return;
     const actions = node === null ? [] : Actions[this.#run.states[node]] ?? AllActions;
-    const list = this.#list.firstChild;
-    if (list.value !== `${node ?? ""}`) list.value = node ?? "";
+    const list = this.#list.querySelector("select");
+    if (list.value !== `${node ?? ""}`) list.value = `${node ?? ""}`;
     update(this.#buttons, [node, actions], () => nodeActions(actions, (request) => this.#act({ ...request, node })));
   }
 

@@ -15,7 +15,7 @@ export class StageView {
     this.#callbacks = callbacks;
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.stage?.setTheme());
     document.fonts.addEventListener("loadingdone", () => this.stage?.redraw());
-    this.#canvas.report = () => this.stage?.report();
+    Object.assign(this.#canvas, { report: () => this.stage?.report() }); // For tests.
   }
 
   get sentence() {
