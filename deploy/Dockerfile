@@ -18,7 +18,7 @@ COPY GossipLab.Workers/GossipLab.Workers.csproj GossipLab.Workers/
 COPY GossipLab.Simulation/GossipLab.Simulation.csproj GossipLab.Simulation/
 COPY GossipLab.Analysis/GossipLab.Analysis.csproj GossipLab.Analysis/
 COPY GossipLab.Programs/GossipLab.Programs.csproj GossipLab.Programs/
-COPY GossipLab.Labs/GossipLab.Labs.csproj GossipLab.Labs/
+COPY GossipLab.Labs/GossipLab.Labs.csproj GossipLab.Labs/Portable.props GossipLab.Labs/
 COPY GossipLab.Teaching/GossipLab.Teaching.csproj GossipLab.Teaching/
 COPY GossipLab.Services/GossipLab.Services.csproj GossipLab.Services/
 COPY GossipLab.Operations/GossipLab.Operations.csproj GossipLab.Operations/

@@ -22,7 +22,7 @@ internal sealed class ActionChooser(int seed)
         "99999999999999999999", "informed > 3", "suspicion_time(-1) > 0",
     ];
 
-    private static readonly string[] Lessons = [.. new LessonCatalog(null).All
+    private static readonly string[] Lessons = [.. new LessonCatalog().All
         .SelectMany(lesson => lesson.Steps.Select((_, index) => $"/learn/{lesson.Slug}/{index + 1}"))];
 
     private readonly Random _random = new(seed);

@@ -38,7 +38,7 @@ public sealed partial class LabPump : IAsyncDisposable
         _time = time;
         _logger = logger;
         _bornAt = time.GetTimestamp();
-        _loop = Task.Run(LoopAsync);
+        _loop = LoopAsync();
     }
 
     /// <summary>Executes a function on the pump's thread and returns its result.</summary>
@@ -94,6 +94,8 @@ public sealed partial class LabPump : IAsyncDisposable
 
     private async Task LoopAsync()
     {
+        // The first tick comes in a later turn of the host, when the owner of the pump is complete.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
             await RunAsync().ConfigureAwait(false);

@@ -4,7 +4,7 @@ using GossipLab.Labs.Visitors;
 namespace GossipLab.Labs.Playback;
 
 /// <summary>
-/// Notifies pages that a view changed. Each page renders on a thread of the pool. A page that is still rendering is
+/// Notifies pages that a view changed. Each page renders in a turn of its own. A page that is still rendering is
 /// notified once more when it is done, regardless of the number of views in between. A slow page therefore renders
 /// fewer views and does not delay the others. A hidden page renders nothing until it is visible again.
 /// </summary>
@@ -82,7 +82,7 @@ public sealed class ViewSubscribers
 
             if (Interlocked.Exchange(ref _state, Outdated) == Idle)
             {
-                Task.Run(DrawAsync).Observe();
+                DrawAsync().Observe();
             }
         }
 
@@ -103,6 +103,8 @@ public sealed class ViewSubscribers
 
         private async Task DrawAsync()
         {
+            // The caller of Notify does not wait for the page.
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
             do
             {
                 Volatile.Write(ref _state, Drawing);

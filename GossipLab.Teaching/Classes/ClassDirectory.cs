@@ -34,7 +34,7 @@ public sealed class ClassDirectory : IAsyncDisposable
     {
         _host = host;
         _windowStart = host.Time.GetTimestamp();
-        foreach (var saved in host.Store.ReadAll())
+        foreach (var saved in ClassFile.ReadAll(host.Store))
         {
             _classes[saved.Code] = new LiveClass(saved, host);
         }
@@ -161,5 +161,5 @@ public sealed class ClassDirectory : IAsyncDisposable
 
 /// <summary>The parts of the server that classes use.</summary>
 public sealed record ClassHost(
-    ClassLimits Limits, ClassStore Store, LabDirectory Labs, LessonCatalog Lessons, IRunScheduler Scheduler,
+    ClassLimits Limits, IClassStore Store, LabDirectory Labs, LessonCatalog Lessons, IRunScheduler Scheduler,
     TimeProvider Time);

@@ -1,4 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace GossipLab.Teaching.Classes;
 
@@ -8,14 +10,42 @@ namespace GossipLab.Teaching.Classes;
 /// <param name="serialize">Returns the present content; null if the class has ended.</param>
 /// <param name="errorChanged">Called when <see cref="Error"/> has changed.</param>
 [SuppressMessage("Design", "CA1001", Justification = "Requests may still wait at the semaphore, which has no handle.")]
-internal sealed class ClassFile(ClassStore store, string code, Func<Task<byte[]?>> serialize, Action errorChanged)
+internal sealed class ClassFile(IClassStore store, string code, Func<Task<byte[]?>> serialize, Action errorChanged)
 {
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+        Converters = { new JsonStringEnumConverter() },
+    };
+
     private readonly SemaphoreSlim _turn = new(1);
     private long _asked;
     private long _covered;
 
     /// <summary>The reason why the last write failed; null if it did not.</summary>
     public string? Error { get; private set; }
+
+    public static byte[] Serialize(SavedClass saved) => JsonSerializer.SerializeToUtf8Bytes(saved, Json);
+
+    /// <summary>Reads all classes of a store. Deletes what is no class.</summary>
+    public static List<SavedClass> ReadAll(IClassStore store)
+    {
+        var classes = new List<SavedClass>();
+        foreach (var stored in store.ReadAll())
+        {
+            if (Parse(stored.Content.Span) is { } saved && saved.Code == stored.Code)
+            {
+                classes.Add(saved);
+            }
+            else
+            {
+                store.Delete(stored.Code);
+            }
+        }
+
+        return classes;
+    }
 
     /// <summary>
     /// Completes when all changes that were made before the call are on disk, or could not be written.
@@ -32,8 +62,13 @@ internal sealed class ClassFile(ClassStore store, string code, Func<Task<byte[]?
             }
 
             _covered = Interlocked.Read(ref _asked);
-            if (await serialize() is { } content && await Task.Run(() => store.Write(code, content)) is var error
-                && error != Error)
+            if (await serialize() is not { } content)
+            {
+                return;
+            }
+
+            var error = await store.WriteAsync(code, content);
+            if (error != Error)
             {
                 Error = error;
                 errorChanged();
@@ -42,6 +77,18 @@ internal sealed class ClassFile(ClassStore store, string code, Func<Task<byte[]?
         finally
         {
             _turn.Release();
+        }
+    }
+
+    private static SavedClass? Parse(ReadOnlySpan<byte> content)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<SavedClass>(content, Json);
+        }
+        catch (JsonException)
+        {
+            return null;
         }
     }
 }

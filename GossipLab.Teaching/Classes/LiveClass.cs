@@ -262,7 +262,7 @@ public sealed class LiveClass : IAsyncDisposable
         byte[]? content = null;
         await InTurnAsync(() =>
         {
-            content = ClassStore.Serialize(_saved);
+            content = ClassFile.Serialize(_saved);
             return Task.FromResult<string?>(null);
         });
         return content;

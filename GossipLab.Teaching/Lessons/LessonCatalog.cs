@@ -12,12 +12,11 @@ namespace GossipLab.Teaching.Lessons;
 /// </summary>
 public sealed class LessonCatalog
 {
-    private const int MaxFiles = 100;
     private const string Library = "GossipLab.Teaching.Lessons.Library.";
 
     /// <summary>Reads all lessons.</summary>
-    /// <param name="folder">A folder with additional lessons (*.yaml, *.yml), or null.</param>
-    public LessonCatalog(string? folder = null)
+    /// <param name="own">Additional lessons, which the host has read.</param>
+    public LessonCatalog(params IEnumerable<LessonFile> own)
     {
         var lessons = new List<Lesson>();
         var assembly = typeof(LessonCatalog).Assembly;
@@ -28,9 +27,9 @@ public sealed class LessonCatalog
             Add(lessons, name, file.ReadToEnd(), isOwn: false);
         }
 
-        if (folder is not null)
+        foreach (var file in own)
         {
-            AddFolder(lessons, folder);
+            AddOwn(lessons, file);
         }
 
         All = [.. lessons.Where(lesson => lesson.Story is null).OrderBy(lesson => lesson.Number)];
@@ -91,34 +90,14 @@ public sealed class LessonCatalog
     }
 
     // Errors are shown on the lessons page. They do not prevent the use of the other lessons.
-    private void AddFolder(List<Lesson> lessons, string folder)
+    private void AddOwn(List<Lesson> lessons, LessonFile file)
     {
-        if (!Directory.Exists(folder))
+        var error = file.ReadError ?? ParserGuard.FindError(() => Add(lessons, file.Name, file.Text, isOwn: true));
+        if (error is not null)
         {
-            _errors.Add((folder, new LessonError(1, "the folder does not exist")));
-            return;
-        }
-
-        string[] files = [];
-        if (ParserGuard.FindError(() => files = Directory.GetFiles(folder)) is { } unlisted)
-        {
-            _errors.Add((folder, new LessonError(1, unlisted)));
-        }
-
-        foreach (var path in files.Where(IsLesson).Order().Take(MaxFiles))
-        {
-            var file = Path.GetFileName(path);
-            if (ParserGuard.FindError(() => Add(lessons, file, TextOf(path), isOwn: true)) is { } unreadable)
-            {
-                _errors.Add((file, new LessonError(1, unreadable)));
-            }
+            _errors.Add((file.Name, new LessonError(1, error)));
         }
     }
-
-    private static bool IsLesson(string path) => Path.GetExtension(path) is ".yaml" or ".yml";
-
-    private static string TextOf(string path) => new FileInfo(path).Length > 4L * YamlTree.MaxCharacters
-        ? new string(' ', YamlTree.MaxCharacters + 1) : File.ReadAllText(path);
 
     // Built-in lessons are played by the tests. Playing them here would add a second to every start.
     private void Add(List<Lesson> lessons, string file, string text, bool isOwn)
@@ -135,6 +114,12 @@ public sealed class LessonCatalog
         }
     }
 }
+
+/// <summary>A lesson file as the host has read it.</summary>
+/// <param name="Name">The name under which its errors are shown.</param>
+/// <param name="Text">The content.</param>
+/// <param name="ReadError">The reason why it could not be read; null if it could.</param>
+public sealed record LessonFile(string Name, string Text, string? ReadError = null);
 
 /// <summary>An error in a lesson file.</summary>
 /// <param name="Line">The line, counted from 1.</param>

@@ -52,6 +52,34 @@ public sealed partial class LayerTests
     public void Services_and_the_command_line_use_no_screens(string project) => Assert.DoesNotContain(
         NamesUsedBy(project), name => name is Web || name.Contains("Blazor") || name.Contains(".Components"));
 
+    [Theory]
+    [InlineData("GossipLab.Labs", "Analysis Core Programs Simulation", "")]
+    [InlineData("GossipLab.Teaching", "Analysis Core Labs Programs Simulation", "YamlDotNet")]
+    public void Playing_a_run_or_a_course_needs_no_server(string project, string projects, string package)
+    {
+        string[] allowed =
+        [
+            .. projects.Split(' ').Select(name => $"GossipLab.{name}"), package, "Acornima", "Jint",
+            "Microsoft.Extensions.DependencyInjection.Abstractions", "Microsoft.Extensions.Logging.Abstractions",
+        ];
+
+        Faults.AssertNone(NamesReachedFrom(project).Except(allowed));
+    }
+
+    [Theory]
+    [InlineData("GossipLab.Labs")]
+    [InlineData("GossipLab.Teaching")]
+    public void Playing_a_run_or_a_course_uses_no_thread_process_or_socket(string project)
+    {
+        string[] banned =
+        [
+            "System.Threading.Thread", "System.Threading.ThreadPool", "System.Threading.Tasks.Parallel",
+            "System.Diagnostics.Process", "System.Net.Http", "System.Net.Sockets",
+        ];
+
+        Faults.AssertNone(NamesUsedBy(project).Intersect(banned));
+    }
+
     [Fact]
     public void Web_uses_no_higher_layer_and_features_are_independent() =>
         Faults.AssertNone(ErrorsIn(Web, Layers.OfWeb));
@@ -128,6 +156,11 @@ public sealed partial class LayerTests
 
     private static IEnumerable<string> NamesUsedBy(string assembly) =>
         System.Reflection.Assembly.Load(assembly).GetReferencedAssemblies().Select(used => used.Name ?? "");
+
+    // Also through other assemblies, except those of the runtime.
+    private static IEnumerable<string> NamesReachedFrom(string assembly) => NamesUsedBy(assembly)
+        .Where(name => !name.StartsWith("System.", StringComparison.Ordinal) && name != "Microsoft.Win32.Primitives")
+        .SelectMany(name => NamesReachedFrom(name).Append(name));
 
     private static IEnumerable<string> ErrorsIn(string project, Layers layers) =>
         from file in SourceFile.Of(project)

@@ -43,7 +43,7 @@ internal sealed class Layers
         ["Classes"]);
 
     public static Layers OfServices { get; } = new("GossipLab.Services",
-        ["Scheduling", "Files"],
+        ["Scheduling", "Files", "Classes"],
         ["Sweeps"]);
 
     public static Layers OfOperations { get; } = new("GossipLab.Operations",

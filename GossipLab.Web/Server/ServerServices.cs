@@ -1,5 +1,6 @@
 using System.Net;
 using GossipLab.Operations.RealClusters.Joining;
+using GossipLab.Services.Classes;
 using GossipLab.Teaching.Classes;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.DataProtection;
@@ -37,7 +38,7 @@ internal static partial class ServerServices
         var folder = keys ?? FileSystemXmlRepository.DefaultKeyStorageDirectory;
         services.AddSingleton(_ => new SignIns(folder));
         services.AddSingleton(options.Classes);
-        services.AddSingleton(
+        services.AddSingleton<IClassStore>(
             new ClassStore(Path.Combine(folder?.FullName ?? AppContext.BaseDirectory, "gossiplab-classes")));
     }
 

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
+using GossipLab.Services.Classes;
 using GossipLab.Services.Scheduling;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Lessons;

@@ -1,3 +1,4 @@
+using GossipLab.Services.Files;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
 
@@ -20,7 +21,7 @@ public sealed class LessonCatalogTests : IDisposable
     {
         File.WriteAllText(Path.Combine(_folder, name), Example);
 
-        var shelf = new LessonCatalog(_folder);
+        var shelf = new LessonCatalog(LessonFolder.Read(_folder));
 
         Assert.Empty(shelf.Errors);
         Assert.Equal("first-steps", shelf.All[^1].Slug);
@@ -33,7 +34,7 @@ public sealed class LessonCatalogTests : IDisposable
         File.WriteAllText(Path.Combine(_folder, "broken.yaml"), Example.Replace("title: F", "tilte: F"));
         File.WriteAllText(Path.Combine(_folder, "sound.yaml"), Example);
 
-        var shelf = new LessonCatalog(_folder);
+        var shelf = new LessonCatalog(LessonFolder.Read(_folder));
 
         Assert.NotNull(shelf.Find("first-steps"));
         Assert.Contains(shelf.Errors, error => error is ("broken.yaml", { Line: 3 }));
@@ -42,7 +43,7 @@ public sealed class LessonCatalogTests : IDisposable
     [Fact]
     public void A_missing_folder_is_reported_and_the_built_in_lessons_are_available()
     {
-        var shelf = new LessonCatalog(Path.Combine(_folder, "mistyped"));
+        var shelf = new LessonCatalog(LessonFolder.Read(Path.Combine(_folder, "mistyped")));
 
         Assert.Equal(16, shelf.All.Count);
         Assert.Contains("the folder does not exist", Assert.Single(shelf.Errors).Error.Reason);

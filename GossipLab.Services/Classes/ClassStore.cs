@@ -1,34 +1,24 @@
-using System.Text.Json;
-using System.Text.Json.Serialization;
+using GossipLab.Teaching.Classes;
 
-namespace GossipLab.Teaching.Classes;
+namespace GossipLab.Services.Classes;
 
 /// <summary>The classes of a server on disk: one file each, which only the user of the server can read.</summary>
 /// <param name="folder">The folder of the files. It is created with the first one.</param>
-public sealed class ClassStore(string folder)
+public sealed class ClassStore(string folder) : IClassStore
 {
     private const string Ending = ".json";
 
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    /// <summary>Reads all files. Deletes what is left of interrupted writes.</summary>
+    public IReadOnlyList<StoredClass> ReadAll()
     {
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-        Converters = { new JsonStringEnumConverter() },
-    };
-
-    internal static byte[] Serialize(SavedClass saved) => JsonSerializer.SerializeToUtf8Bytes(saved, Json);
-
-    /// <summary>Reads all classes. Deletes what is left of interrupted writes, and files that are no class.</summary>
-    internal List<SavedClass> ReadAll()
-    {
-        var classes = new List<SavedClass>();
+        var classes = new List<StoredClass>();
         foreach (var path in Directory.Exists(folder) ? Directory.GetFiles(folder) : [])
         {
             _ = FindError(() =>
             {
-                if (Parse(File.ReadAllBytes(path)) is { } saved && path == PathOf(saved.Code))
+                if (Path.GetExtension(path) == Ending)
                 {
-                    classes.Add(saved);
+                    classes.Add(new StoredClass(Path.GetFileNameWithoutExtension(path), File.ReadAllBytes(path)));
                 }
                 else
                 {
@@ -40,9 +30,18 @@ public sealed class ClassStore(string folder)
         return classes;
     }
 
-    /// <summary>Replaces the file of a class in one step, after its content has reached the disk.</summary>
-    /// <returns>Null, or the reason why the file could not be written.</returns>
-    internal string? Write(string code, byte[] content) => FindError(() =>
+    /// <inheritdoc/>
+    public Task<string?> WriteAsync(string code, byte[] content) => Task.Run(() => Write(code, content));
+
+    /// <inheritdoc/>
+    public void Delete(string code) => _ = FindError(() =>
+    {
+        File.Delete(PathOf(code));
+        File.Delete(DraftOf(code));
+    });
+
+    // Replaces the file of a class in one step, after its content has reached the disk.
+    private string? Write(string code, byte[] content) => FindError(() =>
     {
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
@@ -59,24 +58,6 @@ public sealed class ClassStore(string folder)
 
         File.Move(DraftOf(code), PathOf(code), overwrite: true);
     });
-
-    internal void Delete(string code) => _ = FindError(() =>
-    {
-        File.Delete(PathOf(code));
-        File.Delete(DraftOf(code));
-    });
-
-    private static SavedClass? Parse(byte[] content)
-    {
-        try
-        {
-            return JsonSerializer.Deserialize<SavedClass>(content, Json);
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
 
     private static string? FindError(Action useDisk)
     {
