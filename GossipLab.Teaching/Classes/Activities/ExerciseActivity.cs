@@ -53,9 +53,7 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
         var answers = AnswersOf(seat.Student).ToList();
         var page = new ExercisePage(ExerciseQuestion.SeedOf(seat.Student.Number), answers.Count, lesson.Steps.Count)
         {
-            Task = !IsOver && answers.Count < lesson.Steps.Count
-                && QuestionAsync(seat, answers.Count) is { IsCompletedSuccessfully: true } known
-                    ? known.Result.Task : null,
+            Task = !IsOver && answers.Count < lesson.Steps.Count ? FindQuestion(seat, answers.Count)?.Task : null,
             Results = !IsOver ? [] : [.. answers.Select(
                 one => new ExerciseResult(lesson.Steps[one.Step].Title, one.Text, one.Expected, one.Mark))],
         };
@@ -120,6 +118,15 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
 
     private IEnumerable<StudentAnswer> AnswersOf(Student student) =>
         student.Answers.Where(answer => answer.Round == 0 && answer.Lesson == lesson.Slug);
+
+    // Null while the question is being computed.
+    private ExerciseQuestion? FindQuestion(Seat seat, int step)
+    {
+        var question = QuestionAsync(seat, step);
+#pragma warning disable RS0030 // A completed task does not block.
+        return question.IsCompletedSuccessfully ? question.Result : null;
+#pragma warning restore RS0030
+    }
 
     private Task<ExerciseQuestion> QuestionAsync(Seat seat, int step)
     {
