@@ -87,8 +87,9 @@ internal static class PlainCode
         };
     }
 
-    private static bool StandsAlone(AssignmentExpressionSyntax assignment) => assignment.Parent switch
+    private static bool StandsAlone(ExpressionSyntax assignment) => assignment.Parent switch
     {
+        ConditionalAccessExpressionSyntax access => StandsAlone(access),
         ExpressionStatementSyntax or ArrowExpressionClauseSyntax or LambdaExpressionSyntax => true,
         ForStatementSyntax loop => loop.Condition != assignment,
         InitializerExpressionSyntax list =>

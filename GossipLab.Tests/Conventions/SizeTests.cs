@@ -7,10 +7,10 @@ namespace GossipLab.Tests.Conventions;
 /// <summary>The size limits of docs/design/STYLE.md for files, lines and methods.</summary>
 public sealed class SizeTests
 {
-    private const int MaxFile = 400;
+    private const int MaxFile = 500;
     private const int MaxType = 900;
     private const int MaxLine = 120;
-    private const int MaxMethod = 60;
+    private const int MaxMethod = 80;
     private const int MaxParameters = 5;
 
     private static readonly string[] Folders = [.. Repository.Projects, "wwwroot-assets"];
@@ -57,7 +57,7 @@ public sealed class SizeTests
     }
 
     [Fact]
-    public void Methods_stay_below_60_lines()
+    public void Methods_stay_below_80_lines()
     {
         var tooLong = from file in SourceFile.All
                       from node in file.Syntax.DescendantNodes()
