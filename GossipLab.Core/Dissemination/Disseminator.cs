@@ -93,7 +93,8 @@ public struct Disseminator
     {
         _useless = 0;
         _rounds = 0;
-        (_served, _wasNeeded) = (false, false);
+        _served = false;
+        _wasNeeded = false;
         if (!IsSpreading)
         {
             IsSpreading = true;
@@ -133,7 +134,8 @@ public struct Disseminator
     {
         if (CountsRequests)
         {
-            (_served, _wasNeeded) = (true, _wasNeeded || !known);
+            _served = true;
+            _wasNeeded = _wasNeeded || !known;
         }
         else
         {
@@ -151,7 +153,9 @@ public struct Disseminator
         _useless = state.Sync(_useless);
         _rounds = state.Sync(_rounds);
         var flags = state.Sync((IsSpreading ? 1 : 0) | (_served ? 2 : 0) | (_wasNeeded ? 4 : 0));
-        (IsSpreading, _served, _wasNeeded) = ((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0);
+        IsSpreading = (flags & 1) != 0;
+        _served = (flags & 2) != 0;
+        _wasNeeded = (flags & 4) != 0;
         _picker.SyncState(state);
     }
 
@@ -186,7 +190,8 @@ public struct Disseminator
         if (_served)
         {
             CountContact(turn, !_wasNeeded);
-            (_served, _wasNeeded) = (false, false);
+            _served = false;
+            _wasNeeded = false;
         }
     }
 

@@ -57,7 +57,8 @@ public sealed class PeerPicker
         where TEffects : struct, IEffects
     {
         var rng = turn.Draw(DrawPurpose.PeerChoice);
-        var (count, places) = (0, roster.PlaceCount);
+        var count = 0;
+        var places = roster.PlaceCount;
         for (var tries = 3 * places; tries > 0 && count < picked.Length; tries--)
         {
             var peer = roster[rng.Below(places)];

@@ -41,7 +41,9 @@ internal sealed class PrivateUpdateStore : UpdateStore
         _firstFree = number;
         if (--_count == 0 && _places.Length > KeptWhenEmpty)
         {
-            (_places, _firstFree, _used) = ([], -1, 0);
+            _places = [];
+            _firstFree = -1;
+            _used = 0;
         }
     }
 

@@ -68,7 +68,9 @@ internal struct RumorOrder
             && budget >= MessageSize.MinUpdateBytes + overhead;)
         {
             var entries = Entries;
-            var (rank, cost, last) = (entries[place].Rank, entries[place].Bytes + overhead, place);
+            var rank = entries[place].Rank;
+            var cost = entries[place].Bytes + overhead;
+            var last = place;
             for (; place >= 0 && entries[place].Rank == rank && cost <= budget && count < told.Length; place--)
             {
                 budget -= cost;
@@ -147,14 +149,21 @@ internal struct RumorOrder
     public void Release()
     {
         _first = 0;
-        _entries = Room > Few ? null : _entries;
+        if (Room > Few)
+        {
+            _entries = null;
+        }
     }
 
     /// <summary>Writes the entries to a serializer, or reads them from one into an empty order.</summary>
     public void SyncState(StateSerializer state)
     {
         Count = state.Sync(Count);
-        _entries = state.IsReading && Count > 0 ? new Entry[Count + Count / 4] : _entries;
+        if (state.IsReading && Count > 0)
+        {
+            _entries = new Entry[Count + Count / 4];
+        }
+
         foreach (ref var entry in _entries.AsSpan(_first, Count))
         {
             var key = Entry.KeyOf(state.Sync(entry.Transmits), state.Sync(entry.Bytes), state.Sync(entry.Order));
@@ -168,16 +177,25 @@ internal struct RumorOrder
         var entries = Entries;
 
         // Most keys belong near the end, so the search goes back from there in growing steps.
-        var (low, high) = (entries.Length, entries.Length);
+        var low = entries.Length;
+        var high = entries.Length;
         for (var step = 1; low > 0 && entries[low - 1].Key <= key; step *= 4)
         {
-            (low, high) = (Math.Max(0, low - step), low - 1);
+            high = low - 1;
+            low = Math.Max(0, low - step);
         }
 
         while (low < high)
         {
             var middle = (low + high) >>> 1;
-            (low, high) = entries[middle].Key > key ? (middle + 1, high) : (low, middle);
+            if (entries[middle].Key > key)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle;
+            }
         }
 
         return low;
@@ -195,7 +213,11 @@ internal struct RumorOrder
         var from = _first + (isUpper ? place : 0);
         var to = isUpper ? from + length : from - length;
         Move(from, to, isUpper ? Count - place : place);
-        _first -= isUpper ? 0 : length;
+        if (!isUpper)
+        {
+            _first -= length;
+        }
+
         Count += length;
         return _entries.AsSpan(_first + place, length);
     }

@@ -155,7 +155,11 @@ public sealed class AddressBook : IMemberNames, IComparer<NodeId>
     public NodeAddress GetOrAddAddress(ReadOnlySpan<char> text)
     {
         var number = _addresses.Find(text);
-        number = number < 0 && IsAddress(text) ? _addresses.GetOrAdd(text) : number;
+        if (number < 0 && IsAddress(text))
+        {
+            number = _addresses.GetOrAdd(text);
+        }
+
         return number < 0 ? default : NodeAddress.Of(new NodeId(number));
     }
 
@@ -189,7 +193,8 @@ public sealed class AddressBook : IMemberNames, IComparer<NodeId>
     /// <param name="y">A member, or <see cref="NodeId.None"/>.</param>
     public int Compare(NodeId x, NodeId y)
     {
-        var (left, right) = (_names[x.Index] ?? string.Empty, _names[y.Index] ?? string.Empty);
+        var left = _names[x.Index] ?? string.Empty;
+        var right = _names[y.Index] ?? string.Empty;
         return left.Length != right.Length
             ? left.Length.CompareTo(right.Length) : string.CompareOrdinal(left, right);
     }

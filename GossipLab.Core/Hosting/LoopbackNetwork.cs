@@ -41,7 +41,8 @@ public sealed class LoopbackNetwork
 
         public Endpoint(LoopbackNetwork network, string address, Func<ReadOnlyMemory<byte>, ValueTask> receive)
         {
-            (_network, _address) = (network, address);
+            _network = network;
+            _address = address;
             _work = Task.Run(() => WorkAsync(receive));
         }
 

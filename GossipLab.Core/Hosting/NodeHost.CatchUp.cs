@@ -51,7 +51,8 @@ public sealed partial class NodeHost
         }
 
         _othersWhenAsked = others;
-        for (var (place, asked) = (0, 0); place < roster.PlaceCount && asked < MaxAskedMembers; place++)
+        var asked = 0;
+        for (var place = 0; place < roster.PlaceCount && asked < MaxAskedMembers; place++)
         {
             var member = roster[(int)(_nextAsked++ % (uint)roster.PlaceCount)];
             if (member.IsValid && OwesAnswer(member))

@@ -121,8 +121,16 @@ public sealed partial class NodeHost
 
         public void Report(in NodeEvent what)
         {
-            host.Counters.FarAhead += what.Rule == Rule.ValueFarAhead ? 1 : 0;
-            host.Counters.RefusedIncarnations += what.Rule == Rule.IncarnationRefused ? 1 : 0;
+            if (what.Rule == Rule.ValueFarAhead)
+            {
+                host.Counters.FarAhead++;
+            }
+
+            if (what.Rule == Rule.IncarnationRefused)
+            {
+                host.Counters.RefusedIncarnations++;
+            }
+
             host._events.Add(what);
 
             // A reconnect needs the address of a failed member, also of one that never sent to this node.

@@ -70,7 +70,8 @@ public sealed partial class NodeHost
             }
             else if (!set.Cancel.IsCancellationRequested)
             {
-                (_runningSet, _isRunningSetSaved) = (set, false);
+                _runningSet = set;
+                _isRunningSetSaved = false;
                 RunTurn((in turn) => _node.TryBeginWrite(turn, new MajorityWrite(set.Value)
                 {
                     Expected = set.Expected is { } number ? new Generation(number) : null,
@@ -101,7 +102,10 @@ public sealed partial class NodeHost
         else
         {
             Answer(set, ResultOf(write.State), write.State == WriteState.NoMajority ? null : write.Written);
-            Counters.Sets += write.State == WriteState.Stored ? 1 : 0;
+            if (write.State == WriteState.Stored)
+            {
+                Counters.Sets++;
+            }
         }
 
         _runningSet = null;

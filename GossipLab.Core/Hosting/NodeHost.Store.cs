@@ -42,8 +42,19 @@ public sealed partial class NodeHost
     {
         _found = _store?.Load() ?? _found;
         var expectsMembers = _options.Contacts.Any(contact => contact != _options.Address);
-        _status = _found.LostStates > 0 ? OwnValueStatus.Lost
-            : expectsMembers && _options.MaxCatchUp > TimeSpan.Zero ? OwnValueStatus.Unconfirmed : OwnValueStatus.Known;
+        if (_found.LostStates > 0)
+        {
+            _status = OwnValueStatus.Lost;
+        }
+        else if (expectsMembers && _options.MaxCatchUp > TimeSpan.Zero)
+        {
+            _status = OwnValueStatus.Unconfirmed;
+        }
+        else
+        {
+            _status = OwnValueStatus.Known;
+        }
+
         _usedGeneration = _found.State?.HighestGeneration ?? 0;
         return _found.State is { } state ? DiskOf(state) : null;
     }
@@ -89,7 +100,8 @@ public sealed partial class NodeHost
 
         if (_status == OwnValueStatus.Lost && _isTold && _isKept)
         {
-            (_status, _waitsSince) = (OwnValueStatus.Unconfirmed, Now);
+            _status = OwnValueStatus.Unconfirmed;
+            _waitsSince = Now;
         }
 
         if (_status == OwnValueStatus.Unconfirmed && (HasWaited || HaveMembersAnswered()))
@@ -140,7 +152,8 @@ public sealed partial class NodeHost
             {
                 HighestGeneration = Math.Max(generation, _usedGeneration),
             });
-            (_kept, _keptValue) = (disk, disk.Value);
+            _kept = disk;
+            _keptValue = disk.Value;
             NoteStore(null);
             return true;
         }
@@ -168,7 +181,8 @@ public sealed partial class NodeHost
 
     private void Publish()
     {
-        var (value, shown) = (_node.Store.Current, _published);
+        var value = _node.Store.Current;
+        var shown = _published;
         if (_status == OwnValueStatus.Lost)
         {
             _published = null;
@@ -223,7 +237,11 @@ public sealed partial class NodeHost
             return outcome;
         }
 
-        Counters.Sets += _isKept ? 1 : 0;
+        if (_isKept)
+        {
+            Counters.Sets++;
+        }
+
         return _isKept ? outcome : new SetOutcome(SetResult.NotKept, Named(_keptValue));
     }
 }

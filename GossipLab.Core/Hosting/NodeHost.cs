@@ -48,7 +48,10 @@ public sealed partial class NodeHost : IAsyncDisposable
             throw new ArgumentException($"the protocol {kind} runs only in the simulator", nameof(options));
         }
 
-        (_options, _transport, _store, _time) = (options, transport, store, time ?? TimeProvider.System);
+        _options = options;
+        _transport = transport;
+        _store = store;
+        _time = time ?? TimeProvider.System;
         _loop = new HostLoop(MaxWaiting, _time)
         {
             Fire = timer => RunTurn((in turn) => _node!.Fire(turn, timer)), // It is created before the loop starts.

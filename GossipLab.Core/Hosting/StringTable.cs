@@ -33,7 +33,8 @@ internal sealed class StringTable(int most)
             _texts.Add(null);
         }
 
-        (_texts[number], _numbers[kept]) = (kept, number);
+        _texts[number] = kept;
+        _numbers[kept] = number;
         return number;
     }
 

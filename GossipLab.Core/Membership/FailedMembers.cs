@@ -51,7 +51,11 @@ internal struct FailedMembers
     public void SyncState(StateSerializer state)
     {
         Count = state.Sync(Count);
-        _entries = state.IsReading && Count > 0 ? new long[Count] : _entries;
+        if (state.IsReading && Count > 0)
+        {
+            _entries = new long[Count];
+        }
+
         foreach (ref var entry in Entries)
         {
             entry = state.Sync(entry);

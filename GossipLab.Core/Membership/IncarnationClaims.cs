@@ -29,7 +29,8 @@ internal struct IncarnationClaims
     public bool Confirm(in MemberUpdate update, NodeId sender)
     {
         _claims ??= [];
-        var (subject, incarnation) = (update.Subject, update.Incarnation.Number);
+        var subject = update.Subject;
+        var incarnation = update.Incarnation.Number;
         if (_claims.Exists(claim =>
             claim.Subject == subject && claim.Teller != sender && claim.Incarnation >= incarnation - MaxStep))
         {

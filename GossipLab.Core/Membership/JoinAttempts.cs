@@ -64,10 +64,27 @@ public struct JoinAttempts
         Token++;
         var limit = maxDelay ?? MaxDelay;
         var left = Conflict is { } conflict ? conflict.FreeAt - now : TimeSpan.MinValue;
-        Delay = left > MaxDelayWhenBlocked ? MaxDelayWhenBlocked
-            : left > FirstDelay ? left
-            : left > -MaxDelayWhenBlocked ? FirstDelay
-            : 2 * Delay < limit ? 2 * Delay : limit;
+        if (left > MaxDelayWhenBlocked)
+        {
+            Delay = MaxDelayWhenBlocked;
+        }
+        else if (left > FirstDelay)
+        {
+            Delay = left;
+        }
+        else if (left > -MaxDelayWhenBlocked)
+        {
+            Delay = FirstDelay;
+        }
+        else if (2 * Delay < limit)
+        {
+            Delay = 2 * Delay;
+        }
+        else
+        {
+            Delay = limit;
+        }
+
         _next = (_next + 1) % _contacts!.Count;
         return _contacts[_next];
     }

@@ -56,13 +56,17 @@ internal sealed class KnownContacts(Instant startedAt)
             return false;
         }
 
-        (contact, _next, _nextPassAt) = (_contacts[place].Id, place + 1, now + MinPause);
+        contact = _contacts[place].Id;
+        _next = place + 1;
+        _nextPassAt = now + MinPause;
         if (FindMissing(table, _next) is null)
         {
-            (_nextPassAt, _pause) = (now + _pause, 2 * _pause < MaxPause ? 2 * _pause : MaxPause);
+            _nextPassAt = now + _pause;
+            _pause = 2 * _pause < MaxPause ? 2 * _pause : MaxPause;
         }
 
-        (_asked, _askedAt) = (contact, now);
+        _asked = contact;
+        _askedAt = now;
         return true;
     }
 

@@ -109,7 +109,10 @@ public abstract class MemberTable : IRoster
         var count = 0;
         for (var place = 0; count < members.Length; place++)
         {
-            count += TryFind(new NodeId(place), out members[count]) ? 1 : 0;
+            if (TryFind(new NodeId(place), out members[count]))
+            {
+                count++;
+            }
         }
 
         return members;
@@ -194,8 +197,13 @@ public abstract class MemberTable : IRoster
     }
 
     /// <summary>Sets the counters to those of an empty table.</summary>
-    private protected void ResetCounts(int maxMembers) =>
-        (_maxMembers, _countByState, Count, PlaceCount) = (maxMembers, default, 0, 0);
+    private protected void ResetCounts(int maxMembers)
+    {
+        _maxMembers = maxMembers;
+        _countByState = default;
+        Count = 0;
+        PlaceCount = 0;
+    }
 
     /// <summary>Writes the counters to a serializer, or reads them from one.</summary>
     private protected void SyncCounts(StateSerializer state)

@@ -32,7 +32,10 @@ internal sealed class OptionalMembershipState
     /// <summary>Returns to the state of a new instance.</summary>
     public void Reset()
     {
-        (Join, Contacts, UnverifiedMembers, Claims) = (default, null, default, default);
+        Join = default;
+        Contacts = null;
+        UnverifiedMembers = default;
+        Claims = default;
         Relays.Clear();
         Failed.Clear();
         FurtherAccusers.Clear();

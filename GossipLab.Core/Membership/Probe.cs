@@ -61,22 +61,35 @@ internal struct Probe
 
     public void Begin(in Member subject, uint sequence, Instant now, LocalHealth health)
     {
-        (Phase, Subject, Incarnation) = (ProbePhase.Direct, subject.Id, subject.Incarnation);
-        (_host, _port, CanUseStream) = (subject.Address.Host, subject.Address.Port, subject.Versions.AnswersStreamPing);
-        (Sequence, Began, _health, HasStreamAnswer) = (sequence, now, health, false);
+        Phase = ProbePhase.Direct;
+        Subject = subject.Id;
+        Incarnation = subject.Incarnation;
+        _host = subject.Address.Host;
+        _port = subject.Address.Port;
+        CanUseStream = subject.Versions.AnswersStreamPing;
+        Sequence = sequence;
+        Began = now;
+        _health = health;
+        HasStreamAnswer = false;
     }
 
     public void StartIndirect()
     {
         Phase = ProbePhase.Indirect;
         _indirect ??= new IndirectPart();
-        _indirect.Count = _indirect.Nacked = _indirect.NacksWanted = 0;
+        _indirect.Count = 0;
+        _indirect.Nacked = 0;
+        _indirect.NacksWanted = 0;
     }
 
     public readonly void AddHelper(NodeId helper, bool wantsNack)
     {
         var part = _indirect!; // StartIndirect has created it.
-        part.NacksWanted |= wantsNack ? 1 << part.Count : 0;
+        if (wantsNack)
+        {
+            part.NacksWanted |= 1 << part.Count;
+        }
+
         part.Helpers[part.Count++] = helper;
     }
 

@@ -45,7 +45,9 @@ internal struct ProbeOrder
     public void Begin(ulong key, int places)
     {
         var length = BitOperations.RoundUpToPowerOf2((uint)(places + places / 4));
-        (_key, _lengthBits, _next) = (key, (byte)(BitOperations.Log2(length) + 1), 0);
+        _key = key;
+        _lengthBits = (byte)(BitOperations.Log2(length) + 1);
+        _next = 0;
     }
 
     /// <summary>
@@ -53,7 +55,11 @@ internal struct ProbeOrder
     /// same number of steps.
     /// </summary>
     /// <param name="key">The random key of the permutation.</param>
-    public void Shuffle(ulong key) => (_key, _hasNumbers) = (key, false);
+    public void Shuffle(ulong key)
+    {
+        _key = key;
+        _hasNumbers = false;
+    }
 
     /// <summary>Writes the state to a serializer, or reads it from one.</summary>
     public void SyncState(StateSerializer state)
@@ -75,8 +81,19 @@ internal struct ProbeOrder
         while (_next < Length)
         {
             var place = TakeNumber();
-            id = neighbors.IsEmpty ? new NodeId(place)
-                : place < neighbors.Length ? new NodeId(neighbors[place]) : NodeId.None;
+            if (neighbors.IsEmpty)
+            {
+                id = new NodeId(place);
+            }
+            else if (place < neighbors.Length)
+            {
+                id = new NodeId(neighbors[place]);
+            }
+            else
+            {
+                id = NodeId.None;
+            }
+
             if (id.Index < table.PlaceCount && table.Contains(id))
             {
                 return true;

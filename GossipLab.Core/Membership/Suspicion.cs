@@ -77,7 +77,8 @@ internal struct Suspicion
         }
         else
         {
-            (further ??= new()).FurtherAccusers.Put(KeyOf(suspect.Subject, Confirmations), suspect.From);
+            further ??= new();
+            further.FurtherAccusers.Put(KeyOf(suspect.Subject, Confirmations), suspect.From);
         }
 
         return true;

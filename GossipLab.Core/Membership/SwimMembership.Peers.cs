@@ -43,7 +43,10 @@ public sealed partial class SwimMembership
         for (var place = 0; count < all.Length; place++)
         {
             all[count] = new NodeId(place);
-            count += _table.Contains(all[count]) ? 1 : 0;
+            if (_table.Contains(all[count]))
+            {
+                count++;
+            }
         }
 
         count = 0;

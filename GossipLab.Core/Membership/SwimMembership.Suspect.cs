@@ -64,7 +64,11 @@ public sealed partial class SwimMembership
 
         suspicion.Token = ++_lastSuspicionToken;
         var left = suspicion.Deadline(_options) - turn.Now;
-        left = left < TimeSpan.Zero ? TimeSpan.Zero : left;
+        if (left < TimeSpan.Zero)
+        {
+            left = TimeSpan.Zero;
+        }
+
         turn.Report(NodeEvent.Of(NodeEventKind.Upkeep, Rule.SuspectConfirmed, suspect.Subject, suspicion.Confirmations,
             suspect.From) with
         { State = MemberState.Suspect, Value = Microseconds(left) });

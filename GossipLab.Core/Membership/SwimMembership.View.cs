@@ -54,7 +54,10 @@ public sealed partial class SwimMembership
         _lastSuspicionToken = state.Sync(_lastSuspicionToken);
         _rumors = RumorQueue.SyncState(state, _rumors, _table.Updates);
         _optional = OptionalMembershipState.SyncState(state, _optional);
-        _table = withTable ? state.Sync((DenseTable)_table, static table => table.Copy())! : _table; // never null
+        if (withTable)
+        {
+            _table = state.Sync((DenseTable)_table, static table => table.Copy())!;
+        } // never null
     }
 
     private static Instant? OrNever(Instant next) => next == Instant.Max ? null : next;

@@ -120,7 +120,11 @@ public sealed partial class SwimMembership : IFailureDetector
             throw new InvalidOperationException("the membership has already started");
         }
 
-        last = _options.KeepIncarnation ? last : Incarnation.Zero;
+        if (!_options.KeepIncarnation)
+        {
+            last = Incarnation.Zero;
+        }
+
         Incarnation = last.Next;
         var self = new Member(_self, MemberState.Alive, Incarnation, turn.Now)
         {

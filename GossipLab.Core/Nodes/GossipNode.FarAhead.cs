@@ -28,7 +28,8 @@ public sealed partial class GossipNode
         where TEffects : struct, IEffects
     {
         _optional ??= new OptionalNodeState();
-        var check = _optional.Check ??= new GenerationCheck(_options.Value, _options.Dissemination.Interval);
+        _optional.Check ??= new GenerationCheck(_options.Value, _options.Dissemination.Interval);
+        var check = _optional.Check;
         var asks = check.NoteOffer(from, offered, turn.Now);
         TakeConfirmed(turn, check);
         if (!asks || !_store.IsFarAhead(offered.Generation))
@@ -72,7 +73,8 @@ public sealed partial class GossipNode
         var check = state.Sync(_optional?.Check, static check => check.Copy());
         if (check is not null || _optional is not null)
         {
-            (_optional ??= new OptionalNodeState()).Check = check;
+            _optional ??= new OptionalNodeState();
+            _optional.Check = check;
         }
     }
 }

@@ -236,7 +236,8 @@ public sealed partial class GossipNode
     [MemberNotNull(nameof(_options), nameof(_roster))]
     internal void Reset(NodeId id, GossipNodeOptions options, StaticRoster list, NodeDisk? kept, MemberTable? table)
     {
-        (_options, _optional) = (options, null);
+        _options = options;
+        _optional = null;
         var incarnation = kept?.Incarnation ?? default;
         _store = new ValueStore(id, options.Value, options.MembershipKind.HandlesWrites ? null : kept?.Value);
         _disseminator = new Disseminator(options.Dissemination);
@@ -295,7 +296,8 @@ public sealed partial class GossipNode
     {
         if (list.Overlay is not null)
         {
-            (_optional ??= new OptionalNodeState()).Neighbors = new NeighborRoster(Id, list) { Members = _roster };
+            _optional ??= new OptionalNodeState();
+            _optional.Neighbors = new NeighborRoster(Id, list) { Members = _roster };
             _swim?.Restrict(list);
         }
     }

@@ -11,7 +11,11 @@ public class MembershipKind
     /// <summary>Creates a kind.</summary>
     /// <param name="name">The name in files and links: lowercase words with dashes.</param>
     /// <param name="label">The name in forms.</param>
-    protected MembershipKind(string name, string label) => (Name, Label) = (name, label);
+    protected MembershipKind(string name, string label)
+    {
+        Name = name;
+        Label = label;
+    }
 
     /// <summary>From a fixed list. No member is ever considered dead.</summary>
     public static MembershipKind Static { get; } = new("static", "static list") { DetectsFailures = false };

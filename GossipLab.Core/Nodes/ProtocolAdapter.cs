@@ -48,7 +48,8 @@ internal sealed class ProtocolAdapter(INode node)
     private Turn<DriverEffects> Begin<TEffects>(scoped in Turn<TEffects> turn, out Box<TEffects> box)
         where TEffects : struct, IEffects
     {
-        _box = box = _box as Box<TEffects> ?? new Box<TEffects>();
+        box = _box as Box<TEffects> ?? new Box<TEffects>();
+        _box = box;
         box.Effects = turn.Effects;
         _effects = new DriverEffects(box);
         return new Turn<DriverEffects>(turn.Self, turn.Now, turn.Random, ref _effects);

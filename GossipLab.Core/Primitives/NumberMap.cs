@@ -85,7 +85,11 @@ internal struct NumberMap<TValue>
     {
         var length = capacity == 0 ? 0 : (int)BitOperations.RoundUpToPowerOf2((uint)(capacity * 4 / 3 + 2));
         Count = 0;
-        _entries = Length >= length && Length <= Math.Max(KeptWhenEmpty, 2 * length) ? _entries : null;
+        if (Length < length || Length > Math.Max(KeptWhenEmpty, 2 * length))
+        {
+            _entries = null;
+        }
+
         _entries.AsSpan().Clear();
         if (Length < length)
         {
@@ -106,8 +110,13 @@ internal struct NumberMap<TValue>
 
         ref var entry = ref _entries![SlotOf(_entries, number)]; // allocated above if necessary
         var isNew = entry.Key == 0;
-        (entry.Key, entry.Value) = (number + 1, value);
-        Count += isNew ? 1 : 0;
+        entry.Key = number + 1;
+        entry.Value = value;
+        if (isNew)
+        {
+            Count++;
+        }
+
         return isNew;
     }
 
@@ -143,7 +152,8 @@ internal struct NumberMap<TValue>
 
     public void CopyFrom(in NumberMap<TValue> other)
     {
-        (Count, _shift) = (other.Count, other._shift);
+        Count = other.Count;
+        _shift = other._shift;
         if (Count == 0)
         {
             _entries = null;
@@ -197,7 +207,8 @@ internal struct NumberMap<TValue>
     // Returns the slot of a number, or the free slot where it belongs.
     private readonly int SlotOf(Entry[] entries, int number)
     {
-        var (slot, mask) = (Home(number), Mask);
+        var slot = Home(number);
+        var mask = Mask;
         for (var key = At(entries, slot).Key; key != 0 && key != number + 1; key = At(entries, slot).Key)
         {
             slot = (slot + 1) & mask;
@@ -209,7 +220,8 @@ internal struct NumberMap<TValue>
     // Moves up the entries that a search would no longer reach, so that no tombstones are needed.
     private readonly void CloseGap(int gap)
     {
-        var (entries, mask) = (_entries!, Mask);
+        var entries = _entries!;
+        var mask = Mask;
         for (var slot = (gap + 1) & mask; entries[slot].Key != 0; slot = (slot + 1) & mask)
         {
             var home = Home(entries[slot].Key - 1);

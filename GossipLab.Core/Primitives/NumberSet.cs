@@ -42,7 +42,11 @@ internal struct NumberSet
     public void SyncState(StateSerializer state)
     {
         var length = state.Sync(_words?.Length ?? 0);
-        _words = state.IsReading ? new ulong[length] : _words;
+        if (state.IsReading)
+        {
+            _words = new ulong[length];
+        }
+
         foreach (ref var word in _words.AsSpan())
         {
             word = (ulong)state.Sync((long)word);

@@ -28,7 +28,12 @@ public readonly struct Permutation
         _bits = Math.Max(2, BitOperations.Log2((uint)(count - 1) | 1) + 1);
     }
 
-    private Permutation(ulong key, int count, int bits) => (_key, _count, _bits) = (key, count, bits);
+    private Permutation(ulong key, int count, int bits)
+    {
+        _key = key;
+        _count = count;
+        _bits = bits;
+    }
 
     /// <summary>Returns the number at a position of the permutation.</summary>
     /// <param name="place">The position; 0 to count-1.</param>

@@ -67,7 +67,9 @@ public readonly record struct Ratio
     {
         while (smaller != 0)
         {
-            (larger, smaller) = (smaller, larger % smaller);
+            var remainder = larger % smaller;
+            larger = smaller;
+            smaller = remainder;
         }
 
         return larger;

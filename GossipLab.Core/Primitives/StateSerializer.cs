@@ -24,10 +24,18 @@ public sealed class StateSerializer
     private int _object;
 
     /// <summary>Creates an empty serializer for writing.</summary>
-    public StateSerializer() => (_pages, _objects) = ([], []);
+    public StateSerializer()
+    {
+        _pages = [];
+        _objects = [];
+    }
 
-    private StateSerializer(List<byte[]> pages, List<object> objects) =>
-        (_pages, _objects, IsReading) = (pages, objects, true);
+    private StateSerializer(List<byte[]> pages, List<object> objects)
+    {
+        _pages = pages;
+        _objects = objects;
+        IsReading = true;
+    }
 
     /// <summary>Whether the serializer reads stored state.</summary>
     public bool IsReading { get; }
@@ -125,7 +133,8 @@ public sealed class StateSerializer
             _pages.Add(new byte[PageBytes]);
         }
 
-        (_page, _place) = (_pages[_nextPage++], 0);
+        _page = _pages[_nextPage++];
+        _place = 0;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

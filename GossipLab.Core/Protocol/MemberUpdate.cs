@@ -32,7 +32,11 @@ public readonly record struct MemberUpdate
     public NodeAddress Address
     {
         get => new(_host, _port);
-        init => (_host, _port) = (value.Host, value.Port);
+        init
+        {
+            _host = value.Host;
+            _port = value.Port;
+        }
     }
 
     /// <summary>Metadata of the subject; only set for alive.</summary>
@@ -42,7 +46,12 @@ public readonly record struct MemberUpdate
     public ProtocolVersions Versions
     {
         get => new(_minVersion, _maxVersion, _version);
-        init => (_minVersion, _maxVersion, _version) = (value.Min, value.Max, value.Spoken);
+        init
+        {
+            _minVersion = value.Min;
+            _maxVersion = value.Max;
+            _version = value.Spoken;
+        }
     }
 
     /// <summary>Creates an update: the subject is alive at this incarnation.</summary>

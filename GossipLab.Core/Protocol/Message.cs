@@ -12,10 +12,19 @@ public struct Message
 {
     private Message(MessageKind kind) => Kind = kind;
 
-    private Message(MessageKind kind, in VersionedValue value) => (Kind, Value) = (kind, value);
+    private Message(MessageKind kind, in VersionedValue value)
+    {
+        Kind = kind;
+        Value = value;
+    }
 
-    private Message(MessageKind kind, NodeId subject, uint sequence, MemberUpdates updates) =>
-        (Kind, Subject, Sequence, Updates) = (kind, subject, sequence, updates);
+    private Message(MessageKind kind, NodeId subject, uint sequence, MemberUpdates updates)
+    {
+        Kind = kind;
+        Subject = subject;
+        Sequence = sequence;
+        Updates = updates;
+    }
 
     /// <summary>The kind of the message.</summary>
     public MessageKind Kind { readonly get; private set; }
@@ -160,7 +169,10 @@ public struct Message
     /// <summary>Turns this instance into a message that carries or requests a value.</summary>
     internal void Assign(MessageKind kind, in VersionedValue value)
     {
-        (Kind, Flag, Sequence, Subject) = (kind, false, 0, default);
+        Kind = kind;
+        Flag = false;
+        Sequence = 0;
+        Subject = default;
         Value = new VersionedValue(value.Value, value.Generation, value.Writer);
         if (!Updates.IsDefault)
         {
@@ -174,7 +186,10 @@ public struct Message
     /// </summary>
     internal void Assign(in Message other)
     {
-        (Kind, Flag, Sequence, Subject) = (other.Kind, other.Flag, other.Sequence, other.Subject);
+        Kind = other.Kind;
+        Flag = other.Flag;
+        Sequence = other.Sequence;
+        Subject = other.Subject;
         Value = new VersionedValue(other.Value.Value, other.Value.Generation, other.Value.Writer);
         if (!other.Updates.IsDefault || !Updates.IsDefault)
         {

@@ -18,7 +18,8 @@ public sealed class TimerType
         ArgumentOutOfRangeException.ThrowIfNegative(number);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(number, MaxCount);
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
-        (Kind, Name) = ((TimerKind)(FirstKind + number), name);
+        Kind = (TimerKind)(FirstKind + number);
+        Name = name;
     }
 
     /// <summary>The number of the type in timers.</summary>

@@ -192,7 +192,8 @@ public sealed record RunSetting<TOptions> : RunSetting
             return null;
         }
 
-        var (number, max) = (GetNumber(options), MaxIn?.Invoke(options) ?? Max);
+        var number = GetNumber(options);
+        var max = MaxIn?.Invoke(options) ?? Max;
         return (number >= Min || (IsZeroNever && number == 0)) && number <= max
             ? null : new SettingError(this, number, max);
     }

@@ -15,8 +15,13 @@ public static class SettingText
     public static string Write<TOptions>(RunSetting<TOptions> setting, TOptions options)
     {
         ArgumentNullException.ThrowIfNull(setting);
-        return setting.GetNumber is not { } get ? WordOf(setting.Get(options))
-            : IsShare(setting) ? (get(options) / 100).ToString("0.######", CultureInfo.InvariantCulture)
+        if (setting.GetNumber is not { } get)
+        {
+            return WordOf(setting.Get(options));
+        }
+
+        return IsShare(setting)
+            ? (get(options) / 100).ToString("0.######", CultureInfo.InvariantCulture)
             : get(options).ToString("0", CultureInfo.InvariantCulture);
     }
 
@@ -45,9 +50,13 @@ public static class SettingText
     public static string Allowed(RunSetting setting)
     {
         ArgumentNullException.ThrowIfNull(setting);
-        return setting.Choices.Count > 0
-            ? $"one of {string.Join(", ", setting.Choices.Select(choice => WordOf(choice.Value)))}"
-            : IsShare(setting) ? "a share from 0 to 1, for example 0.05"
+        if (setting.Choices.Count > 0)
+        {
+            return $"one of {string.Join(", ", setting.Choices.Select(choice => WordOf(choice.Value)))}";
+        }
+
+        return IsShare(setting)
+            ? "a share from 0 to 1, for example 0.05"
             : string.Create(CultureInfo.InvariantCulture,
                 $"a whole number from {setting.MinInput:#,0} to {setting.Max:#,0}");
     }

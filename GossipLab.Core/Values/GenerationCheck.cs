@@ -32,8 +32,11 @@ internal sealed class GenerationCheck
     /// <summary>Creates a check without offers or answers.</summary>
     /// <param name="options">The settings for values.</param>
     /// <param name="interval">Time between two gossip rounds.</param>
-    public GenerationCheck(ValueOptions options, TimeSpan interval) =>
-        (_options, _answerTimeout) = (options, interval > TimeSpan.FromSeconds(1) ? interval : TimeSpan.FromSeconds(1));
+    public GenerationCheck(ValueOptions options, TimeSpan interval)
+    {
+        _options = options;
+        _answerTimeout = interval > TimeSpan.FromSeconds(1) ? interval : TimeSpan.FromSeconds(1);
+    }
 
     // Time after which offers and answers expire.
     private TimeSpan MaxAge => 10 * _answerTimeout;
@@ -55,8 +58,11 @@ internal sealed class GenerationCheck
     /// <summary>Records that members were asked what they hold.</summary>
     /// <param name="members">The members.</param>
     /// <param name="now">The current time.</param>
-    public void NoteQuestion(ReadOnlySpan<NodeId> members, Instant now) =>
-        (_asked, _askedAt) = (members.ToArray(), now);
+    public void NoteQuestion(ReadOnlySpan<NodeId> members, Instant now)
+    {
+        _asked = members.ToArray();
+        _askedAt = now;
+    }
 
     /// <summary>Records the answer of a member.</summary>
     /// <param name="from">The member.</param>

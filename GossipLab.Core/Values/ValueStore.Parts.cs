@@ -79,7 +79,8 @@ public partial struct ValueStore
         }
 
         var parts = _siblings.Values;
-        var (sum, changes) = (_options.InitialValue, 0L);
+        var sum = _options.InitialValue;
+        var changes = 0L;
         foreach (ref readonly var each in parts)
         {
             sum = unchecked(sum + each.Value);

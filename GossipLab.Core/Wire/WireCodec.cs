@@ -147,7 +147,11 @@ public static class WireCodec
             reader.Fail(WireError.Trailing);
         }
 
-        envelope = reader.Error == WireError.None ? envelope : default;
+        if (reader.Error != WireError.None)
+        {
+            envelope = default;
+        }
+
         return reader.Error;
     }
 
@@ -159,15 +163,23 @@ public static class WireCodec
             reader.Fail(WireError.Number);
         }
 
-        var (from, address, to) = (reader.Name(isSomebody: true), reader.Address(), reader.Name(isSomebody: false));
+        var from = reader.Name(isSomebody: true);
+        var address = reader.Address();
+        var to = reader.Name(isSomebody: false);
         var message = Message.OfKind(kind, flag == 1);
         var subject = message.HasSubject ? reader.Name(isSomebody: true) : NodeId.None;
-        message = message.CarriesValue
-            ? message.WithValue(new VersionedValue(
-                reader.Signed(), new Generation(reader.Signed()), reader.Name(isSomebody: false)))
-            : message;
+        if (message.CarriesValue)
+        {
+            message = message.WithValue(new VersionedValue(
+                reader.Signed(), new Generation(reader.Signed()), reader.Name(isSomebody: false)));
+        }
+
         message = message.WithSubject(subject, message.HasSequence ? reader.Small() : 0);
-        message = message.IsAboutValue ? message : message.WithUpdates(ReadUpdates(ref reader));
+        if (!message.IsAboutValue)
+        {
+            message = message.WithUpdates(ReadUpdates(ref reader));
+        }
+
         return new Envelope(from, address, to, message);
     }
 

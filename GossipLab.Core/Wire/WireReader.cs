@@ -20,7 +20,13 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, IMemberNames names)
 
     public readonly bool IsAtEnd => _at == _bytes.Length;
 
-    public void Fail(WireError error) => Error = Error == WireError.None ? error : Error;
+    public void Fail(WireError error)
+    {
+        if (Error == WireError.None)
+        {
+            Error = error;
+        }
+    }
 
     public byte Byte() => Take(1) is [var value] ? value : (byte)0;
 

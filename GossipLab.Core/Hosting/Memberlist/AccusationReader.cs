@@ -57,7 +57,11 @@ internal sealed class AccusationReader(string self, Instant joinedAt, uint incar
         }
 
         _last = (accused, accusation.State);
-        _deadAt = accusation.State == MemberState.Dead ? now : _deadAt;
+        if (accusation.State == MemberState.Dead)
+        {
+            _deadAt = now;
+        }
+
         return accusation;
     }
 }

@@ -29,11 +29,18 @@ public sealed record ClusterProgram(string Name, MembershipOptions? Defaults, st
         }
 
         var agents = list.Members.Where(member => TagOf(member, "build") is not null).ToList();
-        return agents.Count == 0 ? new("Serf", MembershipOptions.Lan)
-            : agents.Exists(agent => TagOf(agent, "role") == "nomad")
-                ? new("Nomad", MembershipOptions.Wan, "Nomad admits only its own servers.")
-            : agents.TrueForAll(IsInConsulWanPool)
-                ? new("Consul", MembershipOptions.Wan, "Consul's WAN pool admits only Consul servers.")
+        if (agents.Count == 0)
+        {
+            return new("Serf", MembershipOptions.Lan);
+        }
+
+        if (agents.Exists(agent => TagOf(agent, "role") == "nomad"))
+        {
+            return new("Nomad", MembershipOptions.Wan, "Nomad admits only its own servers.");
+        }
+
+        return agents.TrueForAll(IsInConsulWanPool)
+            ? new("Consul", MembershipOptions.Wan, "Consul's WAN pool admits only Consul servers.")
             : new("Consul", MembershipOptions.Lan);
     }
 

@@ -129,14 +129,19 @@ public sealed partial class MemberlistHost
 
     private void NoteJoined()
     {
-        (JoinProblem, _isAdmitted) = (null, true);
+        JoinProblem = null;
+        _isAdmitted = true;
         _accusations ??= new AccusationReader(Name, _loop.Timers.Now, _swim.Incarnation.Number);
         if (IsSerf)
         {
             _serf.Join();
         }
 
-        _joined = _joined.Task.IsFaulted ? _loop.CreateSource<bool>() : _joined; // The name was in use before.
+        if (_joined.Task.IsFaulted)
+        {
+            _joined = _loop.CreateSource<bool>();
+        }
+ // The name was in use before.
         _afterBatch.Add(_joined);
     }
 
@@ -167,7 +172,11 @@ public sealed partial class MemberlistHost
 
     private void FailJoin(string problem)
     {
-        _joined = _joined.Task.IsFaulted ? _loop.CreateSource<bool>() : _joined; // An earlier reason is replaced.
+        if (_joined.Task.IsFaulted)
+        {
+            _joined = _loop.CreateSource<bool>();
+        }
+ // An earlier reason is replaced.
         _joined.TrySetException(new InvalidOperationException(problem));
     }
 

@@ -54,12 +54,15 @@ public sealed partial class MemberlistHost : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Contacts.Count, NodeHostOptions.MaxContacts);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Meta.Length, MemberMeta.MaxBytes);
-        (_options, _transport, _time) = (options, transport, time ?? TimeProvider.System);
+        _options = options;
+        _transport = transport;
+        _time = time ?? TimeProvider.System;
         _loop = new HostLoop(MaxWaiting, _time)
         {
             Fire = Fire, EndBatch = Publish, Ended = CancelWaiting, Schedule = options.Schedule,
         };
-        (_joined, _left) = (_loop.CreateSource<bool>(), _loop.CreateSource<bool>());
+        _joined = _loop.CreateSource<bool>();
+        _left = _loop.CreateSource<bool>();
         _random = NodeHost.RandomFor(options.Name, options.Seed);
         _book = new AddressBook(options.Name, options.Address, MaxNames, allowsAnyName: true);
         _nonMember = _book.AddContact("0.0.0.0:1"); // Replaced with each use.

@@ -139,7 +139,8 @@ internal sealed class MemberlistTranslator(AddressBook book, Func<NodeId, string
             return new AliveMessage(ToListed(update));
         }
 
-        var (node, from) = (book.NameOf(update.Subject) ?? "", book.NameOf(update.From) ?? "");
+        var node = book.NameOf(update.Subject) ?? "";
+        var from = book.NameOf(update.From) ?? "";
         return update.State == MemberState.Suspect
             ? new SuspectMessage(node, update.Incarnation.Number, from)
             : new DeadMessage(node, update.Incarnation.Number, from);

@@ -135,7 +135,11 @@ internal sealed class SerfMember(string self)
         _time.Witness(state.Time - 1);
         _eventTime.Witness(state.EventTime - 1);
         _queryTime.Witness(state.QueryTime - 1);
-        _minEventTime = isFirst && !_hasReceivedEvent ? Math.Max(_minEventTime, state.EventTime) : _minEventTime;
+        if (isFirst && !_hasReceivedEvent)
+        {
+            _minEventTime = Math.Max(_minEventTime, state.EventTime);
+        }
+
         var left = state.LeftMembers.ToHashSet(StringComparer.Ordinal);
         foreach (var (node, time) in state.StatusTimes.Where(status => IsKnown(status.Node)))
         {
@@ -260,7 +264,13 @@ internal struct LamportClock()
     public long Next() => ++Time;
 
     /// <summary>Advances the clock beyond a received time.</summary>
-    public void Witness(long time) => Time = time >= Time && time < long.MaxValue ? time + 1 : Time;
+    public void Witness(long time)
+    {
+        if (time >= Time && time < long.MaxValue)
+        {
+            Time = time + 1;
+        }
+    }
 }
 
 /// <summary>

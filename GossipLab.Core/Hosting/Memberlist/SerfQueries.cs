@@ -132,22 +132,49 @@ internal sealed class SerfQueries(
     };
 
     // An agent whose name has two addresses asks the others, and ends if the majority lists the other one.
-    private SerfInternalMessage? AnswerConflict(string name) => name == peers.Self.Name ? null : new(
-        SerfKind.ConflictResponse, find(name) is not { } member ? default : MsgpackValue.Map(
-            ("Addr", MsgpackValue.Raw(member.Address)), ("Name", member.Name), ("Port", member.Port)));
+    private SerfInternalMessage? AnswerConflict(string name)
+    {
+        if (name == peers.Self.Name)
+        {
+            return null;
+        }
+
+        var fields = find(name) is { } member
+            ? MsgpackValue.Map(("Addr", MsgpackValue.Raw(member.Address)), ("Name", member.Name), ("Port", member.Port))
+            : default;
+        return new SerfInternalMessage(SerfKind.ConflictResponse, fields);
+    }
 
     // The answer is encrypted like all traffic, so only who has a key can read the others.
     private SerfInternalMessage AnswerKeys(string command, ReadOnlyMemory<byte> payload)
     {
-        var problem = keyring.Keys.Count == 0 ? "The member does not use encryption."
-            : command == "list-keys" ? null
-            : SerfCodec.TryRead(payload, out var read) == MemberlistError.None && read is SerfInternalMessage request
-                && EncryptionKey.TryCreate(request.Fields.Field("Key").Bytes.Span) is { } key
-                ? keyring.Apply(command, key) : "A key must have 16, 24 or 32 bytes.";
+        var problem = ApplyKeyCommand(command, payload);
         MsgpackValue[] keys = command == "list-keys" ? [.. keyring.Keys.Select(one => (MsgpackValue)one.Export())] : [];
         return new SerfInternalMessage(SerfKind.KeyResponse, MsgpackValue.Map(
             ("Keys", MsgpackValue.Array(keys)), ("Message", problem ?? ""),
             ("PrimaryKey", keys is [var first, ..] ? first : ""), ("Result", problem is null)));
+    }
+
+    // Returns why the command failed, or null.
+    private string? ApplyKeyCommand(string command, ReadOnlyMemory<byte> payload)
+    {
+        if (keyring.Keys.Count == 0)
+        {
+            return "The member does not use encryption.";
+        }
+
+        if (command == "list-keys")
+        {
+            return null;
+        }
+
+        if (SerfCodec.TryRead(payload, out var read) == MemberlistError.None && read is SerfInternalMessage request
+            && EncryptionKey.TryCreate(request.Fields.Field("Key").Bytes.Span) is { } key)
+            {
+            return keyring.Apply(command, key);
+        }
+
+        return "A key must have 16, 24 or 32 bytes.";
     }
 }
 

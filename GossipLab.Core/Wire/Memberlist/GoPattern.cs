@@ -24,10 +24,21 @@ internal static class GoPattern
         for (var at = 0; at < pattern.Length;)
         {
             var rest = pattern.AsSpan(at);
-            var (text, length) = rest is ['\\', _, ..] ? ReadEscape(rest, isInClass: classStart >= 0)
-                : classStart >= 0 ? ReadInClass(rest, isFirst: at == classStart) : ReadPlain(rest);
-            classStart = classStart < 0 && rest[0] == '[' ? at + length
-                : rest[0] == ']' && at != classStart ? -1 : classStart;
+            var (text, length) = rest switch
+            {
+                ['\\', _, ..] => ReadEscape(rest, isInClass: classStart >= 0),
+                _ when classStart >= 0 => ReadInClass(rest, isFirst: at == classStart),
+                _ => ReadPlain(rest),
+            };
+            if (classStart < 0 && rest[0] == '[')
+            {
+                classStart = at + length;
+            }
+            else if (rest[0] == ']' && at != classStart)
+            {
+                classStart = -1;
+            }
+
             result.Append(text);
             at += length;
         }

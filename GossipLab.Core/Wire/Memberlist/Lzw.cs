@@ -133,7 +133,8 @@ internal static class Lzw
             }
 
             Write(Clear);
-            (_width, _high) = (MinWidth, End);
+            _width = MinWidth;
+            _high = End;
             return false;
         }
 
@@ -163,7 +164,8 @@ internal static class Lzw
             }
 
             code = (int)(_bits & ((1u << width) - 1));
-            (_bits, _bitCount) = (_bits >> width, _bitCount - width);
+            _bits = _bits >> width;
+            _bitCount = _bitCount - width;
             return _bitCount >= 0;
         }
     }
@@ -190,7 +192,9 @@ internal static class Lzw
         {
             if (code == Clear)
             {
-                (Width, _high, _last) = (MinWidth, End, None);
+                Width = MinWidth;
+                _high = End;
+                _last = None;
                 return MemberlistError.None;
             }
 
@@ -208,10 +212,12 @@ internal static class Lzw
             _output.Write(_text.AsSpan(start));
             if (_last != None)
             {
-                (_prefixes[_high], _suffixes[_high]) = ((ushort)_last, first);
+                _prefixes[_high] = (ushort)_last;
+                _suffixes[_high] = first;
             }
 
-            (_last, _high) = (code, _high + 1);
+            _last = code;
+            _high = _high + 1;
             if (_high == 1 << Width)
             {
                 (Width, _high, _last) = Width == MaxWidth ? (Width, _high - 1, None) : (Width + 1, _high, _last);

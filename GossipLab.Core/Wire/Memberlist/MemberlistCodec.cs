@@ -146,7 +146,11 @@ public static class MemberlistCodec
         IReadOnlyList<MemberlistMessage> messages, MemberlistAccess access, MemberlistFormat format)
     {
         var packet = MemberlistWriter.Write(messages);
-        packet = format.IsCompressed ? MemberlistWriter.Compress(packet) : packet;
+        if (format.IsCompressed)
+        {
+            packet = MemberlistWriter.Compress(packet);
+        }
+
         if (format.HasChecksum)
         {
             var sum = new byte[4];
@@ -155,8 +159,11 @@ public static class MemberlistCodec
         }
 
         var label = access.LabelBytes();
-        packet = access.Keys is [var key, ..]
-            ? key.Encrypt(format.EncryptionVersion, format.Nonce.Span, packet, label) : packet;
+        if (access.Keys is [var key, ..])
+        {
+            packet = key.Encrypt(format.EncryptionVersion, format.Nonce.Span, packet, label);
+        }
+
         return [.. LabelHeader(label), .. packet];
     }
 
@@ -169,7 +176,11 @@ public static class MemberlistCodec
         MemberlistMessage message, MemberlistAccess access, MemberlistFormat format, bool isAnswer = false)
     {
         var stream = MemberlistWriter.WriteForStream(message);
-        stream = format.IsCompressed ? MemberlistWriter.Compress(stream) : stream;
+        if (format.IsCompressed)
+        {
+            stream = MemberlistWriter.Compress(stream);
+        }
+
         var label = access.LabelBytes();
         if (access.Keys is [var key, ..])
         {
@@ -199,7 +210,11 @@ public static class MemberlistCodec
     {
         var header = LabelHeader(label);
         var hasLabel = header.Length > 0 && bytes.Span.StartsWith(header);
-        bytes = hasLabel ? bytes[header.Length..] : bytes;
+        if (hasLabel)
+        {
+            bytes = bytes[header.Length..];
+        }
+
         return hasLabel;
     }
 

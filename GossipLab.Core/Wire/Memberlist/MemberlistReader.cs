@@ -28,7 +28,8 @@ internal sealed class MemberlistReader(bool isStream)
             return bytes.IsEmpty ? MemberlistError.Truncated : MemberlistError.TooLarge;
         }
 
-        var (kind, content) = ((MemberlistKind)bytes.Span[0], bytes[1..]);
+        var kind = (MemberlistKind)bytes.Span[0];
+        var content = bytes[1..];
         return kind switch
         {
             MemberlistKind.Compressed => ReadCompressed(content, depth),
@@ -44,7 +45,8 @@ internal sealed class MemberlistReader(bool isStream)
     {
         var reader = new MsgpackReader(content);
         var fields = new MsgpackFields(reader.Read());
-        var (algorithm, compressed) = (fields.Byte("Algo"), fields.Bytes("Buf"));
+        var algorithm = fields.Byte("Algo");
+        var compressed = fields.Bytes("Buf");
         if (reader.Error != MemberlistError.None || !fields.IsValid || algorithm != 0)
         {
             return reader.Error == MemberlistError.None ? MemberlistError.Malformed : reader.Error;
@@ -81,7 +83,11 @@ internal sealed class MemberlistReader(bool isStream)
                 return error;
             }
 
-            first = first == MemberlistError.None ? error : first;
+            if (first == MemberlistError.None)
+            {
+                first = error;
+            }
+
             at += length;
         }
 
@@ -92,7 +98,8 @@ internal sealed class MemberlistReader(bool isStream)
     {
         var reader = new MsgpackReader(content);
         var header = new MsgpackFields(reader.Read());
-        var (isJoin, count) = (header.Flag("Join"), header.Long("Nodes"));
+        var isJoin = header.Flag("Join");
+        var count = header.Long("Nodes");
         var stateBytes = header.Long("UserStateLen", SkipsState ? long.MaxValue : MemberlistCodec.MaxBytes);
         if (count > MemberlistCodec.MaxMembers)
         {

@@ -40,7 +40,13 @@ internal ref struct MsgpackReader(ReadOnlyMemory<byte> bytes)
         return _bytes.Slice(Position - (int)length, (int)length);
     }
 
-    private void Fail(MemberlistError error) => Error = Error == MemberlistError.None ? error : Error;
+    private void Fail(MemberlistError error)
+    {
+        if (Error == MemberlistError.None)
+        {
+            Error = error;
+        }
+    }
 
     private MsgpackValue Read(int depth)
     {

@@ -38,11 +38,23 @@ public readonly struct MsgpackValue
     private readonly ReadOnlyMemory<byte> _bytes;
     private readonly MsgpackValue[]? _items;
 
-    private MsgpackValue(MsgpackKind kind, long number) => (Kind, _number) = (kind, number);
+    private MsgpackValue(MsgpackKind kind, long number)
+    {
+        Kind = kind;
+        _number = number;
+    }
 
-    private MsgpackValue(MsgpackKind kind, ReadOnlyMemory<byte> bytes) => (Kind, _bytes) = (kind, bytes);
+    private MsgpackValue(MsgpackKind kind, ReadOnlyMemory<byte> bytes)
+    {
+        Kind = kind;
+        _bytes = bytes;
+    }
 
-    private MsgpackValue(MsgpackKind kind, MsgpackValue[] items) => (Kind, _items) = (kind, items);
+    private MsgpackValue(MsgpackKind kind, MsgpackValue[] items)
+    {
+        Kind = kind;
+        _items = items;
+    }
 
     /// <summary>The type of the value.</summary>
     public MsgpackKind Kind { get; }

@@ -142,7 +142,8 @@ public static class SerfCodec
 
     private static SerfState ReadState(ref MsgpackFields fields)
     {
-        var (left, times) = (new List<string>(), new List<(string, long)>());
+        var left = new List<string>();
+        var times = new List<(string, long)>();
         foreach (var name in fields.Items("LeftMembers"))
         {
             left.Add(name.Text);

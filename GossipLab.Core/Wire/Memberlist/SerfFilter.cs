@@ -57,7 +57,8 @@ public static class SerfFilter
 
     private static bool? MatchesTag(MsgpackFields fields, IReadOnlyList<(string Name, string Value)> tags)
     {
-        var (tag, pattern) = (fields.Text("Tag"), fields.Text("Expr"));
+        var tag = fields.Text("Tag");
+        var pattern = fields.Text("Expr");
         var value = tags.FirstOrDefault(one => one.Name == tag).Value ?? "";
         try
         {
