@@ -52,7 +52,8 @@ internal sealed partial class CauseGraphBuilder
     /// <summary>Returns the obstacle with the name of the affected message in front of its text.</summary>
     internal Obstacle? Named(MessageHistory way, TraceEntry end)
     {
-        var (flight, message) = (way.Sent.Flight, way.Sent.Message);
+        var flight = way.Sent.Flight;
+        var message = way.Sent.Message;
         return FindObstacle(way, end.Stamp.Id, end.Stamp.At) is { } obstacle
             ? obstacle with
             {
@@ -90,11 +91,13 @@ internal sealed partial class CauseGraphBuilder
         };
     }
 
-    private static string Drawn(MessageHistory way) => way.Draw is { Chance.Value: >= 1 }
-        ? ", which loses everything"
-        : way.Draw is { } draw ? $" (random draw {CausePhrases.Chance(draw.Roll)}, "
-            + $"below the loss probability of {CausePhrases.Chance(draw.Chance.Value)})"
-        : "";
+    private static string Drawn(MessageHistory way) => way.Draw switch
+    {
+        { Chance.Value: >= 1 } => ", which loses everything",
+        { } draw => $" (random draw {CausePhrases.Chance(draw.Roll)}, "
+            + $"below the loss probability of {CausePhrases.Chance(draw.Chance.Value)})",
+        null => "",
+    };
 
     // Returns the command since which this random draw has meant loss; null if the message was lost without a command.
     private TraceEntry? LossCommand(MessageHistory way, SimulatedNetwork.LossDraw draw)
@@ -106,7 +109,15 @@ internal sealed partial class CauseGraphBuilder
             // The command of a command entry is never null.
             if (ChanceAfter(command.Command!, way.Sent.Flight, draw.Source) is { } chance)
             {
-                found = draw.Roll >= chance.Value ? null : isLost ? found : command;
+                if (draw.Roll >= chance.Value)
+                {
+                    found = null;
+                }
+                else if (!isLost)
+                {
+                    found = command;
+                }
+
                 isLost = draw.Roll < chance.Value;
             }
         }
@@ -139,7 +150,8 @@ internal sealed partial class CauseGraphBuilder
 
     private Obstacle AtMachine(TraceEntry lost, MachineFaultKind kind, string text)
     {
-        var (flight, at) = (lost.Flight, lost.Stamp.At);
+        var flight = lost.Flight;
+        var at = lost.Stamp.At;
         var period = _machines.Find(flight.To, kind, at) ?? _machines.Find(flight.To, MachineFaultKind.Slow, at);
         return new Obstacle(
             period is null ? text : $"{text} (since {CausePhrases.Time(period.From)})", CauseForm.ActualState)
@@ -193,7 +205,8 @@ internal sealed partial class CauseGraphBuilder
 
     private TraceEntry? PartitionBefore(TraceEntry lost)
     {
-        var (from, to) = (lost.Flight.From, lost.Flight.To);
+        var from = lost.Flight.From;
+        var to = lost.Flight.To;
         return LastCommand(entry => entry.Stamp.Id < lost.Stamp.Id
             && entry.Command is CreatePartition partition
             && partition.Side.Contains(from) != partition.Side.Contains(to));
@@ -201,7 +214,8 @@ internal sealed partial class CauseGraphBuilder
 
     private TraceEntry? CutBefore(TraceEntry lost)
     {
-        var (from, to) = (lost.Flight.From, lost.Flight.To);
+        var from = lost.Flight.From;
+        var to = lost.Flight.To;
         return LastCommand(entry => entry.Stamp.Id < lost.Stamp.Id && entry.Command is CutLink cut
             && ((cut.From == from && cut.To == to) || (cut.BothWays && cut.From == to && cut.To == from)));
     }

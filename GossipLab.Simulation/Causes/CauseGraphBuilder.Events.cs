@@ -14,7 +14,8 @@ internal sealed partial class CauseGraphBuilder
             return AddCommand(effect, entry);
         }
 
-        var (stamp, what) = (entry.Stamp, entry.What);
+        var stamp = entry.Stamp;
+        var what = entry.What;
         return Add(effect, new CauseNode
         {
             Form = entry.Kind == TraceKind.Command ? CauseForm.Command : CauseForm.Effect,
@@ -46,7 +47,8 @@ internal sealed partial class CauseGraphBuilder
             return EventSentence.Of(entry);
         }
 
-        var (node, subject) = (entry.Stamp.Node, entry.What.Subject);
+        var node = entry.Stamp.Node;
+        var subject = entry.What.Subject;
         var teller = _record.Find(entry.Stamp.Cause) is { Kind: TraceKind.Arrived } arrival
             && arrival.Flight.From != subject ? $", as reported by {arrival.Flight.From}" : "";
         return ForgottenBefore(entry) is null ? $"{EventSentence.Of(entry)}{teller}"

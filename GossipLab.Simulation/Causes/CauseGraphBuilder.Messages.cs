@@ -14,7 +14,8 @@ internal sealed partial class CauseGraphBuilder
     // The node of the graph is the sender, so that a chain of messages shows the path of the information.
     private CauseNode AddMessage(CauseNode? effect, MessageHistory way, TraceEntry? about)
     {
-        var (flight, message) = (way.Sent.Flight, way.Sent.Message);
+        var flight = way.Sent.Flight;
+        var message = way.Sent.Message;
         var arrived = way.Arrived is { } arrival ? $", and it arrived at {CausePhrases.Time(arrival.Stamp.At)}" : "";
         var subject = about is null ? "" : $":{about.What.Subject}:{about.What.State}";
         return Add(effect, new CauseNode
@@ -57,7 +58,8 @@ internal sealed partial class CauseGraphBuilder
     // Adds what a message carries and how the sender knew it, for the first MaxCargo updates.
     private void AddContents(CauseNode root, MessageHistory way)
     {
-        var (sent, message) = (way.Sent, way.Sent.Message);
+        var sent = way.Sent;
+        var message = way.Sent.Message;
         if (message.CarriesValue)
         {
             AddSource(root, way, NodeEvent.OfValue(
@@ -82,16 +84,21 @@ internal sealed partial class CauseGraphBuilder
     private string Origin(NodeId sender, TraceEntry about)
     {
         var what = about.What;
-        return what.Kind == NodeEventKind.BeliefChanged && what.Subject == sender
-            ? $"{sender} announced itself: {(what.State == MemberState.Left ? "it is leaving" : "it is alive")}"
-            : _record.DroppedCount > 0 ? $"{sender} knew it before the recorded part of the run"
+        if (what.Kind == NodeEventKind.BeliefChanged && what.Subject == sender)
+        {
+            return $"{sender} announced itself: {(what.State == MemberState.Left ? "it is leaving" : "it is alive")}";
+        }
+
+        return _record.DroppedCount > 0
+            ? $"{sender} knew it before the recorded part of the run"
             : $"{sender} knew it from the start";
     }
 
     /// <summary>Returns the event from which the sender knew what the message says; null if none is recorded.</summary>
     private TraceEntry? SourceOf(MessageHistory way, TraceEntry about)
     {
-        var (sender, sent) = (way.Sent.Flight.From, way.Sent.Stamp.Id);
+        var sender = way.Sent.Flight.From;
+        var sent = way.Sent.Stamp.Id;
         if (about.What.Kind is NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored)
         {
             return _record.LastBefore(sent, other => other.Kind == TraceKind.Reported && other.Stamp.Node == sender
@@ -136,7 +143,8 @@ internal sealed partial class CauseGraphBuilder
 
     private void AddTrigger(CauseNode node, MessageHistory way)
     {
-        var (stamp, flight) = (way.Sent.Stamp, way.Sent.Flight);
+        var stamp = way.Sent.Stamp;
+        var flight = way.Sent.Flight;
         switch (stamp.CauseKind)
         {
             case CauseKind.Timer:
@@ -162,7 +170,9 @@ internal sealed partial class CauseGraphBuilder
 
     private static string DescribeTrigger(TraceEntry sent)
     {
-        var (flight, timer, at) = (sent.Flight, TimerText.NameOf(sent.Stamp), CausePhrases.Time(sent.Stamp.At));
+        var flight = sent.Flight;
+        var timer = TimerText.NameOf(sent.Stamp);
+        var at = CausePhrases.Time(sent.Stamp.At);
         return sent.Message.Kind switch
         {
             MessageKind.Ping => $"at {at} {flight.To} was next in {flight.From}'s random probe order",

@@ -12,7 +12,8 @@ internal sealed partial class CauseGraphBuilder
 
     private void ExplainMissing(CauseNode node, TraceEntry entry, MessageType awaited)
     {
-        var (observer, subject) = (entry.Stamp.Node, entry.What.Subject);
+        var observer = entry.Stamp.Node;
+        var subject = entry.What.Subject;
         bool IsAwaited(TraceEntry other, TraceKind kind) => other.Kind == kind && other.Flight.From == subject
             && other.Flight.To == observer && other.Message.Type == awaited;
         var heard = _record.LastBefore(entry.Stamp.Id, other => IsAwaited(other, TraceKind.Arrived));

@@ -22,7 +22,8 @@ internal sealed partial class CauseGraphBuilder
 
     public CauseGraphBuilder(RunRecord record, Scenario scenario)
     {
-        (_record, _scenario) = (record, scenario);
+        _record = record;
+        _scenario = scenario;
         _machines = new MachineFaultHistory(record.Commands);
         _swim = new SwimExplainer(this, record, scenario, _machines);
     }
@@ -73,7 +74,8 @@ internal sealed partial class CauseGraphBuilder
     /// <summary>Returns the answer for a state that has not changed since the run began.</summary>
     public CauseGraph OfInitialState(CauseQuestion question, string text, Instant at)
     {
-        var (node, subject) = (question.Node, question.Subject);
+        var node = question.Node;
+        var subject = question.Subject;
         Add(null, new CauseNode
         {
             Form = CauseForm.Start, Key = $"birth:{node}", Text = text, Node = node, At = at,
@@ -87,13 +89,18 @@ internal sealed partial class CauseGraphBuilder
 
     private CauseGraph OfBelief(TraceEntry entry)
     {
-        var (what, at) = (entry.What, entry.Stamp.At);
+        var what = entry.What;
+        var at = entry.Stamp.At;
         var isUp = _machines.Find(what.Subject, MachineFaultKind.Down, at) is null;
         return Graph() with
         {
             ActualState = _machines.DescribeState(what.Subject, at),
-            IsFalse = what.State is MemberState.Dead ? isUp : what.State is MemberState.Suspect ? isUp
-                : what.State is MemberState.Alive ? !isUp : null,
+            IsFalse = what.State switch
+            {
+                MemberState.Dead or MemberState.Suspect => isUp,
+                MemberState.Alive => !isUp,
+                _ => null,
+            },
             LaterRefutations = Since(entry),
         };
     }
@@ -128,7 +135,8 @@ internal sealed partial class CauseGraphBuilder
 
     private List<string> Since(TraceEntry belief)
     {
-        var (what, lines) = (belief.What, new List<string>());
+        var what = belief.What;
+        var lines = new List<string>();
         if (what.State is not (MemberState.Suspect or MemberState.Dead))
         {
             return lines;
@@ -170,7 +178,8 @@ internal sealed partial class CauseGraphBuilder
             return AddMore(effect);
         }
 
-        (cause.Id, cause.Depth) = (_nodes.Count, depth);
+        cause.Id = _nodes.Count;
+        cause.Depth = depth;
         _nodes.Add(cause);
         _byKey.Add(cause.Key, cause);
         effect?.Add(cause);

@@ -130,7 +130,16 @@ public sealed record CauseQuestion(CauseQuestionKind Kind, NodeId Node, NodeId S
 
     // The member that a probe message names, otherwise the sender: the record of a member contains all messages that it
     // sent.
-    private static NodeId SubjectOf(TraceEntry entry) => entry.Message.IsAboutValue ? NodeId.None
-        : entry.Message.Kind is MessageKind.Ping or MessageKind.PingRequest or MessageKind.StreamPing
-            && entry.Message.Subject.IsValid ? entry.Message.Subject : entry.Flight.From;
+    private static NodeId SubjectOf(TraceEntry entry)
+    {
+        if (entry.Message.IsAboutValue)
+        {
+            return NodeId.None;
+        }
+
+        return entry.Message.Kind is MessageKind.Ping or MessageKind.PingRequest or MessageKind.StreamPing
+            && entry.Message.Subject.IsValid
+            ? entry.Message.Subject
+            : entry.Flight.From;
+    }
 }

@@ -105,7 +105,8 @@ public sealed class CounterfactualSearch
     // An explanation shows how a node got its value. These rules kept other values from it.
     private static IEnumerable<Rule> ValueObstacles(Inquiry inquiry)
     {
-        var (node, cluster) = (inquiry.Question.Node, inquiry.Cluster);
+        var node = inquiry.Question.Node;
+        var cluster = inquiry.Cluster;
         if (inquiry.Question.Kind is not (CauseQuestionKind.Value or CauseQuestionKind.NotInformed)
             || node.Index >= cluster.NodeCount)
         {
@@ -130,7 +131,8 @@ public sealed class CounterfactualSearch
 
     private static Instant EndOfFollowUp(Inquiry inquiry)
     {
-        var (at, commands) = (inquiry.At, inquiry.Scenario.Commands);
+        var at = inquiry.At;
+        var commands = inquiry.Scenario.Commands;
         var last = commands.Count > 0 && commands[^1].At > at ? commands[^1].At : at;
         return last + FollowUpTime < at + MaxFollowUpTime ? last + FollowUpTime : at + MaxFollowUpTime;
     }
@@ -181,7 +183,8 @@ public sealed record Counterfactual(RunChange Change, string Outcome, bool Flips
             return Flips ? "never" : "";
         }
 
-        var (first, last) = (Recurrences[0], Recurrences[^1]);
+        var first = Recurrences[0];
+        var last = Recurrences[^1];
         if (Recurrences.Count == 1)
         {
             return $"only {(first > asked ? "later" : "earlier")} (at {Seconds(first.Seconds)})";

@@ -9,7 +9,9 @@ internal static class EventSentence
     /// <summary>Returns the description as a sentence without its period.</summary>
     public static string Of(TraceEntry entry)
     {
-        var (node, what, at) = (entry.Stamp.Node, entry.What, CausePhrases.Time(entry.Stamp.At));
+        var node = entry.Stamp.Node;
+        var what = entry.What;
+        var at = CausePhrases.Time(entry.Stamp.At);
         return entry.OwnRule?.DescribePast(entry.Stamp, what) ?? what.Kind switch
         {
             NodeEventKind.BeliefChanged => Belief(node, what, at),
@@ -20,7 +22,8 @@ internal static class EventSentence
 
     private static string Belief(NodeId node, in NodeEvent what, string at)
     {
-        var (subject, number) = (what.Subject, CausePhrases.Number(what.Number));
+        var subject = what.Subject;
+        var number = CausePhrases.Number(what.Number);
         return what.Rule switch
         {
             Rule.SuspicionTimeout => $"{node} declared {subject} dead at {at}: no refutation arrived in time",

@@ -33,7 +33,10 @@ public sealed class Inquiry
     {
         ArgumentNullException.ThrowIfNull(scenario);
         ArgumentNullException.ThrowIfNull(question);
-        (_scenario, Question, _at, _event) = (scenario, question, at, @event);
+        _scenario = scenario;
+        Question = question;
+        _at = at;
+        _event = @event;
         _record = new RunRecord(Topic.Of(question));
         _cluster = new SimulatedCluster(scenario, _record);
         _record.Cluster = _cluster;
@@ -116,16 +119,27 @@ public sealed class Inquiry
             return _record.Messages.TryGetValue(Question.Number, out var way) ? builder.OfMessage(way) : null;
         }
 
-        return FindEffect() is { } effect
-            ? builder.OfEvent(effect, Question.Kind == CauseQuestionKind.Event ? null : _at)
-            : Question.Kind == CauseQuestionKind.Event ? null
+        if (FindEffect() is { } effect)
+        {
+            return builder.OfEvent(effect, Question.Kind == CauseQuestionKind.Event ? null : _at);
+        }
+
+        return Question.Kind == CauseQuestionKind.Event
+            ? null
             : builder.OfInitialState(Question, DescribeInitialState(), _at);
     }
 
-    private string DescribeInitialState() => Question.Subject.IsValid
-        ? $"{QuestionSubject.Of(Question, _cluster)} since the start of the run, without a change"
-        : _record.DroppedCount > 0 ? $"{Question.Node} held it before the recorded part of the run"
-        : $"{Question.Node} has held it since the start of the run";
+    private string DescribeInitialState()
+    {
+        if (Question.Subject.IsValid)
+        {
+            return $"{QuestionSubject.Of(Question, _cluster)} since the start of the run, without a change";
+        }
+
+        return _record.DroppedCount > 0
+            ? $"{Question.Node} held it before the recorded part of the run"
+            : $"{Question.Node} has held it since the start of the run";
+    }
 
     /// <summary>
     /// Returns why something has not happened yet; null for questions about something that has happened.

@@ -70,7 +70,8 @@ internal sealed class MachineFaultHistory
 
     private void Read(TraceEntry entry)
     {
-        var (at, node) = (entry.Stamp.At, entry.Stamp.Node);
+        var at = entry.Stamp.At;
+        var node = entry.Stamp.Node;
         var isDown = node.IsValid && Find(node, MachineFaultKind.Down, at) is not null;
         switch (entry.Command)
         {

@@ -26,7 +26,10 @@ public sealed record RunChange(string Text)
             var first = Node is null ? Instant.Max : Instant.Zero;
             foreach (var timed in Removed.Concat(Added))
             {
-                first = timed.At < first ? timed.At : first;
+                if (timed.At < first)
+                {
+                    first = timed.At;
+                }
             }
 
             return first;

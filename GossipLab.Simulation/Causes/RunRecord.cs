@@ -33,7 +33,8 @@ public sealed class RunRecord : IMessageObserver
     {
         ArgumentNullException.ThrowIfNull(topic);
         ArgumentOutOfRangeException.ThrowIfLessThan(capacity, 8);
-        (_topic, _capacity) = (topic, capacity);
+        _topic = topic;
+        _capacity = capacity;
     }
 
     /// <summary>Recorded events, oldest first.</summary>
@@ -183,7 +184,8 @@ public sealed class RunRecord : IMessageObserver
 
     private int PlaceOf(long number)
     {
-        var (low, high) = (0, _entries.Count);
+        var low = 0;
+        var high = _entries.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

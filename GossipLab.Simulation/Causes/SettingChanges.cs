@@ -39,7 +39,8 @@ internal static class SettingChanges
             return RunChanges(own, changed => changed);
         }
 
-        var (settings, now) = (MembershipSettings.All, node.Membership);
+        var settings = MembershipSettings.All;
+        var now = node.Membership;
         var changes = question.Kind switch
         {
             _ when node.MembershipKind == MembershipKind.Static => [],
@@ -92,7 +93,8 @@ internal static class SettingChanges
 
     private static IEnumerable<RunChange> OfStopRule(GossipNodeOptions node)
     {
-        var (options, twice) = (node.Dissemination, 2 * node.Dissemination.StopAfter);
+        var options = node.Dissemination;
+        var twice = 2 * node.Dissemination.StopAfter;
         yield return Spread("the stop rule had been \"never\"", node, options with { Stop = StopRule.Never });
         yield return Spread(
             $"k of the stop rule had been {CausePhrases.Number(twice)}", node, options with { StopAfter = twice });

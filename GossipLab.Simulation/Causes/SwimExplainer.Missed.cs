@@ -16,7 +16,8 @@ internal sealed partial class SwimExplainer
     // A node that reports a member as alive, while others know that it is dead or left, has missed an update.
     public void AddMissedUpdates(CauseNode telling, MessageHistory way, TraceEntry about)
     {
-        var (sender, subject) = (way.Sent.Flight.From, about.What.Subject);
+        var sender = way.Sent.Flight.From;
+        var subject = about.What.Subject;
         if (about.What.Kind != NodeEventKind.BeliefChanged || about.What.State != MemberState.Alive
             || FirstEnd(sender, about, way.Sent) is not { } end)
         {
@@ -26,9 +27,9 @@ internal sealed partial class SwimExplainer
         var updates = end.What.State == MemberState.Left ? "left" : "was declared dead";
         var stall = machines.Find(sender, MachineFaultKind.Paused, end.Stamp.At);
         var lost = FirstObstacle(Telling(sender, subject, end, way.Sent), way.Sent);
-        var reason = stall is not null
-            ? $": {sender} was paused from {CausePhrases.Time(stall.From)}{CausePhrases.Until(stall.Until)}"
-            : lost is not null ? $": {lost.Text}" : ": no node told it";
+        var reason = stall is null
+            ? $": {lost?.Text ?? "no node told it"}"
+            : $": {sender} was paused from {CausePhrases.Time(stall.From)}{CausePhrases.Until(stall.Until)}";
         graph.Add(telling, new CauseNode
         {
             Form = CauseForm.Absence,
@@ -83,7 +84,8 @@ internal sealed partial class SwimExplainer
     // Adds a member that is running and reachable but was given up by the observer.
     public void AddMissingReconnect(CauseNode root, TraceEntry belief, Instant at)
     {
-        var (observer, subject) = (belief.Stamp.Node, belief.What.Subject);
+        var observer = belief.Stamp.Node;
+        var subject = belief.What.Subject;
         if (scenario.Node.MembershipKind != MembershipKind.Swim || belief.What.State != MemberState.Dead
             || record.Cluster is not { } cluster || !IsRunning(cluster.Condition(subject))
             || cluster.Network.Obstacle(observer, subject) is not null
@@ -103,14 +105,13 @@ internal sealed partial class SwimExplainer
 
         var isTried = record.Entries.Any(entry => entry.Kind == TraceKind.Reported && entry.Stamp.At >= since
             && entry.What.Rule == Rule.ReconnectTried && entry.What.Subject == subject);
+        var attempts = isTried ? "no attempt to reconnect has succeeded yet" : "no node has tried to reconnect yet";
         graph.Add(root, new CauseNode
         {
             Form = CauseForm.Absence,
             Key = $"return:{observer}:{subject}",
             Text = $"{subject} has been running and reachable since {CausePhrases.Time(since)}, but "
-                + (interval == TimeSpan.Zero ? "no node tries to reconnect"
-                    : isTried ? "no attempt to reconnect has succeeded yet"
-                    : "no node has tried to reconnect yet"),
+                + (interval == TimeSpan.Zero ? "no node tries to reconnect" : attempts),
             At = at,
             Node = observer,
             Rule = Rule.ReconnectTried,

@@ -10,7 +10,9 @@ internal sealed partial class SwimExplainer
 {
     private void ExplainFailedProbe(CauseNode node, TraceEntry entry)
     {
-        var (prober, subject, sequence) = (entry.Stamp.Node, entry.What.Subject, (uint)entry.What.Number);
+        var prober = entry.Stamp.Node;
+        var subject = entry.What.Subject;
+        var sequence = (uint)entry.What.Number;
         var began = ProbeBegan(entry, sequence);
         if (began is null)
         {
@@ -47,7 +49,8 @@ internal sealed partial class SwimExplainer
 
     private void ExplainIndirectProbe(CauseNode node, TraceEntry entry)
     {
-        var (prober, subject) = (entry.Stamp.Node, entry.What.Subject);
+        var prober = entry.Stamp.Node;
+        var subject = entry.What.Subject;
         var began = record.LastBefore(entry.Stamp.Id, other => other.Kind == TraceKind.Reported
             && other.What.Rule == Rule.ProbeStarted && other.Stamp.Node == prober && other.What.Subject == subject);
         var ping = began is null ? null : record.Between(began.Stamp.Id, entry.Stamp.Id).FirstOrDefault(sent =>

@@ -29,7 +29,8 @@ internal sealed partial class SwimExplainer(
 
     private void ExplainTimeout(CauseNode node, TraceEntry entry)
     {
-        var (observer, subject) = (entry.Stamp.Node, entry.What.Subject);
+        var observer = entry.Stamp.Node;
+        var subject = entry.What.Subject;
         var began = record.LastBefore(entry.Stamp.Id, other => other.Kind == TraceKind.Reported
             && other.Stamp.Node == observer && other.What.Subject == subject
             && other.What.Rule == Rule.SuspectAccepted);
@@ -62,7 +63,8 @@ internal sealed partial class SwimExplainer(
     // A refutation that arrived in time would have ended the suspicion.
     private void AddNoRefutation(CauseNode death, TraceEntry began, TraceEntry end)
     {
-        var (observer, subject) = (end.Stamp.Node, end.What.Subject);
+        var observer = end.Stamp.Node;
+        var subject = end.What.Subject;
         var obstacle = FindMissingRefutation(observer, subject, began, end);
         graph.Add(death, new CauseNode
         {

@@ -13,7 +13,11 @@ public sealed class Topic
     private readonly bool _isValue;
     private readonly HashSet<(NodeId Helper, NodeId Prober, uint Sequence)> _asked = [];
 
-    private Topic(IEnumerable<NodeId> subjects, bool isValue) => (_subjects, _isValue) = ([.. subjects], isValue);
+    private Topic(IEnumerable<NodeId> subjects, bool isValue)
+    {
+        _subjects = [.. subjects];
+        _isValue = isValue;
+    }
 
     /// <summary>Returns a topic that includes all events.</summary>
     public static Topic All() => new([], isValue: false);

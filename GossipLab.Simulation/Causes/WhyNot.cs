@@ -30,13 +30,7 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         var offers = FindMessages(way => way.Sent.Flight.To == _node && newest == (way.Sent.Message.CarriesValue
             ? way.Sent.Message.Value : (way.Sent.Message.Body as Programs.ProgramMessage)?.Value)?.Generation);
         var (none, model) = isProgram ? (null, "") : IgnoranceModel.Of(inquiry, newest);
-        var text = builder.MachineFaultHistory.Find(_node, MachineFaultKind.Down, inquiry.At) is not null
-            || builder.MachineFaultHistory.Find(_node, MachineFaultKind.Paused, inquiry.At) is not null
-            ? $"{builder.MachineFaultHistory.DescribeState(_node, inquiry.At)}, so it receives no messages."
-            : offers.Length == 0
-            ? $"No node has sent the value to {_node} yet"
-                + (isProgram ? "." : ": the informed nodes chose other nodes at random.")
-            : $"The value was sent to {_node} but has not arrived.";
+        var text = ExplainIgnorance(wasSent: offers.Length > 0, isProgram);
         return Answer(text, offers) with { ProbabilityOfNone = none, Model = model };
     }
 
@@ -87,15 +81,36 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         var number = refuted.What.Number;
         var told = FindMessages(way => way.Sent.Flight.To == _node && Mentions(way, true)
             && way.Sent.Stamp.Id > refuted.Stamp.Id);
-        var text = StateOf() == MemberState.Alive
-            ? $"{_node} has accepted the refutation: it lists {_subject} as alive."
-            : told.Length == 0 ? "No node that knows the refutation has told "
-                + $"{_node} yet: {_subject} refuted at {CausePhrases.Time(refuted.Stamp.At)} with incarnation "
-                + $"{CausePhrases.Number(number)}."
-            : $"{_subject} refuted at {CausePhrases.Time(refuted.Stamp.At)} with incarnation "
-                + $"{CausePhrases.Number(number)}; the messages that carried "
-                + $"it to {_node} have not arrived, or arrived after a newer accusation.";
+        if (StateOf() == MemberState.Alive)
+        {
+            return Answer($"{_node} has accepted the refutation: it lists {_subject} as alive.", told);
+        }
+
+        var refutation = $"{_subject} refuted at {CausePhrases.Time(refuted.Stamp.At)} with incarnation "
+            + CausePhrases.Number(number);
+        var text = told.Length == 0
+            ? $"No node that knows the refutation has told {_node} yet: {refutation}."
+            : $"{refutation}; the messages that carried it to {_node} have not arrived, "
+                + "or arrived after a newer accusation.";
         return Answer(text, told);
+    }
+
+    private string ExplainIgnorance(bool wasSent, bool isProgram)
+    {
+        var machines = builder.MachineFaultHistory;
+        if (machines.Find(_node, MachineFaultKind.Down, inquiry.At) is not null
+            || machines.Find(_node, MachineFaultKind.Paused, inquiry.At) is not null)
+            {
+            return $"{machines.DescribeState(_node, inquiry.At)}, so it receives no messages.";
+        }
+
+        if (wasSent)
+        {
+            return $"The value was sent to {_node} but has not arrived.";
+        }
+
+        return $"No node has sent the value to {_node} yet"
+            + (isProgram ? "." : ": the informed nodes chose other nodes at random.");
     }
 
     private MemberState? StateOf() => _cluster.Node(_node).Detector?.StateOf(_subject);
@@ -138,7 +153,8 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
 
     private Opportunity Opportunity(MessageHistory way)
     {
-        var (flight, message) = (way.Sent.Flight, way.Sent.Message);
+        var flight = way.Sent.Flight;
+        var message = way.Sent.Message;
         var obstacle = builder.FindObstacle(way, long.MaxValue, inquiry.At);
         return new Opportunity(flight.SentAt, $"{flight.From} sent {flight.To} {CausePhrases.Message(message)}",
             // Without an obstacle the message has arrived.

@@ -58,7 +58,10 @@ public sealed class Branch
                 return position.At <= shared;
             }
 
-            shared = branch.ForkedAt < shared ? branch.ForkedAt : shared;
+            if (branch.ForkedAt < shared)
+            {
+                shared = branch.ForkedAt;
+            }
         }
 
         return false;

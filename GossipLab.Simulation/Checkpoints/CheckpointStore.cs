@@ -121,13 +121,15 @@ internal sealed class CheckpointStore(long mostBytes)
     {
         while (Bytes > MaxBytes && _checkpoints.Count > 1)
         {
-            Evict(newest ??= _checkpoints.MaxBy(checkpoint => checkpoint.Cost)!); // The list is not empty.
+            newest ??= _checkpoints.MaxBy(checkpoint => checkpoint.Cost)!; // The list is not empty.
+            Evict(newest);
         }
     }
 
     private void Evict(Checkpoint newest)
     {
-        var (worst, least) = (-1, double.MaxValue);
+        var worst = -1;
+        var least = double.MaxValue;
         var near = _checkpoints.Max(checkpoint => checkpoint.Cost) / NearPart;
         for (var index = 0; index < _checkpoints.Count; index++)
         {
@@ -139,10 +141,15 @@ internal sealed class CheckpointStore(long mostBytes)
 
             var distance = Math.Min(near, Math.Abs(newest.Cost - checkpoint.Cost));
             var value = GapWithout(index) / (1.0 + distance);
-            value = checkpoint.Branch == newest.Branch ? value : value / 2;
+            if (checkpoint.Branch != newest.Branch)
+            {
+                value = value / 2;
+            }
+
             if (value * (1L << 20) / (1 + checkpoint.Bytes) < least)
             {
-                (worst, least) = (index, value * (1L << 20) / (1 + checkpoint.Bytes));
+                worst = index;
+                least = value * (1L << 20) / (1 + checkpoint.Bytes);
             }
         }
 
@@ -153,7 +160,8 @@ internal sealed class CheckpointStore(long mostBytes)
     // jumps go there more often.
     private long GapWithout(int index)
     {
-        var (branch, cost) = (_checkpoints[index].Branch, _checkpoints[index].Cost);
+        var branch = _checkpoints[index].Branch;
+        var cost = _checkpoints[index].Cost;
         var before = index > 0 && _checkpoints[index - 1].Branch == branch ? _checkpoints[index - 1].Cost : 0;
         if (index + 1 < _checkpoints.Count && _checkpoints[index + 1].Branch == branch)
         {

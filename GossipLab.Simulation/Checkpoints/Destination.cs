@@ -7,7 +7,12 @@ namespace GossipLab.Simulation.Checkpoints;
 /// </summary>
 public readonly record struct Destination
 {
-    private Destination(long step, long @event, Instant at) => (Step, Event, At) = (step, @event, at);
+    private Destination(long step, long @event, Instant at)
+    {
+        Step = step;
+        Event = @event;
+        At = at;
+    }
 
     /// <summary>Number of steps from the start of the run at which the jump ends.</summary>
     public long Step { get; }

@@ -43,7 +43,8 @@ public sealed record RunDifference
         ArgumentNullException.ThrowIfNull(first);
         ArgumentNullException.ThrowIfNull(second);
         ArgumentNullException.ThrowIfNull(goesOn);
-        var (left, right) = (new Course(first), new Course(second));
+        var left = new Course(first);
+        var right = new Course(second);
         if (!left.SkipTo(shared, goesOn) || !right.SkipTo(shared, goesOn))
         {
             return new RunDifference { At = shared, IsComplete = false };
@@ -51,7 +52,8 @@ public sealed record RunDifference
 
         while (goesOn())
         {
-            var (one, other) = (left.Next(until), right.Next(until));
+            var one = left.Next(until);
+            var other = right.Next(until);
             if (one is null && other is null)
             {
                 return new RunDifference { At = until };

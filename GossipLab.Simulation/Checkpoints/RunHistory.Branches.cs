@@ -72,7 +72,10 @@ public sealed partial class RunHistory
         foreach (var child in _branches.Where(other => other.Parent == branch))
         {
             child.Parent = parent;
-            child.ForkedAt = child.ForkedAt < branch.ForkedAt ? child.ForkedAt : branch.ForkedAt;
+            if (branch.ForkedAt <= child.ForkedAt)
+            {
+                child.ForkedAt = branch.ForkedAt;
+            }
         }
 
         Inherit(branch, parent);

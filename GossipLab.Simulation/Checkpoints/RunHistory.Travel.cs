@@ -51,7 +51,11 @@ public sealed partial class RunHistory
         var isNear = branch == Branch && best == _checkpoints.Find(branch, Destination.To(Position.At));
         Branch = branch;
         _checkpointInterval = CostBetween;
-        _restoredAt = isOnWay ? _restoredAt : best?.Cost;
+        if (!isOnWay)
+        {
+            _restoredAt = best?.Cost;
+        }
+
         if (!isOnWay)
         {
             ReturnTo(best);
@@ -65,7 +69,9 @@ public sealed partial class RunHistory
             _nextCheckpointAt = _cost + _checkpointInterval;
         }
 
-        (_to, _from, _fromEvent) = (to, Position, Cluster.EventCount);
+        _to = to;
+        _from = Position;
+        _fromEvent = Cluster.EventCount;
     }
 
     /// <summary>Continues the current jump.</summary>
@@ -95,7 +101,8 @@ public sealed partial class RunHistory
             _restoredAt = null;
             ReturnTo(_checkpoints.Find(Branch, to, _cost - Lookback));
             Cluster.Commands.Replace(Branch.Commands);
-            (_from, _fromEvent) = (Position, Cluster.EventCount);
+            _from = Position;
+            _fromEvent = Cluster.EventCount;
             return ContinueTravel(goesOn);
         }
 
@@ -111,7 +118,8 @@ public sealed partial class RunHistory
     /// <summary>Ends a jump at its current position, which is a valid position of the branch.</summary>
     public void EndTravel()
     {
-        (_to, _restoredAt) = (null, null);
+        _to = null;
+        _restoredAt = null;
         _checkpointInterval = CostBetween;
         _nextCheckpointAt = Math.Min(_nextCheckpointAt, _cost + CostBetween);
     }

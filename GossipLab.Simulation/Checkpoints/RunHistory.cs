@@ -122,7 +122,11 @@ public sealed partial class RunHistory
             observer.OnStep(Cluster);
         }
 
-        Branch.Edge = here > Branch.Edge ? here : Branch.Edge;
+        if (here > Branch.Edge)
+        {
+            Branch.Edge = here;
+        }
+
         if (_cost >= _nextCheckpointAt)
         {
             SaveCheckpoint();
@@ -162,12 +166,16 @@ public sealed partial class RunHistory
     {
         OpenBranches(at + TimeSpan.FromMicroseconds(1));
         Cluster.RunUntil(at, budget: 0);
-        Branch.Edge = Position > Branch.Edge ? Position : Branch.Edge;
+        if (Position > Branch.Edge)
+        {
+            Branch.Edge = Position;
+        }
     }
 
     private void SaveCheckpoint()
     {
-        (_nextCheckpointAt, _keptAt) = (_cost + _checkpointInterval, _cost);
+        _nextCheckpointAt = _cost + _checkpointInterval;
+        _keptAt = _cost;
         if (ClusterCopier.Save(Cluster) is not var (copy, bytes))
         {
             return;
@@ -191,7 +199,9 @@ public sealed partial class RunHistory
     private void RestoreCheckpoint(Checkpoint checkpoint)
     {
         ClusterCopier.Restore(Cluster, checkpoint.Cluster);
-        (_step, _cost, _keptAt) = (checkpoint.Position.Step, checkpoint.Cost, checkpoint.Cost);
+        _step = checkpoint.Position.Step;
+        _cost = checkpoint.Cost;
+        _keptAt = checkpoint.Cost;
         _nextCheckpointAt = _cost + _checkpointInterval;
         for (var index = 0; index < _observers.Length; index++)
         {
@@ -208,7 +218,10 @@ public sealed partial class RunHistory
             _observers[index].Restore(_initialStates[index]);
         }
 
-        (_step, _cost, _keptAt, _nextCheckpointAt) = (0, 0, 0, _checkpointInterval);
+        _step = 0;
+        _cost = 0;
+        _keptAt = 0;
+        _nextCheckpointAt = _checkpointInterval;
         Cluster = new SimulatedCluster(ScenarioOf(branch), _observers);
         AttachObservers();
     }

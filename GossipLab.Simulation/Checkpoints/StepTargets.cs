@@ -95,7 +95,10 @@ internal sealed class StepTargets : IRewindable
         _probes.AddRange(saved.Probes);
         _probers.Clear();
         _hasChanged = false;
-        (_events, _changes, _eventCount, Changes) = (saved.Events, saved.Change, saved.EventCount, saved.Changes);
+        _events = saved.Events;
+        _changes = saved.Change;
+        _eventCount = saved.EventCount;
+        Changes = saved.Changes;
     }
 
     // The last position of a kind and the one before it. A step back from the last one leads to the other.

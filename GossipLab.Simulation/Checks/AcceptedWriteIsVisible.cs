@@ -85,9 +85,12 @@ public sealed class AcceptedWriteIsVisible : ICheck
             if (!IsHeld(cluster, write))
             {
                 _open.RemoveAt(index);
-                Violation ??= isReplaced ? null : new Violation(cluster.Now,
-                    $"{value}, set at {write.Writer} as generation {write.Generation}, is not held by any "
-                    + "running node, and no client that could read it replaced it");
+                if (!isReplaced)
+                {
+                    Violation ??= new Violation(cluster.Now,
+                        $"{value}, set at {write.Writer} as generation {write.Generation}, is not held by any "
+                        + "running node, and no client that could read it replaced it");
+                }
             }
         }
     }

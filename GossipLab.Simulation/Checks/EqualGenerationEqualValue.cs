@@ -29,7 +29,8 @@ public sealed class EqualGenerationEqualValue : ICheck
         if (Violation is null && _cluster is { } cluster && cluster.Census is { Values.Count: > 1 } census
             && census.Newest != Generation.Zero)
         {
-            var (one, other) = (census.Values[0], census.Values[1]);
+            var one = census.Values[0];
+            var other = census.Values[1];
             Violation = new Violation(cluster.Now, one.Value == other.Value
                 ? $"{one.Writer} and {other.Writer} both set {one.Value} as generation {census.Newest}"
                 : $"generation {census.Newest} is {one.Value} (set at {one.Writer}) and {other.Value} (set at "

@@ -40,7 +40,8 @@ internal sealed class CurrentSlot
     /// <summary>Takes over the events of a slot and sorts them.</summary>
     public void Fill(WheelLevel level, long slot)
     {
-        (_next, _end) = (0, level.CountOf(slot));
+        _next = 0;
+        _end = level.CountOf(slot);
         _prefetched.AsSpan().Clear();
         if (_end > _events.Length)
         {

@@ -39,7 +39,11 @@ internal sealed class EventHeap
         var place = 0;
         for (var child = 1; child < Count; child = 2 * place + 1)
         {
-            child += child + 1 < Count && _events[child + 1].IsBefore(_events[child]) ? 1 : 0;
+            if (child + 1 < Count && _events[child + 1].IsBefore(_events[child]))
+            {
+                child++;
+            }
+
             if (!_events[child].IsBefore(last))
             {
                 break;

@@ -89,7 +89,10 @@ internal sealed class EventQueue
         var due = long.MaxValue;
         foreach (var queue in _queues)
         {
-            due = queue == one ? due : Math.Min(due, queue.FirstDue);
+            if (queue != one)
+            {
+                due = Math.Min(due, queue.FirstDue);
+            }
         }
 
         return due;
@@ -193,17 +196,21 @@ internal sealed class EventQueue
     public void Refresh(FixedDelayQueue changed)
     {
         changed.NoteFirst();
-        var (queues, first, firstDue) = (_queues, 0, _queues[0].FirstDue);
+        var queues = _queues;
+        var first = 0;
+        var firstDue = _queues[0].FirstDue;
         for (var index = 1; index < queues.Length; index++)
         {
             var due = queues[index].FirstDue;
             if (due < firstDue
                 || (due == firstDue && due < long.MaxValue && queues[index].First.IsBefore(queues[first].First)))
             {
-                (first, firstDue) = (index, due);
+                first = index;
+                firstDue = due;
             }
         }
 
-        (_earliest, _earliestDue) = (first, firstDue);
+        _earliest = first;
+        _earliestDue = firstDue;
     }
 }

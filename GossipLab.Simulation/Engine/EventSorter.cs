@@ -32,7 +32,9 @@ internal sealed class EventSorter
             _starts = new int[2 * _unsorted.Length];
         }
 
-        var (from, to, targets) = (long.MaxValue, 0L, 0);
+        var from = long.MaxValue;
+        var to = 0L;
+        var targets = 0;
         foreach (ref readonly var one in events)
         {
             from = Math.Min(from, one.Due);
@@ -53,7 +55,9 @@ internal sealed class EventSorter
         var start = 0;
         foreach (ref var entry in starts)
         {
-            (entry, start) = (start, start + entry);
+            var size = entry;
+            entry = start;
+            start += size;
         }
 
         events.CopyTo(_unsorted);
@@ -76,9 +80,19 @@ internal sealed class EventSorter
 
             if (moves > MaxMovesPerEvent * events.Length)
             {
-                events.Sort(static (one, other) => one.IsBefore(other) ? -1 : other.IsBefore(one) ? 1 : 0);
+                events.Sort(static (one, other) => Compare(one, other));
                 return;
             }
         }
+    }
+
+    private static int Compare(in ScheduledEvent one, in ScheduledEvent other)
+    {
+        if (one.IsBefore(other))
+        {
+            return -1;
+        }
+
+        return other.IsBefore(one) ? 1 : 0;
     }
 }

@@ -56,7 +56,8 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
     /// <summary>Uses the memory of a queue that is no longer needed. This queue must be empty.</summary>
     public void TakeMemoryOf(FixedDelayQueue old)
     {
-        (_ring, _inactiveNodes) = (old._ring, old._inactiveNodes);
+        _ring = old._ring;
+        _inactiveNodes = old._inactiveNodes;
         Array.Clear(_ring);
         _inactiveNodes.Clear();
     }
@@ -180,6 +181,7 @@ internal sealed class FixedDelayQueue(TimerKind kind, TimeSpan delay, bool isPer
         var tail = _ring.AsSpan(_first);
         tail.CopyTo(ring);
         _ring.AsSpan(0, _first).CopyTo(ring.AsSpan(tail.Length));
-        (_ring, _first) = (ring, 0);
+        _ring = ring;
+        _first = 0;
     }
 }

@@ -98,7 +98,11 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
         }
         else
         {
-            node.Waiting -= envelope.WasProcessed ? 1 : 0;
+            if (envelope.WasProcessed)
+            {
+                node.Waiting--;
+            }
+
             Deliver(due);
         }
     }
@@ -174,7 +178,11 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
     public void Drop(ScheduledEvent arrival)
     {
         var target = _nodes[arrival.Target];
-        target.Waiting -= messages[arrival.Place].WasProcessed && arrival.Life == target.Life ? 1 : 0;
+        if (messages[arrival.Place].WasProcessed && arrival.Life == target.Life)
+        {
+            target.Waiting--;
+        }
+
         Lose(RemoveFromFlight(arrival), LossReason.Dropped);
     }
 
@@ -219,7 +227,11 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
 
         var outcome = Network.Decide(from, to, Now, placeInTurn, message.Kind);
         var reason = FindObstacle(from, to, message.Kind) ?? (outcome.IsLost ? LossReason.Network : null);
-        reason = reason is null || cluster.Commands.IsProtected(from, to, Now) ? null : reason;
+        if (reason is null || cluster.Commands.IsProtected(from, to, Now))
+        {
+            reason = null;
+        }
+
         Launch(sender, to, message, outcome.Delay, reason);
         if (reason is not (null or LossReason.Network))
         {
@@ -260,8 +272,10 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
 
     private void Launch(int sender, NodeId to, in Message message, TimeSpan delay, LossReason? reason)
     {
-        var (from, now) = (new NodeId(sender), Now);
-        var (flight, due) = (Flights.Next(message.Kind), now + delay);
+        var from = new NodeId(sender);
+        var now = Now;
+        var flight = Flights.Next(message.Kind);
+        var due = now + delay;
 
         // Without a connection, no bytes are sent.
         var isCut = reason is LossReason.Partition or LossReason.Cut && message.Kind.OpensStream();
@@ -337,9 +351,15 @@ internal sealed class MessageRouter(SimulatedCluster cluster, MessageStore messa
         }
 
         var from = new NodeId(due.Source);
-        return node.ProcessingDelay > TimeSpan.Zero && node.Waiting >= SimulatedNode.MaxBacklog ? LossReason.BufferFull
-            : Network.Obstacle(from, node.Id) is { } obstacle
-                && !cluster.Commands.IsProtected(from, node.Id, messages[due.Place].SentAt) ? obstacle : null;
+        if (node.ProcessingDelay > TimeSpan.Zero && node.Waiting >= SimulatedNode.MaxBacklog)
+        {
+            return LossReason.BufferFull;
+        }
+
+        return Network.Obstacle(from, node.Id) is { } obstacle
+            && !cluster.Commands.IsProtected(from, node.Id, messages[due.Place].SentAt)
+            ? obstacle
+            : null;
     }
 
     private void Delay(SimulatedNode node, ScheduledEvent due)

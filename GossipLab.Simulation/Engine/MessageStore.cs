@@ -26,7 +26,8 @@ internal sealed class MessageStore
     {
         var place = _free.TryPop(out var free) ? free : AddPlace();
         ref var envelope = ref _envelopes[place];
-        (envelope.FlightId, envelope.SentAt) = (flight, sentAt);
+        envelope.FlightId = flight;
+        envelope.SentAt = sentAt;
         envelope.Message.Assign(message);
         return place;
     }
@@ -56,7 +57,8 @@ internal sealed class MessageStore
     /// <summary>Writes the messages to a serializer, or reads them from one into an empty store.</summary>
     public void SyncState(StateSerializer state)
     {
-        for (var (place, count) = (0, state.Sync(_used)); place < count; place++)
+        var count = state.Sync(_used);
+        for (var place = 0; place < count; place++)
         {
             ref var envelope = ref this[state.IsReading ? AddPlace() : place];
             if (state.Sync(envelope.FlightId != 0))

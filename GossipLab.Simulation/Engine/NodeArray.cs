@@ -28,7 +28,9 @@ internal sealed class NodeArray
         get
         {
             Array.Resize(ref _machines, _processes.Length);
-            return _machines[node] ??= new SimulatedNode(new NodeId(node), this);
+            ref var machine = ref _machines[node];
+            machine ??= new SimulatedNode(new NodeId(node), this);
+            return machine;
         }
     }
 

@@ -36,14 +36,24 @@ internal struct ScheduledEvent
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public ScheduledEvent(long due, int target, uint ordinal, in Timer timer)
     {
-        (Due, Target, Ordinal) = (due, target, ordinal);
-        (_bits, _sourceOrSubject, _placeOrToken) = ((ulong)timer.Kind, timer.Subject.Index, timer.Token);
+        Due = due;
+        Target = target;
+        Ordinal = ordinal;
+        _bits = (ulong)timer.Kind;
+        _sourceOrSubject = timer.Subject.Index;
+        _placeOrToken = timer.Token;
     }
 
     /// <summary>Creates the arrival of a message.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public ScheduledEvent(long due, int target, int source, uint ordinal) =>
-        (Due, Target, Ordinal, _bits, _sourceOrSubject) = (due, target, ordinal, KindMask, source);
+    public ScheduledEvent(long due, int target, int source, uint ordinal)
+    {
+        Due = due;
+        Target = target;
+        Ordinal = ordinal;
+        _bits = KindMask;
+        _sourceOrSubject = source;
+    }
 
     /// <summary>Whether the event is a message; otherwise it is a timer.</summary>
     public readonly bool IsMessage => (_bits & KindMask) == KindMask;
@@ -82,16 +92,29 @@ internal struct ScheduledEvent
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Assign(in ScheduledEvent other)
     {
-        (Due, Target, Ordinal) = (other.Due, other.Target, other.Ordinal);
-        (_bits, _sourceOrSubject, _placeOrToken) = (other._bits, other._sourceOrSubject, other._placeOrToken);
+        Due = other.Due;
+        Target = other.Target;
+        Ordinal = other.Ordinal;
+        _bits = other._bits;
+        _sourceOrSubject = other._sourceOrSubject;
+        _placeOrToken = other._placeOrToken;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public readonly bool IsBefore(in ScheduledEvent other) =>
-        Due != other.Due ? Due < other.Due
-        : Target != other.Target ? Target < other.Target
-        : Source != other.Source ? Source < other.Source
-        : (int)(Ordinal - other.Ordinal) < 0;
+    public readonly bool IsBefore(in ScheduledEvent other)
+    {
+        if (Due != other.Due)
+        {
+            return Due < other.Due;
+        }
+
+        if (Target != other.Target)
+        {
+            return Target < other.Target;
+        }
+
+        return Source != other.Source ? Source < other.Source : (int)(Ordinal - other.Ordinal) < 0;
+    }
 
     /// <summary>Returns the event after it was written to a serializer or read from one.</summary>
     public readonly ScheduledEvent SyncState(StateSerializer state) =>

@@ -138,7 +138,7 @@ public sealed partial class SimulatedCluster
     // Returns whether the budget was enough.
     private bool HandleUntilStop(ref int budget)
     {
-        for (long due; (due = Queue.NextDueWithin(_stopAfter)) <= _stopAfter;)
+        for (var due = Queue.NextDueWithin(_stopAfter); due <= _stopAfter; due = Queue.NextDueWithin(_stopAfter))
         {
             if (budget <= 0)
             {

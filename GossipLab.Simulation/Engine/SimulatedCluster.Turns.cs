@@ -110,7 +110,8 @@ public sealed partial class SimulatedCluster
     private void Fire(in ScheduledEvent due)
     {
         Shortcuts.BeforeTimer(due);
-        var (node, timer) = (due.Target, due.Timer);
+        var node = due.Target;
+        var timer = due.Timer;
         Recorder.RecordTimer(timer, due.Cause);
         Router.Flights.BeginTimerTurn();
         var effects = new SimulationEffects(this, node);
@@ -169,7 +170,8 @@ public sealed partial class SimulatedCluster
 
     private void CreateProcess(NodeId id, NodeDisk? disk, SharedTable? table)
     {
-        var process = Nodes.ProcessOf(id.Index) = new GossipNode(id, Options.Node, Roster, disk, table);
+        var process = new GossipNode(id, Options.Node, Roster, disk, table);
+        Nodes.ProcessOf(id.Index) = process;
         process.Swim?.Address = NodeAddress.Of(id, Nodes.FindMachine(id.Index)?.Moves ?? 0);
     }
 }

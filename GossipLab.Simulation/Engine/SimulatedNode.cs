@@ -58,7 +58,11 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
     public Instant MovedAt { get; private set; }
 
     /// <summary>Gives the node a new address.</summary>
-    public void Move(Instant now) => (Moves, MovedAt) = (Moves + 1, now);
+    public void Move(Instant now)
+    {
+        Moves = Moves + 1;
+        MovedAt = now;
+    }
 
     /// <summary>Reads or writes the condition of the machine with a serializer.</summary>
     public void SyncState(StateSerializer state)

@@ -37,7 +37,8 @@ internal sealed class TimingWheel
     public TimingWheel()
     {
         var spare = new Stack<WheelLevel.Chunk>();
-        (_near, _later) = (new WheelLevel(spare), new WheelLevel(spare));
+        _near = new WheelLevel(spare);
+        _later = new WheelLevel(spare);
     }
 
     /// <summary>The open slot: the next events, as far as they are sorted.</summary>
@@ -57,8 +58,12 @@ internal sealed class TimingWheel
         RemoveUnneeded(0, static _ => false);
         _open.Clear();
         _early.Clear();
-        (_slotBits, _slot, Count) = (slotBits, -1, 0);
-        _farBlock = _bound = _firstDue = long.MaxValue;
+        _slotBits = slotBits;
+        _slot = -1;
+        Count = 0;
+        _farBlock = long.MaxValue;
+        _bound = long.MaxValue;
+        _firstDue = long.MaxValue;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -121,10 +126,14 @@ internal sealed class TimingWheel
     {
         var slot = Math.Max(from >> _slotBits, _slot + 1);
         Count -= _near.RemoveUnneeded(slot, _slot + WheelLevel.Slots, isNeeded);
-        var (block, open) = (slot >> WheelLevel.Bits, _slot >> WheelLevel.Bits);
+        var block = slot >> WheelLevel.Bits;
+        var open = _slot >> WheelLevel.Bits;
         Count -= _later.RemoveUnneeded(Math.Max(block, open + 1), open + WheelLevel.Slots, isNeeded);
         Count -= _far.RemoveAll(entry => !isNeeded(entry));
-        _bound = _early.Count + _open.Events.Count == Count ? long.MaxValue : _bound;
+        if (_early.Count + _open.Events.Count == Count)
+        {
+            _bound = long.MaxValue;
+        }
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -162,7 +171,14 @@ internal sealed class TimingWheel
     private void ChooseFirst()
     {
         _isEarlyFirst = _early.Count > 0 && (_open.IsEmpty || _early.First.IsBefore(_open.First));
-        _firstDue = _isEarlyFirst ? _early.First.Due : _open.IsEmpty ? long.MaxValue : _open.First.Due;
+        if (_isEarlyFirst)
+        {
+            _firstDue = _early.First.Due;
+        }
+        else
+        {
+            _firstDue = _open.IsEmpty ? long.MaxValue : _open.First.Due;
+        }
     }
 
     // Takes one step to the next slot with events: opens it, or moves events of a later level into nearer slots. Does

@@ -67,7 +67,8 @@ internal sealed class WheelLevel(Stack<WheelLevel.Chunk> spare)
     {
         var index = (int)slot & (Slots - 1);
         var removed = new RemovedChunks(_first[index], CountInFirst(index), spare);
-        (_first[index], _counts[index]) = (null, 0);
+        _first[index] = null;
+        _counts[index] = 0;
         _filled[index >> WordBits] &= ~(1ul << index);
         return removed;
     }
@@ -101,12 +102,14 @@ internal sealed class WheelLevel(Stack<WheelLevel.Chunk> spare)
         for (var index = 0; index < Slots; index++)
         {
             var count = CountInFirst(index);
-            for (var chunk = _first[index]; chunk is not null; (chunk, count) = (chunk.Next, ChunkSize))
+            for (var chunk = _first[index]; chunk is not null; chunk = chunk.Next)
             {
                 while (count > 0)
                 {
                     yield return chunk.Events[--count];
                 }
+
+                count = ChunkSize;
             }
         }
     }
@@ -116,7 +119,8 @@ internal sealed class WheelLevel(Stack<WheelLevel.Chunk> spare)
     private void Lengthen(int index)
     {
         var chunk = spare.TryPop(out var unused) ? unused : new Chunk();
-        (chunk.Next, _first[index]) = (_first[index], chunk);
+        chunk.Next = _first[index];
+        _first[index] = chunk;
         _filled[index >> WordBits] |= 1ul << index;
     }
 
@@ -150,7 +154,9 @@ internal sealed class WheelLevel(Stack<WheelLevel.Chunk> spare)
             }
 
             Current = next is null ? default : next.Events[..count];
-            (_read, next, count) = (next, next?.Next, ChunkSize);
+            _read = next;
+            next = next?.Next;
+            count = ChunkSize;
             return _read is not null;
         }
     }

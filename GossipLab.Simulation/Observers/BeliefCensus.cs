@@ -75,12 +75,27 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
     /// <summary>Counts the members that other nodes suspect, believe dead or forgot.</summary>
     public BeliefSummary Summarize()
     {
-        var (suspected, dead, forgotten, mostBelieved) = (0, 0, 0, NodeId.None);
+        var suspected = 0;
+        var dead = 0;
+        var forgotten = 0;
+        var mostBelieved = NodeId.None;
         for (var index = 0; index < _bySubject.Count; index++)
         {
-            suspected += _bySubject[index].Suspecting > 0 ? 1 : 0;
-            dead += _bySubject[index].BelievingDead > 0 ? 1 : 0;
-            forgotten += _bySubject[index].Forgetting > 0 && isRunning(new NodeId(index)) ? 1 : 0;
+            if (_bySubject[index].Suspecting > 0)
+            {
+                suspected++;
+            }
+
+            if (_bySubject[index].BelievingDead > 0)
+            {
+                dead++;
+            }
+
+            if (_bySubject[index].Forgetting > 0 && isRunning(new NodeId(index)))
+            {
+                forgotten++;
+            }
+
             if (_bySubject[index].BelievingDead > (mostBelieved.IsValid ? BelievingDead(mostBelieved) : 0))
             {
                 mostBelieved = new NodeId(index);
@@ -107,8 +122,15 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
         MemberState? state = what.Rule == Rule.MemberReaped ? null : what.State;
         if (Change((stamp.Node.Index, what.Subject.Index), state, stamp.At) && isRunning(what.Subject))
         {
-            FalseSuspicions += state == MemberState.Suspect && Suspecting(what.Subject) == 1 ? 1 : 0;
-            FalseDeaths += state == MemberState.Dead && BelievingDead(what.Subject) == 1 ? 1 : 0;
+            if (state == MemberState.Suspect && Suspecting(what.Subject) == 1)
+            {
+                FalseSuspicions++;
+            }
+
+            if (state == MemberState.Dead && BelievingDead(what.Subject) == 1)
+            {
+                FalseDeaths++;
+            }
         }
     }
 
@@ -122,9 +144,12 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
 
         if (command is KillNode or RestartNode)
         {
-            for (var subject = -1; (subject = _beliefs.NextMember(stamp.Node.Index, subject)) >= 0;)
+            var observer = stamp.Node.Index;
+            var subject = _beliefs.NextMember(observer, -1);
+            while (subject >= 0)
             {
-                Change((stamp.Node.Index, subject), MemberState.Alive, stamp.At);
+                Change((observer, subject), MemberState.Alive, stamp.At);
+                subject = _beliefs.NextMember(observer, subject);
             }
         }
     }
@@ -184,7 +209,8 @@ public sealed class BeliefCensus(Func<NodeId, bool> isRunning) : IRewindable
             _beliefs.Find(pair.Observer, pair.Subject) = new Belief(state, before.IsMissing ? before.Since : at);
         }
 
-        var (old, now) = (Tally.Of(before.State), Tally.Of(state));
+        var old = Tally.Of(before.State);
+        var now = Tally.Of(state);
         _bySubject[pair.Subject] = _bySubject[pair.Subject].With(old, now);
         Suspicions += now.Suspecting - old.Suspecting;
         Deaths += now.BelievingDead - old.BelievingDead;

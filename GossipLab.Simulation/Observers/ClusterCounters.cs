@@ -64,7 +64,9 @@ public sealed class ClusterCounters
     internal ClusterCounters Copy()
     {
         var copy = (ClusterCounters)MemberwiseClone();
-        (copy._sent, copy._bytes, copy._lost) = ([.. _sent], [.. _bytes], [.. _lost]);
+        copy._sent = [.. _sent];
+        copy._bytes = [.. _bytes];
+        copy._lost = [.. _lost];
         return copy;
     }
 

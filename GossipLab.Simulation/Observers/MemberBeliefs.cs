@@ -21,9 +21,12 @@ public static class MemberBeliefs
     public static MemberState? StateOf(GossipNode node, NodeId subject)
     {
         ArgumentNullException.ThrowIfNull(node);
-        return node.Swim is { } swim ? swim.StateOf(subject)
-            : node.Detector is { } detector ? detector.StateOf(subject)
-            : MemberState.Alive;
+        if (node.Swim is { } swim)
+        {
+            return swim.StateOf(subject);
+        }
+
+        return node.Detector is { } detector ? detector.StateOf(subject) : MemberState.Alive;
     }
 
     /// <summary>

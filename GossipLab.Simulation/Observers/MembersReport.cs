@@ -81,14 +81,20 @@ public sealed record MembersReport(
                 one => beliefs.MissingSince(one, subject) ?? BothSince(cluster, beliefs, one, subject))));
 
     // Two nodes that never knew each other have been missing at each other since both were started.
-    private static Instant? BothSince(SimulatedCluster cluster, BeliefCensus beliefs, NodeId one, NodeId other) =>
-        StartOf(cluster, beliefs, one) is { } first && StartOf(cluster, beliefs, other) is { } second
-            ? first > second ? first : second
-            : null;
+    private static Instant? BothSince(SimulatedCluster cluster, BeliefCensus beliefs, NodeId one, NodeId other)
+    {
+        if (StartOf(cluster, beliefs, one) is not { } first || StartOf(cluster, beliefs, other) is not { } second)
+        {
+            return null;
+        }
+
+        return first > second ? first : second;
+    }
 
     private static Instant? StartOf(SimulatedCluster cluster, BeliefCensus beliefs, NodeId node)
     {
-        var (place, restarted) = (node.Index - cluster.Scenario.Nodes, beliefs.StartedAt(node));
+        var place = node.Index - cluster.Scenario.Nodes;
+        var restarted = beliefs.StartedAt(node);
         if (place < 0 || restarted > Instant.Zero)
         {
             return restarted;

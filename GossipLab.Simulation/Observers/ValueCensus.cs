@@ -111,7 +111,8 @@ public sealed class ValueCensus
     {
         Change(new NodeId(0), store);
         _holders.GiveAll(nodes);
-        (Running, _holding) = (nodes, nodes);
+        Running = nodes;
+        _holding = nodes;
         _newest[0] = _newest[0] with { Holders = nodes };
     }
 
@@ -159,7 +160,8 @@ public sealed class ValueCensus
     private void StartWith(in VersionedValue value)
     {
         _newest.Clear();
-        (_holding, Newest) = (0, value.Generation);
+        _holding = 0;
+        Newest = value.Generation;
         _holders.Tell(value);
     }
 

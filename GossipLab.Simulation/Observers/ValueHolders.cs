@@ -36,7 +36,8 @@ internal sealed class ValueHolders
     /// <summary>Sets the value that currently spreads.</summary>
     public void Tell(in VersionedValue value)
     {
-        (Told, ToldVersion) = (value, ToldVersion + 1);
+        Told = value;
+        ToldVersion = ToldVersion + 1;
         _knowing.Clear();
         if (!IsHeld(value))
         {
@@ -55,13 +56,21 @@ internal sealed class ValueHolders
     /// <summary>Records the value of a node that had none.</summary>
     public void Give(int node, in Held value)
     {
-        var (place, free) = (_values.Count - 1, -1);
+        var place = _values.Count - 1;
+        var free = -1;
         for (; place >= 0 && !(_values[place].Holders > 0 && _values[place].IsSame(value)); place--)
         {
-            free = _values[place].Holders == 0 ? place : free;
+            if (_values[place].Holders == 0)
+            {
+                free = place;
+            }
         }
 
-        place = place >= 0 ? place : free;
+        if (place < 0)
+        {
+            place = free;
+        }
+
         if (place < 0)
         {
             place = _values.Count;

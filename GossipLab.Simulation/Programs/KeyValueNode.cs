@@ -71,9 +71,16 @@ internal sealed class KeyValueNode : INode
 
     public IReadOnlyList<NodeFact> Inspect() => [new(Sequential, TextOf(_states[^1])), new("lin-kv", TextOf(_linear))];
 
-    private static string TextOf(Entries entries) => entries.IsEmpty ? "empty" : NodeLine.Shorten(
-        string.Join(", ", entries.Take(MaxShownKeys).Select(entry => $"{entry.Key}: {entry.Value}"))
-        + (entries.Count > MaxShownKeys ? ", …" : ""));
+    private static string TextOf(Entries entries)
+    {
+        if (entries.IsEmpty)
+        {
+            return "empty";
+        }
+
+        var shown = string.Join(", ", entries.Take(MaxShownKeys).Select(entry => $"{entry.Key}: {entry.Value}"));
+        return NodeLine.Shorten(entries.Count > MaxShownKeys ? $"{shown}, …" : shown);
+    }
 
     private static (Entries After, string Fields) Run(Entries entries, JsonElement request)
     {

@@ -76,8 +76,15 @@ public sealed record NodeLine(string Source, string Destination, string Body)
 
     /// <summary>Returns the beginning of a text that a program wrote, for a sentence.</summary>
     /// <param name="text">The whole text.</param>
-    public static string Shorten(string text) => text.Length <= MaxQuoted ? text
-        : text[..(char.IsHighSurrogate(text[MaxQuoted - 1]) ? MaxQuoted - 1 : MaxQuoted)] + "…";
+    public static string Shorten(string text)
+    {
+        if (text.Length <= MaxQuoted)
+        {
+            return text;
+        }
+
+        return text[..(char.IsHighSurrogate(text[MaxQuoted - 1]) ? MaxQuoted - 1 : MaxQuoted)] + "…";
+    }
 
     /// <summary>Returns whether the body contains a number, in any place but the numbers of messages.</summary>
     /// <param name="value">The number. It also counts as a string and as the name of a field.</param>

@@ -38,7 +38,11 @@ public sealed class ProgramNode : INode
     // Number of requests of the starter that were answered.
     private int _answered;
 
-    internal ProgramNode(ProgramOptions setup, INodeProgram program) => (_setup, _program) = (setup, program);
+    internal ProgramNode(ProgramOptions setup, INodeProgram program)
+    {
+        _setup = setup;
+        _program = program;
+    }
 
     /// <summary>Why the program no longer runs; null while it does.</summary>
     public ProgramError? Error { get; private set; }
@@ -150,7 +154,10 @@ public sealed class ProgramNode : INode
         if (received is not null && Error is null)
         {
             _waiting = _waiting.Enqueue(received);
-            Value = received.Value?.Generation > (Value?.Generation ?? Generation.Zero) ? received.Value : Value;
+            if (received.Value?.Generation > (Value?.Generation ?? Generation.Zero))
+            {
+                Value = received.Value;
+            }
         }
 
         while (Error is null && _last is not null)
@@ -190,7 +197,8 @@ public sealed class ProgramNode : INode
         }
 
         var seed = _last is null ? (uint)turn.Draw(DrawPurpose.Protocol, 1).Next() : 0;
-        var done = _last = _program.Next(_last, new TurnInput(turn.Self, turn.Now, input?.Line, seed));
+        var done = _program.Next(_last, new TurnInput(turn.Self, turn.Now, input?.Line, seed));
+        _last = done;
         var second = turn.Now.Microseconds / TimeSpan.MicrosecondsPerSecond;
         _inSecond = (second == _second ? _inSecond : 0) + done.Output.Count + (input is null ? 1 : 0);
         _second = second;
@@ -266,16 +274,28 @@ public sealed class ProgramNode : INode
         Stop(turn, new ProgramError($"The reply must have the type {expected}, but is {NodeLine.Shorten(line.Body)}"));
     }
 
-    private NodeId? FindReceiver(string name) =>
-        KeyValueNode.IsService(name) ? _setup.HasServices ? new NodeId(_setup.Nodes) : null
-        : name[0] == 'n' && int.TryParse(name.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out var index)
-        && index < _setup.Nodes ? new NodeId(index) : null;
+    private NodeId? FindReceiver(string name)
+    {
+        if (KeyValueNode.IsService(name))
+        {
+            return _setup.HasServices ? new NodeId(_setup.Nodes) : null;
+        }
+
+        if (name[0] != 'n'
+            || !int.TryParse(name.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out var index))
+            {
+            return null;
+        }
+
+        return index < _setup.Nodes ? new NodeId(index) : null;
+    }
 
     private void Stop(in Turn<DriverEffects> turn, ProgramError error)
     {
         if (Error is null)
         {
-            (Error, _waiting) = (error, []);
+            Error = error;
+            _waiting = [];
             turn.Report(ProgramProtocol.Stopped.Create(turn.Self));
         }
     }

@@ -59,16 +59,28 @@ public sealed class ProgramProtocol : ProtocolDefinition
     };
 
     /// <inheritdoc/>
-    public override SendRequest? RequestOf(SetValue set) => Setup.Write?.Replace(
-        ProgramOptions.ValueMark, set.Value.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)
-            is { } body
-        && NodeLine.IsRequest(body)
-        ? new SendRequest(set.Node, body) { Follows = Setup.FollowsValues ? set.Value : null } : null;
+    public override SendRequest? RequestOf(SetValue set)
+    {
+        var value = set.Value.ToString(CultureInfo.InvariantCulture);
+        var body = Setup.Write?.Replace(ProgramOptions.ValueMark, value, StringComparison.Ordinal);
+        if (body is null || !NodeLine.IsRequest(body))
+        {
+            return null;
+        }
+
+        return new SendRequest(set.Node, body) { Follows = Setup.FollowsValues ? set.Value : null };
+    }
 
     private static Func<NodeContext, INode> Creator(ProgramOptions setup, INodeProgram program) => context =>
-        context.Self.Index >= setup.Nodes ? new KeyValueNode()
-        : setup.DetectsFailures ? new ProgramDetectorNode(context, new ProgramNode(setup, program))
-        : new ProgramNode(setup, program);
+    {
+        if (context.Self.Index >= setup.Nodes)
+        {
+            return new KeyValueNode();
+        }
+
+        var node = new ProgramNode(setup, program);
+        return setup.DetectsFailures ? new ProgramDetectorNode(context, node) : node;
+    };
 }
 
 /// <summary>What a scenario says about the program of its nodes.</summary>
@@ -132,6 +144,10 @@ public sealed record ProgramMessage(NodeLine Line) : MessageBody
     /// <inheritdoc/>
     public override string Text => Line.Body;
 
-    internal Message ToMessage() =>
-        (Line.InReplyTo is not null ? Reply : Line.Id is not null ? Request : Plain).Create(this);
+    internal Message ToMessage() => Line switch
+    {
+        { InReplyTo: not null } => Reply.Create(this),
+        { Id: not null } => Request.Create(this),
+        _ => Plain.Create(this),
+    };
 }

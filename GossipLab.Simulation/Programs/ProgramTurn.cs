@@ -65,7 +65,8 @@ public sealed class ProgramTurn
     {
         for (var place = 0; place < Math.Max(Output.Count, again.Output.Count); place++)
         {
-            var (first, second) = (Output.ElementAtOrDefault(place), again.Output.ElementAtOrDefault(place));
+            var first = Output.ElementAtOrDefault(place);
+            var second = again.Output.ElementAtOrDefault(place);
             if (first != second)
             {
                 return $"At {Input.At}, {Input.Node} wrote {Quote(first)} in one run and {Quote(second)} in the other.";

@@ -22,7 +22,8 @@ public abstract class FailureDetectorNode : INode, IFailureDetector
     {
         ArgumentNullException.ThrowIfNull(context);
         context.Options.Membership.Validate();
-        (Self, _kept) = (context.Self, context.Disk.Incarnation);
+        Self = context.Self;
+        _kept = context.Disk.Incarnation;
         _table = new DenseTable(context.Options.Membership.MaxMembers);
         ArgumentOutOfRangeException.ThrowIfEqual(_table.IsInRange(Self), false, nameof(context));
     }

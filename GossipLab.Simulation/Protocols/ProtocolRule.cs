@@ -25,7 +25,10 @@ public sealed class ProtocolRule
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(number, MaxCount);
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         ArgumentException.ThrowIfNullOrWhiteSpace(sentence);
-        (Id, Name, Sentence, PastSentence) = ((Rule)(MaxCount + number), name, sentence, "at {time} " + sentence);
+        Id = (Rule)(MaxCount + number);
+        Name = name;
+        Sentence = sentence;
+        PastSentence = "at {time} " + sentence;
     }
 
     /// <summary>The number in events. Default 128 plus its number; set it only to keep older trace hashes.</summary>

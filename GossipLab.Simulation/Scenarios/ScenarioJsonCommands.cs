@@ -121,7 +121,11 @@ internal static class ScenarioJsonCommands
         foreach (var (item, path) in root.Items("commands"))
         {
             var command = ReadOne(root.At(item, path));
-            inPartitions += command.Command is CreatePartition partition ? partition.Side.Count : 0;
+            if (command.Command is CreatePartition partition)
+            {
+                inPartitions += partition.Side.Count;
+            }
+
             if (commands.Count == Scenario.MaxCommands || inPartitions > MaxNodesInPartitions)
             {
                 root.AddError("commands", commands.Count == Scenario.MaxCommands

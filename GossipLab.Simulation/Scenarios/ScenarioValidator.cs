@@ -56,8 +56,15 @@ public static class ScenarioValidator
 
     /// <summary>Returns the maximum number of nodes for a kind of membership.</summary>
     /// <param name="kind">The kind of membership.</param>
-    public static int MaxNodes(MembershipKind kind) => kind is ProtocolDefinition protocol ? protocol.MaxNodes
-        : kind == MembershipKind.Swim ? MaxSwimNodes : Scenario.MaxNodes;
+    public static int MaxNodes(MembershipKind kind)
+    {
+        if (kind is ProtocolDefinition protocol)
+        {
+            return protocol.MaxNodes;
+        }
+
+        return kind == MembershipKind.Swim ? MaxSwimNodes : Scenario.MaxNodes;
+    }
 
     internal static ScenarioError? ValidateLatency(string path, LatencyOptions latency)
     {
@@ -118,7 +125,11 @@ public static class ScenarioValidator
             var path = FormattableString.Invariant($"{list}[{index - shared}]");
             if (index < shared)
             {
-                nodes += timed.Command is AddNode ? 1 : 0;
+                if (timed.Command is AddNode)
+                {
+                    nodes++;
+                }
+
                 continue;
             }
 
@@ -134,7 +145,11 @@ public static class ScenarioValidator
                 errors.Add(error);
             }
 
-            nodes += timed.Command is AddNode ? 1 : 0;
+            if (timed.Command is AddNode)
+            {
+                nodes++;
+            }
+
             if (nodes == MaxNodes(scenario.Node.MembershipKind) + 1)
             {
                 errors.Add(new ScenarioError(path, $"adds more than {nodes - 1} nodes to the cluster"));

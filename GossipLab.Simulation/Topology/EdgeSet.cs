@@ -62,7 +62,8 @@ internal sealed class EdgeSet(int nodes)
         _pairs.Remove(KeyOf(c, d));
         _pairs.Add(KeyOf(a, d));
         _pairs.Add(KeyOf(c, b));
-        (_edges[place], _edges[other]) = (new OverlayEdge(a, d), new OverlayEdge(c, b));
+        _edges[place] = new OverlayEdge(a, d);
+        _edges[other] = new OverlayEdge(c, b);
         return true;
     }
 
@@ -80,7 +81,8 @@ internal sealed class EdgeSet(int nodes)
 
         foreach (var (from, to) in edges)
         {
-            var (one, other) = (RootOf(parents, from), RootOf(parents, to));
+            var one = RootOf(parents, from);
+            var other = RootOf(parents, to);
             parents[Math.Max(one, other)] = Math.Min(one, other);
         }
 
@@ -99,7 +101,8 @@ internal sealed class EdgeSet(int nodes)
     {
         while (parents[node] != node)
         {
-            node = parents[node] = parents[parents[node]];
+            parents[node] = parents[parents[node]];
+            node = parents[node];
         }
 
         return node;

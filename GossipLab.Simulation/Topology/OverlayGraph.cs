@@ -148,7 +148,11 @@ public static class OverlayGraph
             for (var added = 0; added < links;)
             {
                 var (from, to) = graph.Edges[rng.Below(count)];
-                added += graph.TryAdd(rng.Below(2) == 0 ? from : to, node) ? 1 : 0;
+                var target = rng.Below(2) == 0 ? from : to;
+                if (graph.TryAdd(target, node))
+                {
+                    added++;
+                }
             }
         }
 

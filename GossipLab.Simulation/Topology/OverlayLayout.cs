@@ -44,7 +44,8 @@ public static class OverlayLayout
         }
 
         var places = new DrawnNode[nodes];
-        var (first, level) = (new int[nodes], new int[nodes]);
+        var first = new int[nodes];
+        var level = new int[nodes];
         for (var node = 1; node < nodes; node++)
         {
             var parent = (node - 1) / children;

@@ -150,19 +150,33 @@ internal sealed class TopologyValidator(Scenario scenario, List<ScenarioError> e
         }
 
         var known = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
-        AddFirst("$.nodeNames", names, name => name.Length > 0 && !CommandValidator.IsName(name)
-            ? $"a node's name has at most {CommandValidator.MaxNameLength} plain characters"
-            : name.Length > 0 && !known.Add(name) ? $"two nodes have the name {name}" : null);
+        AddFirst("$.nodeNames", names, name => name switch
+        {
+            "" => null,
+            _ when !CommandValidator.IsName(name) =>
+                $"a node's name has at most {CommandValidator.MaxNameLength} plain characters",
+            _ => known.Add(name) ? null : $"two nodes have the name {name}",
+        });
     }
 
     // A scenario with an invalid number of nodes has an error already.
     private int? FindSeparate(IReadOnlyList<OverlayEdge> edges) =>
         _nodes is < 1 or > Scenario.MaxNodes ? null : EdgeSet.FindSeparate(_nodes, edges);
 
-    private string? FindPairError(OverlayEdge edge) =>
-        edge.From < 0 || edge.From >= _nodes ? $"there is no node {edge.From}: nodes are n0 to n{_nodes - 1}"
-        : edge.To < 0 || edge.To >= _nodes ? $"there is no node {edge.To}: nodes are n0 to n{_nodes - 1}"
-        : edge.From == edge.To ? $"two nodes are needed, both are n{edge.From}" : null;
+    private string? FindPairError(OverlayEdge edge)
+    {
+        if (edge.From < 0 || edge.From >= _nodes)
+        {
+            return $"there is no node {edge.From}: nodes are n0 to n{_nodes - 1}";
+        }
+
+        if (edge.To < 0 || edge.To >= _nodes)
+        {
+            return $"there is no node {edge.To}: nodes are n0 to n{_nodes - 1}";
+        }
+
+        return edge.From == edge.To ? $"two nodes are needed, both are n{edge.From}" : null;
+    }
 
     private static string? FindPlaceError(int x, int y) =>
         Math.Max(Math.Abs((long)x), Math.Abs((long)y)) <= DrawnLayout.MaxCoordinate

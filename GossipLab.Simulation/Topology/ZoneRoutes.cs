@@ -39,7 +39,8 @@ public static class ZoneRoutes
         {
             for (var place = 0; place < paths.Length; place++)
             {
-                var (first, second) = (paths[place / zones * zones + via], paths[via * zones + place % zones]);
+                var first = paths[place / zones * zones + via];
+                var second = paths[via * zones + place % zones];
                 if (first.Exists && second.Exists
                     && (!paths[place].Exists || first.Latency + second.Latency < paths[place].Latency))
                 {

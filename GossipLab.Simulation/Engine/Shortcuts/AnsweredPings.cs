@@ -123,12 +123,16 @@ internal sealed class AnsweredPings
         _recorder.Counters.CountSent(MessageKind.Ping, MessageSize.Of(ping, from));
         ref var sent = ref _pings[sender];
         sent.IsPending = true;
-        (sent.Target, sent.Sequence, sent.Cause) = (to, ping.Sequence, _recorder.EventCount);
+        sent.Target = to;
+        sent.Sequence = ping.Sequence;
+        sent.Cause = _recorder.EventCount;
         sent.FlightId = _router.Flights.Next(MessageKind.Ping);
         sent.Ordinal = _queue.LastOrdinal + 1;
-        (sent.SentAt, sent.ArrivesAt) = (Now, arrivesAt);
+        sent.SentAt = Now;
+        sent.ArrivesAt = arrivesAt;
         sent.AnsweredAt = arrivesAt + Network.DelayWhenCalm(to, from, arrivesAt, placeInTurn: 0, MessageKind.Ack);
-        (_pingedBy[to.Index], _pingedAt[to.Index]) = (sender, arrivesAt);
+        _pingedBy[to.Index] = sender;
+        _pingedAt[to.Index] = arrivesAt;
         _queue.LastOrdinal += 2;
         return true;
     }
@@ -264,7 +268,8 @@ internal sealed class AnsweredPings
     {
         var ping = _pings[node];
         _pings[node].IsPending = false;
-        var (now, cause) = (Now, _recorder.Cause);
+        var now = Now;
+        var cause = _recorder.Cause;
         var answer = Message.Ack(ping.Sequence);
         CountAnswer(ping.Target, answer);
         _recorder.Counters.TimersSkipped++;
@@ -288,15 +293,22 @@ internal sealed class AnsweredPings
     {
         var ping = _pings[node];
         _pings[node].IsPending = false;
-        var (from, to) = (node, ping.Target.Index);
+        var from = node;
+        var to = ping.Target.Index;
         var message = Message.Ping(ping.Target, ping.Sequence);
-        var (due, ordinal, flight, sentAt) = (ping.ArrivesAt, ping.Ordinal, ping.FlightId, ping.SentAt);
+        var due = ping.ArrivesAt;
+        var ordinal = ping.Ordinal;
+        var flight = ping.FlightId;
+        var sentAt = ping.SentAt;
         if (hasArrived)
         {
             message = Message.Ack(ping.Sequence);
             CountAnswer(ping.Target, message);
             (from, to) = (to, from);
-            (due, ordinal, flight, sentAt) = (ping.AnsweredAt, ordinal + 1, flight + 1, ping.ArrivesAt);
+            due = ping.AnsweredAt;
+            ordinal = ordinal + 1;
+            flight = flight + 1;
+            sentAt = ping.ArrivesAt;
         }
 
         _queue.Add(new ScheduledEvent(due.Microseconds, to, from, ordinal)

@@ -60,18 +60,22 @@ internal sealed class RedundantMessageRing
     public void Clear()
     {
         Array.Clear(_ring);
-        _first = _end = 0;
+        _first = 0;
+        _end = 0;
     }
 
     private void Grow()
     {
-        var (ring, count) = (new Entry[2 * _ring.Length], 0);
+        var ring = new Entry[2 * _ring.Length];
+        var count = 0;
         while (!IsEmpty)
         {
             ring[count++] = RemoveFirst();
         }
 
-        (_ring, _first, _end) = (ring, 0, count);
+        _ring = ring;
+        _first = 0;
+        _end = count;
     }
 
     /// <summary>A push or a gossip message. Its time of arrival follows from these fields.</summary>

@@ -75,7 +75,7 @@ internal sealed class RedundantMessages
     public void Clear()
     {
         _redundant.Clear();
-        _uncountedPushes = _uncountedGossip = _uncountedGossipBytes = 0;
+        ResetUncounted();
         _redundantVersion = 0;
     }
 
@@ -108,7 +108,8 @@ internal sealed class RedundantMessages
         if (Census.SpreadingVersion != _redundantVersion)
         {
             Settle(Now);
-            (_redundantValue, _redundantVersion) = (value, Census.SpreadingVersion);
+            _redundantValue = value;
+            _redundantVersion = Census.SpreadingVersion;
         }
 
         SkipPush(sender, to, placeInTurn);
@@ -148,18 +149,28 @@ internal sealed class RedundantMessages
             return;
         }
 
-        var (pushes, gossip) = (_uncountedPushes, _uncountedGossip);
+        var pushes = _uncountedPushes;
+        var gossip = _uncountedGossip;
         var pushBytes = MessageSize.Of(Message.Push(_redundantValue), default);
         _recorder.Counters.CountSent(MessageKind.Push, pushes * pushBytes, pushes);
         _recorder.Counters.CountSent(MessageKind.Gossip, _uncountedGossipBytes, gossip);
         _recorder.EventCount += pushes + gossip;
-        _uncountedPushes = _uncountedGossip = _uncountedGossipBytes = 0;
+        ResetUncounted();
         while (!_redundant.IsEmpty)
         {
             var message = _redundant.RemoveFirst();
-            if (TryQueue(message, now))
+            if (!TryQueue(message, now))
             {
-                (pushes, gossip) = message.Packet is null ? (pushes - 1, gossip) : (pushes, gossip - 1);
+                continue;
+            }
+
+            if (message.Packet is null)
+            {
+                pushes--;
+            }
+            else
+            {
+                gossip--;
             }
         }
 
@@ -167,6 +178,13 @@ internal sealed class RedundantMessages
         _recorder.Counters.Delivered += pushes + gossip;
         _recorder.Counters.ValuesIgnored += pushes;
         _recorder.EventCount += 2 * pushes + gossip;
+    }
+
+    private void ResetUncounted()
+    {
+        _uncountedPushes = 0;
+        _uncountedGossip = 0;
+        _uncountedGossipBytes = 0;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -94,14 +94,17 @@ internal sealed class SkippedTimers(SimulatedCluster cluster, TableSharing shari
     /// <param name="limit">Timers after this time stay, in microseconds.</param>
     public long SkipStale(long limit)
     {
-        long due;
-        while ((due = _queue.NextDueWithin(limit)) <= limit && due < long.MaxValue
-            && _queue.QueueOfFirst(due) is null && !_queue.Wheel.First.IsMessage && !IsNeeded(_queue.Wheel.First))
+        while (true)
         {
+            var due = _queue.NextDueWithin(limit);
+            if (due > limit || due == long.MaxValue || _queue.QueueOfFirst(due) is not null
+                || _queue.Wheel.First.IsMessage || IsNeeded(_queue.Wheel.First))
+                {
+                return due;
+            }
+
             _queue.Wheel.RemoveFirst();
         }
-
-        return due;
     }
 
     /// <summary>

@@ -62,14 +62,22 @@ internal sealed class ValueTicks(SimulatedCluster cluster, NodeShortcuts shortcu
     public int Fire(FixedDelayQueue ticks, long end, int budget)
     {
         end = Math.Min(end, _queue.FirstDueExcept(ticks) - 1);
-        var (census, redundant) = (cluster.Census, shortcuts.Redundant);
-        var (skipsPings, prefetcher) = (shortcuts.Pings.IsOn, shortcuts.Prefetcher);
+        var census = cluster.Census;
+        var redundant = shortcuts.Redundant;
+        var skipsPings = shortcuts.Pings.IsOn;
+        var prefetcher = shortcuts.Prefetcher;
         var skipsPushes = redundant.SkipsAllKnownPushes;
         var count = 0;
-        for (budget = ticks.CanRepeatFirst ? budget : 0; count < budget; count++)
+        if (!ticks.CanRepeatFirst)
+        {
+            budget = 0;
+        }
+
+        for (; count < budget; count++)
         {
             ref var tick = ref ticks.First;
-            var (due, node) = (tick.Due, tick.Target);
+            var due = tick.Due;
+            var node = tick.Target;
             var isActive = ticks.IsTimerActive(node);
             if (due > end || due >= _queue.Wheel.NextDue(due) || _nodes.HasChanged(node)
                 || (isActive && skipsPings))

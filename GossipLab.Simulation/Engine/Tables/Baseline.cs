@@ -63,7 +63,11 @@ internal sealed class Baseline
         var odd = 0;
         for (var id = 0; id < beliefs.Length; id++)
         {
-            odd += beliefs[id].Details == 0 ? 0 : 1;
+            if (beliefs[id].Details != 0)
+            {
+                odd++;
+            }
+
             if (beliefs[id].IsGone)
             {
                 gone.Add(id);

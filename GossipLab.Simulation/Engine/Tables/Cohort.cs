@@ -34,7 +34,11 @@ internal sealed class Cohort
         }
     }
 
-    private Cohort(Baseline baseline, NumberSet alive) => (Baseline, _alive) = (baseline, alive);
+    private Cohort(Baseline baseline, NumberSet alive)
+    {
+        Baseline = baseline;
+        _alive = alive;
+    }
 
     public Baseline Baseline { get; private set; }
 
@@ -138,7 +142,11 @@ internal sealed class Cohort
     public void Rebase(int id, in MemberBelief common)
     {
         var before = Baseline[id];
-        Baseline = before.Agrees(common) && before.Since == common.Since ? Baseline : Baseline.With(id, common);
+        if (!before.Agrees(common) || before.Since != common.Since)
+        {
+            Baseline = Baseline.With(id, common);
+        }
+
         for (var place = 0; place < _tables.Count; place++)
         {
             PrefetchNext(place);
@@ -173,7 +181,8 @@ internal sealed class Cohort
     // look again.
     private bool TryFindCommon(int id, Instant settled, out MemberBelief common, out Instant? young)
     {
-        (common, young) = (default, Instant.Zero);
+        common = default;
+        young = Instant.Zero;
         var others = 0;
         var any = false;
         var latest = Instant.Zero;
@@ -184,7 +193,15 @@ internal sealed class Cohort
             var isYoung = belief.IsGone && belief.Since >= settled;
             if (belief.IsSuspect || isYoung || (any && !belief.Agrees(common)))
             {
-                young = !isYoung ? null : belief.Since > young ? belief.Since : young;
+                if (!isYoung)
+                {
+                    young = null;
+                }
+                else if (belief.Since > young)
+                {
+                    young = belief.Since;
+                }
+
                 if (++others * 8L > _tables.Count)
                 {
                     return false;
@@ -193,9 +210,16 @@ internal sealed class Cohort
                 continue;
             }
 
-            common = any ? common : belief;
+            if (!any)
+            {
+                common = belief;
+            }
+
             any = true;
-            latest = belief.Since > latest ? belief.Since : latest;
+            if (belief.Since > latest)
+            {
+                latest = belief.Since;
+            }
         }
 
         common = common.LearntAt(latest);

@@ -71,7 +71,18 @@ internal sealed class CohortMatching
 
         // As long as nothing is gained, the intervals between attempts grow.
         var gained = DifferencesIn(cohorts) < before * 3 / 4;
-        _wait = gained || before == 0 ? FirstWait : _wait * 2 < MaxWait ? _wait * 2 : MaxWait;
+        if (gained || before == 0)
+        {
+            _wait = FirstWait;
+        }
+        else if (_wait * 2 < MaxWait)
+        {
+            _wait = _wait * 2;
+        }
+        else
+        {
+            _wait = MaxWait;
+        }
     }
 
     private static bool HasTooManyDifferences(Cohort cohort) => cohort.DifferenceCount
@@ -93,7 +104,10 @@ internal sealed class CohortMatching
         Cohort? largest = null;
         foreach (var cohort in cohorts)
         {
-            largest = largest is null || cohort.Tables.Count > largest.Tables.Count ? cohort : largest;
+            if (largest is null || cohort.Tables.Count > largest.Tables.Count)
+            {
+                largest = cohort;
+            }
         }
 
         return largest;
@@ -177,15 +191,21 @@ internal sealed class CohortMatching
         var cost = 0;
         foreach (var id in _changed)
         {
-            cost += table.BeliefOf(id).CanStandFor(target[id], settled) ? 0 : 1;
+            if (!table.BeliefOf(id).CanStandFor(target[id], settled))
+            {
+                cost++;
+            }
         }
 
         _own.Clear();
         table.AddDifferences(_own);
         foreach (var id in _own)
         {
-            cost += !table.BeliefOf(id).CanStandFor(target[id], settled)
-                && table.Baseline[id].CanStandFor(target[id], settled) ? 1 : 0;
+            if (!table.BeliefOf(id).CanStandFor(target[id], settled)
+                && table.Baseline[id].CanStandFor(target[id], settled))
+            {
+                cost++;
+            }
         }
 
         return cost;

@@ -109,7 +109,7 @@ internal sealed class MemberColumns<T>
     /// <summary>Removes all rows, and keeps some arrays for another run.</summary>
     public void Reset()
     {
-        for (var member = -1; (member = _members.After(member)) >= 0;)
+        for (var member = _members.After(-1); member >= 0; member = _members.After(member))
         {
             if (_columns[member]?.All is { } all)
             {
@@ -128,7 +128,7 @@ internal sealed class MemberColumns<T>
     public void SyncState(StateSerializer state, Func<StateSerializer, T, T> sync)
     {
         _nodes = state.Sync(_nodes);
-        for (var member = -1; (member = state.Sync(_members.After(member))) >= 0;)
+        for (var member = state.Sync(_members.After(-1)); member >= 0; member = state.Sync(_members.After(member)))
         {
             var column = ColumnOf(member) ?? AddColumn(member);
             column.Count = state.Sync(column.Count);
@@ -140,7 +140,7 @@ internal sealed class MemberColumns<T>
 
             column.All ??= new T[_nodes];
             column.Nodes.SyncState(state);
-            for (var node = -1; (node = column.Nodes.After(node)) >= 0;)
+            for (var node = column.Nodes.After(-1); node >= 0; node = column.Nodes.After(node))
             {
                 column.All[node] = sync(state, column.All[node]);
             }
@@ -158,7 +158,9 @@ internal sealed class MemberColumns<T>
         }
 
         _members.Add(member);
-        return _columns[member] = _spareColumns.TryPop(out var spare) ? spare : new Column();
+        var column = _spareColumns.TryPop(out var spare) ? spare : new Column();
+        _columns[member] = column;
+        return column;
     }
 
     private void UseArray(Column column)
@@ -184,7 +186,7 @@ internal sealed class MemberColumns<T>
 
     private void UseHashTable(Column column, T[] all)
     {
-        for (var node = -1; (node = column.Nodes.After(node)) >= 0;)
+        for (var node = column.Nodes.After(-1); node >= 0; node = column.Nodes.After(node))
         {
             column.Few.Put(node, all[node]);
         }

@@ -47,7 +47,11 @@ internal sealed class PacketUpdates(SharedUpdateStore updates) : MemberRecords
             isEqual = _numbers[place] == told[place].Updates;
         }
 
-        _messages += isEqual ? messages : 0;
+        if (isEqual)
+        {
+            _messages += messages;
+        }
+
         return isEqual;
     }
 

@@ -71,7 +71,11 @@ internal sealed class ReceivedUpdates
     {
         if ((uint)node < (uint)_nodes)
         {
-            _received = _received.Length == 0 ? new ulong[_words * _wordStride + _nodes * _nodeStride] : _received;
+            if (_received.Length == 0)
+            {
+                _received = new ulong[_words * _wordStride + _nodes * _nodeStride];
+            }
+
             WordOf(node, fact >> UpdateSet.WordBits) |= 1ul << fact;
         }
     }

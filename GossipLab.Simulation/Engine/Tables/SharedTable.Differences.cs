@@ -23,9 +23,11 @@ internal sealed partial class SharedTable
     /// <summary>Adds the members about which the node differs from the baseline to a list, in any order.</summary>
     public void AddDifferences(List<int> members)
     {
-        for (var (member, left) = (-1, _usesColumns ? DifferenceCount : 0); left > 0; left--)
+        var member = -1;
+        for (var left = _usesColumns ? DifferenceCount : 0; left > 0; left--)
         {
-            members.Add(member = _shared.Beliefs.NextMember(Node, member));
+            member = _shared.Beliefs.NextMember(Node, member);
+            members.Add(member);
         }
 
         _private?.Beliefs.AddNumbers(members);
@@ -74,11 +76,19 @@ internal sealed partial class SharedTable
 
     private void Put(int id, in MemberBelief belief)
     {
-        _customDetailsCount += belief.Details != 0 ? 1 : 0;
+        if (belief.Details != 0)
+        {
+            _customDetailsCount++;
+        }
+
         ref var difference = ref FindDifference(id);
         if (!Unsafe.IsNullRef(ref difference))
         {
-            _customDetailsCount -= difference.Details != 0 ? 1 : 0;
+            if (difference.Details != 0)
+            {
+                _customDetailsCount--;
+            }
+
             difference = belief;
             return;
         }
@@ -103,7 +113,11 @@ internal sealed partial class SharedTable
             return;
         }
 
-        _customDetailsCount -= difference.Details != 0 ? 1 : 0;
+        if (difference.Details != 0)
+        {
+            _customDetailsCount--;
+        }
+
         DifferenceCount--;
         if (_usesColumns)
         {
@@ -119,10 +133,11 @@ internal sealed partial class SharedTable
     // They never end, and would keep whole columns in memory.
     private void FreezeSuspicions()
     {
-        for (var member = -1; (member = _shared.Suspicions.NextMember(Node, member)) >= 0;)
+        var suspicions = _shared.Suspicions;
+        for (var member = suspicions.NextMember(Node, -1); member >= 0; member = suspicions.NextMember(Node, member))
         {
-            Private.Suspicions.Put(member, _shared.Suspicions.Find(Node, member));
-            _shared.Suspicions.Remove(Node, member);
+            Private.Suspicions.Put(member, suspicions.Find(Node, member));
+            suspicions.Remove(Node, member);
         }
     }
 

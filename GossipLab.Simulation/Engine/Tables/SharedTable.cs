@@ -104,8 +104,13 @@ internal sealed partial class SharedTable : MemberTable
     public void Reset(SharedTables shared, Cohort cohort, int maxMembers)
     {
         ResetCounts(maxMembers);
-        (_shared, _cohort, _private, _usesColumns) = (shared, cohort, null, false);
-        _customDetailsCount = _recordBytes = DifferenceCount = 0;
+        _shared = shared;
+        _cohort = cohort;
+        _private = null;
+        _usesColumns = false;
+        _customDetailsCount = 0;
+        _recordBytes = 0;
+        DifferenceCount = 0;
         cohort.Enter(this);
     }
 
@@ -168,7 +173,10 @@ internal sealed partial class SharedTable : MemberTable
         var from = _cohort.Baseline;
         LeaveCohort();
         var own = _private?.Beliefs ?? default;
-        (_private, _usesColumns, DifferenceCount, _customDetailsCount) = (null, true, 0, 0);
+        _private = null;
+        _usesColumns = true;
+        DifferenceCount = 0;
+        _customDetailsCount = 0;
         _cohort = cohort;
         cohort.Enter(this);
         foreach (var id in changed)

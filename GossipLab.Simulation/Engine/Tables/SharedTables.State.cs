@@ -22,7 +22,10 @@ internal sealed partial class SharedTables
         foreach (var cohort in _cohorts)
         {
             copy._cohorts.Add(cohort.Copy());
-            copy._founderCohort = cohort == _founderCohort ? copy._cohorts[^1] : copy._founderCohort;
+            if (cohort == _founderCohort)
+            {
+                copy._founderCohort = copy._cohorts[^1];
+            }
         }
 
         return copy;
@@ -49,7 +52,14 @@ internal sealed partial class SharedTables
         var place = _cohorts.Count; // the index of the newcomers
         if (table is not null)
         {
-            place = table.IsFrozen ? -1 : table.Cohort == _newcomers ? place : _cohorts.IndexOf(table.Cohort);
+            if (table.IsFrozen)
+            {
+                place = -1;
+            }
+            else if (table.Cohort != _newcomers)
+            {
+                place = _cohorts.IndexOf(table.Cohort);
+            }
         }
 
         place = state.Sync(place);

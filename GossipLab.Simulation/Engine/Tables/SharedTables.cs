@@ -30,7 +30,9 @@ internal sealed partial class SharedTables(MembershipOptions options)
     {
         if (finished is not null)
         {
-            (Beliefs, Suspicions, Updates) = (finished.Beliefs, finished.Suspicions, finished.Updates);
+            Beliefs = finished.Beliefs;
+            Suspicions = finished.Suspicions;
+            Updates = finished.Updates;
             Beliefs.Reset();
             Suspicions.Reset();
             Updates.Reset();
@@ -160,7 +162,10 @@ internal sealed partial class SharedTables(MembershipOptions options)
         foreach (var cohort in _cohorts)
         {
             cohort.Rebase(now, Settled);
-            largest = cohort.Tables.Count > largest.Tables.Count ? cohort : largest;
+            if (cohort.Tables.Count > largest.Tables.Count)
+            {
+                largest = cohort;
+            }
         }
 
         UpdateNumbers.Common = largest.Baseline;

@@ -108,7 +108,11 @@ internal sealed class SharedUpdateStore : UpdateStore
     /// <summary>Takes back a packet that is no longer read, to reuse its memory.</summary>
     public void Return(PacketUpdates packet)
     {
-        _latestPacket = packet == _latestPacket ? null : _latestPacket;
+        if (packet == _latestPacket)
+        {
+            _latestPacket = null;
+        }
+
         _spare.Push(packet);
     }
 
@@ -132,14 +136,22 @@ internal sealed class SharedUpdateStore : UpdateStore
         }
 
         ref var fact = ref _facts[number & (_facts.Length - 1)];
-        return UpdateNumbers.IsRecent(fact) || fact is UpdateNumbers.None or UpdateNumbers.Alive
-            ? fact : fact = UpdateNumbers.NumberOf(this[number]);
+        if (!UpdateNumbers.IsRecent(fact) && fact is not (UpdateNumbers.None or UpdateNumbers.Alive))
+        {
+            fact = UpdateNumbers.NumberOf(this[number]);
+        }
+
+        return fact;
     }
 
     /// <summary>Removes all updates, for another run.</summary>
     public void Reset()
     {
-        (_pages, _count, _keptBefore, Current, _latestPacket) = ([], 0, 0, -1, null);
+        _pages = [];
+        _count = 0;
+        _keptBefore = 0;
+        Current = -1;
+        _latestPacket = null;
         Array.Clear(_numbers);
         UpdateNumbers.Reset();
     }
@@ -176,10 +188,14 @@ internal sealed class SharedUpdateStore : UpdateStore
 
         for (var page = 0; page < _pages.Length - 1; page++)
         {
-            _pages[page] = isHeld[page] ? _pages[page] : null;
+            if (!isHeld[page])
+            {
+                _pages[page] = null;
+            }
         }
 
-        (_keptBefore, Current) = (_count, -1);
+        _keptBefore = _count;
+        Current = -1;
     }
 
     private bool IsCurrent(in MemberUpdate update) =>
@@ -187,7 +203,8 @@ internal sealed class SharedUpdateStore : UpdateStore
 
     private int Append(in MemberUpdate update)
     {
-        var (page, place) = (_count >> PageBits, _count & (PageSize - 1));
+        var page = _count >> PageBits;
+        var place = _count & (PageSize - 1);
         if (place == 0)
         {
             Array.Resize(ref _pages, page + 1);

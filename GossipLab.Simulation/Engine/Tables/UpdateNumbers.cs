@@ -73,7 +73,9 @@ internal sealed class UpdateNumbers
         ref var fact = ref _facts[(int)((about ^ claim * Spread) * Spread >> 32) & (_facts.Length - 1)];
         if (fact.About != about || fact.Claim != claim || !IsRecent(fact.Number))
         {
-            (fact.About, fact.Claim, fact.Number) = (about, claim, ++_last);
+            fact.About = about;
+            fact.Claim = claim;
+            fact.Number = ++_last;
             Received.Begin(_last);
             NoteLatestAbout(update.Subject.Index);
         }
@@ -109,7 +111,8 @@ internal sealed class UpdateNumbers
     /// <summary>Forgets all facts, for another run.</summary>
     public void Reset()
     {
-        (_last, Common) = (0, Baseline.Empty);
+        _last = 0;
+        Common = Baseline.Empty;
         Array.Clear(_facts);
         Array.Clear(_lastAbout);
         Received.Reset();

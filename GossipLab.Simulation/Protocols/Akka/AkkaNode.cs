@@ -107,7 +107,8 @@ internal sealed class AkkaNode(NodeContext context) : FailureDetectorNode(contex
         }
         else if (message.Body is not AkkaUid process)
         {
-            (_hasFoundCluster, _nextJoin) = (true, turn.Now + JoinRetryAfterAck);
+            _hasFoundCluster = true;
+            _nextJoin = turn.Now + JoinRetryAfterAck;
         }
         else if (message.Type == AkkaMessages.Heartbeat)
         {
@@ -144,7 +145,7 @@ internal sealed class AkkaNode(NodeContext context) : FailureDetectorNode(contex
 
     public override IReadOnlyList<NodeFact> Inspect() =>
     [
-        new("Status", !HasJoined ? "not a member" : _state.IsLeader(Self) ? $"{Status}, leader" : $"{Status}"),
+        new("Status", DescribeStatus()),
         new("Observes", string.Join(", ", _monitor.Receivers.Order())),
         new("Seen by", string.Create(CultureInfo.InvariantCulture,
             $"{_state.Current.Count(member => _seen[member.Index])} of {_state.Count} members")),
@@ -240,7 +241,11 @@ internal sealed class AkkaNode(NodeContext context) : FailureDetectorNode(contex
         var rng = turn.Draw(DrawPurpose.GossipTargets);
         var peers = FindPeers();
         var behind = rng.Happens(PrefersOtherView) ? Array.FindAll(peers, peer => !_seen[peer.Index]) : [];
-        peers = behind.Length > 0 ? behind : peers;
+        if (behind.Length > 0)
+        {
+            peers = behind;
+        }
+
         if (peers.Length == 0)
         {
             return;
@@ -272,7 +277,8 @@ internal sealed class AkkaNode(NodeContext context) : FailureDetectorNode(contex
             return;
         }
 
-        var (isAhead, isBehind) = (_state.IsAheadOf(gossip.State), !HasJoined || gossip.State.IsAheadOf(_state));
+        var isAhead = _state.IsAheadOf(gossip.State);
+        var isBehind = !HasJoined || gossip.State.IsAheadOf(_state);
         if (gossip.Seen is not { } seen)
         {
             if (isAhead)
@@ -375,13 +381,32 @@ internal sealed class AkkaNode(NodeContext context) : FailureDetectorNode(contex
                 continue;
             }
 
-            var belief = !state.IsMember(member) ? MemberState.Left
-                : state.IsUnreachable(member) || state[member].Status == AkkaStatus.Down ? MemberState.Dead
-                : MemberState.Alive;
+            var belief = BeliefOf(state, member);
             var isLifted = rule == AkkaProtocol.Unreachable && belief == MemberState.Alive;
             Meet(turn, member);
             Believe(turn, member, belief, (isLifted ? AkkaProtocol.Reachable : rule).Id, from);
         }
+    }
+
+    private static MemberState BeliefOf(MembershipState state, NodeId member)
+    {
+        if (!state.IsMember(member))
+        {
+            return MemberState.Left;
+        }
+
+        var isGone = state.IsUnreachable(member) || state[member].Status == AkkaStatus.Down;
+        return isGone ? MemberState.Dead : MemberState.Alive;
+    }
+
+    private string DescribeStatus()
+    {
+        if (!HasJoined)
+        {
+            return "not a member";
+        }
+
+        return _state.IsLeader(Self) ? $"{Status}, leader" : $"{Status}";
     }
 
     private void SendState(in Turn<DriverEffects> turn, NodeId to) =>

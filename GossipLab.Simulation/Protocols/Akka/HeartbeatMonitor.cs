@@ -43,7 +43,10 @@ internal sealed class HeartbeatMonitor(NodeId self, GossipNodeOptions options)
             if (!state.IsUnreachable(member) || receivers.Count < MaxReceivers)
             {
                 receivers.Add(member);
-                reachable += state.IsUnreachable(member) ? 0 : 1;
+                if (!state.IsUnreachable(member))
+                {
+                    reachable++;
+                }
             }
         }
 

@@ -28,7 +28,8 @@ internal sealed class MembershipState
 
     private MembershipState(AkkaMember[] members, int[] clock, IEnumerable<ReachabilityRecord> records)
     {
-        (_members, Clock) = (members, clock);
+        _members = members;
+        Clock = clock;
         Current = [.. Enumerable.Range(0, members.Length).Select(place => new NodeId(place))
             .Where(node => IsMember(node))];
         Records = [.. records.Where(record =>

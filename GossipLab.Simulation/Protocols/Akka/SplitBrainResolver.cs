@@ -27,10 +27,18 @@ internal sealed class SplitBrainResolver(NodeId self, TimeSpan stableAfter)
         if (upCount != _upCount || !unreachable.SequenceEqual(_unreachable))
         {
             _lastChange = now;
-            _firstChange = unreachable.Length == 0 ? Instant.Max : now < _firstChange ? now : _firstChange;
+            if (unreachable.Length == 0)
+            {
+                _firstChange = Instant.Max;
+            }
+            else if (now < _firstChange)
+            {
+                _firstChange = now;
+            }
         }
 
-        (_unreachable, _upCount) = (unreachable, upCount);
+        _unreachable = unreachable;
+        _upCount = upCount;
     }
 
     /// <summary>Returns the members to down now; none while the resolver waits.</summary>

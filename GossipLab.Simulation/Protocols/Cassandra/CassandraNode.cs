@@ -116,7 +116,8 @@ internal sealed class CassandraNode(NodeContext context) : FailureDetectorNode(c
         var syn = CassandraMessages.Syn.Create(
             new CassandraGossip(Array.FindAll(_states, static state => state.Generation > 0), []));
         var rng = turn.Draw(DrawPurpose.GossipTargets);
-        var (up, down) = (Members.CountOf(MemberState.Alive) - 1, Members.CountOf(MemberState.Dead));
+        var up = Members.CountOf(MemberState.Alive) - 1;
+        var down = Members.CountOf(MemberState.Dead);
         var peer = up > 0 ? OtherMember(MemberState.Alive, rng.Below(up)) : NodeId.None;
         if (peer.IsValid)
         {
@@ -170,7 +171,8 @@ internal sealed class CassandraNode(NodeContext context) : FailureDetectorNode(c
     // As in Cassandra, the answer covers only the members that the digests name. A node that knows none gets all.
     private CassandraGossip Compare(EndpointState[] digests)
     {
-        var (outdated, newer) = (new List<EndpointState>(), new List<EndpointState>());
+        var outdated = new List<EndpointState>();
+        var newer = new List<EndpointState>();
         foreach (var digest in digests)
         {
             var own = RecordOf(digest.Member);
@@ -200,8 +202,15 @@ internal sealed class CassandraNode(NodeContext context) : FailureDetectorNode(c
         var isUp = StateOf(member) == MemberState.Alive;
         var silence = SilenceOf(member, turn.Now);
         ref var window = ref _windows[member.Index];
-        window = old.Generation == 0 || (state.Generation > old.Generation && !isUp) ? ArrivalWindow.First
-            : silence <= MaxInterval ? window.With(silence) : window;
+        if (old.Generation == 0 || (state.Generation > old.Generation && !isUp))
+        {
+            window = ArrivalWindow.First;
+        }
+        else if (silence <= MaxInterval)
+        {
+            window = window.With(silence);
+        }
+
         _states[member.Index] = state;
         ResetSilence(member, turn.Now);
         if (state.HasLeft)

@@ -19,8 +19,13 @@ internal sealed class FailureReports
             Array.Resize(ref _validUntil, 2 * (reporter.Index + 1));
         }
 
-        Count += _validUntil[reporter.Index] == default ? 1 : 0;
-        _validUntil[reporter.Index] = _lastValidUntil = validUntil;
+        if (_validUntil[reporter.Index] == default)
+        {
+            Count++;
+        }
+
+        _validUntil[reporter.Index] = validUntil;
+        _lastValidUntil = validUntil;
     }
 
     public void Withdraw(NodeId reporter)

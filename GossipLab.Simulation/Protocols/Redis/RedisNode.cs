@@ -191,8 +191,16 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
     {
         ref var link = ref _links[member.Index];
         Send(turn, member, RedisMessages.Ping, isNewLink: link.IsClosed);
-        link.Opened = link.IsClosed ? turn.Now : link.Opened;
-        link.PingSent = link.IsWaiting ? link.PingSent : turn.Now;
+        if (link.IsClosed)
+        {
+            link.Opened = turn.Now;
+        }
+
+        if (!link.IsWaiting)
+        {
+            link.PingSent = turn.Now;
+        }
+
         link.IsWaiting = true;
         link.IsClosed = false;
     }
@@ -275,7 +283,8 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         ref var reports = ref _reports[member.Index];
         if (section.IsFailing)
         {
-            (reports ??= new()).Add(from, turn.Now + 2 * _timeout);
+            reports ??= new();
+            reports.Add(from, turn.Now + 2 * _timeout);
             if (StateOf(member) == MemberState.Suspect && reports.Count + 1 >= Quorum
                 && reports.CountValid(turn.Now) + 1 >= Quorum)
             {
@@ -288,7 +297,11 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
 
         // A pong that another node received saves a ping, but only if it is from a later second of the clock.
         reports?.Withdraw(from);
-        reports = reports?.IsEmpty(turn.Now) == false ? reports : null;
+        if (reports?.IsEmpty(turn.Now) != false)
+        {
+            reports = null;
+        }
+
         ref var link = ref _links[member.Index];
         if (reports is null && !link.IsWaiting && section.LastPong > link.PongReceived)
         {
