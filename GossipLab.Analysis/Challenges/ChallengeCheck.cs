@@ -24,7 +24,9 @@ public sealed class ChallengeCheck : IDisposable
     /// <param name="options">Which runs to play.</param>
     public ChallengeCheck(Challenge challenge, Func<INodeProgram> open, CheckOptions options)
     {
-        (_challenge, _open, _options) = (challenge, open, options);
+        _challenge = challenge;
+        _open = open;
+        _options = options;
         Report = new ChallengeReport(challenge, options.Replay is null ? options.Seeds ?? challenge.Seeds : 1)
         {
             Replay = options.Replay,
@@ -67,10 +69,15 @@ public sealed class ChallengeCheck : IDisposable
     private void CloseProgram()
     {
         (_program as IDisposable)?.Dispose();
-        (_program, _current) = (null, null);
+        _program = null;
+        _current = null;
     }
 
-    private ChallengeRun Start(Scenario scenario) => new(_challenge, scenario, _program = _open());
+    private ChallengeRun Start(Scenario scenario)
+    {
+        _program = _open();
+        return new ChallengeRun(_challenge, scenario, _program);
+    }
 
     private IEnumerable<ChallengeRun> Plan()
     {

@@ -70,7 +70,11 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
         var failed = Failure is { CanShrink: true } ? Run?.Scenario : null;
         var scenario = failed ?? Replay ?? Challenge.DrawExample(1);
         var setup = scenario.Program!; // Runs of challenges have a program.
-        setup = script is null ? setup : setup with { Script = script, Record = null };
+        if (script is not null)
+        {
+            setup = setup with { Script = script, Record = null };
+        }
+
         if (Failure?.Missing is var (value, _))
         {
             scenario = scenario with

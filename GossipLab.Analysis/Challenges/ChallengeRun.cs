@@ -33,7 +33,9 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     public ChallengeRun(
         Challenge challenge, Scenario scenario, INodeProgram program, params IClusterObserver[] observers)
     {
-        (Challenge, _program, Scenario) = (challenge, program, scenario);
+        Challenge = challenge;
+        _program = program;
+        Scenario = scenario;
         var setup = scenario.Program ?? throw new ArgumentException("the nodes run no program", nameof(scenario));
         _lastCommand = scenario.Commands is [.., var last] ? last.At : Instant.Zero;
         _cluster = new SimulatedCluster(ProgramProtocol.Attach(scenario, setup, this), [this, _hash, .. observers]);
@@ -88,8 +90,18 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     }
 
     // A program that has not answered init has read no request yet. Its node stops after 10 s.
-    private Instant End => _operations.Count == 0 ? _lastCommand + TimeSpan.FromSeconds(11)
-        : _open.Count == 0 ? _lastCommand : _lastCommand + Challenge.Workload.Timeout;
+    private Instant End
+    {
+        get
+        {
+            if (_operations.Count == 0)
+            {
+                return _lastCommand + TimeSpan.FromSeconds(11);
+            }
+
+            return _open.Count == 0 ? _lastCommand : _lastCommand + Challenge.Workload.Timeout;
+        }
+    }
 
     /// <inheritdoc/>
     public ProgramTurn Next(ProgramTurn? previous, TurnInput input)
@@ -138,12 +150,13 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
             && input.At - _operations[place].Start <= Challenge.Workload.Timeout)
         {
             var body = JsonElement.Parse(line.Body);
-            var done = _operations[place] = _operations[place] with
+            var done = _operations[place] with
             {
                 End = input.At,
                 Reply = body,
                 ErrorCode = line.Type == "error" ? body.Field("code").AsWhole() ?? 0 : null,
             };
+            _operations[place] = done;
             Failure ??= Challenge.Workload.CheckForm(done);
         }
     }
@@ -177,11 +190,15 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
             new RunFigure(RunFigure.Messages, (double)_cluster.Counters.Sent / _operations.Count),
             .. workload.Measure(_operations, Scenario),
         ];
-        return refused is not null ? new RunFailure(FailureKind.NotAnswered, $"{refused} {refused.Outcome}.", refused)
+        if (refused is null)
+        {
+            return workload.Check(_operations, Scenario) ?? FindUntested() ?? FindMissedGoal();
+        }
+
+        return new RunFailure(FailureKind.NotAnswered, $"{refused} {refused.Outcome}.", refused)
         {
             Maelstrom = workload.IsAlwaysAvailable ? null : "Maelstrom lets single requests fail.",
-        }
-            : workload.Check(_operations, Scenario) ?? FindUntested() ?? FindMissedGoal();
+        };
     }
 
     private RunFailure? FindUntested()

@@ -61,10 +61,13 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, 
             var run = start(scenario with { Commands = [.. scenario.Commands.Except(fault.Commands)] });
             yield return run;
             var without = $"Checked: in the same run without the {fault.Noun} at {fault.At}";
-            _sentences.Add(run.Failure?.Kind == failure.Kind ? $"{without}, it still fails."
-                : run.Failure is { CanShrink: true } other ? $"{without}, something else goes wrong. {other.Text}"
-                : failure.Missing is null ? $"{without}, all replies are right."
-                : $"{without}, every node gets the value.");
+            _sentences.Add(run.Failure switch
+            {
+                { } same when same.Kind == failure.Kind => $"{without}, it still fails.",
+                { CanShrink: true } other => $"{without}, something else goes wrong. {other.Text}",
+                _ when failure.Missing is null => $"{without}, all replies are right.",
+                _ => $"{without}, every node gets the value.",
+            });
         }
     }
 

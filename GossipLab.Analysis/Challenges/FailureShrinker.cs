@@ -41,7 +41,8 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
             {
                 var run = start(Best.Scenario with { Commands = [.. commands.OrderBy(timed => timed.At)] });
                 yield return run;
-                (_runs, _turns) = (_runs + 1, _turns + run.Turns.Count);
+                _runs = _runs + 1;
+                _turns = _turns + run.Turns.Count;
                 if (run.Failure?.Kind == Best.Failure?.Kind
                     && run.Failure?.Crash?.Error.Line == Best.Failure?.Crash?.Error.Line)
                 {
@@ -81,13 +82,17 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
         {
             for (var at = 0; parts() is var all && at < all.Count;)
             {
-                var (before, removed) = (Best, all.Skip(at).Take(size).ToList());
+                var before = Best;
+                var removed = all.Skip(at).Take(size).ToList();
                 if (all.Count - removed.Count >= keep)
                 {
                     yield return Commands.Except(removed.SelectMany(part => part));
                 }
 
-                at += Best == before ? size : 0;
+                if (Best == before)
+                {
+                    at += size;
+                }
             }
         }
     }
@@ -95,7 +100,8 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
     // Several short partitions can act like one long one, for example on a message that is sent a few times.
     private IEnumerable<IEnumerable<TimedCommand>> JoinFaults()
     {
-        var (before, faults) = (Best, Faults.Where(fault => fault.End?.Command is HealNetwork).ToList());
+        var before = Best;
+        var faults = Faults.Where(fault => fault.End?.Command is HealNetwork).ToList();
         var others = Commands.Except(faults.SelectMany(fault => fault.Commands)).ToList();
         for (var place = 0; faults.Count > 1 && place < faults.Count && Best == before; place++)
         {
@@ -139,7 +145,8 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
     {
         foreach (var wide in Commands.Where(timed => timed.Command is CreatePartition { Side.Count: > 1 }).ToList())
         {
-            var (before, partition) = (Best, (CreatePartition)wide.Command);
+            var before = Best;
+            var partition = (CreatePartition)wide.Command;
             foreach (var node in partition.Side.TakeWhile(_ => Best == before))
             {
                 var narrow = wide with { Command = partition with { Side = [node] } };

@@ -18,7 +18,8 @@ internal static class BlockInsertion
             return Into(reading, section, missing);
         }
 
-        var (text, root) = (reading.Found.Text.Text, reading.Root);
+        var text = reading.Found.Text.Text;
+        var root = reading.Root;
         var style = EntryStyle.Of(text, root, reading.Syntax);
         var margin = Margin(text, root);
         var lines = missing.Select(one => $"\n{margin}{Indent}{style.Line(one.Name, one.Value)}").ToList();
@@ -49,7 +50,11 @@ internal static class BlockInsertion
         if (block.Settings.FirstOrDefault() is not { } first)
         {
             var added = string.Concat(lines.Select(line => $"\n{margin}{line}"));
-            added = style.End == "," ? added[..^1] : added;
+            if (style.End == ",")
+            {
+                added = added[..^1];
+            }
+
             return brace < 0 ? new TextEdit(EndOfLine(text, block.End), 0, added)
                 : new TextEdit(brace + 1, 0, $"{added}\n{OuterMargin(text, brace)}");
         }
@@ -121,9 +126,16 @@ internal sealed record EntryStyle(string Quote, string Assignment, string End)
         var quote = text[model.KeyAt] is '"' or '\'' ? text[model.KeyAt].ToString() : "";
         var between = text[model.KeyAt..model.Start];
         var after = text.AsSpan(Math.Min(model.End, text.Length)).TrimStart(" \t");
-        return new(quote,
-            between.Contains("=>", StringComparison.Ordinal) ? " => " : between.Contains(':', StringComparison.Ordinal)
-                ? ": " : " = ",
-            after is [',' or ';', ..] ? after[0].ToString() : "");
+        return new(quote, AssignmentIn(between), after is [',' or ';', ..] ? after[0].ToString() : "");
+    }
+
+    private static string AssignmentIn(string between)
+    {
+        if (between.Contains("=>", StringComparison.Ordinal))
+        {
+            return " => ";
+        }
+
+        return between.Contains(':', StringComparison.Ordinal) ? ": " : " = ";
     }
 }

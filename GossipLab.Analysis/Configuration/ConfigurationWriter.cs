@@ -18,10 +18,15 @@ internal static class ConfigurationWriter
     public static string? Write(SettingReading reading, MembershipOptions options)
     {
         var changes = Changes(reading, options);
-        return changes.Count == 0 ? reading.Found.Text.Whole
-            : (reading.Found.Program == GossipProgram.Serf ? ProfileEdits(reading, options)
-                : SettingEdits(reading, options))
-            .Select(reading.Found.Text.With).FirstOrDefault(written => IsRight(reading, options, written));
+        if (changes.Count == 0)
+        {
+            return reading.Found.Text.Whole;
+        }
+
+        var ways = reading.Found.Program == GossipProgram.Serf
+            ? ProfileEdits(reading, options)
+            : SettingEdits(reading, options);
+        return ways.Select(reading.Found.Text.With).FirstOrDefault(written => IsRight(reading, options, written));
     }
 
     /// <summary>Returns the settings that <see cref="Write"/> changes.</summary>
@@ -39,7 +44,8 @@ internal static class ConfigurationWriter
             ];
         }
 
-        var (old, name) = (SerfReader.NameOf(reading.Options), SerfReader.NameOf(options));
+        var old = SerfReader.NameOf(reading.Options);
+        var name = SerfReader.NameOf(options);
         return old == name ? [] : [new SettingChange("profile", old, name)];
     }
 
@@ -78,8 +84,13 @@ internal static class ConfigurationWriter
             }
         }
 
-        return missing.Count == 0 ? [edits]
-            : reading.Syntax != ConfigurationSyntax.Flags ? [[.. edits, BlockInsertion.Of(reading, missing)]]
+        if (missing.Count == 0)
+        {
+            return [edits];
+        }
+
+        return reading.Syntax != ConfigurationSyntax.Flags
+            ? [[.. edits, BlockInsertion.Of(reading, missing)]]
             : FlagInsertion.Ways(reading, missing).Select(way => edits.Append(way).ToList());
     }
 
@@ -89,8 +100,13 @@ internal static class ConfigurationWriter
         var name = SerfReader.NameOf(options);
         var isFlag = reading.Syntax == ConfigurationSyntax.Flags;
         var value = isFlag ? name : $"\"{name}\"";
-        return reading.Profile is { } entry ? [[new TextEdit(entry.Start, entry.Length, value)]]
-            : !isFlag ? [[BlockInsertion.Into(reading, reading.Root, [("profile", value)])]]
+        if (reading.Profile is { } entry)
+        {
+            return [[new TextEdit(entry.Start, entry.Length, value)]];
+        }
+
+        return !isFlag
+            ? [[BlockInsertion.Into(reading, reading.Root, [("profile", value)])]]
             : FlagInsertion.Ways(reading, [("profile", value)]).Select(way => new List<TextEdit> { way });
     }
 
@@ -98,18 +114,37 @@ internal static class ConfigurationWriter
     private static string Literal(GossipKey key, MembershipOptions options, ReadOnlySpan<char> original)
     {
         var text = key.ValueIn(options);
-        return key.Setting.Get(options) is not TimeSpan span ? text
-            : original.Length == 0 ? text
-            : original[0] is '"' or '\'' ? $"{original[0]}{text}{original[0]}"
-            : char.IsAsciiDigit(original[^1]) && original is not "0"
-                ? (span.Ticks * 100).ToString(CultureInfo.InvariantCulture)
+        if (key.Setting.Get(options) is not TimeSpan span)
+        {
+            return text;
+        }
+
+        if (original.Length == 0)
+        {
+            return text;
+        }
+
+        if (original[0] is '"' or '\'')
+        {
+            return $"{original[0]}{text}{original[0]}";
+        }
+
+        return char.IsAsciiDigit(original[^1]) && original is not "0"
+            ? (span.Ticks * 100).ToString(CultureInfo.InvariantCulture)
             : text;
     }
 
     // Go writes durations as nanoseconds, and its JSON reader accepts nothing else.
-    private static string Usual(GossipKey key, SettingReading reading) =>
-        !key.IsDuration || reading.Found.Program == GossipProgram.Memberlist ? "1"
-            : reading.Syntax is ConfigurationSyntax.Yaml or ConfigurationSyntax.Ini
-                || (reading.Syntax == ConfigurationSyntax.Flags && reading.Found.Program != GossipProgram.Consul)
-                    ? "1s" : "\"1s\"";
+    private static string Usual(GossipKey key, SettingReading reading)
+    {
+        if (!key.IsDuration || reading.Found.Program == GossipProgram.Memberlist)
+        {
+            return "1";
+        }
+
+        return reading.Syntax is ConfigurationSyntax.Yaml or ConfigurationSyntax.Ini
+            || (reading.Syntax == ConfigurationSyntax.Flags && reading.Found.Program != GossipProgram.Consul)
+            ? "1s"
+            : "\"1s\"";
+    }
 }

@@ -31,8 +31,9 @@ public sealed partial record DeploymentRisk(DeploymentRiskKind Kind, Configurati
 
         // Programs on dskit send their packets over TCP.
         var hasUdpList = UdpProtocol().IsMatch(plain);
-        var ports = program is GossipProgram.Loki or GossipProgram.Tempo ? []
-            : Published().Matches(plain).Concat(hasUdpList ? [] : Listed().Matches(plain).AsEnumerable());
+        var listed = hasUdpList ? [] : Listed().Matches(plain).AsEnumerable();
+        var isDskit = program is GossipProgram.Loki or GossipProgram.Tempo;
+        var ports = isDskit ? [] : Published().Matches(plain).Concat(listed);
         if (ports.Select(found => found.Groups["port"]).DistinctBy(port => port.Value).FirstOrDefault(port =>
             !plain.Contains($"{port.Value}/udp", StringComparison.OrdinalIgnoreCase)) is { } tcpOnly)
         {

@@ -43,7 +43,8 @@ internal static class FlagInsertion
         var end = AgentCommandLine.EndOfAgent(text);
         if (end < text.Length && text[end] is '"' or '\'')
         {
-            var (quote, escaped) = (text[end], item.Replace("\"", "\\\"", StringComparison.Ordinal));
+            var quote = text[end];
+            var escaped = item.Replace("\"", "\\\"", StringComparison.Ordinal);
             yield return new TextEdit(end + 1, 0, $", {quote}{(quote == '"' ? escaped : item)}{quote}");
         }
 
@@ -58,7 +59,8 @@ internal static class FlagInsertion
 
         // A value that is not read, such as [$(POD_IP)]:9094, can go on after a bracket or a comma.
         var rest = text.AsSpan(model.End..end).IndexOfAny(" \t\"'") is >= 0 and var stop ? model.End + stop : end;
-        var (before, after) = (text[line..model.KeyAt], text[rest..end].TrimEnd());
+        var before = text[line..model.KeyAt];
+        var after = text[rest..end].TrimEnd();
         var quote = before is [.., '"' or '\''] ? before[^1..] : "";
         var isList = quote.Length > 0 && after.StartsWith(quote, StringComparison.Ordinal);
         var list = EnclosingBracket(text, model.KeyAt);
@@ -88,7 +90,15 @@ internal static class FlagInsertion
         var closed = 0;
         while (--at >= 0)
         {
-            closed += text[at] is ']' or ')' ? 1 : text[at] is '[' or '(' ? -1 : 0;
+            if (text[at] is ']' or ')')
+            {
+                closed++;
+            }
+            else if (text[at] is '[' or '(')
+            {
+                closed--;
+            }
+
             if (closed < 0)
             {
                 return text[at];

@@ -44,7 +44,13 @@ public static class GoDuration
             var letters = rest.IndexOfAny(Digits);
             var unit = (letters < 0 ? rest : rest[..letters]).ToString();
             var factor = Array.Find(Units, known => known.Unit == unit).Nanoseconds;
-            if (factor == 0 || number > 1e15m || (sum += number * factor) > long.MaxValue)
+            if (factor == 0 || number > 1e15m)
+            {
+                return false;
+            }
+
+            sum += number * factor;
+            if (sum > long.MaxValue)
             {
                 return false;
             }

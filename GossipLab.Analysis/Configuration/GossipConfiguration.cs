@@ -26,8 +26,13 @@ public sealed class GossipConfiguration
     private readonly SettingReading? _reading; // Null if the text is not recognized.
 
     private GossipConfiguration(
-        string text, GossipPool pool, SettingReading? reading, IReadOnlyList<ConfigurationNote> notes) =>
-        (Text, Pool, _reading, Notes) = (text, pool, reading, notes);
+        string text, GossipPool pool, SettingReading? reading, IReadOnlyList<ConfigurationNote> notes)
+    {
+        Text = text;
+        Pool = pool;
+        _reading = reading;
+        Notes = notes;
+    }
 
     /// <summary>Program that the configuration belongs to.</summary>
     public GossipProgram Program => _reading?.Found.Program ?? GossipProgram.Unknown;
@@ -135,8 +140,12 @@ public sealed class GossipConfiguration
         var all = ConfigurationFinder.Find(text, choice, out var error);
         if (all.Count == 0)
         {
-            return error is null ? Unreadable(text, pool, text.AsSpan().Trim().Length == 0 ? Empty : Unrecognized)
-                : new GossipConfiguration(text, pool, null, [error]);
+            if (error is not null)
+            {
+                return new GossipConfiguration(text, pool, null, [error]);
+            }
+
+            return Unreadable(text, pool, text.AsSpan().Trim().Length == 0 ? Empty : Unrecognized);
         }
 
         var reading = ProgramReader.Read(all[0], pool);

@@ -224,7 +224,8 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     /// <summary>Limits the probe timeout to the probe interval, after all settings were read.</summary>
     public void LimitProbeTimeout()
     {
-        var (timeout, interval) = (Options.ProbeTimeout, Options.ProbeInterval);
+        var timeout = Options.ProbeTimeout;
+        var interval = Options.ProbeInterval;
         var place = FindEntry(nameof(MembershipOptions.ProbeTimeout))
             ?? FindEntry(nameof(MembershipOptions.ProbeInterval));
         if (place is not null && timeout >= interval)
@@ -237,7 +238,8 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
 
         var least = TimeSpan.FromMilliseconds(1);
         _unlimited = Options;
-        Options = Options with { ProbeTimeout = timeout > interval ? interval : timeout < least ? least : timeout };
+        var atLeast = timeout < least ? least : timeout;
+        Options = Options with { ProbeTimeout = timeout > interval ? interval : atLeast };
     }
 
     private int LineOf(ConfigurationEntry entry) => found.Text.PlaceOf(entry.KeyAt).Line;

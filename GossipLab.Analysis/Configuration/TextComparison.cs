@@ -42,7 +42,8 @@ internal sealed class TextComparison(SettingReading reading, IReadOnlyCollection
 
     private bool HaveSameEntries(ConfigurationEntry before, ConfigurationEntry after, int depth)
     {
-        var (left, right) = (OthersIn(before), OthersIn(after));
+        var left = OthersIn(before);
+        var right = OthersIn(after);
         return left.Count == right.Count && left.Zip(right).All(pair => pair.First.Key == pair.Second.Key
             && HaveSameValue(pair.First, pair.Second, depth) && HaveSameEntries(pair.First, pair.Second, depth));
     }
@@ -71,7 +72,10 @@ internal sealed class TextComparison(SettingReading reading, IReadOnlyCollection
             var entry = block.Entries[index];
             if (entry.Key.Length == 0 && IsFlag(entry.Value))
             {
-                index += entry.Value.Contains('=', StringComparison.Ordinal) ? 0 : 1; // The next word is its value.
+                if (!entry.Value.Contains('=', StringComparison.Ordinal))
+                {
+                    index++;
+                } // The next word is its value.
             }
             else if (!IsSetting(entry))
             {

@@ -40,7 +40,11 @@ public sealed partial class DetectorConfiguration
 
     private DetectorConfiguration(string text, Format format, WrittenSetting[] written, Edits edits)
     {
-        (Text, Node, _format, _written, _edits) = (text, format.Defaults, format, written, edits);
+        Text = text;
+        Node = format.Defaults;
+        _format = format;
+        _written = written;
+        _edits = edits;
         var notes = new List<string>();
         foreach (var (key, setting) in format.Settings)
         {
@@ -49,9 +53,11 @@ public sealed partial class DetectorConfiguration
             if (Array.FindLast(values, one => !IsOptional(one)).Value?.Trim('"', '\'') is { } value)
             {
                 var node = With(Node, setting, value);
-                Error ??= node is not null ? null : $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be "
-                    + (setting.WithNumber is null ? "yes or no." : string.Create(CultureInfo.InvariantCulture,
-                        $"a whole number from {setting.Min} to {setting.Max}{(IsTime(setting) ? " ms" : "")}."));
+                if (node is null)
+                {
+                    Error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be {Allowed(setting)}.";
+                }
+
                 Node = node ?? Node;
             }
         }
@@ -82,7 +88,18 @@ public sealed partial class DetectorConfiguration
     public string Program => _format.Program;
 
     /// <summary>The usual name of the file.</summary>
-    public string FileName => _format == Akka ? "application.conf" : _format == Redis ? "redis.conf" : "cassandra.yaml";
+    public string FileName
+    {
+        get
+        {
+            if (_format == Akka)
+            {
+                return "application.conf";
+            }
+
+            return _format == Redis ? "redis.conf" : "cassandra.yaml";
+        }
+    }
 
     /// <summary>The protocol with the settings of the file, and defaults for the others.</summary>
     public GossipNodeOptions Node { get; }
@@ -133,8 +150,12 @@ public sealed partial class DetectorConfiguration
 
         var found = Find(RedisSetting(), text);
         var isFile = RedisLine().IsMatch(text);
-        return found.Length > 0 || isFile || text.Contains(Redis.Settings[0].Key, StringComparison.Ordinal)
-            ? new(text, Redis, found, isFile ? Edits.ReplaceOrAppend : Edits.Replace) : null;
+        if (found.Length == 0 && !isFile && !text.Contains(Redis.Settings[0].Key, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        return new(text, Redis, found, isFile ? Edits.ReplaceOrAppend : Edits.Replace);
     }
 
     /// <summary>Returns the timeout of some settings as it is written in the file.</summary>
@@ -158,11 +179,23 @@ public sealed partial class DetectorConfiguration
         var old = Array.FindLast(_written, one => one.Key == Key && !IsOptional(one));
         var newline = Text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
         var quote = old.Value is ['"' or '\'', ..] ? old.Value[..1] : "";
+        var separator = Text.EndsWith('\n') ? "" : newline;
         var text = old.Value is not null
             ? $"{Text[..old.Start]}{quote}{ValueOf(node)}{quote}{Text[(old.Start + old.Value.Length)..]}"
-            : $"{Text}{(Text.EndsWith('\n') ? "" : newline)}{LineOf(node)}{newline}";
-        return _edits >= (old.Value is null ? Edits.ReplaceOrAppend : Edits.Replace)
-            && Read(text) is { Error: null } again && again.Node == node ? text : null;
+            : $"{Text}{separator}{LineOf(node)}{newline}";
+        var needed = old.Value is null ? Edits.ReplaceOrAppend : Edits.Replace;
+        return _edits >= needed && Read(text) is { Error: null } again && again.Node == node ? text : null;
+    }
+
+    private static string Allowed(RunSetting<GossipNodeOptions> setting)
+    {
+        if (setting.WithNumber is null)
+        {
+            return "yes or no";
+        }
+
+        var unit = IsTime(setting) ? " ms" : "";
+        return string.Create(CultureInfo.InvariantCulture, $"a whole number from {setting.Min} to {setting.Max}{unit}");
     }
 
     private static bool IsOptional(WrittenSetting setting) => setting.Value.StartsWith("${?", StringComparison.Ordinal);
@@ -172,7 +205,8 @@ public sealed partial class DetectorConfiguration
     // A line that begins as a comment sets nothing, even if it has a flag.
     private static WrittenSetting[] Find(Regex pattern, string text)
     {
-        var (found, start) = (new List<WrittenSetting>(), 0);
+        var found = new List<WrittenSetting>();
+        var start = 0;
         foreach (var line in text.Split('\n'))
         {
             found.AddRange(pattern.Matches(line.Split('#')[0]).Select(match => SettingOf(match, start)));

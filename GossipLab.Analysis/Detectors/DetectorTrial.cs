@@ -76,10 +76,17 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
     }
 
     /// <summary>Plays the run until the cluster has settled, for at most one hour of virtual time.</summary>
-    public DetectorOutcome Run() => Play((watch, now) => Pause is { } pause
-        ? now > FaultAt + pause + Aftermath && !watch.IsRefusingWrites
-            && (watch.IsUnanimous(MemberState.Alive) || watch.IsUnanimous(MemberState.Left))
-        : watch.IsUnanimous(Node.MembershipKind == AkkaProtocol.Definition ? MemberState.Left : MemberState.Dead));
+    public DetectorOutcome Run() => Play((watch, now) =>
+    {
+        if (Pause is not { } pause)
+        {
+            var isAkka = Node.MembershipKind == AkkaProtocol.Definition;
+            return watch.IsUnanimous(isAkka ? MemberState.Left : MemberState.Dead);
+        }
+
+        return now > FaultAt + pause + Aftermath && !watch.IsRefusingWrites
+            && (watch.IsUnanimous(MemberState.Alive) || watch.IsUnanimous(MemberState.Left));
+    });
 
     /// <summary>Returns the bytes that a node sends per second without a fault, over 30 s.</summary>
     public double MeasureIdleBytes()
@@ -142,7 +149,8 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
 
         public void OnReported(in TraceStamp stamp, in NodeEvent what)
         {
-            var (node, isVictim) = (stamp.Node.Index, stamp.Node == trial.Victim);
+            var node = stamp.Node.Index;
+            var isVictim = stamp.Node == trial.Victim;
             var rule = stamp.Protocol?.FindRule(what.Rule);
             if (what.Kind == NodeEventKind.BeliefChanged && what.Subject == trial.Victim && !isVictim)
             {

@@ -21,18 +21,29 @@ internal sealed class HoconReader(string text)
         {
             if (text[_at] is '}' or ']' or ',')
             {
-                _ = text[_at++] != ',' && blocks.Count > 1 ? blocks.Pop() : null;
+                if (text[_at] != ',' && blocks.Count > 1)
+                {
+                    blocks.Pop();
+                }
+
+                _at++;
                 continue;
             }
 
             var name = ReadUntil("=:{[}],\n").Replace("\"", "", StringComparison.Ordinal).TrimEnd('+', ' ');
             var key = blocks.Peek().Length + name.Length > MaxKeyLength ? "?" : blocks.Peek() + name;
             var isAssigned = _at < text.Length && text[_at] is '=' or ':';
-            _at += isAssigned ? 1 : 0;
+            if (isAssigned)
+            {
+                _at++;
+            }
+
             if (SkipBlanks() && text[_at] is '{' or '[')
             {
                 yield return new(key, _at, text[_at..(_at + 1)]);
-                blocks.Push(text[_at++] == '[' ? "[]." : name.Length == 0 ? key : $"{key}.");
+                var prefix = name.Length == 0 ? key : $"{key}.";
+                blocks.Push(text[_at] == '[' ? "[]." : prefix);
+                _at++;
             }
             else if (isAssigned)
             {

@@ -68,10 +68,20 @@ public sealed class TimeoutSearch
     /// <param name="configuration">The present settings.</param>
     /// <param name="nodes">Number of nodes.</param>
     /// <param name="pauseSeconds">The length of the pause.</param>
-    public static string? FindError(DetectorConfiguration configuration, int nodes, double pauseSeconds) =>
-        configuration.Error
-        ?? (nodes is < MinNodes or > MaxNodes ? $"The number of nodes must be {MinNodes} to {MaxNodes}."
-        : pauseSeconds is >= 0.1 and <= MaxPauseSeconds ? null : $"The pause must be 0.1 to {MaxPauseSeconds} s.");
+    public static string? FindError(DetectorConfiguration configuration, int nodes, double pauseSeconds)
+    {
+        if (configuration.Error is { } error)
+        {
+            return error;
+        }
+
+        if (nodes is < MinNodes or > MaxNodes)
+        {
+            return $"The number of nodes must be {MinNodes} to {MaxNodes}.";
+        }
+
+        return pauseSeconds is >= 0.1 and <= MaxPauseSeconds ? null : $"The pause must be 0.1 to {MaxPauseSeconds} s.";
+    }
 
     /// <summary>Continues the search. Only one thread at a time may call it.</summary>
     /// <param name="goesOn">Asked after each run; false interrupts the search.</param>
@@ -98,14 +108,17 @@ public sealed class TimeoutSearch
             yield return run;
         }
 
-        var (setting, step) = (Configuration.Timeout, Configuration.Step);
+        var setting = Configuration.Timeout;
+        var step = Configuration.Step;
         GossipNodeOptions At(int steps) => setting.WithNumber!(Configuration.Node, steps * step); // It is a number.
         var enough = Math.Min(setting.Max, (decimal)(_trial.Pause?.TotalMilliseconds ?? 0) + 2 * step);
-        var (low, high) = ((int)(setting.GetNumber!(Configuration.Node) / step), (int)(enough / step)); // The same.
+        var low = (int)(setting.GetNumber!(Configuration.Node) / step);
+        var high = (int)(enough / step); // The same.
         high = Math.Max(high, Math.Min(low + 1, (int)(setting.Max / step)));
         while (Before?.Deaths > 0 && high - low > 1)
         {
-            var (middle, hasDeath) = ((low + high) / 2, false);
+            var middle = (low + high) / 2;
+            var hasDeath = false;
             for (var seed = 1; seed <= Runs && !hasDeath; seed++)
             {
                 hasDeath = (_trial with { Node = At(middle), Seed = (ulong)seed }).FindFirstDeath() is not null;
@@ -125,7 +138,8 @@ public sealed class TimeoutSearch
 
     private IEnumerable<int> Measure(GossipNodeOptions node, Action<TimeoutFigures> take)
     {
-        var (deaths, detections) = (new List<DetectorTrial>(), new List<double>());
+        var deaths = new List<DetectorTrial>();
+        var detections = new List<double>();
         for (var seed = 1; seed <= Runs; seed++)
         {
             var trial = _trial with { Node = node, Seed = (ulong)seed };
@@ -146,7 +160,8 @@ public sealed class TimeoutSearch
     private string Describe(TimeoutFigures before)
     {
         var best = After ?? before;
-        var (key, value) = (Configuration.Key.Split('.')[^1], Configuration.ValueOf(best.Node));
+        var key = Configuration.Key.Split('.')[^1];
+        var value = Configuration.ValueOf(best.Node);
         var pauses = $"pauses of {Seconds(_trial.Pause.GetValueOrDefault())}";
         var size = $" This is for {_trial.Nodes} {Configuration.Members}.";
         return (before.Deaths, best.Deaths) switch

@@ -34,7 +34,8 @@ public sealed class AccusationTable
 
     private void Add(ClusterLog log, LogEvent found)
     {
-        var (accuser, accused) = (found.Author, found.Subject);
+        var accuser = found.Author;
+        var accused = found.Subject;
         var one = found.Kind switch
         {
             LogEventKind.FailedPing => new Accusations(1, 0),

@@ -79,12 +79,16 @@ public sealed record ClusterDiagnosis
         var facts = new LogFacts(log);
         var isQuiet = LogHealth.IsQuiet(facts);
         var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
-        var causes = !isQuiet ? FindCauses(facts) : MemberCauses.StrayTraffic(facts) is { } stray ? [stray] : [];
+        var causes = isQuiet ? [] : FindCauses(facts);
+        if (isQuiet && MemberCauses.StrayTraffic(facts) is { } stray)
+        {
+            causes = [stray];
+        }
+
         return new ClusterDiagnosis
         {
             Log = log,
-            Verdict = causes.Count > 0 ? DiagnosisVerdict.Explained
-                : question is null ? DiagnosisVerdict.Healthy : DiagnosisVerdict.Unclear,
+            Verdict = VerdictOf(isExplained: causes.Count > 0, question),
             Summary = causes is [var first, ..] ? first.Title : question ?? LogHealth.Describe(facts),
             Notes = DiagnosisNotes.Of(log),
             Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
@@ -92,6 +96,16 @@ public sealed record ClusterDiagnosis
             Restarts = facts.Restarts,
             Activities = MemberActivity.Of(log),
         };
+    }
+
+    internal static DiagnosisVerdict VerdictOf(bool isExplained, string? doubt)
+    {
+        if (isExplained)
+        {
+            return DiagnosisVerdict.Explained;
+        }
+
+        return doubt is null ? DiagnosisVerdict.Healthy : DiagnosisVerdict.Unclear;
     }
 
     /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>
@@ -164,7 +178,10 @@ public sealed record MemberActivity(
         var most = 0;
         for (var last = 0; last < times.Length; last++)
         {
-            most += times[last] - times[last - most] < TimeSpan.FromMinutes(1) ? 1 : 0;
+            if (times[last] - times[last - most] < TimeSpan.FromMinutes(1))
+            {
+                most++;
+            }
         }
 
         return most;

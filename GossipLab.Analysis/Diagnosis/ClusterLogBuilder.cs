@@ -107,7 +107,12 @@ internal sealed class ClusterLogBuilder
 
         var table = message.Form == SubjectForm.Name ? _names : _addresses;
         var index = table.Add(name);
-        return index < 0 ? null : message.Form == SubjectForm.Name ? index : ~index;
+        if (index < 0)
+        {
+            return null;
+        }
+
+        return message.Form == SubjectForm.Name ? index : ~index;
     }
 
     // The first member that an agent lists after its start is the agent itself. Clients of Consul list it before they
@@ -153,7 +158,11 @@ internal sealed class ClusterLogBuilder
             return true;
         }
 
-        stored = source.OwnNames.Contains(_names.Names[found.Subject]) ? stored : found.At;
+        if (!source.OwnNames.Contains(_names.Names[found.Subject]))
+        {
+            stored = found.At;
+        }
+
         return false;
     }
 
@@ -166,7 +175,11 @@ internal sealed class ClusterLogBuilder
         }
 
         // Evidence is pasted into bug reports, and the settings with which a member starts can have secrets.
-        line = line.IndexOf(" with config:") is >= 0 and var settings ? line[..settings] : line;
+        if (line.IndexOf(" with config:") is >= 0 and var settings)
+        {
+            line = line[..settings];
+        }
+
         _lastTexts[key] = at;
         _texts.Add(line[..Math.Min(line.Length, MaxTextLength)].Trim().ToString());
         return _texts.Count - 1;
@@ -197,6 +210,7 @@ internal sealed class NameTable(int limit)
         }
 
         _names.Add(name.ToString());
-        return indexes[name] = _names.Count - 1;
+        indexes[name] = _names.Count - 1;
+        return _names.Count - 1;
     }
 }

@@ -103,9 +103,14 @@ public sealed class ClusterLogReader
     public ClusterLog Finish()
     {
         EndFile();
-        var (log, program) = (_found.Build(_sources), _marks.Choose());
+        var log = _found.Build(_sources);
+        var program = _marks.Choose();
         var redis = _redis.IsOfCluster && log.Events.Count == 0 ? _redis : null;
-        program = redis is null ? program : program with { Name = "Redis or Valkey" };
+        if (redis is not null)
+        {
+            program = program with { Name = "Redis or Valkey" };
+        }
+
         return log with
         {
             Lines = Lines,
@@ -146,7 +151,8 @@ public sealed class ClusterLogReader
             _configuration = read;
         }
 
-        (_untimed, _secondLength) = (new StringBuilder(), 0);
+        _untimed = new StringBuilder();
+        _secondLength = 0;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)] // Called for each line.
@@ -172,7 +178,7 @@ public sealed class ClusterLogReader
         }
 
         var prefix = LogName.FindPrefix(line);
-        var path = prefix.Length > 0 ? PathOf(prefix) : _file ??= PathOf("log");
+        var path = prefix.Length > 0 ? PathOf(prefix) : PathOfFile();
         TimeSpan? time = LogTime.TryFind(line, out var found, out var end) && !IsMetric(line) ? found : null;
         _secondLength = prefix.IsEmpty || line[..end].Overlaps(prefix) ? end : 0; // The author's name can follow.
         line[.._secondLength].CopyTo(_second);
@@ -180,7 +186,10 @@ public sealed class ClusterLogReader
             ? _untimed?.Append(line).Append('\n') : null;
         if (path < 0)
         {
-            _unread += isOfCluster && LogPhrase.TryFind(line, out _) ? 1 : 0;
+            if (isOfCluster && LogPhrase.TryFind(line, out _))
+            {
+                _unread++;
+            }
         }
         else if (isOfCluster)
         {
@@ -191,6 +200,8 @@ public sealed class ClusterLogReader
             _latest[path].Advance(now);
         }
     }
+
+    private int PathOfFile() => _file ??= PathOf("log");
 
     private void ReadMessage(int path, TimeSpan? time, ReadOnlySpan<char> line)
     {
@@ -205,7 +216,9 @@ public sealed class ClusterLogReader
         if (((isKnown && time is { } at && source.IsBefore(at)) || IsOfAnother(source, own))
             && _sources.Count < MaxMembers)
         {
-            _sources.Add(source = _latest[path] = new LogSource(_sources.Count, source.Path));
+            source = new LogSource(_sources.Count, source.Path);
+            _latest[path] = source;
+            _sources.Add(source);
         }
 
         if (time is { } now)

@@ -33,10 +33,12 @@ internal sealed class FailedJoins
     public FailedJoins(LogFacts facts)
     {
         _facts = facts;
-        var (inCompany, listed) = (new TimeSpan?[facts.Log.Members.Count], new bool[facts.Log.Members.Count]);
+        var inCompany = new TimeSpan?[facts.Log.Members.Count];
+        var listed = new bool[facts.Log.Members.Count];
         foreach (var found in facts.Log.Events.Where(IsCompany))
         {
-            (inCompany[found.Author], inCompany[found.Subject]) = (found.At, found.At);
+            inCompany[found.Author] = found.At;
+            inCompany[found.Subject] = found.At;
             listed[found.Subject] |= found.Subject != found.Author;
         }
 
@@ -113,14 +115,22 @@ internal sealed class FailedJoins
                 facts.Cite($"The attempts fail from {LogTime.Write(named.Min(one => one.First.At))} to "
                     + $"{LogTime.Write(named.Max(one => one.Last.At))}, and no line reports a later success.", IsNamed),
             ],
-            Against = alone.Count == 0
-                ? [new LogEvidence("Other members were reached. If this contact no longer exists, only remove it.", [])]
-                : named.Exists(one => one.IsFromStart is null)
-                    ? [new LogEvidence("The log lacks the start of the member. It may have been joined before.", [])]
-                        : [],
+            Against = FindCounterEvidence(),
         }, IsNamed);
 
         bool IsNamed(LogEvent found) => found.IsJoin && pairs.Contains((found.Author, found.Subject));
+
+        LogEvidence[] FindCounterEvidence()
+        {
+            if (alone.Count == 0)
+            {
+                return [new("Other members were reached. If this contact no longer exists, only remove it.", [])];
+            }
+
+            return named.Exists(one => one.IsFromStart is null)
+                ? [new("The log lacks the start of the member. It may have been joined before.", [])]
+                : [];
+        }
     }
 
     /// <summary>

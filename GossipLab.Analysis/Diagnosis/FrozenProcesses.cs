@@ -61,7 +61,8 @@ internal static class FrozenProcesses
     private static LogSilence? SilenceAround(LogMember member, LogOutage outage)
     {
         // The silences are in the order of time: this is the last one that begins before the outage.
-        var (low, high) = (0, member.Silences.Count);
+        var low = 0;
+        var high = member.Silences.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;
@@ -75,7 +76,8 @@ internal static class FrozenProcesses
     private static LikelyCause Describe(LogFacts facts, LogOutage[] freezes)
     {
         var outage = freezes[0];
-        var (member, name) = (outage.Member, facts.NameOf(outage.Member));
+        var member = outage.Member;
+        var name = facts.NameOf(outage.Member);
         var duration = LogFacts.Count(Math.Max(1, (int)(outage.End - outage.From).TotalSeconds), "second");
         var evidence = new List<LogEvidence>
         {

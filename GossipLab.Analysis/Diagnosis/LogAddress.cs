@@ -16,7 +16,11 @@ internal static class LogAddress
     /// <summary>Returns the address at the start of a text, with its port if it has one.</summary>
     public static ReadOnlySpan<char> At(ReadOnlySpan<char> text)
     {
-        text = text.IndexOfAny(Ends) is >= 0 and var end ? text[..end] : text;
+        if (text.IndexOfAny(Ends) is >= 0 and var end)
+        {
+            text = text[..end];
+        }
+
         return text.EndsWith("::") ? text : text.TrimEnd(':');
     }
 
@@ -60,9 +64,15 @@ internal static class LogAddress
     }
 
     /// <summary>Returns an address without its port.</summary>
-    public static ReadOnlySpan<char> HostOf(ReadOnlySpan<char> address) =>
-        address is ['[', ..] && address.IndexOf(']') is > 0 and var end ? address[1..end]
-        : address.Count(':') == 1 ? address[..address.IndexOf(':')] : address;
+    public static ReadOnlySpan<char> HostOf(ReadOnlySpan<char> address)
+    {
+        if (address is ['[', ..] && address.IndexOf(']') is > 0 and var end)
+        {
+            return address[1..end];
+        }
+
+        return address.Count(':') == 1 ? address[..address.IndexOf(':')] : address;
+    }
 
     /// <summary>Returns an address without its port.</summary>
     public static string Host(string address) => HostOf(address).ToString();

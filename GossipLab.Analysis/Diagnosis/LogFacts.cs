@@ -120,7 +120,10 @@ internal sealed class LogFacts
         foreach (var found in Problems)
         {
             counts[found.Author]++;
-            counts[found.Subject] += found.Subject == found.Author ? 0 : 1;
+            if (found.Subject != found.Author)
+            {
+                counts[found.Subject]++;
+            }
         }
 
         if (OnlyAuthor >= 0)
@@ -188,8 +191,10 @@ internal sealed class LogFacts
             }
 
             knownSince[found.Author] ??= found.At;
-            knownSince[found.Subject] ??= found.IsJoin
-                || LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]) ? null : found.At;
+            if (!found.IsJoin && !LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]))
+            {
+                knownSince[found.Subject] ??= found.At;
+            }
         }
     }
 }
@@ -202,12 +207,15 @@ internal sealed class EventIndex
 
     public EventIndex(ClusterLog log, Func<LogEvent, int> member, Func<LogEvent, bool>? which = null)
     {
-        (_events, _places) = (log.Events, new List<int>?[log.Members.Count]);
+        _events = log.Events;
+        _places = new List<int>?[log.Members.Count];
         for (var place = 0; place < _events.Count; place++)
         {
             if (which?.Invoke(_events[place]) != false)
             {
-                (_places[member(_events[place])] ??= []).Add(place);
+                ref var places = ref _places[member(_events[place])];
+                places ??= [];
+                places.Add(place);
             }
         }
     }
@@ -219,7 +227,8 @@ internal sealed class EventIndex
     public IEnumerable<LogEvent> Of(int member, TimeSpan from, TimeSpan to)
     {
         var places = _places[member];
-        var (low, high) = (0, places?.Count ?? 0);
+        var low = 0;
+        var high = places?.Count ?? 0;
         while (low < high)
         {
             var middle = (low + high) / 2;

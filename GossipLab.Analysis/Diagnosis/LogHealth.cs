@@ -46,20 +46,47 @@ internal static class LogHealth
             .ToHashSet();
         int[] plain = [.. Subjects(LogEventKind.Unencrypted).Where(sender => !http.Contains(sender))];
         int[] removed = Subjects(LogEventKind.Removed);
-        return HasWarnings(log) ? "No member was suspected, but the logs have warnings that need attention."
-            : plain.Length > 0 ? OpenQuestions.Unencrypted(facts, plain)
-            : IsBlind(facts) ? $"These logs cannot show whether the cluster is healthy. {AlertmanagerLevel}"
-            : removed.Length > 0
-                ? $"{facts.NamesOf(removed)} left or failed; these logs do not tell which. Add the logs "
-                + "of the other members from the same time."
-            : alone.Length > 0 ? $"No problem is reported, but no line shows that {facts.NamesOf(alone)} saw another "
+        if (HasWarnings(log))
+        {
+            return "No member was suspected, but the logs have warnings that need attention.";
+        }
+
+        if (plain.Length > 0)
+        {
+            return OpenQuestions.Unencrypted(facts, plain);
+        }
+
+        if (IsBlind(facts))
+        {
+            return $"These logs cannot show whether the cluster is healthy. {AlertmanagerLevel}";
+        }
+
+        if (removed.Length > 0)
+        {
+            return $"{facts.NamesOf(removed)} left or failed; these logs do not tell which. Add the logs "
+                + "of the other members from the same time.";
+        }
+
+        if (alone.Length > 0)
+        {
+            return $"No problem is reported, but no line shows that {facts.NamesOf(alone)} saw another "
                 + "member. " + (log.Program.SendsOverTcp ? OfDskit
-                    : "Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts.")
-            : log.SkippedEvents + log.UntimedEvents > 0 ? "No problem was found, but not all lines were used."
-            : log.Events[^1].At - log.Events[0].At < MinSpan
-                && !log.Events.Any(found => found.Kind == LogEventKind.Started)
-                ? "No problem is reported, but these lines cover only some seconds. Use a longer part of the log."
-            : CountGroups(facts) > 1 ? "No problem is reported, but the members form groups that never saw each other. "
+                    : "Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts.");
+        }
+
+        if (log.SkippedEvents + log.UntimedEvents > 0)
+        {
+            return "No problem was found, but not all lines were used.";
+        }
+
+        if (log.Events[^1].At - log.Events[0].At < MinSpan
+            && !log.Events.Any(found => found.Kind == LogEventKind.Started))
+        {
+            return "No problem is reported, but these lines cover only some seconds. Use a longer part of the log.";
+        }
+
+        return CountGroups(facts) > 1
+            ? "No problem is reported, but the members form groups that never saw each other. "
                 + "If they should be one cluster, check the lists of contacts."
             : null;
 
@@ -113,7 +140,8 @@ internal static class LogHealth
         {
             while (parents[member] != member)
             {
-                member = parents[member] = parents[parents[member]];
+                parents[member] = parents[parents[member]];
+                member = parents[member];
             }
 
             return member;

@@ -10,7 +10,14 @@ public readonly record struct LogLine(LogEventKind Kind, string Subject)
     /// <summary>Reads a line, such as one that a running agent has just written.</summary>
     /// <param name="text">The line.</param>
     /// <returns>What it reports; null if it reports nothing about the cluster.</returns>
-    public static LogLine? TryRead(ReadOnlySpan<char> text) => LogPhrase.TryFind(text, out var message)
-        ? new LogLine(message.Kind, (message.Form == SubjectForm.Name ? message.Subject
-            : LogAddress.HostOf(message.Subject)).ToString()) : null;
+    public static LogLine? TryRead(ReadOnlySpan<char> text)
+    {
+        if (!LogPhrase.TryFind(text, out var message))
+        {
+            return null;
+        }
+
+        var subject = message.Form == SubjectForm.Name ? message.Subject : LogAddress.HostOf(message.Subject);
+        return new LogLine(message.Kind, subject.ToString());
+    }
 }

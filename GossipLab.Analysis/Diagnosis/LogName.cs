@@ -55,8 +55,12 @@ internal static class LogName
             var text = line[(start + BeforeOwnName[phrase].Length)..];
             if (line[start] == 'N')
             {
-                return At(phrase == 0 ? text.TrimStart("'\"") : text.IndexOf('(') is >= 0 and var open
-                    ? text[(open + 1)..] : default);
+                if (phrase == 0)
+                {
+                    return At(text.TrimStart("'\""));
+                }
+
+                return At(text.IndexOf('(') is >= 0 and var open ? text[(open + 1)..] : default);
             }
         }
 

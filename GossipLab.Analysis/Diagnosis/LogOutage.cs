@@ -11,7 +11,12 @@ public sealed class LogOutage
 
     private readonly HashSet<int> _accusers = [];
 
-    private LogOutage(LogEvent first) => (Member, From, To) = (first.Subject, first.At, first.At);
+    private LogOutage(LogEvent first)
+    {
+        Member = first.Subject;
+        From = first.At;
+        To = first.At;
+    }
 
     /// <summary>Index of the member.</summary>
     public int Member { get; }
@@ -58,7 +63,9 @@ public sealed class LogOutage
                 case LogEventKind.Suspicion or LogEventKind.DeclaredFailed or LogEventKind.Failed:
                     if (latest[found.Subject] is not { } current || current.IsOver(found.At))
                     {
-                        outages.Add(latest[found.Subject] = current = new LogOutage(found));
+                        current = new LogOutage(found);
+                        latest[found.Subject] = current;
+                        outages.Add(current);
                         current.AddConnection(connections[found.Subject]);
                     }
 

@@ -172,14 +172,27 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
             Subject = subject,
             IsJoin = IsJoin,
             Number = FindNumber(line, text),
-            Address = form == SubjectForm.Name ? FindAddress(line, start, text)
-                : Kind == LogEventKind.Joined ? FindOwnAddress(line) : subject,
-            OwnName = Text == DockerStart ? LogName.At(text)
-                : Kind == LogEventKind.Started && Field.Length > 0 ? LogName.FindField(line, Field) : default,
+            Address = form switch
+            {
+                SubjectForm.Name => FindAddress(line, start, text),
+                _ when Kind == LogEventKind.Joined => FindOwnAddress(line),
+                _ => subject,
+            },
+            OwnName = FindOwnName(line, text),
             IsLateStart = Text == LateStart,
         };
         return kind is not null && (form == SubjectForm.Author || subject.Length is > 0 and <= LogName.MaxLength)
             && !(Kind == LogEventKind.JoinSucceeded && message.Number == 0);
+    }
+
+    private ReadOnlySpan<char> FindOwnName(ReadOnlySpan<char> line, ReadOnlySpan<char> text)
+    {
+        if (Text == DockerStart)
+        {
+            return LogName.At(text);
+        }
+
+        return Kind == LogEventKind.Started && Field.Length > 0 ? LogName.FindField(line, Field) : default;
     }
 
     private static string FindOwnAddress(ReadOnlySpan<char> line) =>
@@ -191,11 +204,20 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private static ReadOnlySpan<char> WordBefore(ReadOnlySpan<char> line, int start) =>
         line[(line[..start].LastIndexOf(' ') + 1)..start];
 
-    private ReadOnlySpan<char> FindName(ReadOnlySpan<char> line, int start, ReadOnlySpan<char> text) =>
-        Field.Length > 0 ? LogName.FindField(line, Field)
-        : Text[0] == ',' ? WordBefore(line, start)[..Math.Max(0, WordBefore(line, start).IndexOf('/'))]
-        : After.Length == 0 ? LogName.At(text.TrimStart('\''))
-        : text[..Math.Max(0, text.IndexOf(After, AnyCase))];
+    private ReadOnlySpan<char> FindName(ReadOnlySpan<char> line, int start, ReadOnlySpan<char> text)
+    {
+        if (Field.Length > 0)
+        {
+            return LogName.FindField(line, Field);
+        }
+
+        if (Text[0] == ',')
+        {
+            return WordBefore(line, start)[..Math.Max(0, WordBefore(line, start).IndexOf('/'))];
+        }
+
+        return After.Length == 0 ? LogName.At(text.TrimStart('\'')) : text[..Math.Max(0, text.IndexOf(After, AnyCase))];
+    }
 
     private ReadOnlySpan<char> FindAddress(ReadOnlySpan<char> line, int start, ReadOnlySpan<char> text) => Kind switch
     {
@@ -214,23 +236,33 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         LogEventKind.FailedPing when Form == SubjectForm.Address && Refusals.IsIn(text) =>
             LogEventKind.SendRefused,
         LogEventKind.SendRefused => Refusals.IsIn(text) ? Kind : null,
-
-        // The first letters of CONNECT, GET, HEAD, OPTIONS and POST, as a number or as a letter.
-        LogEventKind.HttpRequest => (NumberAt(text.StartsWith("byte=") ? text["byte=".Length..] : text)
-            ?? (text is [var letter, ' ', ..] ? letter : 0)) is 'C' or 'G' or 'H' or 'O' or 'P' ? Kind : null,
+        LogEventKind.HttpRequest => IsHttpMethod(text) ? Kind : null,
         _ => Kind,
     };
 
+    // The first letters of CONNECT, GET, HEAD, OPTIONS and POST, as a number or as a letter.
+    private static bool IsHttpMethod(ReadOnlySpan<char> text)
+    {
+        var number = NumberAt(text.StartsWith("byte=") ? text["byte=".Length..] : text);
+        var first = number ?? (text is [var letter, ' ', ..] ? letter : 0);
+        return first is 'C' or 'G' or 'H' or 'O' or 'P';
+    }
+
     // A ping fits into the buffer of a new connection, so its write times out only if the process itself is late.
-    private LogEventKind? FindKindOfError(ReadOnlySpan<char> text) =>
-        AllKeyErrors.IsIn(text) ? LogEventKind.KeyMismatch
-        : text.Contains("refused", AnyCase) ? LogEventKind.ConnectionRefused
-        : text.Contains("dial tcp", AnyCase) ? LogEventKind.ConnectionTimeout
-        : text.Contains("expected pushPullMsg", AnyCase) ? LogEventKind.ConnectionSilent // Another protocol answers.
-        : !text.Contains("i/o timeout", AnyCase) ? null
-        : Text.Contains("ping", AnyCase) && text.Contains("write tcp", AnyCase) ? LogEventKind.LateWrite
-        : text.Contains("read tcp", AnyCase) || text.Contains("write tcp", AnyCase) ? LogEventKind.ConnectionSilent
-        : null;
+    private LogEventKind? FindKindOfError(ReadOnlySpan<char> text) => text switch
+    {
+        _ when AllKeyErrors.IsIn(text) => LogEventKind.KeyMismatch,
+        _ when text.Contains("refused", AnyCase) => LogEventKind.ConnectionRefused,
+        _ when text.Contains("dial tcp", AnyCase) => LogEventKind.ConnectionTimeout,
+
+        // Another protocol answers.
+        _ when text.Contains("expected pushPullMsg", AnyCase) => LogEventKind.ConnectionSilent,
+        _ when !text.Contains("i/o timeout", AnyCase) => null,
+        _ when Text.Contains("ping", AnyCase) && text.Contains("write tcp", AnyCase) => LogEventKind.LateWrite,
+        _ when text.Contains("read tcp", AnyCase) => LogEventKind.ConnectionSilent,
+        _ when text.Contains("write tcp", AnyCase) => LogEventKind.ConnectionSilent,
+        _ => null,
+    };
 
     private byte? FindNumber(ReadOnlySpan<char> line, ReadOnlySpan<char> text) => Kind switch
     {
@@ -246,7 +278,11 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
 
     private static byte? NumberAt(ReadOnlySpan<char> text)
     {
-        text = text.IndexOfAnyExceptInRange('0', '9') is >= 0 and var end ? text[..end] : text;
+        if (text.IndexOfAnyExceptInRange('0', '9') is >= 0 and var end)
+        {
+            text = text[..end];
+        }
+
         return uint.TryParse(text, CultureInfo.InvariantCulture, out var number) ? byte.CreateSaturating(number) : null;
     }
 }

@@ -96,7 +96,10 @@ internal sealed class ProgramMarks
         var first = (Start: int.MaxValue, Mark: -1);
         foreach (var (mark, start) in Search.In(line))
         {
-            first = start < first.Start && line[start..].StartsWith(Marks[mark].Text) ? (start, mark) : first;
+            if (start < first.Start && line[start..].StartsWith(Marks[mark].Text))
+            {
+                first = (start, mark);
+            }
         }
 
         if (first.Mark >= 0)

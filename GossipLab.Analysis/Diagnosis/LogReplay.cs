@@ -44,9 +44,13 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
         }
 
         NodeId[] concerned = [.. cause.Members.Select(member => nodes[member]).OfType<NodeId>()];
-        var commands = concerned.Length == 0 && cause.Members.Count > 0 ? []
-            : cause is { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Downtimes.Count: > 0 }
-                ? [.. Ends(cause, nodes).OrderBy(command => command.At)] : Commands(cause, concerned, delay).ToList();
+        List<TimedCommand> commands = cause switch
+        {
+            { Members.Count: > 0 } when concerned.Length == 0 => [],
+            { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Downtimes.Count: > 0 } =>
+                [.. Ends(cause, nodes).OrderBy(command => command.At)],
+            _ => [.. Commands(cause, concerned, delay)],
+        };
         var scenario = new Scenario
         {
             Name = "logs",
@@ -78,8 +82,8 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
 
     private static IEnumerable<TimedCommand> Commands(LikelyCause cause, NodeId[] nodes, TimeSpan delay)
     {
-        var duration = cause.To - cause.From;
-        duration = duration < MinDuration ? MinDuration : duration > MaxDuration ? MaxDuration : duration;
+        var logged = cause.To - cause.From;
+        var duration = TimeSpan.FromTicks(Math.Clamp(logged.Ticks, MinDuration.Ticks, MaxDuration.Ticks));
         var end = FaultAt + duration;
         return cause.Kind switch
         {

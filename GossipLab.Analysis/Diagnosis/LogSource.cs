@@ -92,7 +92,9 @@ internal sealed class LogSource(int index, string path)
             }
 
             _hasYear = true;
-            (First, Last, Now) = (TimeSpan.MaxValue, TimeSpan.MinValue, null);
+            First = TimeSpan.MaxValue;
+            Last = TimeSpan.MinValue;
+            Now = null;
             _silences.Clear();
         }
 
@@ -107,7 +109,14 @@ internal sealed class LogSource(int index, string path)
         }
 
         Now = time;
-        First = time < First ? time : First;
-        Last = time > Last ? time : Last;
+        if (time < First)
+        {
+            First = time;
+        }
+
+        if (time > Last)
+        {
+            Last = time;
+        }
     }
 }

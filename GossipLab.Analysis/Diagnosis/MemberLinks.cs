@@ -33,7 +33,8 @@ internal sealed partial class MemberLinks(
     public ClusterLog Build()
     {
         var authors = FindAuthors();
-        var (subjects, owners) = (names.Select(MemberOf).ToArray(), FindOwners(authors));
+        var subjects = names.Select(MemberOf).ToArray();
+        var owners = FindOwners(authors);
         string[] members =
             [.. subjects.Concat(authors.OfType<string>()).Distinct().OrderBy(Padded, StringComparer.Ordinal)];
         string[] others =
@@ -45,7 +46,9 @@ internal sealed partial class MemberLinks(
         var places = members.Concat(others).Index().ToDictionary(one => one.Item, one => one.Index);
         int[] PlacesOf(string?[] all) =>
             [.. all.Select(name => name is null ? -1 : places.GetValueOrDefault(name, -1))];
-        var (ofSource, ofName, ofAddress) = (PlacesOf(authors), PlacesOf(subjects), PlacesOf(owners));
+        var ofSource = PlacesOf(authors);
+        var ofName = PlacesOf(subjects);
+        var ofAddress = PlacesOf(owners);
         var written = sources.ToLookup(source => authors[source.Index]);
         var announced = _announced.ToLookup(one => MemberOf(one.Name), one => one.Address);
         return new ClusterLog
@@ -62,23 +65,34 @@ internal sealed partial class MemberLinks(
             Events = LogClocks.InOrder(events.Select(found => found with
             {
                 Author = ofSource[found.Author],
-                Subject = found.Subject == ClusterLogBuilder.Itself ? ofSource[found.Author]
-                    : found.Subject < 0 ? ofAddress[~found.Subject] : ofName[found.Subject],
+                Subject = found.Subject switch
+                {
+                    ClusterLogBuilder.Itself => ofSource[found.Author],
+                    < 0 => ofAddress[~found.Subject],
+                    _ => ofName[found.Subject],
+                },
             })),
         };
     }
 
     // Old versions of Consul do not name the pool, only the member with its data center.
-    private string MemberOf(string name) => _aliases.TryGetValue(name, out var member) ? member
-        : name.LastIndexOf('.') is > 0 and var dot && _known.Contains(name[..dot]) ? name[..dot] : name;
+    private string MemberOf(string name)
+    {
+        if (_aliases.TryGetValue(name, out var member))
+        {
+            return member;
+        }
+
+        return name.LastIndexOf('.') is > 0 and var dot && _known.Contains(name[..dot]) ? name[..dot] : name;
+    }
 
     // Returns the member for each source; null if the source is no log.
     private string?[] FindAuthors()
     {
         var authors = new string?[sources.Count];
         var logs = sources.Where(source => source.HasTimes).ToList();
-        var (parts, namesakes) =
-            (logs.ToLookup(log => log.Path), logs.DistinctBy(log => log.Path).ToLookup(log => log.Name));
+        var parts = logs.ToLookup(log => log.Path);
+        var namesakes = logs.DistinctBy(log => log.Path).ToLookup(log => log.Name);
         string LabelOf(LogSource log) => namesakes[log.Name].Count() > 1 ? log.Path : log.Name;
         foreach (var log in logs.Where(log => log.OwnNames.Count > 0))
         {
@@ -118,10 +132,12 @@ internal sealed partial class MemberLinks(
     // A random name tells nothing, so the member gets the name of its log.
     private string FromOwnNames(LogSource log, string? label)
     {
-        var (own, stem) = (log.OwnNames[0], LogName.WithoutSuffix(log.OwnNames[0]));
+        var own = log.OwnNames[0];
+        var stem = LogName.WithoutSuffix(log.OwnNames[0]);
         var isLabeled = label is not (null or "log") && !label.Contains(' ') && !_known.Contains(label);
-        var member = _aliases.GetValueOrDefault(own) ?? (LogName.IsRandom(own) && isLabeled ? label
-            : stem == log.Name || log.OwnNames.Count > 1 ? stem : null) ?? MemberOf(own);
+        var withoutSuffix = stem == log.Name || log.OwnNames.Count > 1 ? stem : null;
+        var shortName = LogName.IsRandom(own) && isLabeled ? label : withoutSuffix;
+        var member = _aliases.GetValueOrDefault(own) ?? shortName ?? MemberOf(own);
         foreach (var name in log.OwnNames)
         {
             _aliases.TryAdd(name, member);
@@ -170,10 +186,19 @@ internal sealed partial class MemberLinks(
 
         string OwnerOf(string address)
         {
-            var (host, isLocal) = (LogAddress.Host(address), LogAddress.IsLocal(address));
-            return exact[address].Count() == 1 && address != host ? exact[address].First()
-                : byHost[host].Count() == 1 && !(isLocal && hasLocalPorts) ? byHost[host].First()
-                : byHost[host].Any() || isLocal ? address : host;
+            var host = LogAddress.Host(address);
+            var isLocal = LogAddress.IsLocal(address);
+            if (exact[address].Count() == 1 && address != host)
+            {
+                return exact[address].First();
+            }
+
+            if (byHost[host].Count() == 1 && !(isLocal && hasLocalPorts))
+            {
+                return byHost[host].First();
+            }
+
+            return byHost[host].Any() || isLocal ? address : host;
         }
     }
 

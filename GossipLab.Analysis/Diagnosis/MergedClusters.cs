@@ -17,7 +17,8 @@ internal static class MergedClusters
         var left = facts.Accused();
         var failedAt = new Dictionary<(int Author, string Host), int>();
         var seen = new HashSet<(int Author, int Subject)>();
-        var (firstJoins, reuses) = (new List<LogEvent>(), new List<(int Failed, LogEvent Join)>());
+        var firstJoins = new List<LogEvent>();
+        var reuses = new List<(int Failed, LogEvent Join)>();
         foreach (var found in facts.Log.Events.Where(found => found.IsAnnouncement))
         {
             var place = (found.Author, LogAddress.Host(facts.AddressOf(found)));

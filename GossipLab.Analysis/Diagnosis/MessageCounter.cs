@@ -36,7 +36,10 @@ internal sealed class MessageCounter
         if (MessageGuide.Find(line) is >= 0 and var note)
         {
             _counts[note].All++;
-            _counts[note].Unused += isEvent ? 0 : 1;
+            if (!isEvent)
+            {
+                _counts[note].Unused++;
+            }
         }
         else if (!isEvent && Levels.IsIn(line) && LibrarySearch.IsIn(line) && ++_unknownCount <= MaxExamples)
         {

@@ -45,7 +45,10 @@ public static class MessageGuide
         var first = int.MaxValue;
         foreach (var (note, _) in Search.In(line))
         {
-            first = note < first && HasAll(line, All[note].Parts.AsSpan(1)) ? note : first;
+            if (note < first && HasAll(line, All[note].Parts.AsSpan(1)))
+            {
+                first = note;
+            }
         }
 
         return first == int.MaxValue ? -1 : first;

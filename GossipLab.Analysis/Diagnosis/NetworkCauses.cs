@@ -79,7 +79,8 @@ internal static class NetworkCauses
             return null;
         }
 
-        var (a, b) = (facts.NameOf(left), facts.NameOf(right));
+        var a = facts.NameOf(left);
+        var b = facts.NameOf(right);
         return new Explanation(new LikelyCause(FaultKind.FaultyLink, [left, right])
         {
             Title = $"The connection between {a} and {b} is faulty.",

@@ -6,20 +6,34 @@ internal static class OpenQuestions
     private const int MinRepeats = 2;
 
     /// <summary>Returns the result for a text that has no known message with a time.</summary>
-    public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log) =>
-        log.OtherProgram is "Redis Cluster" && log.KnownLines == 0
-            ? (DiagnosisVerdict.Unclear, "These lines of Redis Cluster lack their time or the full ids of the nodes. "
-                + "Use the logs as Redis wrote them.")
-        : log.OtherProgram is { } other && log.KnownLines == 0
-            ? (DiagnosisVerdict.NoLog, $"This is a log of {other}, which has another protocol and is not read. "
-                + "GossipLab reads the logs of Redis Cluster and of programs with memberlist, such as Consul.")
-        : log is { Configuration: not null, KnownLines: 0, Messages.Count: 0 }
-            ? (DiagnosisVerdict.NoLog, "This is a configuration. Add the logs of the members to find a cause.")
-        : log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0
-            ? (DiagnosisVerdict.Unclear, "These lines alone do not tell the state of the cluster. To find a cause, use "
-                + "some minutes of the logs of several members, with the time of each line.")
-        : (DiagnosisVerdict.NoLog, "The text has no line with a time and a message of memberlist or Serf. Use the log "
-            + "of a Serf, Consul or Nomad agent, or of a program with memberlist.");
+    public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log)
+    {
+        if (log.OtherProgram is "Redis Cluster" && log.KnownLines == 0)
+        {
+            return (DiagnosisVerdict.Unclear, "These lines of Redis Cluster lack their time or the full ids of the "
+                + "nodes. Use the logs as Redis wrote them.");
+        }
+
+        if (log.OtherProgram is { } other && log.KnownLines == 0)
+        {
+            return (DiagnosisVerdict.NoLog, $"This is a log of {other}, which has another protocol and is not read. "
+                + "GossipLab reads the logs of Redis Cluster and of programs with memberlist, such as Consul.");
+        }
+
+        if (log is { Configuration: not null, KnownLines: 0, Messages.Count: 0 })
+        {
+            return (DiagnosisVerdict.NoLog, "This is a configuration. Add the logs of the members to find a cause.");
+        }
+
+        if (log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0)
+        {
+            return (DiagnosisVerdict.Unclear, "These lines alone do not tell the state of the cluster. To find a "
+                + "cause, use some minutes of the logs of several members, with the time of each line.");
+        }
+
+        return (DiagnosisVerdict.NoLog, "The text has no line with a time and a message of memberlist or Serf. Use the "
+            + "log of a Serf, Consul or Nomad agent, or of a program with memberlist.");
+    }
 
     /// <summary>Returns the summary for logs with problems, before any cause has explained them.</summary>
     public static string Describe(LogFacts facts)
@@ -51,46 +65,87 @@ internal static class OpenQuestions
                 $"{facts.NameOf(found.Subject)} failed or left before, and is still tried at its last address. ")
             .FirstOrDefault("");
 
-    private static string OfJoins(LogFacts facts) => facts.Joins.All is not [var first, ..] ? OfFormerMember(facts)
-        : $"{facts.AuthorOf(first.Last)} cannot reach {facts.AddressOf(first.Last)}: "
+    private static string OfJoins(LogFacts facts)
+    {
+        if (facts.Joins.All is not [var first, ..])
+        {
+            return OfFormerMember(facts);
+        }
+
+        return $"{facts.AuthorOf(first.Last)} cannot reach {facts.AddressOf(first.Last)}: "
             + $"{FailedJoins.Reason(first.Last.Kind)}. " + (first.IsFromStart == false
                 ? "It was reached before, so it is down or cut off. "
                 : "That is normal while members start; if it lasts, check the address and the port. ");
+    }
 
     private static string OfMember(LogFacts facts, int member)
     {
-        var (name, about) = (facts.NameOf(member), facts.About(member).Where(found => found.Author != member).ToList());
+        var name = facts.NameOf(member);
+        var about = facts.About(member).Where(found => found.Author != member).ToList();
         var returns = about.SkipWhile(found => !found.IsFailure).Where(found => found.Kind == LogEventKind.Joined)
             .ToList();
         var isFlapping = returns.CountBy(found => found.Author).Any(one => one.Value >= MinRepeats);
         var isSuspected = about.Exists(found => found.Kind == LogEventKind.Suspicion || found.IsFailure);
         var isOnlyOutbound = Count(facts.By(member), LogEventKind.OnlyTcpAnswered) >= MinRepeats
             && Count(about, LogEventKind.OnlyTcpAnswered) == 0;
-        return WrongAddresses.IsNeverReached(facts, member) || (isSuspected && isOnlyOutbound)
-                ? $"{name} runs, but the others do not reach it. Check the address and port that it announces, then "
-                    + $"its "
-                    + "inbound firewall. "
-            : isSuspected && Count(facts.By(member), LogEventKind.Refutation) >= MinRepeats
-                ? $"{name} runs and hears the accusations, but its answers do not arrive in time, or it cannot be "
-                    + "reached. Check its announced address, its firewall and its CPU. "
-            : isFlapping
-                ? $"{name} fails and returns again and again. Check UDP to its announced address, its CPU, and "
-                + "whether it restarts. "
-            : about.Exists(found => found.IsFailure) ? $"{name} was declared failed. "
-                + (Count(about, LogEventKind.ConnectionSilent) > 0
-                    ? "Its machine accepted connections, but the process did not answer: it was frozen or "
-                        + "overloaded, or a proxy accepts in its place. "
-                    : Count(about, LogEventKind.ConnectionTimeout) > 0
-                    ? "Its machine did not answer: it was down or cut off, or the address is wrong. " : "")
-            : isSuspected ? $"{name} was suspected. "
-            : Count(about, LogEventKind.UnexpectedPing) > 0
-                ? $"Pings for {name} arrive at another member, which has its old address or announces the same. "
-            : Count(about, LogEventKind.OnlyTcpAnswered) > 0 ? $"At times {name} answers over TCP only: UDP is lost. "
-            : facts.OnlyAuthor >= 0 ? $"Pings to {name} are lost. One log cannot tell whether {name}, "
+        if (WrongAddresses.IsNeverReached(facts, member) || (isSuspected && isOnlyOutbound))
+        {
+            return $"{name} runs, but the others do not reach it. Check the address and port that it announces, then "
+                + "its inbound firewall. ";
+        }
+
+        if (isSuspected && Count(facts.By(member), LogEventKind.Refutation) >= MinRepeats)
+        {
+            return $"{name} runs and hears the accusations, but its answers do not arrive in time, or it cannot be "
+                + "reached. Check its announced address, its firewall and its CPU. ";
+        }
+
+        if (isFlapping)
+        {
+            return $"{name} fails and returns again and again. Check UDP to its announced address, its CPU, and "
+                + "whether it restarts. ";
+        }
+
+        if (about.Exists(found => found.IsFailure))
+        {
+            return $"{name} was declared failed. {OfConnections(about)}";
+        }
+
+        if (isSuspected)
+        {
+            return $"{name} was suspected. ";
+        }
+
+        if (Count(about, LogEventKind.UnexpectedPing) > 0)
+        {
+            return $"Pings for {name} arrive at another member, which has its old address or announces the same. ";
+        }
+
+        if (Count(about, LogEventKind.OnlyTcpAnswered) > 0)
+        {
+            return $"At times {name} answers over TCP only: UDP is lost. ";
+        }
+
+        return facts.OnlyAuthor >= 0
+            ? $"Pings to {name} are lost. One log cannot tell whether {name}, "
                 + $"{facts.NameOf(facts.OnlyAuthor)} or the way between them is at fault. "
             : "";
+    }
 
-        static int Count(IEnumerable<LogEvent> events, LogEventKind kind) => events.Count(found => found.Kind == kind);
+    private static int Count(IEnumerable<LogEvent> events, LogEventKind kind) =>
+        events.Count(found => found.Kind == kind);
+
+    private static string OfConnections(List<LogEvent> about)
+    {
+        if (Count(about, LogEventKind.ConnectionSilent) > 0)
+        {
+            return "Its machine accepted connections, but the process did not answer: it was frozen or "
+                + "overloaded, or a proxy accepts in its place. ";
+        }
+
+        return Count(about, LogEventKind.ConnectionTimeout) > 0
+            ? "Its machine did not answer: it was down or cut off, or the address is wrong. "
+            : "";
     }
 
     // A log under another name may be the one that seems to be missing.
@@ -100,14 +155,33 @@ internal static class OpenQuestions
         int[] missing = [.. accused.Where(member => !facts.Log.Members[member].HasLog).Take(1)];
         var isOnlyPings = facts.Problems.Count > 0
             && facts.Problems.All(found => found.Kind == LogEventKind.FailedPing);
-        return LogHealth.IsBlind(facts) ? LogHealth.AlertmanagerLevel
-            : facts.OnlyAuthor >= 0 && isOnlyPings ? "Add the log of a third member from the same time."
-            : missing.Length > 0 && anonymous.Length > 0 && facts.OnlyAuthor < 0
-                ? $"No line tells which member wrote {facts.NamesOf(anonymous)}: name each file after its member."
-            : missing.Length > 0 ? $"Add the log of {facts.NamesOf(missing)} from the same time."
-            : facts.OnlyAuthor >= 0 ? "Add the log of another member from the same time."
-            : facts.Authors.All(member => facts.Log.Members[member].IsVerbose)
-                ? "A longer part of the logs, from before the first problem on, may tell it."
+        if (LogHealth.IsBlind(facts))
+        {
+            return LogHealth.AlertmanagerLevel;
+        }
+
+        if (facts.OnlyAuthor >= 0 && isOnlyPings)
+        {
+            return "Add the log of a third member from the same time.";
+        }
+
+        if (missing.Length > 0 && anonymous.Length > 0 && facts.OnlyAuthor < 0)
+        {
+            return $"No line tells which member wrote {facts.NamesOf(anonymous)}: name each file after its member.";
+        }
+
+        if (missing.Length > 0)
+        {
+            return $"Add the log of {facts.NamesOf(missing)} from the same time.";
+        }
+
+        if (facts.OnlyAuthor >= 0)
+        {
+            return "Add the log of another member from the same time.";
+        }
+
+        return facts.Authors.All(member => facts.Log.Members[member].IsVerbose)
+            ? "A longer part of the logs, from before the first problem on, may tell it."
             : "Logs at level DEBUG also have the pings without an answer, and may tell it.";
     }
 }

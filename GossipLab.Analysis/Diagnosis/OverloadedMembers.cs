@@ -26,10 +26,12 @@ internal static class OverloadedMembers
                 .OrderByDescending(member => made[member] + received[member]).Take(Math.Max(1, facts.MemberCount / 4)),
         ];
         var added = CountAddedProblems(facts, slow);
-        var (suspicions, problems) = (0, 0);
+        var suspicions = 0;
+        var problems = 0;
         foreach (var (rank, member) in slow.Index())
         {
-            (suspicions, problems) = (suspicions + made[member] + received[member], problems + added[rank]);
+            suspicions = suspicions + made[member] + received[member];
+            problems = problems + added[rank];
             if (suspicions >= MinSuspicions && IsMost(facts, rank + 1, problems))
             {
                 return Describe(facts, [.. slow.Take(rank + 1).Order()]);
@@ -48,8 +50,9 @@ internal static class OverloadedMembers
 
     private static (int[] Made, int[] Received, int[] Silent) Count(LogFacts facts)
     {
-        var (made, received, silent) =
-            (new int[facts.Log.Members.Count], new int[facts.Log.Members.Count], new int[facts.Log.Members.Count]);
+        var made = new int[facts.Log.Members.Count];
+        var received = new int[facts.Log.Members.Count];
+        var silent = new int[facts.Log.Members.Count];
         foreach (var found in facts.Problems.Where(found => found.Kind == LogEventKind.Suspicion))
         {
             made[found.Author]++;
@@ -92,7 +95,8 @@ internal static class OverloadedMembers
 
     private static Explanation Describe(LogFacts facts, int[] members)
     {
-        var (names, isOne) = (facts.NamesOf(members), members.Length == 1);
+        var names = facts.NamesOf(members);
+        var isOne = members.Length == 1;
         var was = isOne ? "was" : "were";
         var asAccuser = Observe(facts, times => $"As accuser: {names} suspected others {times}.",
             found => FindAccusation(facts, found) is var (by, of) && members.Contains(by) && !members.Contains(of));
@@ -114,10 +118,13 @@ internal static class OverloadedMembers
                 && members.Contains(found.Author))
                 ? [FaultKind.FrozenProcess] : [FaultKind.PacketLoss, FaultKind.FrozenProcess],
             For = [.. asAccused, .. asAccuser, .. SignsOfDelay(facts, members)],
-            Against = members.Contains(facts.OnlyAuthor)
-                ? [new LogEvidence($"Only the log of {names} was read. Other members may have problems, too.", [])]
-                : missing.Length == 0 ? []
-                : [new LogEvidence($"The log of {facts.NamesOf(missing)} is missing: it may have accusations.", [])],
+            Against = missing switch
+            {
+                _ when members.Contains(facts.OnlyAuthor) =>
+                    [new LogEvidence($"Only the log of {names} was read. Other members may have problems, too.", [])],
+                [] => [],
+                _ => [new LogEvidence($"The log of {facts.NamesOf(missing)} is missing: it may have accusations.", [])],
+            },
         };
         return new Explanation(cause, found => Concerns(found, members));
     }

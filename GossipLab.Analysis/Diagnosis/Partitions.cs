@@ -37,7 +37,8 @@ internal static class Partitions
 
     private static Explanation? FindIn(LogFacts facts, List<LogEvent> losses)
     {
-        var (from, to) = (losses[0].At - Detection, losses[^1].At);
+        var from = losses[0].At - Detection;
+        var to = losses[^1].At;
         var events = facts.Log.Events.Where(found => found.At >= from && found.At <= to).ToList();
         var suspicions = facts.Problems
             .Where(found => found.Kind == LogEventKind.Suspicion && found.At >= from && found.At <= to).ToList();
@@ -74,7 +75,10 @@ internal static class Partitions
     // Only suspicions count: they come from a member's own pings, while failures are often learned from others.
     private static bool IsDivided(List<LogEvent> events, HashSet<int> side)
     {
-        var (inward, outward, within, connected) = (0, 0, 0, 0);
+        var inward = 0;
+        var outward = 0;
+        var within = 0;
+        var connected = 0;
         foreach (var found in events)
         {
             var isAcross = side.Contains(found.Author) != side.Contains(found.Subject);
@@ -170,7 +174,10 @@ internal static class PartitionSides
         foreach (var member in Enumerable.Repeat(order, Rounds).SelectMany(round => round))
         {
             var vote = opponents[member].Sum(one => (long)-sides[one.Other] * one.Weight);
-            sides[member] = vote == 0 ? sides[member] : Math.Sign(vote);
+            if (vote != 0)
+            {
+                sides[member] = Math.Sign(vote);
+            }
         }
 
         var smaller = sides.Sum() > 0 ? -1 : 1;

@@ -42,7 +42,8 @@ internal sealed class PhraseSearch
             var (phrase, shift) = Math.DivRem(entry - 1, Stride);
             var offset = RarestPart(_phrases[phrase], counts) + shift;
             ref var first = ref _firstEntries[HashAt(_phrases[phrase], offset)];
-            (_entries[entry], first) = (new Entry(phrase, offset, first), (ushort)entry);
+            _entries[entry] = new Entry(phrase, offset, first);
+            first = (ushort)entry;
         }
     }
 
@@ -61,12 +62,17 @@ internal sealed class PhraseSearch
     // Letters that few phrases have are also rare in logs.
     private static int RarestPart(string phrase, int[] counts)
     {
-        var (best, lowest) = (0, int.MaxValue);
+        var best = 0;
+        var lowest = int.MaxValue;
         for (var offset = 0; offset + MinLength <= phrase.Length; offset++)
         {
             var count = counts[HashAt(phrase, offset)] + counts[HashAt(phrase, offset + 1)]
                 + counts[HashAt(phrase, offset + 2)];
-            (best, lowest) = count < lowest ? (offset, count) : (best, lowest);
+            if (count < lowest)
+            {
+                best = offset;
+                lowest = count;
+            }
         }
 
         return best;
@@ -87,7 +93,9 @@ internal sealed class PhraseSearch
         [MethodImpl(MethodImplOptions.AggressiveOptimization)] // A large log spends most of its time here.
         public bool MoveNext()
         {
-            var (position, entry, firstEntries) = (_position, _entry, search._firstEntries);
+            var position = _position;
+            var entry = _entry;
+            var firstEntries = search._firstEntries;
             var text = _line;
             while (true)
             {
@@ -103,11 +111,14 @@ internal sealed class PhraseSearch
                 }
 
                 (var index, var offset, entry) = search._entries[entry];
-                var (phrase, start) = (search._phrases[index], position - offset);
+                var phrase = search._phrases[index];
+                var start = position - offset;
                 if (start >= 0 && start + phrase.Length <= text.Length && (text[start] | 0x20) == (phrase[0] | 0x20)
                     && Ascii.EqualsIgnoreCase(text.Slice(start, phrase.Length), phrase))
                 {
-                    (_position, _entry, Current) = (position, entry, (index, start));
+                    _position = position;
+                    _entry = entry;
+                    Current = (index, start);
                     return true;
                 }
             }

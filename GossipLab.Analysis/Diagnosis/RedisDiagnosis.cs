@@ -64,8 +64,7 @@ internal sealed class RedisDiagnosis
                 Members = [.. cluster._nodes.Select((node, place) =>
                     new LogMember(cluster._names[place]) { First = node.Events[0].At, Last = node.Events[^1].At })],
             },
-            Verdict = isExplained ? DiagnosisVerdict.Explained
-                : doubt is null ? DiagnosisVerdict.Healthy : DiagnosisVerdict.Unclear,
+            Verdict = ClusterDiagnosis.VerdictOf(isExplained, doubt),
             Summary = isExplained ? causes[0].Title : doubt ?? $"{LogFacts.Count(cluster._nodes.Length, "node")} "
                 + "reported that all slots are served, and no node was flagged as failed.",
             Causes = isExplained ? causes : [],
@@ -91,9 +90,12 @@ internal sealed class RedisDiagnosis
             var outage = open.GetValueOrDefault(line.Id);
             if (line.Kind == RedisEventKind.Flagged && (outage is null || line.At > outage.End))
             {
-                yield return open[line.Id] = new Outage(line, Array.Find(_nodes, node => node.Id == line.Id)
+                var flagged = Array.Find(_nodes, node => node.Id == line.Id)
                     ?? Array.Find(_nodes, node => node.Id is null
-                        && node.Source.Path.Contains(line.Id[..RedisLog.ShortId], StringComparison.Ordinal)));
+                        && node.Source.Path.Contains(line.Id[..RedisLog.ShortId], StringComparison.Ordinal));
+                outage = new Outage(line, flagged);
+                open[line.Id] = outage;
+                yield return outage;
             }
             else if (line.Kind == RedisEventKind.Cleared && outage is { End: null })
             {
@@ -128,7 +130,8 @@ internal sealed class RedisDiagnosis
 
     private Finding Explain(Outage outage)
     {
-        var (flagged, end) = (outage.First.At, outage.End + Moment);
+        var flagged = outage.First.At;
+        var end = outage.End + Moment;
         if (outage.Node is not { } node)
         {
             return new(outage, $"Node {outage.First.Id[..RedisLog.ShortId]}", null,
@@ -199,14 +202,17 @@ internal sealed class RedisDiagnosis
 
     private static IEnumerable<LogEvidence> Evidence(List<Finding> findings)
     {
-        var (first, end) = (findings[^1].Outage.First, findings[^1].Outage.End);
+        var first = findings[^1].Outage.First;
+        var end = findings[^1].Outage.End;
         yield return new((first.Kind == RedisEventKind.Flagged ? "A majority flagged it as failed"
                 : "The others lost the majority, so they could flag nobody,") + $" at {LogTime.Write(first.At)}"
             + (end is { } back ? $", for {Seconds(back - first.At)}." : ", and that never ended."), [first.Text]);
         string[] proofs = [.. findings.Select(finding => finding.Proof?.Text).OfType<string>().TakeLast(MaxLines)];
-        yield return new(findings[^1].Kind == FaultKind.Partition ? "At the same time it missed the majority itself."
-            : proofs.Length > 0 ? "Its own log shows that."
-            : "Its own log has no start, no shutdown and no loss of the majority at that time.", proofs);
+        var ownLog = proofs.Length > 0
+            ? "Its own log shows that."
+            : "Its own log has no start, no shutdown and no loss of the majority at that time.";
+        var isPartition = findings[^1].Kind == FaultKind.Partition;
+        yield return new(isPartition ? "At the same time it missed the majority itself." : ownLog, proofs);
     }
 
     private IEnumerable<LogEvidence> Consequences(List<Finding> findings)
@@ -243,21 +249,29 @@ internal sealed class RedisDiagnosis
             For = [new(outages == 0 ? "No node was flagged as failed." : "It was requested.", [request.Line.Text])],
         };
 
-    private string? FindDoubt(bool isCut) =>
-        Array.Exists(_lines, each => each.Line.Kind == RedisEventKind.ClusterDown)
-            ? "Nodes refused commands, but these logs flag no node. So they could not reach a majority of the "
-                + "primaries. If these are the logs of all primaries, the network was divided; if not, add the others."
-        : Array.Exists(_lines, each => each.Line.Kind is RedisEventKind.Cleared or RedisEventKind.Shutdown)
+    private string? FindDoubt(bool isCut)
+    {
+        if (Array.Exists(_lines, each => each.Line.Kind == RedisEventKind.ClusterDown))
+        {
+            return "Nodes refused commands, but these logs flag no node. So they could not reach a majority of the "
+                + "primaries. If these are the logs of all primaries, the network was divided; if not, add the others.";
+        }
+
+        if (Array.Exists(_lines, each => each.Line.Kind is RedisEventKind.Cleared or RedisEventKind.Shutdown)
             || _lines.Count(each => each.Line.Kind == RedisEventKind.FailoverWon)
-                > _lines.Count(each => each.Line.Kind == RedisEventKind.FailoverRequested)
-            ? "A node stopped, returned or was replaced, but these lines do not show that it was missed. Add the logs "
-                + "of the other nodes, from some minutes before."
-        : isCut || _nodes.Length < 2
+                > _lines.Count(each => each.Line.Kind == RedisEventKind.FailoverRequested))
+        {
+            return "A node stopped, returned or was replaced, but these lines do not show that it was missed. Add the "
+                + "logs of the other nodes, from some minutes before.";
+        }
+
+        return isCut || _nodes.Length < 2
             || !Array.TrueForAll(_nodes, node => node.Events[^1].Kind is not (RedisEventKind.Started
                 or RedisEventKind.OwnId) && node.Events.Exists(line => line.Kind == RedisEventKind.ClusterOk))
             ? "No failure is reported, but these lines are too few to call it healthy. Use the logs of several nodes "
                 + "that each have \"Cluster state changed: ok\"."
-        : null;
+            : null;
+    }
 
     // From the first line that misses a node until the first one that has it back.
     private sealed record Outage(RedisEvent First, RedisNodeLog? Node)

@@ -107,10 +107,16 @@ internal sealed class RedisLog
         if (!_latest.TryGetValue(source.Index, out var node) || at < node.Events[^1].At - MaxDisorder
             || (kind == RedisEventKind.OwnId && node.Id is not null && node.Id != id))
         {
-            _nodes.Add(node = _latest[source.Index] = new RedisNodeLog(source));
+            node = new RedisNodeLog(source);
+            _latest[source.Index] = node;
+            _nodes.Add(node);
         }
 
-        node.Id = kind == RedisEventKind.OwnId ? id : node.Id;
+        if (kind == RedisEventKind.OwnId)
+        {
+            node.Id = id;
+        }
+
         node.Events.Add(new(at, kind, id, text[..Math.Min(text.Length, MaxTextLength)].Trim()));
         return true;
     }

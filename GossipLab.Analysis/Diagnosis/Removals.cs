@@ -14,7 +14,8 @@ internal static class Removals
             return log;
         }
 
-        var (stopped, suspected) = (new TimeSpan?[log.Members.Count], new TimeSpan?[log.Members.Count]);
+        var stopped = new TimeSpan?[log.Members.Count];
+        var suspected = new TimeSpan?[log.Members.Count];
         LogEvent[] events = [.. log.Events];
         foreach (ref var found in events.AsSpan())
         {

@@ -66,9 +66,20 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
 
     private int MemberCount { get; init; }
 
-    private string Result => IsRefuted ? "So the cause is withdrawn."
-        : IsStated ? "The cause stands, because lines of the logs state it."
-        : "That neither confirms nor refutes it: the logs may be a part, or the settings may differ.";
+    private string Result
+    {
+        get
+        {
+            if (IsRefuted)
+            {
+                return "So the cause is withdrawn.";
+            }
+
+            return IsStated
+                ? "The cause stands, because lines of the logs state it."
+                : "That neither confirms nor refutes it: the logs may be a part, or the settings may differ.";
+        }
+    }
 
     private IEnumerable<string> Differences =>
         Figures.Where(figure => !figure.IsMatch).Select(figure => figure.Aspect).Distinct();
@@ -140,7 +151,19 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
 
             // A large cluster is simulated at its full size, for a shorter time.
             var longest = MaxDuration * Math.Min(1, (double)LogReplay.MaxNodes / diagnosis.Log.MemberCount);
-            _duration = duration < MinDuration ? MinDuration : duration > longest ? longest : duration;
+            if (duration < MinDuration)
+            {
+                _duration = MinDuration;
+            }
+            else if (duration > longest)
+            {
+                _duration = longest;
+            }
+            else
+            {
+                _duration = duration;
+            }
+
             _logged =
             [
                 .. diagnosis.Log.Events.Where(found => found.At >= cause.From && found.At <= cause.From + _duration)

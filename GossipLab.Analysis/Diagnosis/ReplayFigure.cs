@@ -34,9 +34,16 @@ public sealed record ReplayFigure(string Aspect, string Name, double Logged, dou
     {
         // Only logs at level DEBUG have the pings. Simulated loss spares TCP, so it causes too few suspicions.
         var hasSuspicions = cause.Kind != FaultKind.PacketLoss || !log.Program.Options.UseStreamPing;
-        var kind = Count(LogEventKind.FailedPing) > 0 ? LogEventKind.FailedPing
-            : Count(LogEventKind.OnlyTcpAnswered) > Count(LogEventKind.Suspicion) ? LogEventKind.OnlyTcpAnswered
-            : LogEventKind.Suspicion;
+        var kind = LogEventKind.Suspicion;
+        if (Count(LogEventKind.FailedPing) > 0)
+        {
+            kind = LogEventKind.FailedPing;
+        }
+        else if (Count(LogEventKind.OnlyTcpAnswered) > Count(LogEventKind.Suspicion))
+        {
+            kind = LogEventKind.OnlyTcpAnswered;
+        }
+
         if (Count(kind) == 0)
         {
             yield break;

@@ -31,9 +31,14 @@ internal static class StoppedProcesses
         }
 
         int[] members = [.. ends.Select(end => end.Member).Distinct().Order()];
-        var verb = ends.TrueForAll(end => end.Restart is null) ? "stopped"
-            : ends.TrueForAll(end => end.Restart is not null) ? "restarted" : "stopped or restarted";
+        var verb = ends.Count(end => end.Restart is not null) switch
+        {
+            0 => "stopped",
+            var restarted when restarted == ends.Count => "restarted",
+            _ => "stopped or restarted",
+        };
         var together = AtOnce(ends);
+        var order = members.Length > 1 && together.Length == 1 ? " one after the other" : "";
         var cause = together.Length >= ManyMembers && 2 * together.Length > members.Length
             ? new LikelyCause(FaultKind.MassRestart, members)
             {
@@ -43,9 +48,7 @@ internal static class StoppedProcesses
             }
             : new LikelyCause(FaultKind.StoppedProcess, members)
             {
-                Title = $"{facts.NamesOf(members)} {verb}"
-                    + (members.Length > 1 && together.Length == 1 ? " one after the other" : "")
-                    + ", so the others were right to suspect a failure.",
+                Title = $"{facts.NamesOf(members)} {verb}{order}, so the others were right to suspect a failure.",
                 Advice = Advice,
             };
         var isStated = ends.Exists(end => end.Restart is not null || end.Outage is { IsRefusing: true });
@@ -69,11 +72,20 @@ internal static class StoppedProcesses
     private static int[] AtOnce(List<ProcessEnd> ends)
     {
         var times = ends.Select(end => (end.Member, At: end.Restart?.At ?? end.From)).OrderBy(end => end.At).ToList();
-        var (best, length) = (0, 0);
+        var best = 0;
+        var length = 0;
         for (int first = 0, last = 0; last < times.Count; last++)
         {
-            first += times[last].At - times[first].At > Together ? 1 : 0;
-            (best, length) = last - first >= length ? (first, last - first + 1) : (best, length);
+            if (times[last].At - times[first].At > Together)
+            {
+                first++;
+            }
+
+            if (last - first >= length)
+            {
+                best = first;
+                length = last - first + 1;
+            }
         }
 
         return [.. times.Skip(best).Take(length).Select(end => end.Member).Distinct()];
@@ -199,14 +211,26 @@ internal static class StoppedProcesses
             }
 
             var next = Array.BinarySearch(times.From, found.At + TimeSpan.FromTicks(1));
-            next = next < 0 ? ~next : next;
+            if (next < 0)
+            {
+                next = ~next;
+            }
+
             return next > 0 && found.At <= times.To[next - 1];
         }
 
         private static TimeSpan[] Latest(IEnumerable<ProcessEnd> own)
         {
-            var latest = TimeSpan.MinValue;
-            return [.. own.Select(end => latest = end.To > latest ? end.To : latest)];
+            var latest = own.Select(end => end.To).ToArray();
+            for (var place = 1; place < latest.Length; place++)
+            {
+                if (latest[place] < latest[place - 1])
+                {
+                    latest[place] = latest[place - 1];
+                }
+            }
+
+            return latest;
         }
     }
 }

@@ -30,7 +30,8 @@ internal static class WrongAddresses
             return false;
         }
 
-        var (since, isOverTcp) = (about[missed].At, facts.Log.Program.SendsOverTcp);
+        var since = about[missed].At;
+        var isOverTcp = facts.Log.Program.SendsOverTcp;
         var joins = facts.About(member)
             .Where(found => found.Kind == LogEventKind.Joined || (isOverTcp && found.Kind == LogEventKind.Started))
             .ToList();
@@ -39,8 +40,12 @@ internal static class WrongAddresses
         var returns = about.Where(found => found.Kind == LogEventKind.Joined && found.At > since).ToList();
         var own = facts.By(member, since - 2 * facts.ProbeInterval, TimeSpan.MaxValue)
             .TakeWhile(found => found.Kind != LogEventKind.Started || found.At <= since);
-        var isRunning = !facts.Log.Members[member].HasLog ? Returns(about, missed) >= 2
-            : isOverTcp ? SendsInVain(own, about) : own.Any(found => found.Kind == LogEventKind.OnlyTcpAnswered);
+        var isRunning = facts.Log.Members[member].HasLog switch
+        {
+            false => Returns(about, missed) >= 2,
+            true when isOverTcp => SendsInVain(own, about),
+            true => own.Any(found => found.Kind == LogEventKind.OnlyTcpAnswered),
+        };
         return isAtOnce && isRunning && 2 * returns.Count(found => IsReconnect(facts, found)) <= returns.Count;
     }
 
@@ -164,8 +169,8 @@ internal static class WrongAddresses
             .. pings.Select(found => found.Subject).Distinct()
                 .Where(member => facts.Log.Members[member].Addresses.Count == 0).Order(),
         ];
-        return members.Length < (isUnspecified ? 1 : 2)
-            ? null : Describe(facts, members, LeadsToItself(facts, members), SetAddress);
+        var minMembers = isUnspecified ? 1 : 2;
+        return members.Length < minMembers ? null : Describe(facts, members, LeadsToItself(facts, members), SetAddress);
     }
 
     // The pings for a running member arrive at several others at the same time. An old address has only one new owner.

@@ -75,7 +75,8 @@ internal static class EpidemicChecks
     private static double? SpreadersAtHalf(DisseminationOptions spread, ulong seed)
     {
         var cluster = SynchronousRun.Start(Sites, spread, seed);
-        var (untoldBefore, tellingBefore) = (1.0, 0.0);
+        var untoldBefore = 1.0;
+        var tellingBefore = 0.0;
         for (var round = 1; round <= RumorRounds; round++)
         {
             SynchronousRun.RunRounds(cluster, round);
@@ -88,7 +89,8 @@ internal static class EpidemicChecks
                 return tellingBefore + way * (telling - tellingBefore);
             }
 
-            (untoldBefore, tellingBefore) = (untold, telling);
+            untoldBefore = untold;
+            tellingBefore = telling;
         }
 
         return null;

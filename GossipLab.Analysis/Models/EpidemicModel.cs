@@ -38,7 +38,8 @@ public static class EpidemicModel
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(loseInterest, 1);
         // The other root is 1. The difference is negative below the smaller root and positive between the roots.
-        var (low, high) = (0.0, 1.0 / (loseInterest + 1));
+        var low = 0.0;
+        var high = 1.0 / (loseInterest + 1);
         for (var halving = 0; halving < Halvings; halving++)
         {
             var middle = (low + high) / 2;

@@ -39,7 +39,8 @@ internal static class MembershipChecks
     // The prober reports every failed probe, whatever it believes afterwards.
     private static ModelCheck FalseFailure(uint lossPercent, int helpers)
     {
-        var (started, failed) = (0, 0);
+        var started = 0;
+        var failed = 0;
         var options = MembershipOptions.Lan with
         {
             IndirectChecks = helpers, UseStreamPing = false, HealthAwareProbe = false, GossipNodes = 0,
@@ -52,9 +53,15 @@ internal static class MembershipChecks
             },
             new ReportListener((stamp, what) =>
             {
-                started += what.Rule == Rule.ProbeStarted && stamp.At + options.ProbeInterval < Instant.Zero + lasts
-                    ? 1 : 0;
-                failed += what.Rule == Rule.ProbeFailed ? 1 : 0;
+                if (what.Rule == Rule.ProbeStarted && stamp.At + options.ProbeInterval < Instant.Zero + lasts)
+                {
+                    started++;
+                }
+
+                if (what.Rule == Rule.ProbeFailed)
+                {
+                    failed++;
+                }
             }));
         cluster.RunUntil(Instant.Zero + lasts);
         return new ModelCheck("false-failure",

@@ -57,8 +57,10 @@ public static class ModelChecks
         var wanted = isHalf ? Nodes / 2.0 : Nodes - 0.5;
         var expected = curve.First(point => point.Informed >= wanted).Second;
         var measured = Mean(seed =>
-            MeasuredRun.Measure(RunOf(options, lossPercent, seed), Limit, () => false) is { } result
-                ? (isHalf ? result.ToHalf : result.ToAll)?.TotalSeconds : null);
+        {
+            var result = MeasuredRun.Measure(RunOf(options, lossPercent, seed), Limit, () => false);
+            return (isHalf ? result?.ToHalf : result?.ToAll)?.TotalSeconds;
+        });
         var ticks = options.Phase == TickPhase.LockStep ? "ticks in lockstep" : "ticks at random phases";
         var run = $"{Nodes} nodes, push to {options.FanOut}, {ticks}, loss {lossPercent} %";
         return new ModelCheck("mean-field", $"{run}: until {(isHalf ? "half" : "all")} are informed",
@@ -81,7 +83,8 @@ public static class ModelChecks
     private static ModelCheck Untold()
     {
         var options = Push(TickPhase.LockStep);
-        var (expected, measured) = (0.0, 0.0);
+        var expected = 0.0;
+        var measured = 0.0;
         for (var seed = 1; seed <= Runs; seed++)
         {
             var cluster = new SimulatedCluster(RunOf(options, 0, seed));

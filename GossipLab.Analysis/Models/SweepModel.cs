@@ -28,7 +28,8 @@ public static class SweepModel
             return null;
         }
 
-        var (nodes, start) = (scenario.Nodes, write.At.Seconds);
+        var nodes = scenario.Nodes;
+        var start = write.At.Seconds;
         var wanted = Math.Min(nodes * share, nodes - AllBut);
         var network = (scenario.Network.Loss.Value, MeanField.MeanSeconds(scenario.Network.Latency));
         foreach (var point in MeanField.Curve(nodes, spread, network, start))

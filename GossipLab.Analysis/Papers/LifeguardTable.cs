@@ -83,7 +83,8 @@ internal static class LifeguardTable
 
     private static string Summary(PaperLine swim, PaperLine lifeguard)
     {
-        var (without, with) = (swim.Figures[2], lifeguard.Figures[2]);
+        var without = swim.Figures[2];
+        var with = lifeguard.Figures[2];
         return string.Create(CultureInfo.InvariantCulture,
             $"Healthy members declared healthy members dead {without.Mean:0.#} times with SWIM and {with.Mean:0.#} ")
             + string.Create(CultureInfo.InvariantCulture,
@@ -100,7 +101,8 @@ internal static class LifeguardTable
     {
         var counts = variants.Select(variant =>
             Seeds.Play(runs, seed => Count(overloads, variant.Options, seed))).ToArray();
-        var (all, healthy) = (counts[0].Average(count => count.All), counts[0].Average(count => count.AtHealthy));
+        var all = counts[0].Average(count => count.All);
+        var healthy = counts[0].Average(count => count.AtHealthy);
         return [.. variants.Select((variant, place) => Line(variant, counts[place], all, healthy, runs))];
     }
 
@@ -123,7 +125,8 @@ internal static class LifeguardTable
 
     private static (double All, double AtHealthy) Count(Overload[] overloads, MembershipOptions options, ulong seed)
     {
-        var (all, atHealthy) = (0, 0);
+        var all = 0;
+        var atHealthy = 0;
         foreach (var load in overloads)
         {
             var firstTroubled = Members - load.Troubled;
@@ -133,7 +136,10 @@ internal static class LifeguardTable
                     && what.Subject.Index < firstTroubled)
                 {
                     all++;
-                    atHealthy += stamp.Node.Index < firstTroubled ? 1 : 0;
+                    if (stamp.Node.Index < firstTroubled)
+                    {
+                        atHealthy++;
+                    }
                 }
             });
             var cluster = new SimulatedCluster(Run(options, seed) with { Commands = [.. Troubles(load)] }, listener);

@@ -66,8 +66,13 @@ internal static class SwimTables
         var killedAt = Instant.FromMilliseconds(5_000)
             + TimeSpan.FromMicroseconds(new KeyedRandom(seed, -2).Draw(DrawPurpose.Scenario, default).Below(1_000_000));
         Instant? probedAt = null;
-        var listener = new ReportListener((stamp, what) => probedAt ??=
-            what.Rule == Rule.ProbeStarted && what.Subject == victim && stamp.At >= killedAt ? stamp.At : null);
+        var listener = new ReportListener((stamp, what) =>
+        {
+            if (what.Rule == Rule.ProbeStarted && what.Subject == victim && stamp.At >= killedAt)
+            {
+                probedAt ??= stamp.At;
+            }
+        });
         var cluster = new SimulatedCluster(
             new Scenario
             {

@@ -75,11 +75,16 @@ internal readonly record struct RumorOutcome(double Residue, double Traffic, int
     public static RumorOutcome Of(int sites, DisseminationOptions spread, int rounds, ulong seed)
     {
         var cluster = SynchronousRun.Start(sites, spread, seed);
-        var (informed, last) = (1, 0);
+        var informed = 1;
+        var last = 0;
         for (var round = 1; round <= rounds; round++)
         {
             SynchronousRun.RunRounds(cluster, round);
-            last = cluster.Census.Informed > informed ? round : last;
+            if (cluster.Census.Informed > informed)
+            {
+                last = round;
+            }
+
             informed = cluster.Census.Informed;
         }
 

@@ -50,12 +50,17 @@ public sealed record CrashMeasurement(NodeId Node, Instant At, IReadOnlyList<Zon
         }
 
         var node = CommandValidator.NodeOf(crash.Command);
-        var zones = Enumerable.Range(0, scenario.Network.Zones)
-            .Select(zone => Read(run, scenario.NodesOf(zone), node) is { } since
-                ? new ZoneDetection(zone,
-                    scenario.Network.ZoneName(zone), since == Instant.Max ? null : since - crash.At)
-                : null);
-        return new CrashMeasurement(node, crash.At, [.. zones.OfType<ZoneDetection>()]);
+        var zones = new List<ZoneDetection>();
+        for (var zone = 0; zone < scenario.Network.Zones; zone++)
+        {
+            if (Read(run, scenario.NodesOf(zone), node) is { } since)
+            {
+                TimeSpan? time = since == Instant.Max ? null : since - crash.At;
+                zones.Add(new ZoneDetection(zone, scenario.Network.ZoneName(zone), time));
+            }
+        }
+
+        return new CrashMeasurement(node, crash.At, [.. zones]);
     }
 
     private static TimedCommand? FindCrash(Scenario scenario) =>

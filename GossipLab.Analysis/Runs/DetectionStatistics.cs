@@ -30,7 +30,8 @@ internal sealed class DetectionStatistics
         SimulatedCluster? cluster = null;
         _beliefs = new BeliefCensus(id => cluster!.Condition(id).IsUp); // No events before the cluster exists.
         _crash = crash?.Command is KillNode kill ? new CrashDetectionTimes(_beliefs, kill.Node, crash.At) : null;
-        Cluster = cluster = pool.Start(scenario, [_beliefs, .. others]);
+        cluster = pool.Start(scenario, [_beliefs, .. others]);
+        Cluster = cluster;
     }
 
     /// <summary>The cluster that is observed.</summary>

@@ -22,8 +22,13 @@ public sealed class Forecaster
     private readonly Instant _at;
     private long _events;
 
-    private Forecaster(Scenario scenario, Instant at, EnsembleBounds bounds, Func<bool> isCancelled) =>
-        (_scenario, _at, _bounds, _isCancelled) = (scenario, at, bounds, isCancelled);
+    private Forecaster(Scenario scenario, Instant at, EnsembleBounds bounds, Func<bool> isCancelled)
+    {
+        _scenario = scenario;
+        _at = at;
+        _bounds = bounds;
+        _isCancelled = isCancelled;
+    }
 
     private enum End
     {
@@ -66,10 +71,18 @@ public sealed class Forecaster
             return end == End.Cancelled ? null : Unavailable("No forecast: the run is too long to repeat.");
         }
 
-        return cluster.Census.Newest == Generation.Zero ? Unavailable("No forecast: no value has been set yet.")
-            : cluster.Census.IsConverged ? Unavailable("All running nodes have the newest value.")
-            : _scenario.Protocol is { CanCopyNodes: false }
-                ? Unavailable("No forecast: the nodes of this protocol cannot be copied.")
+        if (cluster.Census.Newest == Generation.Zero)
+        {
+            return Unavailable("No forecast: no value has been set yet.");
+        }
+
+        if (cluster.Census.IsConverged)
+        {
+            return Unavailable("All running nodes have the newest value.");
+        }
+
+        return _scenario.Protocol is { CanCopyNodes: false }
+            ? Unavailable("No forecast: the nodes of this protocol cannot be copied.")
             : ForecastFrom(cluster);
     }
 

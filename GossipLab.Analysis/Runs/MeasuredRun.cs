@@ -82,8 +82,17 @@ public sealed class MeasuredRun
                 return null;
             }
 
-            budget = budget == 0 ? EventsBetweenLooks : budget;
-            var until = !IsSettled || notBefore > end ? end : notBefore > next ? notBefore : next;
+            if (budget == 0)
+            {
+                budget = EventsBetweenLooks;
+            }
+
+            var until = end;
+            if (IsSettled && notBefore <= end)
+            {
+                until = notBefore > next ? notBefore : next;
+            }
+
             Cluster.StepToChange(next, until, ref budget);
             Update();
 
@@ -179,8 +188,11 @@ internal sealed class SpreadMilestones
     {
         if (census.Newest != _newest)
         {
-            (_newest, _writtenAt) = (census.Newest, now);
-            (ToHalf, ToMost, ToAll) = (null, null, null);
+            _newest = census.Newest;
+            _writtenAt = now;
+            ToHalf = null;
+            ToMost = null;
+            ToAll = null;
         }
 
         if (_newest == Generation.Zero || census.Running == 0)
@@ -188,9 +200,21 @@ internal sealed class SpreadMilestones
             return;
         }
 
-        var (informed, running) = ((long)census.Informed, (long)census.Running);
-        ToHalf ??= informed * 2 >= running ? now - _writtenAt : null;
-        ToMost ??= informed * 100 >= running * 99 ? now - _writtenAt : null;
-        ToAll ??= census.IsConverged ? now - _writtenAt : null;
+        var informed = (long)census.Informed;
+        var running = (long)census.Running;
+        if (informed * 2 >= running)
+        {
+            ToHalf ??= now - _writtenAt;
+        }
+
+        if (informed * 100 >= running * 99)
+        {
+            ToMost ??= now - _writtenAt;
+        }
+
+        if (census.IsConverged)
+        {
+            ToAll ??= now - _writtenAt;
+        }
     }
 }

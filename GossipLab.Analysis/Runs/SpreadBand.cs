@@ -41,14 +41,24 @@ public sealed record SpreadBand
     /// <returns>0 (faster than all) to 100 (slower than all); null if no run set a value at that time.</returns>
     public int? Percentile(Instant written, Instant reached)
     {
-        var (sooner, equal, asked) = (0, 0, 0);
+        var sooner = 0;
+        var equal = 0;
+        var asked = 0;
         foreach (var run in _runs)
         {
             if (run.Wrote(written))
             {
                 var other = run.Reached(written);
-                sooner += other < reached ? 1 : 0;
-                equal += other == reached ? 1 : 0;
+                if (other < reached)
+                {
+                    sooner++;
+                }
+
+                if (other == reached)
+                {
+                    equal++;
+                }
+
                 asked++;
             }
         }

@@ -79,7 +79,8 @@ public sealed class SpreadEnsemble
         var beliefs = new BeliefCensus(id => cluster!.Condition(id).IsUp); // No events before the cluster exists.
         cluster = new SimulatedCluster(_scenario with { Seed = SeedOf(run) }, Victim is null ? [] : [beliefs]);
         var spread = new SpreadRun(_unit);
-        var (events, informed) = (_events, 0);
+        var events = _events;
+        var informed = 0;
         while (cluster.NextDue <= _horizon && !IsSettled(cluster, informed))
         {
             if (events == _bounds.MaxEvents || (events % EventsBetweenLooks == 0 && isCancelled()))

@@ -12,7 +12,8 @@ internal sealed class SweepJsonFields
 
     public SweepJsonFields(JsonElement element, string path)
     {
-        (_object, _path) = (element, path);
+        _object = element;
+        _path = path;
         if (element.ValueKind != JsonValueKind.Object)
         {
             throw new FormatException($"{path}: must be an object");

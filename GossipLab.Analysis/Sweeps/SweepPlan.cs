@@ -120,7 +120,11 @@ public sealed record SweepPlan
     {
         var (y, x) = Math.DivRem(point, X.Values.Count);
         var turned = X.Apply(Scenario, x);
-        turned = Y is null ? turned : Y.Apply(turned, y);
+        if (Y is not null)
+        {
+            turned = Y.Apply(turned, y);
+        }
+
         return turned with { Seed = unchecked(Scenario.Seed + (ulong)run) };
     }
 }

@@ -94,7 +94,8 @@ public sealed record CandidateResult
         ArgumentNullException.ThrowIfNull(plan);
         ArgumentNullException.ThrowIfNull(candidate);
         ArgumentNullException.ThrowIfNull(runs);
-        var (steadyRuns, fullRuns) = (runs(TrialKind.Steady), runs(TrialKind.FullSize));
+        var steadyRuns = runs(TrialKind.Steady);
+        var fullRuns = runs(TrialKind.FullSize);
         var steady = new SteadyState(plan.Cluster, candidate.Options, steadyRuns);
         var check = fullRuns.Count > 0 ? FullSizeCheck.Of(steady, runs(TrialKind.Crash), fullRuns) : null;
         double[] seconds = check is { Agrees: false } ? [.. fullRuns.Select(FullSizeCheck.Seconds)]
@@ -157,6 +158,13 @@ public sealed record CandidateResult
     };
 
     // A crash that is never detected counts like one that takes a hundred times the limit.
-    private static double Beyond(double figure, double? limit) =>
-        limit is { } most ? Math.Log(double.IsFinite(figure) ? Math.Max(1, figure / most) : 100) : 0;
+    private static double Beyond(double figure, double? limit)
+    {
+        if (limit is not { } most)
+        {
+            return 0;
+        }
+
+        return Math.Log(double.IsFinite(figure) ? Math.Max(1, figure / most) : 100);
+    }
 }

@@ -91,7 +91,8 @@ public sealed record Estimate(double Value, double Low, double High)
     // share.
     private static double Solve(Func<double, bool> isStill)
     {
-        var (low, high) = (0.0, 1.0);
+        var low = 0.0;
+        var high = 1.0;
         for (var step = 0; step < 50; step++)
         {
             var middle = (low + high) / 2;

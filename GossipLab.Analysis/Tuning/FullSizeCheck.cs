@@ -27,7 +27,8 @@ public sealed record FullSizeCheck(int Runs, ConfirmedFigure Detection, Confirme
     internal static FullSizeCheck Of(
         SteadyState steady, IReadOnlyList<TuningRun> ofSample, IReadOnlyList<TuningRun> ofCluster)
     {
-        var (seconds, bytes) = (steady.AddedSeconds, steady.AddedBytes);
+        var seconds = steady.AddedSeconds;
+        var bytes = steady.AddedBytes;
         return new(ofCluster.Count,
             Compare([.. ofSample.Select(run => Seconds(run) + seconds)], [.. ofCluster.Select(Seconds)]),
             Compare([.. ofSample.Select(run => run.DatagramBytes + bytes)],
@@ -49,7 +50,8 @@ public sealed record FullSizeCheck(int Runs, ConfirmedFigure Detection, Confirme
     // Chance is judged by the spread of the sample, which has many more runs: three standard errors.
     private static ConfirmedFigure Compare(List<double> predicted, List<double> measured)
     {
-        var (expected, found) = (predicted.Average(), measured.Average());
+        var expected = predicted.Average();
+        var found = measured.Average();
         var variance = predicted.Average(figure => (figure - expected) * (figure - expected));
         var chance = 3 * Math.Sqrt(variance / predicted.Count + variance / measured.Count);
         return new(expected, found,

@@ -54,7 +54,8 @@ internal sealed class GossipFormulas(TuningCluster cluster, MembershipOptions op
         get
         {
             // Solves growth = rate * exp(-growth * latency) by Newton's method.
-            var (rate, latency) = (PacketsPerSecond * _arrives, cluster.MaxLatency.TotalSeconds);
+            var rate = PacketsPerSecond * _arrives;
+            var latency = cluster.MaxLatency.TotalSeconds;
             var growth = 0.0;
             for (var step = 0; step < 30; step++)
             {
@@ -110,7 +111,8 @@ internal sealed class GossipFormulas(TuningCluster cluster, MembershipOptions op
         return Enumerable.Range(0, wanted + 1).Sum(confirmations =>
         {
             var share = Math.Pow(confirmed, confirmations) * (confirmations < wanted ? 1 - confirmed : 1);
-            var (timeout, shortened) = (Timeout(confirmations), Timeout(confirmations + 1));
+            var timeout = Timeout(confirmations);
+            var shortened = Timeout(confirmations + 1);
 
             // A later suspicion of the same member confirms the old one. If that comes late, the node declares the
             // member dead at once, unless the new refutation reaches it first.
@@ -170,7 +172,8 @@ internal sealed class GossipFormulas(TuningCluster cluster, MembershipOptions op
         for (var left = 1; left <= Copies; left++)
         {
             var mean = left == Copies ? perTick / 2 : perTick; // The first tick comes after half an interval.
-            var (chance, rest) = (Math.Exp(-mean), 1.0);
+            var chance = Math.Exp(-mean);
+            var rest = 1.0;
             for (var carried = 0; carried < left; carried++)
             {
                 var targets = Math.Min(GossipTargets, left - carried);

@@ -45,10 +45,15 @@ internal sealed class SteadyState
     /// <param name="runs">The steady runs; at least one.</param>
     public SteadyState(TuningCluster cluster, MembershipOptions options, IReadOnlyList<TuningRun> runs)
     {
-        (_cluster, _sample, _options, _runs) = (cluster, cluster.Sample(), options, runs);
-        (_formulas, _ofSample) = (new(cluster, options), new(_sample, options));
+        _cluster = cluster;
+        _sample = cluster.Sample();
+        _options = options;
+        _runs = runs;
+        _formulas = new(cluster, options);
+        _ofSample = new(_sample, options);
         _days = runs.Sum(run => run.Counted.TotalDays);
-        var (probes, others) = (FailedProbes(), OtherSuspicions());
+        var probes = FailedProbes();
+        var others = OtherSuspicions();
         var slowScale = (double)cluster.SlowNodes / Math.Max(1, _sample.SlowNodes);
         _sampleFailedProbes = probes.Value;
         _sampleSuspicions = probes.Value + others.Value;
@@ -85,12 +90,7 @@ internal sealed class SteadyState
         var scale = CountScale(events);
         var counted = Rate(run => run.FalseDeaths).Times(scale);
         var model = Model();
-        var basis = events >= EnoughEvents ? FalseDeathBasis.Counted
-            : Suspicions.Value / SecondsPerDay * _formulas.BytesPerSuspicion > MaxLoad * _formulas.Capacity
-                ? FalseDeathBasis.GossipIsCongested
-            : Suspicions.High > 0 && !_formulas.IsRefutationInTime ? FalseDeathBasis.RefutationsAreLate
-            : counted.Low > model.High || counted.High < model.Low ? FalseDeathBasis.CountDisagrees
-            : FalseDeathBasis.Model;
+        var basis = BasisOf(events, counted, model);
 
         // The formula weighs as much as the number of events that would be as exact (a gamma prior). It never lowers
         // the bounds below the deaths that were counted.
@@ -104,6 +104,27 @@ internal sealed class SteadyState
             Copies = _formulas.Copies,
             MissChance = _formulas.Miss(),
         };
+    }
+
+    private FalseDeathBasis BasisOf(long events, Estimate counted, Estimate model)
+    {
+        if (events >= EnoughEvents)
+        {
+            return FalseDeathBasis.Counted;
+        }
+
+        if (Suspicions.Value / SecondsPerDay * _formulas.BytesPerSuspicion > MaxLoad * _formulas.Capacity)
+        {
+            return FalseDeathBasis.GossipIsCongested;
+        }
+
+        if (Suspicions.High > 0 && !_formulas.IsRefutationInTime)
+        {
+            return FalseDeathBasis.RefutationsAreLate;
+        }
+
+        var disagrees = counted.Low > model.High || counted.High < model.Low;
+        return disagrees ? FalseDeathBasis.CountDisagrees : FalseDeathBasis.Model;
     }
 
     // A false death is a suspicion of which one node misses every copy of the refutation, and is not rescued in time.

@@ -107,10 +107,13 @@ internal static class TuningGrid
         {
             var value = Get(center);
             var step = Math.Max(1, Math.Floor(value / 4));
-            decimal[] values = name == nameof(center.ProbeTimeout) ? [value / 2, (value + Ms(center.ProbeInterval)) / 2]
-                : IsTime ? [value / 2, value * 2]
-                : name == nameof(center.RetransmitMultiplier) ? [value - step, value + 1, value + 2]
-                : [value - step, value + step];
+            decimal[] values = name switch
+            {
+                nameof(center.ProbeTimeout) => [value / 2, (value + Ms(center.ProbeInterval)) / 2],
+                _ when IsTime => [value / 2, value * 2],
+                nameof(center.RetransmitMultiplier) => [value - step, value + 1, value + 2],
+                _ => [value - step, value + step],
+            };
             return values.Select(other => With(center, Math.Clamp(Math.Round(other), least, most)));
         }
 
@@ -125,8 +128,12 @@ internal static class TuningGrid
         {
             var changed = Setting.WithNumber!(options, value); // See above.
             var timeout = Whole(options.ProbeTimeout * (changed.ProbeInterval / options.ProbeInterval));
-            return changed.ProbeInterval == options.ProbeInterval ? changed
-                : changed with { ProbeTimeout = timeout < MinTimeout ? MinTimeout : timeout };
+            if (changed.ProbeInterval == options.ProbeInterval)
+            {
+                return changed;
+            }
+
+            return changed with { ProbeTimeout = timeout < MinTimeout ? MinTimeout : timeout };
         }
     }
 }

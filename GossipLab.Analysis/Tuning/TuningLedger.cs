@@ -124,7 +124,8 @@ public sealed class TuningLedger : RunLedger<TuningRun>
             _doneBeforeRound = Done;
             if (!TryPlanRound())
             {
-                (Stage, _rounds) = (Stage + 1, 0);
+                Stage = Stage + 1;
+                _rounds = 0;
             }
         }
     }
@@ -138,8 +139,9 @@ public sealed class TuningLedger : RunLedger<TuningRun>
     {
         if (!_results.TryGetValue(candidate, out var result))
         {
-            _results[candidate] = result = RunsOf(TrialKind.Steady).Count > 0 && RunsOf(TrialKind.Crash).Count > 0
-                ? CandidateResult.Of(Plan, _candidates[candidate], RunsOf) : null;
+            var hasRuns = RunsOf(TrialKind.Steady).Count > 0 && RunsOf(TrialKind.Crash).Count > 0;
+            result = hasRuns ? CandidateResult.Of(Plan, _candidates[candidate], RunsOf) : null;
+            _results[candidate] = result;
         }
 
         return result;
@@ -209,7 +211,8 @@ public sealed class TuningLedger : RunLedger<TuningRun>
         }
 
         // A finalist that more runs cannot decide makes room for the next one.
-        var (places, isAhead) = (Finalists, true);
+        var places = Finalists;
+        var isAhead = true;
         foreach (var result in ranking.ByPromise().Where(result => result.Verdict != TuningVerdict.Breaks))
         {
             isAhead &= result.Verdict == TuningVerdict.Open;
@@ -217,7 +220,10 @@ public sealed class TuningLedger : RunLedger<TuningRun>
             {
                 var needed = Needed;
                 Resolve(result);
-                places -= Needed > needed ? 1 : 0;
+                if (Needed > needed)
+                {
+                    places--;
+                }
             }
         }
     }

@@ -72,10 +72,25 @@ internal sealed class TuningObserver : IClusterObserver
         if (what.Rule is Rule.SuspectAccepted or Rule.SuspectConfirmed or Rule.SelfRefuted or Rule.ProbeFailed
             && stamp.At >= CountFrom && IsHealthy(stamp.Node) && IsHealthy(what.Subject))
         {
-            _heard += what.Rule == Rule.SuspectAccepted ? 1 : 0;
-            _confirmed += what is { Rule: Rule.SuspectConfirmed, Number: 1 } ? 1 : 0;
-            _refutations += what.Rule == Rule.SelfRefuted ? 1 : 0;
-            _failedProbes += what.Rule == Rule.ProbeFailed ? 1 : 0;
+            if (what.Rule == Rule.SuspectAccepted)
+            {
+                _heard++;
+            }
+
+            if (what is { Rule: Rule.SuspectConfirmed, Number: 1 })
+            {
+                _confirmed++;
+            }
+
+            if (what.Rule == Rule.SelfRefuted)
+            {
+                _refutations++;
+            }
+
+            if (what.Rule == Rule.ProbeFailed)
+            {
+                _failedProbes++;
+            }
         }
     }
 
@@ -95,7 +110,8 @@ internal sealed class TuningObserver : IClusterObserver
 
     private void NoteBelief(in TraceStamp stamp, in NodeEvent what)
     {
-        var (deaths, suspicions) = (_beliefs.FalseDeaths, _beliefs.FalseSuspicions);
+        var deaths = _beliefs.FalseDeaths;
+        var suspicions = _beliefs.FalseSuspicions;
         _beliefs.OnReported(stamp, what);
         _crash?.Update(stamp.At, _observers);
         if (stamp.At < CountFrom)
@@ -104,9 +120,18 @@ internal sealed class TuningObserver : IClusterObserver
         }
 
         BeliefChanges++;
-        var (isSlow, isDeath) = (_isSlow[what.Subject.Index], _beliefs.FalseDeaths > deaths);
-        _slowDeaths += isDeath && isSlow ? 1 : 0;
-        _falseSuspicions += _beliefs.FalseSuspicions > suspicions && !isSlow ? 1 : 0;
+        var isSlow = _isSlow[what.Subject.Index];
+        var isDeath = _beliefs.FalseDeaths > deaths;
+        if (isDeath && isSlow)
+        {
+            _slowDeaths++;
+        }
+
+        if (_beliefs.FalseSuspicions > suspicions && !isSlow)
+        {
+            _falseSuspicions++;
+        }
+
         if (isDeath && !isSlow)
         {
             _falseDeaths++;

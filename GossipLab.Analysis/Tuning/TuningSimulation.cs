@@ -133,7 +133,8 @@ public sealed record TuningSimulation(TuningCluster Cluster, ulong Seed)
             return null;
         }
 
-        var (bytes, exchanged) = (cluster.Counters.Bytes, SteadyTraffic.ExchangedBytes(cluster));
+        var bytes = cluster.Counters.Bytes;
+        var exchanged = SteadyTraffic.ExchangedBytes(cluster);
         while (cluster.Now < times.End && !isDone())
         {
             if (!TryRun(cluster, cluster.Now + Clamp(times.End - cluster.Now, TimeSpan.Zero, times.Step), isCancelled))
@@ -214,8 +215,15 @@ public sealed record TuningSimulation(TuningCluster Cluster, ulong Seed)
 
     private static TimeSpan UnitOf(MembershipOptions options) => Clamp(options.ProbeInterval, TimeSpan.Zero, MaxUnit);
 
-    private static TimeSpan Clamp(TimeSpan span, TimeSpan least, TimeSpan most) =>
-        span < least ? least : span > most ? most : span;
+    private static TimeSpan Clamp(TimeSpan span, TimeSpan least, TimeSpan most)
+    {
+        if (span < least)
+        {
+            return least;
+        }
+
+        return span > most ? most : span;
+    }
 
     private static TimeSpan WholeMilliseconds(TimeSpan span) =>
         TimeSpan.FromMilliseconds(Math.Floor(span.TotalMilliseconds));

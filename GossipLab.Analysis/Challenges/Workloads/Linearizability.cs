@@ -77,7 +77,8 @@ public static class Linearizability
 
     private static Step? StepOf(ClientOperation one)
     {
-        var (from, to) = (one.Request.Field("from").Canonical(), one.Request.Field("to").Canonical());
+        var from = one.Request.Field("from").Canonical();
+        var to = one.Request.Field("to").Canonical();
         var value = (one.Type == "read" ? one.Reply : one.Request).Field("value").Canonical();
         return (one.Type, one.ErrorCode) switch
         {
@@ -106,8 +107,13 @@ public static class Linearizability
         var write = steps.Select(step => step.Operation)
             .Where(other => other is { IsOk: true, Type: not "read" } && other.End < one.Start)
                 .MaxBy(other => other.End);
-        var latest = write is null ? "" : $" {write.Node} had acknowledged the value "
-            + $"{write.Request.Field(write.Type == "cas" ? "to" : "value").Canonical()} at {write.End}.";
+        var latest = "";
+        if (write is not null)
+        {
+            var value = write.Request.Field(write.Type == "cas" ? "to" : "value").Canonical();
+            latest = $" {write.Node} had acknowledged the value {value} at {write.End}.";
+        }
+
         return new RunFailure(FailureKind.NotLinearizable,
             $"At {one.End}, {one.Node} answers a {one.Type} as if key {key} {claim}. In every order of the requests so "
             + $"far, it is {possible}.{latest}", write is null ? [one] : [one, write])

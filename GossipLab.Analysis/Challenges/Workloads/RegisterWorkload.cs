@@ -36,10 +36,19 @@ internal sealed class RegisterWorkload : Workload
     private protected override SendRequest Draw(NodeId node, int number, ref Rng rng)
     {
         var key = number / RequestsPerKey;
-        return Request(node, IsRead(number, ref rng) ? (FormattableString)$$"""{"type":"read","key":{{key}}}"""
-            : rng.Below(2) == 0 || number == 1
-                ? (FormattableString)$$"""{"type":"write","key":{{key}},"value":{{rng.Below(Values)}}}"""
-            : $$"""{"type":"cas","key":{{key}},"from":{{rng.Below(Values)}},"to":{{rng.Below(Values)}}}""");
+        if (IsRead(number, ref rng))
+        {
+            return Request(node, $$"""{"type":"read","key":{{key}}}""");
+        }
+
+        if (rng.Below(2) == 0 || number == 1)
+        {
+            return Request(node, $$"""{"type":"write","key":{{key}},"value":{{rng.Below(Values)}}}""");
+        }
+
+        var from = rng.Below(Values);
+        var to = rng.Below(Values);
+        return Request(node, $$"""{"type":"cas","key":{{key}},"from":{{from}},"to":{{to}}}""");
     }
 
     private protected override string? FieldOf(string type) => type == "read" ? "value" : null;

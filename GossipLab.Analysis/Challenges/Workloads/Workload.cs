@@ -54,16 +54,32 @@ public abstract class Workload
     /// </summary>
     internal RunFailure? CheckForm(ClientOperation done)
     {
-        var field = FieldOf(done.Type);
-        var unknown = done.Reply.EnumerateObject().Select(one => one.RawName())
-            .FirstOrDefault(name => name is not ("type" or "msg_id" or "in_reply_to") && name != field);
-        var problem = done.ErrorCode is not null ? null
-            : done.Reply.Field("type").AsText() != $"{done.Type}_ok" ? $"Its type must be {done.Type}_ok or error."
-            : field is not null && done.Reply.Field(field).ValueKind == default ? $"It must have the field {field}."
-            : unknown is not null ? $"It must not have the field {NodeLine.Shorten(unknown)}."
-            : field is null ? null : FindProblem(done.Reply.Field(field));
+        var problem = done.ErrorCode is null ? FindProblemOfForm(done) : null;
         return problem is null ? null
             : new RunFailure(FailureKind.InvalidReply, $"{done} {done.Outcome}. {problem}", done);
+    }
+
+    private string? FindProblemOfForm(ClientOperation done)
+    {
+        if (done.Reply.Field("type").AsText() != $"{done.Type}_ok")
+        {
+            return $"Its type must be {done.Type}_ok or error.";
+        }
+
+        var field = FieldOf(done.Type);
+        if (field is not null && done.Reply.Field(field).ValueKind == default)
+        {
+            return $"It must have the field {field}.";
+        }
+
+        var unknown = done.Reply.EnumerateObject().Select(one => one.RawName())
+            .FirstOrDefault(name => name is not ("type" or "msg_id" or "in_reply_to") && name != field);
+        if (unknown is not null)
+        {
+            return $"It must not have the field {NodeLine.Shorten(unknown)}.";
+        }
+
+        return field is null ? null : FindProblem(done.Reply.Field(field));
     }
 
     /// <summary>Draws one request; the numbers begin at 1.</summary>

@@ -106,14 +106,22 @@ internal static class ConsulReader
     }
 
     // An agent that reads two blocks, or a list of two, ends with a panic (lib.patchValue).
-    private static string? FindBlockError(SettingReading reading, ConfigurationEntry entry) =>
-        entry.Kind is not (ConfigurationKind.Block or ConfigurationKind.List) ? "must be a block in braces"
-        : reading.Root.HasInTwoCases(entry.Key)
-            ? "appears twice, in upper and lower case; a Consul agent does not start with both"
-        : entry is { Kind: ConfigurationKind.List, Entries.Count: > 1 } || (reading.Syntax == ConfigurationSyntax.Hcl
-            && reading.Root.Named(entry.Key).Count() > 1)
-            ? "appears twice; a Consul agent does not start with two of these blocks"
-        : null;
+    private static string? FindBlockError(SettingReading reading, ConfigurationEntry entry)
+    {
+        if (entry.Kind is not (ConfigurationKind.Block or ConfigurationKind.List))
+        {
+            return "must be a block in braces";
+        }
+
+        if (reading.Root.HasInTwoCases(entry.Key))
+        {
+            return "appears twice, in upper and lower case; a Consul agent does not start with both";
+        }
+
+        var isRepeated = entry is { Kind: ConfigurationKind.List, Entries.Count: > 1 }
+            || (reading.Syntax == ConfigurationSyntax.Hcl && reading.Root.Named(entry.Key).Count() > 1);
+        return isRepeated ? "appears twice; a Consul agent does not start with two of these blocks" : null;
+    }
 
     private static void ReadReconnectTimeout(SettingReading reading, ConfigurationEntry entry, bool isTuned)
     {

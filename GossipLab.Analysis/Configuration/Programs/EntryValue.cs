@@ -29,10 +29,14 @@ internal static class EntryValue
         if (!allowsNumbers || entry.Kind != ConfigurationKind.Number
             || !long.TryParse(entry.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var nanoseconds))
         {
-            why = "must be " + (syntax is ConfigurationSyntax.Yaml or ConfigurationSyntax.Flags
-                ? "a duration, for example 500ms or 1m30s"
-                : allowsNumbers ? "a number of nanoseconds or a duration in quotes, for example \"500ms\""
-                : "a duration in quotes, for example \"500ms\" or \"1m30s\"");
+            why = syntax switch
+            {
+                ConfigurationSyntax.Yaml or ConfigurationSyntax.Flags =>
+                    "must be a duration, for example 500ms or 1m30s",
+                _ when allowsNumbers =>
+                    "must be a number of nanoseconds or a duration in quotes, for example \"500ms\"",
+                _ => "must be a duration in quotes, for example \"500ms\" or \"1m30s\"",
+            };
         }
         else if (nanoseconds is > 0 and < MinNanoseconds)
         {

@@ -109,25 +109,29 @@ internal sealed record ProgramFormat
             ReconnectInterval = TimeSpan.FromSeconds(10),
             ReconnectTimeout = TimeSpan.FromHours(6),
         },
-        Keys = syntax == ConfigurationSyntax.Ini
-        ? [
-            Key(nameof(MembershipOptions.GossipInterval), "ha_gossip_interval"),
-            Key(nameof(MembershipOptions.SyncInterval), "ha_push_pull_interval"),
-            Key(nameof(MembershipOptions.ReconnectTimeout), "ha_reconnect_timeout"),
-        ]
-        : syntax == ConfigurationSyntax.Yaml
-        ? [
-            Key(nameof(MembershipOptions.GossipInterval), "clusterGossipInterval"),
-            Key(nameof(MembershipOptions.SyncInterval), "clusterPushpullInterval"),
-        ]
-        : [
-            Key(nameof(MembershipOptions.ProbeInterval), "cluster.probe-interval"),
-            Key(nameof(MembershipOptions.ProbeTimeout), "cluster.probe-timeout"),
-            Key(nameof(MembershipOptions.GossipInterval), "cluster.gossip-interval"),
-            Key(nameof(MembershipOptions.SyncInterval), "cluster.pushpull-interval"),
-            Key(nameof(MembershipOptions.ReconnectInterval), "cluster.reconnect-interval"),
-            Key(nameof(MembershipOptions.ReconnectTimeout), "cluster.reconnect-timeout"),
-        ],
+        Keys = syntax switch
+        {
+            ConfigurationSyntax.Ini =>
+            [
+                Key(nameof(MembershipOptions.GossipInterval), "ha_gossip_interval"),
+                Key(nameof(MembershipOptions.SyncInterval), "ha_push_pull_interval"),
+                Key(nameof(MembershipOptions.ReconnectTimeout), "ha_reconnect_timeout"),
+            ],
+            ConfigurationSyntax.Yaml =>
+            [
+                Key(nameof(MembershipOptions.GossipInterval), "clusterGossipInterval"),
+                Key(nameof(MembershipOptions.SyncInterval), "clusterPushpullInterval"),
+            ],
+            _ =>
+            [
+                Key(nameof(MembershipOptions.ProbeInterval), "cluster.probe-interval"),
+                Key(nameof(MembershipOptions.ProbeTimeout), "cluster.probe-timeout"),
+                Key(nameof(MembershipOptions.GossipInterval), "cluster.gossip-interval"),
+                Key(nameof(MembershipOptions.SyncInterval), "cluster.pushpull-interval"),
+                Key(nameof(MembershipOptions.ReconnectInterval), "cluster.reconnect-interval"),
+                Key(nameof(MembershipOptions.ReconnectTimeout), "cluster.reconnect-timeout"),
+            ],
+        },
     };
 
     private static GossipKey Key(string setting, string name) =>

@@ -97,7 +97,8 @@ internal static class ProgramKeys
                 (GossipProgram.Serf, keys.Count(entry => SerfKeys.IsKnown(entry.Key))),
                 (GossipProgram.Memberlist, keys.Count(entry => MemberlistKeys.IsKnown(entry.Key))),
             }.MaxBy(one => one.Count);
-        return best.Count > (isYaml ? 1 : 0) && 2 * best.Count >= keys.Count ? best.Program : GossipProgram.Unknown;
+        var minCount = isYaml ? 2 : 1;
+        return best.Count >= minCount && 2 * best.Count >= keys.Count ? best.Program : GossipProgram.Unknown;
     }
 
     /// <summary>Returns which program on dskit has some top-level keys. Tempo has other defaults than Loki.</summary>

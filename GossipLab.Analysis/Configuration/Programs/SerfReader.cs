@@ -99,10 +99,14 @@ internal static class SerfReader
     {
         if (!SerfKeys.IsKnown(entry.Key))
         {
-            return entry.Key == "profile_path" ? "exists in no release of Serf; an agent does not start with it"
-                : SerfKeys.FindSimilar(entry.Key) is { } similar
-                    ? $"is not a known key, and a Serf agent does not start with it; did you mean {similar}?"
-                    : "is not a known key; a Serf agent does not start with it";
+            if (entry.Key == "profile_path")
+            {
+                return "exists in no release of Serf; an agent does not start with it";
+            }
+
+            return SerfKeys.FindSimilar(entry.Key) is { } similar
+                ? $"is not a known key, and a Serf agent does not start with it; did you mean {similar}?"
+                : "is not a known key; a Serf agent does not start with it";
         }
 
         if (root.HasInTwoCases(entry.Key))

@@ -11,7 +11,8 @@ internal static class CommentMask
     {
         var masked = text.ToCharArray();
         var lastClosing = text.LastIndexOf("*/", StringComparison.Ordinal);
-        var (quote, isLineStart) = ('\0', true);
+        var quote = '\0';
+        var isLineStart = true;
         for (var at = 0; at < text.Length; at++)
         {
             var letter = text[at];
@@ -57,7 +58,10 @@ internal static class CommentMask
     {
         foreach (ref var letter in comment)
         {
-            letter = letter is '\n' or '\r' ? letter : ' ';
+            if (letter is not ('\n' or '\r'))
+            {
+                letter = ' ';
+            }
         }
     }
 }

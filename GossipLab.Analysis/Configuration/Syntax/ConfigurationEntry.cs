@@ -89,19 +89,26 @@ internal sealed class ConfigurationEntry(string key, int keyAt)
     public void Add(ConfigurationEntry entry)
     {
         _entries.Add(entry);
-        (_byKey, _byKeyInAnyCase) = (null, null);
+        _byKey = null;
+        _byKeyInAnyCase = null;
     }
 
     /// <summary>Returns the entries with a key. Counting them and taking the last one need no search.</summary>
-    public IEnumerable<ConfigurationEntry> Named(string name) =>
-        (_byKey ??= _entries.ToLookup(entry => entry.Key))[name];
+    public IEnumerable<ConfigurationEntry> Named(string name)
+    {
+        _byKey ??= _entries.ToLookup(entry => entry.Key);
+        return _byKey[name];
+    }
 
     /// <summary>
     /// Returns whether a key appears in upper and in lower case. Go decoders take the exact one, and agents refuse the
     /// other as unknown.
     /// </summary>
-    public bool HasInTwoCases(string name) => Named(name).Count()
-        < (_byKeyInAnyCase ??= _entries.ToLookup(entry => entry.Key, StringComparer.OrdinalIgnoreCase))[name].Count();
+    public bool HasInTwoCases(string name)
+    {
+        _byKeyInAnyCase ??= _entries.ToLookup(entry => entry.Key, StringComparer.OrdinalIgnoreCase);
+        return Named(name).Count() < _byKeyInAnyCase[name].Count();
+    }
 
     /// <summary>
     /// Returns the first block that contains a block with one of the keys: this entry or one below it; null if there is

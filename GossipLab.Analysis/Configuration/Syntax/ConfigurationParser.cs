@@ -17,8 +17,11 @@ internal sealed class ConfigurationParser
     private readonly ConfigurationSyntax _syntax;
     private int _entries;
 
-    private ConfigurationParser(string text, ConfigurationSyntax syntax, int start) =>
-        (_scan, _syntax) = (new ConfigurationScanner(text, syntax, start), syntax);
+    private ConfigurationParser(string text, ConfigurationSyntax syntax, int start)
+    {
+        _scan = new ConfigurationScanner(text, syntax, start);
+        _syntax = syntax;
+    }
 
     private bool IsJson => _syntax == ConfigurationSyntax.Json;
 
@@ -150,20 +153,35 @@ internal sealed class ConfigurationParser
 
         switch (_scan.Next)
         {
-            case '{': ReadObject(entry, depth + 1); return;
-            case '[': ReadList(entry, depth + 1); return;
+            case '{':
+                ReadObject(entry, depth + 1);
+                return;
+            case '[':
+                ReadList(entry, depth + 1);
+                return;
             case '"' or '\'' when _scan.Next == '"' || !IsStrict:
-                (entry.Kind, entry.Value) = (ConfigurationKind.Text, _scan.TakeText());
+                entry.Value = _scan.TakeText();
+                entry.Kind = ConfigurationKind.Text;
                 break;
-            case '<' when !IsJson: (entry.Kind, entry.Value) = (ConfigurationKind.Text, _scan.TakeHeredoc()); break;
-            case not '\0' when !IsStrict: (entry.Kind, entry.Value) = Classify(TakeExpression()); break;
+            case '<' when !IsJson:
+                entry.Value = _scan.TakeHeredoc();
+                entry.Kind = ConfigurationKind.Text;
+                break;
+            case not '\0' when !IsStrict:
+                (entry.Kind, entry.Value) = Classify(TakeExpression());
+                break;
             case ConfigurationScanner.Unknown:
-                (entry.Kind, entry.Value) = (ConfigurationKind.Bare, _scan.TakeUnknown());
+                entry.Value = _scan.TakeUnknown();
+                entry.Kind = ConfigurationKind.Bare;
                 break;
             case '-' or (>= '0' and <= '9'):
-                (entry.Kind, entry.Value) = (ConfigurationKind.Number, _scan.TakeNumber());
+                entry.Value = _scan.TakeNumber();
+                entry.Kind = ConfigurationKind.Number;
                 break;
-            default: (entry.Kind, entry.Value) = (ConfigurationKind.Word, _scan.TakeWord()); break;
+            default:
+                entry.Value = _scan.TakeWord();
+                entry.Kind = ConfigurationKind.Word;
+                break;
         }
 
         entry.Length = _scan.At - entry.Start;
@@ -206,7 +224,10 @@ internal sealed class ConfigurationParser
     }
 
     /// <summary>Returns the kind of a value without quotes.</summary>
-    public static (ConfigurationKind Kind, string Value) Classify(string raw) =>
-        (raw is "true" or "false" or "null" ? ConfigurationKind.Word
-            : ConfigurationScanner.IsNumber(raw) ? ConfigurationKind.Number : ConfigurationKind.Bare, raw);
+    public static (ConfigurationKind Kind, string Value) Classify(string raw) => raw switch
+    {
+        "true" or "false" or "null" => (ConfigurationKind.Word, raw),
+        _ when ConfigurationScanner.IsNumber(raw) => (ConfigurationKind.Number, raw),
+        _ => (ConfigurationKind.Bare, raw),
+    };
 }

@@ -117,10 +117,19 @@ internal sealed class ConfigurationScanner(string text, ConfigurationSyntax synt
     /// </summary>
     public string TakeRaw()
     {
-        var (start, depth) = (At, 0);
+        var start = At;
+        var depth = 0;
         while (!IsAtEnd && !(depth == 0 && Next is ',' or ';' or '}' or ']' or '\n'))
         {
-            depth += Next is '(' or '[' or '{' ? 1 : Next is ')' or ']' or '}' ? -1 : 0;
+            if (Next is '(' or '[' or '{')
+            {
+                depth++;
+            }
+            else if (Next is ')' or ']' or '}')
+            {
+                depth--;
+            }
+
             Step();
         }
 
@@ -176,8 +185,12 @@ internal sealed class ConfigurationScanner(string text, ConfigurationSyntax synt
             Step();
         }
 
-        return At > start ? text[start..At]
-            : throw Error(IsAtEnd ? $"expected {what}, but the text ends" : $"expected {what}, not \"{Next}\"");
+        if (At > start)
+        {
+            return text[start..At];
+        }
+
+        throw Error(IsAtEnd ? $"expected {what}, but the text ends" : $"expected {what}, not \"{Next}\"");
     }
 
     private char TakeEscape()

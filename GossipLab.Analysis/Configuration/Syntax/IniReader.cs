@@ -9,7 +9,9 @@ internal static class IniReader
     public static ConfigurationEntry Read(string text)
     {
         var root = new ConfigurationEntry("", 0) { Kind = ConfigurationKind.Block, Length = text.Length };
-        var (plain, section, count) = (CommentMask.Apply(text), root, 0);
+        var plain = CommentMask.Apply(text);
+        var section = root;
+        var count = 0;
         foreach (var range in plain.AsSpan().Split('\n'))
         {
             var line = plain.AsSpan(range).TrimEnd();
@@ -37,7 +39,10 @@ internal static class IniReader
                 Value = (isQuoted ? value[1..^1] : value).ToString(),
             };
             (line[0] == '[' ? root : section).Add(entry);
-            section = line[0] == '[' ? entry : section;
+            if (line[0] == '[')
+            {
+                section = entry;
+            }
         }
 
         return root;

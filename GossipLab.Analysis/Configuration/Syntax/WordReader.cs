@@ -16,7 +16,11 @@ internal sealed class WordReader
     private bool _hasHereDocument;
     private string _endMarker = "";
 
-    private WordReader(string text) => (_text, _plain) = (text, CommentMask.Apply(text));
+    private WordReader(string text)
+    {
+        _text = text;
+        _plain = CommentMask.Apply(text);
+    }
 
     private char Next => _at < _text.Length ? _plain[_at] : '\n';
 
@@ -28,7 +32,8 @@ internal sealed class WordReader
     /// <exception cref="ConfigurationError">Lists are nested too deeply.</exception>
     public static ConfigurationEntry Read(string text)
     {
-        var (reader, root) = (new WordReader(text), Block(ConfigurationKind.Block, []));
+        var reader = new WordReader(text);
+        var root = Block(ConfigurationKind.Block, []);
         while (reader._at < text.Length)
         {
             var words = reader.ReadWords('\n', 0);
@@ -86,7 +91,8 @@ internal sealed class WordReader
             throw new ConfigurationError(_at, $"lists are nested more than {MaxDepth} levels deep");
         }
 
-        var (end, items) = (Next == '[' ? ']' : ')', new List<List<ConfigurationEntry>>());
+        var end = Next == '[' ? ']' : ')';
+        var items = new List<List<ConfigurationEntry>>();
         do
         {
             _at++;
@@ -102,7 +108,9 @@ internal sealed class WordReader
 
     private ConfigurationEntry ReadWord(char end)
     {
-        var (start, key, value) = (_at, "", new StringBuilder());
+        var start = _at;
+        var key = "";
+        var value = new StringBuilder();
         while (!char.IsWhiteSpace(Next) && Next != end && !(Next == ',' && end == ']')
             && !(_at > start && (Next is '[' or '(' or ';' || _text.AsSpan(_at) is ['\\', '\n' or '\r', ..])))
         {
@@ -132,7 +140,11 @@ internal sealed class WordReader
         for (; _at < _text.Length && _text[_at] != quote; _at++)
         {
             var isEscape = quote == '"' && _text.AsSpan(_at) is ['\\', '"' or '\\' or '\n', ..];
-            _at += isEscape ? 1 : 0;
+            if (isEscape)
+            {
+                _at++;
+            }
+
             value.Append(isEscape && _text[_at] == '\n' ? ' ' : _text[_at]);
         }
 

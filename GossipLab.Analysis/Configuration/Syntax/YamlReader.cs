@@ -17,7 +17,11 @@ internal sealed class YamlReader
     private int _entries;
     private int _at;
 
-    private YamlReader(string text, bool isExact) => (_text, _isExact) = (text, isExact);
+    private YamlReader(string text, bool isExact)
+    {
+        _text = text;
+        _isExact = isExact;
+    }
 
     /// <summary>Reads the structure of a whole text.</summary>
     /// <returns>The whole text as a block without a key.</returns>
@@ -50,7 +54,8 @@ internal sealed class YamlReader
 
     private void ReadLine()
     {
-        var (line, end) = (_at, EndOfLine(_at));
+        var line = _at;
+        var end = EndOfLine(_at);
         _at = end + 1;
         var start = SkipSpaces(line, end);
         while (start + 1 < end && _text[start] == '-' && _text[start + 1] == ' ')
@@ -100,7 +105,8 @@ internal sealed class YamlReader
         entry.Start = start;
         if (_text[start] is '|' or '>')
         {
-            (entry.Kind, entry.Length) = (ConfigurationKind.Text, SkipBlockText(indent) - start);
+            entry.Kind = ConfigurationKind.Text;
+            entry.Length = SkipBlockText(indent) - start;
             var lines = _isExact ? _text[Math.Min(end, entry.End)..entry.End] : _text[start..entry.End];
             entry.Value = _isExact && _text[start] == '>' ? lines.ReplaceLineEndings(" ") : lines;
         }
@@ -126,7 +132,8 @@ internal sealed class YamlReader
             Require(entry.Kind == ConfigurationKind.Bare, start);
             if (!_continued.TryGetValue(entry, out var lines))
             {
-                _continued[entry] = lines = new StringBuilder(entry.Value);
+                lines = new StringBuilder(entry.Value);
+                _continued[entry] = lines;
             }
 
             lines.Append(' ').Append(PlainText(start, end));
@@ -163,7 +170,10 @@ internal sealed class YamlReader
             }
 
             _at += line.Length + 1;
-            end = blank >= 0 ? _at : end;
+            if (blank >= 0)
+            {
+                end = _at;
+            }
         }
 
         return Math.Min(end, _text.Length);

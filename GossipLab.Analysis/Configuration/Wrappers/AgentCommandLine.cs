@@ -13,18 +13,29 @@ internal static partial class AgentCommandLine
     {
         masked = CommentMask.Apply(masked);
         var flags = FlagReader.Read(masked);
-        var program = flags.Entries.Any(flag => flag.Key.StartsWith("cluster.", StringComparison.Ordinal))
-            ? GossipProgram.Alertmanager
-            : flags.Entries.Any(flag => flag.Key.StartsWith("memberlist.", StringComparison.Ordinal))
-                ? GossipProgram.Loki
-            : FindAgent(masked).Groups["program"].Value switch
-            {
-                "serf" => GossipProgram.Serf,
-                "consul" => GossipProgram.Consul,
-                _ => GossipProgram.Unknown,
-            };
+        var program = ProgramOf(flags, masked);
         return program == GossipProgram.Unknown ? null
             : new FoundConfiguration(text, ConfigurationSyntax.Flags, flags, program);
+    }
+
+    private static GossipProgram ProgramOf(ConfigurationEntry flags, string masked)
+    {
+        if (flags.Entries.Any(flag => flag.Key.StartsWith("cluster.", StringComparison.Ordinal)))
+        {
+            return GossipProgram.Alertmanager;
+        }
+
+        if (flags.Entries.Any(flag => flag.Key.StartsWith("memberlist.", StringComparison.Ordinal)))
+        {
+            return GossipProgram.Loki;
+        }
+
+        return FindAgent(masked).Groups["program"].Value switch
+        {
+            "serf" => GossipProgram.Serf,
+            "consul" => GossipProgram.Consul,
+            _ => GossipProgram.Unknown,
+        };
     }
 
     /// <summary>Returns whether a text starts a Consul agent in development mode, which has other defaults.</summary>

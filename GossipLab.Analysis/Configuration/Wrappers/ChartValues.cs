@@ -51,19 +51,38 @@ internal static class ChartValues
     private static (ConfigurationEntry, GossipProgram, string?, ConfigurationSyntax)? FindOther(ConfigurationEntry root)
     {
         const ConfigurationSyntax Yaml = ConfigurationSyntax.Yaml, Flags = ConfigurationSyntax.Flags;
-        return root.FindParent(ConsulBlocks) is { } agent ? (agent, GossipProgram.Consul, null, Yaml)
-            : root.Entries.Any(entry => entry is { Key: "kind", Value: "Alertmanager" })
-                ? (root, GossipProgram.Alertmanager, null, Yaml)
-            : root.FindParent("alertmanagerSpec") is { } chart
-                ? (chart, GossipProgram.Alertmanager, "alertmanagerSpec", Yaml)
-            : root.FindParent(GrafanaSection) is { } grafana
-                ? (grafana, GossipProgram.Alertmanager, GrafanaSection, ConfigurationSyntax.Ini)
-            : root.FindParent(HasAlertmanagerFlags) is { } first
-                ? (first, GossipProgram.Alertmanager, first.Entries.First(HasAlertmanagerFlags).Key, Flags)
-            : root.FindParent(HasDskitFlags) is { } second
-                ? (second, ProgramKeys.WhichDskit(root.Entries), second.Entries.First(HasDskitFlags).Key, Flags)
-            : root.Named("loki").LastOrDefault() is { Entries.Count: > 0 } loki && root.Named("deploymentMode").Any()
-                ? (loki, GossipProgram.Loki, "extraMemberlistConfig", Yaml)
+        if (root.FindParent(ConsulBlocks) is { } agent)
+        {
+            return (agent, GossipProgram.Consul, null, Yaml);
+        }
+
+        if (root.Entries.Any(entry => entry is { Key: "kind", Value: "Alertmanager" }))
+        {
+            return (root, GossipProgram.Alertmanager, null, Yaml);
+        }
+
+        if (root.FindParent("alertmanagerSpec") is { } chart)
+        {
+            return (chart, GossipProgram.Alertmanager, "alertmanagerSpec", Yaml);
+        }
+
+        if (root.FindParent(GrafanaSection) is { } grafana)
+        {
+            return (grafana, GossipProgram.Alertmanager, GrafanaSection, ConfigurationSyntax.Ini);
+        }
+
+        if (root.FindParent(HasAlertmanagerFlags) is { } first)
+        {
+            return (first, GossipProgram.Alertmanager, first.Entries.First(HasAlertmanagerFlags).Key, Flags);
+        }
+
+        if (root.FindParent(HasDskitFlags) is { } second)
+        {
+            return (second, ProgramKeys.WhichDskit(root.Entries), second.Entries.First(HasDskitFlags).Key, Flags);
+        }
+
+        return root.Named("loki").LastOrDefault() is { Entries.Count: > 0 } loki && root.Named("deploymentMode").Any()
+            ? (loki, GossipProgram.Loki, "extraMemberlistConfig", Yaml)
             : null;
     }
 

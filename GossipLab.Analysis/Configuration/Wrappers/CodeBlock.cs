@@ -24,9 +24,15 @@ internal static partial class CodeBlock
             root.Add(Join(paths.Key, [.. paths]));
         }
 
-        return root.Entries.Count > 0 ? root
-            : Settings().Match(text) is { Success: true } settings
-                && text.Contains("consul", StringComparison.OrdinalIgnoreCase) ? Read(text, settings) : null;
+        if (root.Entries.Count > 0)
+        {
+            return root;
+        }
+
+        return Settings().Match(text) is { Success: true } settings
+            && text.Contains("consul", StringComparison.OrdinalIgnoreCase)
+            ? Read(text, settings)
+            : null;
     }
 
     /// <summary>Returns a block that contains the memberlist block of a text in Jsonnet; null if it has none.</summary>

@@ -18,8 +18,13 @@ internal sealed class EmbeddedText
     private readonly Func<string, string> _encode;
     private int[]? _lineStarts;
 
-    private EmbeddedText(string whole, string text, int[]? places, Func<string, string> encode) =>
-        (Whole, Text, _places, _encode) = (whole, text, places, encode);
+    private EmbeddedText(string whole, string text, int[]? places, Func<string, string> encode)
+    {
+        Whole = whole;
+        Text = text;
+        _places = places;
+        _encode = encode;
+    }
 
     /// <summary>The text that contains this one.</summary>
     public string Whole { get; }
@@ -42,7 +47,8 @@ internal sealed class EmbeddedText
     public EmbeddedText Lines(int start, int end)
     {
         var indent = IndentOf(start, end);
-        var (text, places) = (new StringBuilder(), new List<int>());
+        var text = new StringBuilder();
+        var places = new List<int>();
         for (var at = start; at < end; at++)
         {
             var isStart = at == start || Text[at - 1] == '\n';
@@ -68,7 +74,8 @@ internal sealed class EmbeddedText
     /// <param name="quote">The quote; a line break for text without quotes.</param>
     public EmbeddedText Quoted(int start, char quote)
     {
-        var (text, places) = (new StringBuilder(), new List<int>());
+        var text = new StringBuilder();
+        var places = new List<int>();
         var at = start;
         for (; at < Text.Length && Text[at] != quote; at++)
         {
@@ -135,7 +142,10 @@ internal sealed class EmbeddedText
         var line = start;
         for (var at = start; at < end && char.IsWhiteSpace(Text[at]); at++)
         {
-            line = Text[at] == '\n' ? at + 1 : line;
+            if (Text[at] == '\n')
+            {
+                line = at + 1;
+            }
         }
 
         return line;
@@ -149,7 +159,11 @@ internal sealed class EmbeddedText
             var next = Text.IndexOf('\n', line, end - line);
             next = next < 0 ? end : next + 1;
             var blank = Text.AsSpan(line, next - line).IndexOfAnyExcept(" \t\r\n");
-            least = blank >= 0 ? Math.Min(least, blank) : least;
+            if (blank >= 0)
+            {
+                least = Math.Min(least, blank);
+            }
+
             line = next;
         }
 

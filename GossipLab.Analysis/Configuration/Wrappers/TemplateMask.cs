@@ -18,12 +18,22 @@ internal static partial class TemplateMask
 
     /// <summary>Returns how to render a text with directives; null if the text has none.</summary>
     /// <param name="text">The text that the mask was applied to.</param>
-    public static string? FindRendering(string text) => !Directive().IsMatch(text) && !Expression().IsMatch(text) ? null
-        : text.Contains(".Values", StringComparison.Ordinal) || text.Contains("{{-", StringComparison.Ordinal)
-            ? "\"helm template\""
-        : text.Contains("{%", StringComparison.Ordinal) || text.Contains("{{", StringComparison.Ordinal)
+    public static string? FindRendering(string text)
+    {
+        if (!Directive().IsMatch(text) && !Expression().IsMatch(text))
+        {
+            return null;
+        }
+
+        if (text.Contains(".Values", StringComparison.Ordinal) || text.Contains("{{-", StringComparison.Ordinal))
+        {
+            return "\"helm template\"";
+        }
+
+        return text.Contains("{%", StringComparison.Ordinal) || text.Contains("{{", StringComparison.Ordinal)
             ? "Ansible's module template"
-        : "\"terraform console\" and templatefile()";
+            : "\"terraform console\" and templatefile()";
+    }
 
     /// <summary>Returns whether a template chooses between the lines of a text.</summary>
     public static bool HasDirectives(string text) => Directive().IsMatch(text);

@@ -19,8 +19,8 @@ internal static partial class Wrapper
     {
         foreach (Match found in Variable().Matches(CommentMask.Apply(text.Text)))
         {
-            var quote = found.Groups["quote"].Success ? found.Groups["quote"].Value[0]
-                : found.Groups["open"].Success ? found.Groups["open"].Value[0] : '\n';
+            var opening = found.Groups["quote"].Success ? found.Groups["quote"] : found.Groups["open"];
+            var quote = opening.Success ? opening.Value[0] : '\n';
             var part = text.Quoted(found.Index + found.Length - found.Groups["first"].Length, quote);
             part.IsJsonOnly = found.ValueSpan.Contains("CONSUL_LOCAL_CONFIG", StringComparison.Ordinal);
             yield return (part, GossipProgram.Consul);
@@ -31,7 +31,8 @@ internal static partial class Wrapper
     {
         for (var found = BlockText().Match(text.Text); found.Success;)
         {
-            var (start, end) = (found.Index + found.Length, found.Index + found.Length);
+            var start = found.Index + found.Length;
+            var end = start;
             while (end < text.Text.Length && IndentOf(text.Text, end) > found.Groups["indent"].Length)
             {
                 end = NextLine(text.Text, end);
@@ -51,7 +52,8 @@ internal static partial class Wrapper
         var plain = CommentMask.Apply(text.Text);
         for (var found = HereDocument().Match(plain); found.Success;)
         {
-            var (start, end) = (found.Index + found.Length, found.Index + found.Length);
+            var start = found.Index + found.Length;
+            var end = start;
             while (end < text.Text.Length && !text.Text.AsSpan(end, NextLine(text.Text, end) - end).Trim()
                 .SequenceEqual(found.Groups["end"].ValueSpan))
             {
@@ -67,11 +69,21 @@ internal static partial class Wrapper
         }
     }
 
-    private static GossipProgram ProgramNamedIn(string line) =>
-        line.Contains("consul", StringComparison.OrdinalIgnoreCase)
-        || line.Contains("extraConfig", StringComparison.Ordinal) ? GossipProgram.Consul
-        : line.Contains("serf", StringComparison.OrdinalIgnoreCase) ? GossipProgram.Serf
-        : line.Contains("nomad", StringComparison.OrdinalIgnoreCase) ? GossipProgram.Nomad : GossipProgram.Unknown;
+    private static GossipProgram ProgramNamedIn(string line)
+    {
+        if (line.Contains("consul", StringComparison.OrdinalIgnoreCase)
+            || line.Contains("extraConfig", StringComparison.Ordinal))
+        {
+            return GossipProgram.Consul;
+        }
+
+        if (line.Contains("serf", StringComparison.OrdinalIgnoreCase))
+        {
+            return GossipProgram.Serf;
+        }
+
+        return line.Contains("nomad", StringComparison.OrdinalIgnoreCase) ? GossipProgram.Nomad : GossipProgram.Unknown;
+    }
 
     // Blank lines belong to the text around them.
     private static int IndentOf(string text, int line)
