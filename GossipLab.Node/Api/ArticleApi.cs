@@ -102,7 +102,11 @@ public sealed class ArticleApi(NodeHost host, RequestGate gate, bool isAlone)
         context.Response.StatusCode = status;
         context.Response.ContentType = Text;
         context.Response.ContentLength = bytes.Length;
-        return HttpMethods.IsHead(context.Request.Method)
-            ? Task.CompletedTask : context.Response.Body.WriteAsync(bytes, 0, bytes.Length, context.RequestAborted);
+        if (HttpMethods.IsHead(context.Request.Method))
+        {
+            return Task.CompletedTask;
+        }
+
+        return context.Response.Body.WriteAsync(bytes, 0, bytes.Length, context.RequestAborted);
     }
 }

@@ -41,7 +41,9 @@ public sealed class EventsApi
     /// <param name="over">Ends all streams when canceled.</param>
     public EventsApi(NodeHost host, RequestGate gate, CancellationToken over)
     {
-        (_host, _gate, _over) = (host, gate, over);
+        _host = host;
+        _gate = gate;
+        _over = over;
         host.EventReported += OnEvent;
     }
 

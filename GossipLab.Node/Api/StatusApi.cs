@@ -86,8 +86,13 @@ public sealed class StatusApi(
     private async Task ReadyAsync(HttpContext context)
     {
         var reasons = readiness.FindReasons(await host.ReportAsync(context.RequestAborted));
-        await (reasons.Count == 0
-            ? context.Response.WriteAsync("ready\n", context.RequestAborted)
-            : Problems.WriteAsync(context, StatusCodes.Status503ServiceUnavailable, reasons));
+        if (reasons.Count == 0)
+        {
+            await context.Response.WriteAsync("ready\n", context.RequestAborted);
+        }
+        else
+        {
+            await Problems.WriteAsync(context, StatusCodes.Status503ServiceUnavailable, reasons);
+        }
     }
 }

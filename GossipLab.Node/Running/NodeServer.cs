@@ -26,7 +26,8 @@ public sealed class NodeServer : IAsyncDisposable
 
     private NodeServer(NodeSettings settings, NodeServerOptions around)
     {
-        (_settings, _usesTls) = (settings, around.UsesTls);
+        _settings = settings;
+        _usesTls = around.UsesTls;
         _journal = settings.DataFolder is { } folder ? OpenJournal(folder) : null;
         _app = NodeWeb.Build(settings, around);
         var signer = settings.Secret is { } secret
@@ -163,8 +164,12 @@ public sealed class NodeServer : IAsyncDisposable
     private Readiness FindReadiness()
     {
         var readiness = new Readiness();
-        readiness.Add(report => report.BlockedJoin is { } blocked ? BlockedJoinText.Of(blocked) : report.IsJoining
-            ? $"no contact has accepted this node yet; trying {string.Join(", ", _settings.Join)}" : null);
+        readiness.Add(report => report switch
+        {
+            { BlockedJoin: { } blocked } => BlockedJoinText.Of(blocked),
+            { IsJoining: true } => $"no contact has accepted this node yet; trying {string.Join(", ", _settings.Join)}",
+            _ => null,
+        });
         readiness.Add(report => report.Value is null
             ? $"{report.StoreDamage}. The lost lines may have contained a newer value, so this node does not serve it "
                 + "until it receives one from another member" : null);

@@ -62,7 +62,8 @@ public sealed class SerfValue : IAsyncDisposable
             options.EncryptionKeys.Add(key);
         }
 
-        (_host, _log) = (host, log);
+        _host = host;
+        _log = log;
         _member = Create(options);
         _member.JoinRefused = Report;
         _host.EventReported += Take;
@@ -172,9 +173,12 @@ public sealed class SerfValue : IAsyncDisposable
                 if (outcome.Result is not (SetResult.Set or SetResult.Unknown))
                 {
                     _order.OnRefused(value);
-                    Report(outcome.Result == SetResult.NotKept ? "the node cannot write it to disk"
-                        : outcome.Result is SetResult.NoMajority or SetResult.Busy ? "no majority of the voters answers"
-                        : "the node does not know the value of its own cluster");
+                    Report(outcome.Result switch
+                    {
+                        SetResult.NotKept => "the node cannot write it to disk",
+                        SetResult.NoMajority or SetResult.Busy => "no majority of the voters answers",
+                        _ => "the node does not know the value of its own cluster",
+                    });
                     await Task.Delay(RetryInterval, _stop.Token);
                 }
             }

@@ -23,7 +23,11 @@ internal sealed class SerfValueOrder
     {
         lock (_gate)
         {
-            _sending = sent.IsOwn && value == _sending ? null : _sending;
+            if (sent.IsOwn && value == _sending)
+            {
+                _sending = null;
+            }
+
             if ((sent.Time, value).CompareTo(_newest) <= 0)
             {
                 return false;
@@ -41,7 +45,8 @@ internal sealed class SerfValueOrder
     {
         lock (_gate)
         {
-            (_setting, _received) = (_received == current ? null : _received, null);
+            _setting = _received == current ? null : _received;
+            _received = null;
             return _setting;
         }
     }
@@ -52,7 +57,8 @@ internal sealed class SerfValueOrder
     {
         lock (_gate)
         {
-            (_received, _setting) = (_received ?? (_setting == value ? value : null), null);
+            _received = _received ?? (_setting == value ? value : null);
+            _setting = null;
         }
     }
 
@@ -69,7 +75,9 @@ internal sealed class SerfValueOrder
                 return false;
             }
 
-            (_received, _setting, _sending) = (null, null, value);
+            _received = null;
+            _setting = null;
+            _sending = value;
             return true;
         }
     }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using System.Text.Json;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Nodes;
@@ -221,8 +222,7 @@ public static class SettingTable
     /// <summary>Returns an enum value as written in settings, for example highest-writer for HighestWriter.</summary>
     /// <param name="value">The enum value.</param>
     public static string NameOf<T>(T value)
-        where T : struct, Enum => string.Concat(value.ToString().Select((letter, place) =>
-            char.IsUpper(letter) ? (place > 0 ? "-" : "") + char.ToLowerInvariant(letter) : letter.ToString()));
+        where T : struct, Enum => JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
     private static TimeSpan? Duration(string text)
     {

@@ -76,13 +76,17 @@ internal static partial class JournalText
 
     private static (PersistedState? Newest, int End, int? FirstDamaged) Scan(ReadOnlySpan<byte> text)
     {
-        var (newest, end, firstDamaged, highest) = ((PersistedState?)null, 0, (int?)null, long.MinValue);
+        var newest = (PersistedState?)null;
+        var end = 0;
+        var firstDamaged = (int?)null;
+        var highest = long.MinValue;
         for (int start = 0, line = 1; text[start..].IndexOf((byte)'\n') is >= 0 and var length; line++)
         {
             if (TryParse(Encoding.Latin1.GetString(text.Slice(start, length))) is { } state)
             {
                 highest = Math.Max(highest, state.Generation);
-                (newest, end) = (state with { HighestGeneration = highest }, start + length + 1);
+                newest = state with { HighestGeneration = highest };
+                end = start + length + 1;
             }
             else
             {
@@ -98,11 +102,15 @@ internal static partial class JournalText
     private static PersistedState? TryParse(string line)
     {
         var parts = line.Split(' ');
-        return parts.Length == Fields && parts[^1] == SumOf(line[..line.LastIndexOf(' ')])
+        if (parts.Length == Fields && parts[^1] == SumOf(line[..line.LastIndexOf(' ')])
             && long.TryParse(parts[0], CultureInfo.InvariantCulture, out var value)
             && long.TryParse(parts[1], CultureInfo.InvariantCulture, out var generation)
-            && uint.TryParse(parts[2], CultureInfo.InvariantCulture, out var incarnation)
-                ? new PersistedState(value, generation, parts[3] == NoWriter ? null : parts[3], incarnation) : null;
+            && uint.TryParse(parts[2], CultureInfo.InvariantCulture, out var incarnation))
+            {
+            return new PersistedState(value, generation, parts[3] == NoWriter ? null : parts[3], incarnation);
+        }
+
+        return null;
     }
 
     private static string SumOf(string text) =>

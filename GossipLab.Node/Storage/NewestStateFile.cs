@@ -45,8 +45,12 @@ internal sealed class NewestStateFile(string folder) : IDisposable
         var bytes = new byte[Bytes];
         RandomAccess.Read(Open(), bytes, fileOffset: 0);
         var text = bytes.AsSpan(0, Array.IndexOf(bytes, (byte)0) is >= 0 and var end ? end : Bytes);
-        return text.SequenceEqual(NoState) ? (null, true)
-            : (JournalText.Read(text) is { LostStates: 0 } found ? found.State : null, false);
+        if (text.SequenceEqual(NoState))
+        {
+            return (null, true);
+        }
+
+        return (JournalText.Read(text) is { LostStates: 0 } found ? found.State : null, false);
     }
 
     /// <summary>Replaces the copy. A failure is ignored, because the state is in the journal already.</summary>

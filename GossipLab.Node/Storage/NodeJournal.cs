@@ -61,7 +61,8 @@ public sealed class NodeJournal : INodeStore
         _file.ReadExactly(bytes);
         var found = Read(bytes);
         var damage = skipped > 0 ? "the file is larger than any journal that a node writes" : found.Damage;
-        (_wholeBytes, _isDamaged) = (found.WholeBytes, damage is not null);
+        _wholeBytes = found.WholeBytes;
+        _isDamaged = damage is not null;
         return new StoreLoadResult(
             found.State, damage is null ? null : $"{_path} is damaged: {damage}", found.LostStates);
     }
@@ -124,9 +125,13 @@ public sealed class NodeJournal : INodeStore
             };
         }
 
-        return found.State is null && !isNew
-            ? found with { Damage = bytes.IsEmpty ? "it is empty" : "no line is intact", LostStates = 1 }
-            : found with { Damage = found.Damage ?? (zeros > 0 ? $"{zeros} zero bytes at its end are ignored" : null) };
+        if (found.State is null && !isNew)
+        {
+            return found with { Damage = bytes.IsEmpty ? "it is empty" : "no line is intact", LostStates = 1 };
+        }
+
+        var ignored = zeros > 0 ? $"{zeros} zero bytes at its end are ignored" : null;
+        return found with { Damage = found.Damage ?? ignored };
     }
 
     private static bool IsMissing(PersistedState copy, PersistedState? last, ReadOnlySpan<byte> text) =>
@@ -180,7 +185,8 @@ public sealed class NodeJournal : INodeStore
 
         File.Move(_next, _path, overwrite: true);
         FolderSync.Flush(_folder);
-        (_isDamaged, _wholeBytes) = (false, text.Length);
+        _isDamaged = false;
+        _wholeBytes = text.Length;
         _file = Open();
     }
 

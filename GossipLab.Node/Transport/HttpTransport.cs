@@ -81,7 +81,8 @@ public sealed class HttpTransport : ITransport
 
             if (!_sendQueues.TryGetValue(address, out var sendQueue))
             {
-                _sendQueues[address] = sendQueue = new SendQueue();
+                sendQueue = new SendQueue();
+                _sendQueues[address] = sendQueue;
                 Counters.CountDropped(sendQueue.Add(message));
                 sendQueue.Work = Task.Run(() => SendQueuedAsync(address, sendQueue));
                 return;

@@ -63,8 +63,10 @@ public sealed class PeerRefusals(TimeProvider time)
             .Where(_byAddress.ContainsKey).Select(_byAddress.GetValueOrDefault).ToArray();
         var refusals = answers.OfType<string>().ToArray();
         var agreeing = 1 + answers.Length - refusals.Length; // This node and the members that accept its messages.
-        return refusals.Length > (report.IsJoining ? 0 : agreeing)
-            ? string.Join("; ", refusals.Order(StringComparer.Ordinal).Take(MaxReasons)) : null;
+        var tolerated = report.IsJoining ? 0 : agreeing;
+        return refusals.Length > tolerated
+            ? string.Join("; ", refusals.Order(StringComparer.Ordinal).Take(MaxReasons))
+            : null;
     }
 
     private void Note(string address, string? reason)
