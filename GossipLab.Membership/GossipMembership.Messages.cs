@@ -108,18 +108,38 @@ public sealed partial class GossipMembership
     private static SerfQuery DraftOf(GossipQuestion question)
     {
         List<ReadOnlyMemory<byte>> filters = [.. question.Tags.Select(tag => SerfFilter.OfTag(tag.Key, tag.Value))];
-        var problem = filters.Exists(filter => SerfFilter.Matches(filter, "", []) is null)
-            ? "Tags must be regular expressions in the syntax of Go." : null;
-        filters.AddRange(question.Members.Count == 0 ? [] : [SerfFilter.OfNames(question.Members)]);
+        if (filters.Exists(filter => SerfFilter.Matches(filter, "", []) is null))
+        {
+            throw new ArgumentException("Tags must be regular expressions in the syntax of Go.", nameof(question));
+        }
+
+        if (question.Members.Count > 0)
+        {
+            filters.Add(SerfFilter.OfNames(question.Members));
+        }
+
         var draft = new SerfQuery(0, 0, question.Name, question.Payload.ToArray())
         {
             Source = new MemberSource("", default, 0), Filters = filters, Timeout = question.Timeout ?? TimeSpan.Zero,
         };
+        if (draft.Name.Length == 0 || draft.IsInternal)
+        {
+            throw new ArgumentException("Name must not be empty or begin with \"_serf_\".", nameof(question));
+        }
+
+        if (question.Timeout is { TotalSeconds: <= 0 or > 3_600 })
+        {
+            throw new ArgumentException("Timeout must be above 0 and at most 1 hour.", nameof(question));
+        }
+
         var bytes = Encoding.UTF8.GetByteCount(draft.Name) + draft.Payload.Length + filters.Sum(one => one.Length);
-        problem ??= draft.Name.Length == 0 || draft.IsInternal ? "Name must not be empty or begin with \"_serf_\"."
-            : question.Timeout is { TotalSeconds: <= 0 or > 3_600 } ? "Timeout must be above 0 and at most 1 hour."
-            : bytes > MaxQueryBytes ? $"A query must have at most {MaxQueryBytes} bytes, not {bytes}." : null;
-        return problem is null ? draft : throw new ArgumentException(problem, nameof(question));
+        if (bytes > MaxQueryBytes)
+        {
+            throw new ArgumentException(
+                $"A query must have at most {MaxQueryBytes} bytes, not {bytes}.", nameof(question));
+        }
+
+        return draft;
     }
 
     private void TakeMessage(string? from, ReadOnlyMemory<byte> payload)

@@ -51,7 +51,8 @@ public sealed partial class GossipMembership : IAsyncDisposable
             throw new OptionsValidationException(nameof(GossipMembershipOptions), options.GetType(), errors);
         }
 
-        (_options, _environment) = (options, environment);
+        _options = options;
+        _environment = environment;
         _log = new MembershipLog(Name, logger ?? NullLogger.Instance, environment.Time);
         _keyring = new Keyring(KeyringFile.Read(options.KeyringFile)
             ?? (options.EncryptionKeys.Count == 0 ? [] : GossipOptionsValidator.ParseKeys(options.EncryptionKeys)))

@@ -46,7 +46,18 @@ internal sealed class MembershipHealthCheck(GossipMembership membership) : IHeal
             : new HealthCheckResult(context.Registration.FailureStatus, Problem));
     }
 
-    private string Problem => !membership.HasJoined ? membership.JoinProblem ?? "No contact has answered yet."
-        : membership.HasEnded ? "The program is no longer a member."
-        : $"No other member has answered for {membership.Silence?.TotalSeconds:0} s.";
+    private string Problem
+    {
+        get
+        {
+            if (!membership.HasJoined)
+            {
+                return membership.JoinProblem ?? "No contact has answered yet.";
+            }
+
+            return membership.HasEnded
+                ? "The program is no longer a member."
+                : $"No other member has answered for {membership.Silence?.TotalSeconds:0} s.";
+        }
+    }
 }

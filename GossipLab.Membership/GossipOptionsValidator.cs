@@ -94,9 +94,12 @@ internal sealed class GossipOptionsValidator : IValidateOptions<GossipMembership
     public static string WithPort(string contact)
     {
         const string DefaultPort = ":7946";
-        return !contact.Contains("]:", StringComparison.Ordinal) && IPAddress.TryParse(contact, out var address)
-            ? new IPEndPoint(address, 7946).ToString()
-            : contact.LastIndexOf(':') > contact.LastIndexOf(']') ? contact : contact + DefaultPort;
+        if (!contact.Contains("]:", StringComparison.Ordinal) && IPAddress.TryParse(contact, out var address))
+        {
+            return new IPEndPoint(address, 7946).ToString();
+        }
+
+        return contact.LastIndexOf(':') > contact.LastIndexOf(']') ? contact : contact + DefaultPort;
     }
 
     /// <summary>Reads keys in Base64.</summary>

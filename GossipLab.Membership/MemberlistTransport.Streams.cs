@@ -97,9 +97,14 @@ internal sealed partial class MemberlistTransport
     private async Task<(MemberlistMessage? Message, MemberlistError Error)> ReadAsync(
         Socket socket, bool isRequest, CancellationToken cancel)
     {
-        var (buffer, length, from) = (new byte[FirstBytes], 0, socket.RemoteEndPoint);
-        var (message, error) = (default(MemberlistMessage), MemberlistError.Truncated);
-        for (var (count, reading) = (1, 0); count > 0 && error == MemberlistError.Truncated;)
+        var buffer = new byte[FirstBytes];
+        var length = 0;
+        var from = socket.RemoteEndPoint;
+        var message = default(MemberlistMessage);
+        var error = MemberlistError.Truncated;
+        var count = 1;
+        var reading = 0;
+        while (count > 0 && error == MemberlistError.Truncated)
         {
             if (length == buffer.Length)
             {

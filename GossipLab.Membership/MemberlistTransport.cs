@@ -27,8 +27,10 @@ internal sealed partial class MemberlistTransport : IMemberTransport
     private MemberlistTransport(
         Socket packets, TcpListener streams, MessageCoder coder, Predicate<IPAddress> allowsAddress)
     {
-        (_packets, _streams) = (packets, streams);
-        (_coder, _allowsAddress) = (coder, allowsAddress);
+        _packets = packets;
+        _streams = streams;
+        _coder = coder;
+        _allowsAddress = allowsAddress;
         _budget = new StreamBudget(coder.Log);
     }
 

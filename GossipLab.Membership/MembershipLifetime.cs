@@ -29,7 +29,11 @@ internal sealed partial class MembershipLifetime(GossipMembership membership, IL
     /// <param name="cancellationToken">Ends the leave.</param>
     public Task StoppingAsync(CancellationToken cancellationToken)
     {
-        _leave = membership.Address is null ? Task.CompletedTask : LeaveAsync(cancellationToken);
+        if (membership.Address is not null)
+        {
+            _leave = LeaveAsync(cancellationToken);
+        }
+
         return Task.CompletedTask;
     }
 

@@ -36,7 +36,11 @@ internal sealed class Subscriptions<T>(
                 if (reader.Items.Count > MaxWaiting)
                 {
                     reader.Items.Dequeue();
-                    reader.Missed += reader.Missed < int.MaxValue ? 1 : 0;
+                    if (reader.Missed < int.MaxValue)
+                    {
+                        reader.Missed++;
+                    }
+
                     dropped();
                 }
             }
@@ -51,7 +55,8 @@ internal sealed class Subscriptions<T>(
     {
         lock (_gate)
         {
-            (_isEnded, _error) = (true, error);
+            _isEnded = true;
+            _error = error;
             WakeAll();
         }
     }

@@ -74,7 +74,9 @@ public sealed class GossipTestNetwork(ulong seed = 1) : IDisposable
         }
 
         configure?.Invoke(options);
-        (options.BindAddress, options.AdvertiseAddress, options.AdvertisePort) = ($"{_addresses[name]}", null, null);
+        options.BindAddress = $"{_addresses[name]}";
+        options.AdvertiseAddress = null;
+        options.AdvertisePort = null;
         var process = new VirtualProcess(_timeline);
         var member = new GossipMembership(options, meters: null, Logger,
             new MemberEnvironment(coder => new VirtualTransport(this, process, coder), process)

@@ -21,7 +21,8 @@ internal sealed class VirtualTransport(GossipTestNetwork network, VirtualProcess
 
     public void Start(MemberlistHost host, IPEndPoint self)
     {
-        (_host, _self) = (host, self);
+        _host = host;
+        _self = self;
         network.Ports[self.ToString()] = this;
     }
 
