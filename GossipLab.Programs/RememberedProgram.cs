@@ -34,10 +34,7 @@ public sealed class RememberedProgram(INodeHost host, long maxBytes) : INodeProg
                 return known;
             }
 
-            var turn = new ProgramTurn(previous, input, _isDisposed ? TurnOutput.Failed("This run is closed.")
-                : Bytes > maxBytes ? TurnOutput.Failed($"The messages of this run take more than {maxBytes >> 20} MB, "
-                    + "which is the limit. Send less, or start the run again.")
-                : Run(previous, input));
+            var turn = new ProgramTurn(previous, input, FindRefusal() ?? Run(previous, input));
             Bytes += BytesPerTurn + turn.Output.Sum(line => BytesPerLine + 2L * line.Body.Length)
                 + turn.Log.Sum(line => BytesPerLine + 2L * line.Length);
             if (_running.Remove(input.Node.Index, out var running))
@@ -45,8 +42,25 @@ public sealed class RememberedProgram(INodeHost host, long maxBytes) : INodeProg
                 Keep(running.Process, turn);
             }
 
-            return _turns[(previous, input)] = turn;
+            _turns[(previous, input)] = turn;
+            return turn;
         }
+    }
+
+    private TurnOutput? FindRefusal()
+    {
+        if (_isDisposed)
+        {
+            return TurnOutput.Failed("This run is closed.");
+        }
+
+        if (Bytes > maxBytes)
+        {
+            return TurnOutput.Failed($"The messages of this run take more than {maxBytes >> 20} MB, "
+                + "which is the limit. Send less, or start the run again.");
+        }
+
+        return null;
     }
 
     /// <inheritdoc/>

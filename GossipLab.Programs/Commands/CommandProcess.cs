@@ -21,8 +21,13 @@ internal sealed class CommandProcess : IDisposable
     /// <exception cref="FormatException">The program cannot be started.</exception>
     public CommandProcess(ProcessStartInfo start)
     {
-        start.RedirectStandardInput = start.RedirectStandardOutput = start.RedirectStandardError = true;
-        start.StandardInputEncoding = start.StandardOutputEncoding = start.StandardErrorEncoding = new UTF8Encoding();
+        var encoding = new UTF8Encoding();
+        start.RedirectStandardInput = true;
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
+        start.StandardInputEncoding = encoding;
+        start.StandardOutputEncoding = encoding;
+        start.StandardErrorEncoding = encoding;
         try
         {
             _process = Process.Start(start) ?? throw new Win32Exception("no process was started");
@@ -114,14 +119,17 @@ internal sealed class CommandProcess : IDisposable
     /// <param name="ifStuck">The reason if it was ended because a turn took too long.</param>
     public TurnOutput End(string ifStuck)
     {
-        var how = _isStuck ? ifStuck : _process.WaitForExit(LastWords)
-            ? $"The program has ended with the exit code {_process.ExitCode}." : "The program has closed its output.";
+        var how = _isStuck ? ifStuck : DescribeExit();
         _readers.ForEach(reader => reader.Join(LastWords));
         lock (_writer)
         {
             return _writer.End(how);
         }
     }
+
+    private string DescribeExit() => _process.WaitForExit(LastWords)
+        ? $"The program has ended with the exit code {_process.ExitCode}."
+        : "The program has closed its output.";
 
     public void Dispose()
     {

@@ -27,7 +27,9 @@ internal sealed class RealTimeNode : IRunningNode
     /// <param name="command">Is told how far the run is behind the clock.</param>
     public RealTimeNode(ProcessStartInfo start, NodeId node, Stopwatch clock, ProgramCommand command)
     {
-        (_node, _clock, _command) = (node, clock, command);
+        _node = node;
+        _clock = clock;
+        _command = command;
         clock.Stop();
         _process = new CommandProcess(start);
         _process.Follow(_process.Output, text =>
@@ -41,7 +43,11 @@ internal sealed class RealTimeNode : IRunningNode
     {
         _clock.Start();
         var delay = _clock.Elapsed - (now - Instant.Zero);
-        _command.MaxDelay = delay > _command.MaxDelay ? delay : _command.MaxDelay;
+        if (delay > _command.MaxDelay)
+        {
+            _command.MaxDelay = delay;
+        }
+
         Thread.Sleep(delay < TimeSpan.Zero ? -delay : TimeSpan.Zero);
         var polls = (now.Microseconds - _node.Index) / PollMicroseconds;
         var next = new Instant((polls + 1) * PollMicroseconds + _node.Index);

@@ -33,7 +33,8 @@ public sealed class ScriptHost(string script, Func<string, string?>? findModule 
         if (!_modules.TryGetValue(name, out var module))
         {
             var source = name == MainName ? script : findModule?.Invoke(name);
-            _modules[name] = module = source is null ? null : Prepare(name, source);
+            module = source is null ? null : Prepare(name, source);
+            _modules[name] = module;
         }
 
         return module;
@@ -41,7 +42,11 @@ public sealed class ScriptHost(string script, Func<string, string?>? findModule 
 
     private static Prepared<Script> Prepare(string name, string source)
     {
-        source = source.StartsWith("#!", StringComparison.Ordinal) ? $"//{source}" : source;
+        if (source.StartsWith("#!", StringComparison.Ordinal))
+        {
+            source = $"//{source}";
+        }
+
         try
         {
             // Alone first: within the function, a missing brace would be reported in a line that nobody wrote.

@@ -40,7 +40,9 @@ internal sealed partial class ScriptNode : IRunningNode
 
     public ScriptNode(ScriptHost host, uint seed)
     {
-        (_host, _seed, _limit) = (host, seed, new TurnLimit(this));
+        _host = host;
+        _seed = seed;
+        _limit = new TurnLimit(this);
         _engine = new Engine(options =>
         {
             options.TimeSystem = _time;
@@ -158,7 +160,11 @@ internal sealed partial class ScriptNode : IRunningNode
         private int _statements;
         private long _allocatedBefore;
 
-        public void Begin() => (_statements, _allocatedBefore) = (0, GC.GetAllocatedBytesForCurrentThread());
+        public void Begin()
+        {
+            _statements = 0;
+            _allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
+        }
 
         public override void Check()
         {

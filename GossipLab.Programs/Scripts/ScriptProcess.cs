@@ -78,9 +78,14 @@ internal sealed class ScriptProcess : IDisposable
         catch (IOException)
         {
             HasEnded = true;
-            return _isTooSlow ? TurnOutput.Failed("The script takes more than 5 s for one message or timer.")
-                : isSent ? TurnOutput.Failed(
-                    "The process of the script has ended, probably for lack of memory.") : null;
+            if (_isTooSlow)
+            {
+                return TurnOutput.Failed("The script takes more than 5 s for one message or timer.");
+            }
+
+            return isSent
+                ? TurnOutput.Failed("The process of the script has ended, probably for lack of memory.")
+                : null;
         }
         finally
         {
@@ -99,7 +104,11 @@ internal sealed class ScriptProcess : IDisposable
 
         _process.Refresh();
         var used = _process.TotalProcessorTime;
-        _seen = progress == _seen.Progress ? _seen : (progress, used, time.GetTimestamp());
+        if (progress != _seen.Progress)
+        {
+            _seen = (progress, used, time.GetTimestamp());
+        }
+
         if (used - _seen.Processor > MaxProcessorTime || time.GetElapsedTime(_seen.Timestamp) > MaxWallTime)
         {
             _isTooSlow = true;

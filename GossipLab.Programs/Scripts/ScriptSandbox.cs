@@ -80,7 +80,8 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
                 return TurnOutput.Failed("This server runs no scripts. Use gossiplab challenge on your own machine.");
             }
 
-            if ((slot = isNew ? Take(tenant) : tenant.Slot) is null)
+            slot = isNew ? Take(tenant) : tenant.Slot;
+            if (slot is null)
             {
                 return null;
             }
@@ -98,7 +99,8 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
         {
             lock (_slots)
             {
-                (slot.IsBusy, slot.UsedAt) = (false, time.GetTimestamp());
+                slot.IsBusy = false;
+                slot.UsedAt = time.GetTimestamp();
                 Remove(static one => one.Process.HasEnded);
                 Monitor.Pulse(_slots);
             }
@@ -107,20 +109,27 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
 
     private Slot? Take(Tenant tenant)
     {
-        Slot? slot;
-        while ((slot = _slots.Find(one => one.Tenant is null) ?? Add()
-            ?? _slots.Where(one => !one.IsBusy).MinBy(one => one.UsedAt)) is null)
+        var slot = FindSlot();
+        while (slot is null)
         {
             if (_isDisposed || _slots.Count == 0 || !Monitor.Wait(_slots, MaxWait))
             {
                 return null;
             }
+
+            slot = FindSlot();
         }
 
         tenant.Tenancy++;
         slot.Tenant = tenant;
-        return tenant.Slot = slot;
+        tenant.Slot = slot;
+        return slot;
     }
+
+    // A free slot, a new one, or the idle one that was used least recently.
+    private Slot? FindSlot() => _slots.Find(one => one.Tenant is null)
+        ?? Add()
+        ?? _slots.Where(one => !one.IsBusy).MinBy(one => one.UsedAt);
 
     private Slot? Add()
     {

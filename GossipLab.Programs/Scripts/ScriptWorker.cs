@@ -13,8 +13,18 @@ internal static class ScriptWorker
     public static TurnOutput ReadOutput(BinaryReader reader)
     {
         string[] ReadLines() => [.. Enumerable.Range(0, reader.ReadInt32()).Select(_ => reader.ReadString())];
-        return new TurnOutput(ReadLines(), ReadLines(), new Instant(reader.ReadInt64()), !reader.ReadBoolean() ? null
-            : new ProgramError(reader.ReadString(), reader.ReadInt32() is > 0 and var line ? line : null));
+        var output = ReadLines();
+        var log = ReadLines();
+        var wake = new Instant(reader.ReadInt64());
+        var hasError = reader.ReadBoolean();
+        return new TurnOutput(output, log, wake, hasError ? ReadError(reader) : null);
+    }
+
+    private static ProgramError ReadError(BinaryReader reader)
+    {
+        var message = reader.ReadString();
+        var line = reader.ReadInt32();
+        return new ProgramError(message, line > 0 ? line : null);
     }
 
     private static void Main()
@@ -37,7 +47,7 @@ internal static class ScriptWorker
         for (var script = ""; ;)
         {
             using var host = new ScriptHost(script);
-            for (byte command; (command = reader.ReadByte()) != Load;)
+            for (var command = reader.ReadByte(); command != Load; command = reader.ReadByte())
             {
                 var node = reader.ReadInt32();
                 if (command == Start)
