@@ -134,7 +134,11 @@ internal sealed class ClusterSession(WorkerClusterOptions options, int cores, Ac
         using var socket = new Socket(SocketType.Dgram, ProtocolType.Udp);
         await socket.ConnectAsync(options.Host.Trim('[', ']'), options.Port, cancel);
         var address = ((IPEndPoint)socket.LocalEndPoint!).Address; // Connected sockets have one.
-        address = address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+        if (address.IsIPv4MappedToIPv6)
+        {
+            address = address.MapToIPv4();
+        }
+
         return IPAddress.IsLoopback(address)
             ? throw new IOException($"{options.Host} is {address} on this machine; use its address in the network")
             : address;

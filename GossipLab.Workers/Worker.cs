@@ -12,8 +12,11 @@ public sealed class Worker
 
     internal Worker(IWorkerService service, WorkerDescription description, string address, Action<string> report)
     {
-        (_service, _report, Address) = (service, report, address);
-        (Machine, Cores) = (description.Machine, description.Cores);
+        _service = service;
+        _report = report;
+        Address = address;
+        Machine = description.Machine;
+        Cores = description.Cores;
         Problem = description.Version == RunDefinition.Version ? null
             : VersionText.Mismatch(description.Machine, description.Version, RunDefinition.Version);
     }

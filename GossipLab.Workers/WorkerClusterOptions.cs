@@ -19,8 +19,12 @@ public sealed record WorkerClusterOptions
 
     private const string RedisPrefix = "redis:";
 
-    private WorkerClusterOptions(bool usesRedis, string host, int port) =>
-        (UsesRedis, Host, Port) = (usesRedis, host, port);
+    private WorkerClusterOptions(bool usesRedis, string host, int port)
+    {
+        UsesRedis = usesRedis;
+        Host = host;
+        Port = port;
+    }
 
     /// <summary>
     /// Whether a Redis server lists the processes. Otherwise the process that distributes runs does, at <see

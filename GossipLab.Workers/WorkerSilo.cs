@@ -40,10 +40,18 @@ internal static class WorkerSilo
         builder.UseOrleans(silo =>
         {
             silo.AddGrainService<WorkerService>();
-            silo.Configure<ClusterOptions>(
-                cluster => (cluster.ClusterId, cluster.ServiceId) = (name, ServiceName));
-            silo.Configure<EndpointOptions>(end => (end.AdvertisedIPAddress, end.SiloPort, end.GatewayPort,
-                end.SiloListeningEndpoint) = (own.Address, own.Port, 0, own));
+            silo.Configure<ClusterOptions>(cluster =>
+            {
+                cluster.ClusterId = name;
+                cluster.ServiceId = ServiceName;
+            });
+            silo.Configure<EndpointOptions>(end =>
+            {
+                end.AdvertisedIPAddress = own.Address;
+                end.SiloPort = own.Port;
+                end.GatewayPort = 0;
+                end.SiloListeningEndpoint = own;
+            });
             silo.Configure<ClusterMembershipOptions>(SetTimes);
             UseList(silo, options);
             if (options.Secret is { } secret)
@@ -58,8 +66,10 @@ internal static class WorkerSilo
     // three times MaxProbeTimeout, which is four times ProbeTimeout by default.
     private static void SetTimes(ClusterMembershipOptions members)
     {
-        (members.ProbeTimeout, members.MaxProbeTimeout) = (ProbeTimeout, ProbeTimeout);
-        (members.IAmAliveTablePublishTimeout, members.MaxJoinAttemptTime) = (AliveInterval, MaxJoinTime);
+        members.ProbeTimeout = ProbeTimeout;
+        members.MaxProbeTimeout = ProbeTimeout;
+        members.IAmAliveTablePublishTimeout = AliveInterval;
+        members.MaxJoinAttemptTime = MaxJoinTime;
     }
 
     private static void UseList(ISiloBuilder silo, WorkerClusterOptions options)
