@@ -48,7 +48,8 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
 
         // A new file in its place would lose the owner, the rights and the links.
         using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None);
-        var (mark, expected) = (Encoding.UTF8.GetPreamble(), Encoding.UTF8.GetBytes(before));
+        var mark = Encoding.UTF8.GetPreamble();
+        var expected = Encoding.UTF8.GetBytes(before);
         var present = new byte[Math.Min(file.Length, mark.Length + expected.Length + 1)];
         file.ReadExactly(present);
         var start = present.AsSpan().StartsWith(mark) ? mark.Length : 0;

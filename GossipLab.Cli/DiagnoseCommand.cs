@@ -43,9 +43,17 @@ internal static class DiagnoseCommand
         return command;
     }
 
-    private static Stream Open(string file) => !File.Exists(file) ? throw new FormatException($"{file}: file not found")
-        : file.EndsWith(".gz", StringComparison.OrdinalIgnoreCase)
-            ? new GZipStream(File.OpenRead(file), CompressionMode.Decompress) : File.OpenRead(file);
+    private static Stream Open(string file)
+    {
+        if (!File.Exists(file))
+        {
+            throw new FormatException($"{file}: file not found");
+        }
+
+        return file.EndsWith(".gz", StringComparison.OrdinalIgnoreCase)
+            ? new GZipStream(File.OpenRead(file), CompressionMode.Decompress)
+            : File.OpenRead(file);
+    }
 
     private static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName($"{value}");
 

@@ -11,7 +11,8 @@ internal static class DiagnosisReport
     /// <summary>Returns the report.</summary>
     public static string Write(ClusterDiagnosis diagnosis)
     {
-        var (text, log) = (new StringBuilder(), diagnosis.Log);
+        var text = new StringBuilder();
+        var log = diagnosis.Log;
         text.Append(Line($"{diagnosis.Summary}"));
         text.AppendJoin("", diagnosis.Notes.Select(note => Line($"Note: {note}")));
         foreach (var (index, cause) in diagnosis.Causes.Index())
@@ -66,7 +67,9 @@ internal static class DiagnosisReport
 
         foreach (var member in members)
         {
-            var (made, received, own) = (table.MadeBy(member), table.ReceivedBy(member), diagnosis.Activities[member]);
+            var made = table.MadeBy(member);
+            var received = table.ReceivedBy(member);
+            var own = diagnosis.Activities[member];
             text.Append(Line($"{log.Members[member].Name,-24} {received.Suspicions,10:N0} {made.Suspicions,10:N0} "
                 + $"{received.FailedPings,10:N0} {made.FailedPings,10:N0} {Cell(own.RefutationsPerMinute),20} "
                 + $"{Cell(own.LongestGapSeconds),16} {Cell(own.Confirmations),14} {Cell(own.HealthScore),13}"));

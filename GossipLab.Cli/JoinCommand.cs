@@ -136,7 +136,8 @@ internal static class JoinCommand
     {
         await foreach (var change in member.WatchAsync(interrupt))
         {
-            var (kind, who) = (change.Kind.ToString().ToLowerInvariant(), change.Member);
+            var kind = change.Kind.ToString().ToLowerInvariant();
+            var who = change.Member;
             var accuser = change.Accuser is null ? "" : $", reported by {change.Accuser}";
             Print(terminal, $"{who.Name} {who.Address} {kind}{accuser}");
         }

@@ -53,14 +53,16 @@ internal static class LessonCommand
 
     private static int CheckClaims(string[] files, int seeds, Terminal terminal)
     {
-        var (claims, failed) = (0, 0);
+        var claims = 0;
+        var failed = 0;
         var lessons = files.Length == 0
             ? [.. new LessonCatalog().All.Select(lesson => (lesson.Slug, lesson))] : Read(files, terminal);
         foreach (var (name, claimed, errors) in lessons.AsParallel().AsOrdered().WithMergeOptions(
             ParallelMergeOptions.NotBuffered).Select(lesson => (lesson.Name, lesson.Lesson.Steps.Sum(
                 step => step.Claims.Count), LessonVerifier.FindErrors(lesson.Lesson, seeds))))
         {
-            (claims, failed) = (claims + claimed, failed + errors.Count);
+            claims = claims + claimed;
+            failed = failed + errors.Count;
             Print(terminal, name, errors);
         }
 

@@ -13,7 +13,8 @@ internal sealed class MachineReports : IAsyncDisposable
 
     private MachineReports(WorkerClusterOptions cluster, RunScheduler scheduler, Terminal terminal)
     {
-        (_scheduler, _terminal) = (scheduler, terminal);
+        _scheduler = scheduler;
+        _terminal = terminal;
         _pool = new WorkerPool(cluster, scheduler, TimeProvider.System, terminal.Notes.WriteLine);
     }
 

@@ -43,7 +43,8 @@ internal sealed record PauseTuning(string Path, DetectorConfiguration Configurat
                 : $"{Path} was not changed");
         }
 
-        return (IsCheck ? before : search.After ?? before).Deaths == 0 ? ExitCode.Done : ExitCode.BreaksLimit;
+        var judged = IsCheck ? before : search.After ?? before;
+        return judged.Deaths == 0 ? ExitCode.Done : ExitCode.BreaksLimit;
     }
 
     private object JsonOf(TimeoutFigures figures) => new

@@ -195,7 +195,8 @@ internal static class TuneCommand
                 while (await Task.WhenAny(job.Ended, Task.Delay(RefreshInterval, CancellationToken.None)) != job.Ended)
                 {
                     var picture = runner.Read(TuningPicture.Of);
-                    (bar.Description, bar.Value) = (TuningMethod.Stage(picture), picture.Progress);
+                    bar.Description = TuningMethod.Stage(picture);
+                    bar.Value = picture.Progress;
                 }
             });
         if (job.Failure is { } failure)

@@ -49,7 +49,8 @@ internal static class TuneReport
     public static string Json(TuningPicture picture, ConfigurationChange change)
     {
         var (advice, given, best) = Read(picture, change);
-        var (cluster, limits) = (picture.Plan.Cluster, picture.Plan.Limits);
+        var cluster = picture.Plan.Cluster;
+        var limits = picture.Plan.Limits;
         return JsonSerializer.Serialize(new
         {
             verdict = TuningFigures.Verdict(best.Verdict),

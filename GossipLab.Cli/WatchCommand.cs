@@ -119,12 +119,14 @@ internal static class WatchCommand
                 writer.WriteUpdate(poller.Cluster, update);
                 if (report.Verdict.Text != shown.Text)
                 {
-                    writer.WriteVerdict(shown = report.Verdict);
+                    shown = report.Verdict;
+                    writer.WriteVerdict(shown);
                 }
             }
             else if (!report.Members.Any(member => member.IsPending) || poller.Now.Seconds > MaxFirstRound.TotalSeconds)
             {
-                writer.WriteBeliefs(poller.Cluster, shown = report.Verdict, poller.Now);
+                shown = report.Verdict;
+                writer.WriteBeliefs(poller.Cluster, shown, poller.Now);
                 if (isOnce)
                 {
                     return ExitCodeOf(shown);
@@ -186,8 +188,16 @@ internal static class WatchCommand
             var access = new RedisAccess(given.GetValue(User) ?? "", given.GetValue(PasswordFile) is { } passwordFile
                 ? InputFile.Read(passwordFile, MaxFileBytes).TrimEnd('\r', '\n') : "");
             var certificates = given.GetValue(CertificateFile);
-            return new RedisQuery(connections, given.GetValue(Tls) || certificates is not null
-                ? access.OverTls(certificates is null ? "" : InputFile.Read(certificates, MaxPemBytes)) : access);
+            if (certificates is not null)
+            {
+                access = access.OverTls(InputFile.Read(certificates, MaxPemBytes));
+            }
+            else if (given.GetValue(Tls))
+            {
+                access = access.OverTls("");
+            }
+
+            return new RedisQuery(connections, access);
         }
 
         var keys = KeyFile.Read(given.GetValue(Keys))

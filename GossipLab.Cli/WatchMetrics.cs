@@ -15,9 +15,16 @@ internal static class WatchMetrics
 
     /// <summary>Reads PORT, for the loopback interface, or IP:PORT.</summary>
     /// <exception cref="FormatException">The text is neither.</exception>
-    public static IPEndPoint Parse(string text) =>
-        IPEndPoint.TryParse(text.Contains(':') ? text : $"127.0.0.1:{text}", out var address) && address.Port > 0
-            ? address : throw new FormatException($"--metrics must be PORT or IP:PORT, 1 to 65535, not \"{text}\"");
+    public static IPEndPoint Parse(string text)
+    {
+        var withHost = text.Contains(':') ? text : $"127.0.0.1:{text}";
+        if (!IPEndPoint.TryParse(withHost, out var address) || address.Port == 0)
+        {
+            throw new FormatException($"--metrics must be PORT or IP:PORT, 1 to 65535, not \"{text}\"");
+        }
+
+        return address;
+    }
 
     /// <summary>Starts the server. The caller disposes of it.</summary>
     /// <exception cref="IOException">The port is in use.</exception>

@@ -108,8 +108,12 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
     {
         var age = cluster.AnsweredAt(member) is { } answered
             ? string.Create(CultureInfo.InvariantCulture, $"{(now - answered).TotalSeconds:0.0} s ago") : "none";
-        return cluster.ProblemOf(member) is { } problem ? $"{age}; {problem}"
-            : cluster.Member(member).Role is { } role ? $"{age}; {role}" : age;
+        if (cluster.ProblemOf(member) is { } problem)
+        {
+            return $"{age}; {problem}";
+        }
+
+        return cluster.Member(member).Role is { } role ? $"{age}; {role}" : age;
     }
 
     private void WriteSummaries(PolledCluster cluster)

@@ -65,11 +65,20 @@ internal sealed class ChallengeCommand
         return command;
     }
 
-    private static Scenario ReadFailure(string file, Challenge challenge) =>
-        !ScenarioJson.TryRead(InputFile.Read(file, ScenarioJson.MaxBytes), out var scenario, out var errors)
-            ? throw new FormatException($"--replay: {file}: {errors[0]}")
-        : scenario.Program?.Challenge == challenge.Name ? scenario
-        : throw new FormatException($"--replay: {file}: is no run of the challenge {challenge.Name}");
+    private static Scenario ReadFailure(string file, Challenge challenge)
+    {
+        if (!ScenarioJson.TryRead(InputFile.Read(file, ScenarioJson.MaxBytes), out var scenario, out var errors))
+        {
+            throw new FormatException($"--replay: {file}: {errors[0]}");
+        }
+
+        if (scenario.Program?.Challenge == challenge.Name)
+        {
+            return scenario;
+        }
+
+        throw new FormatException($"--replay: {file}: is no run of the challenge {challenge.Name}");
+    }
 
     // Without a script, the file has the record of the run, or as much of its beginning as fits.
     private static (string Text, bool IsWhole) FileOf(ChallengeReport report, ChallengeRun run, string? script)
@@ -107,8 +116,9 @@ internal sealed class ChallengeCommand
         }
 
         var isCommand = given.Tokens.Any(token => token.Type == TokenType.DoubleDash);
-        if ((isCommand ? words[..^given.Tokens.Reverse().TakeWhile(token => token.Type != TokenType.DoubleDash).Count()]
-            : words.Length > 1 ? words[1..] : []) is [var unknown, ..])
+        var nodeWords = given.Tokens.Reverse().TakeWhile(token => token.Type != TokenType.DoubleDash).Count();
+        var strayWords = isCommand ? words[..^nodeWords] : words[1..];
+        if (strayWords is [var unknown, ..])
         {
             throw new FormatException($"{unknown}: unknown option; a command must follow --");
         }
@@ -131,14 +141,16 @@ internal sealed class ChallengeCommand
         for (var slice = Stopwatch.StartNew();
             !check.Continue(() => !interrupt.IsCancellationRequested && slice.Elapsed < ProgressEvery); slice.Restart())
         {
-            var report = check.Report;
-            _terminal.Notes.WriteLine(interrupt.IsCancellationRequested ? "interrupted"
-                : report.Run is { } run ? $"shrinking a failure: {RunExtent.Of(run.Scenario)}"
-                : $"running: {report.PassedSeeds} of {report.PlannedSeeds} seeds have passed");
             if (interrupt.IsCancellationRequested)
             {
+                _terminal.Notes.WriteLine("interrupted");
                 return false;
             }
+
+            var report = check.Report;
+            _terminal.Notes.WriteLine(report.Run is { } run
+                ? $"shrinking a failure: {RunExtent.Of(run.Scenario)}"
+                : $"running: {report.PassedSeeds} of {report.PlannedSeeds} seeds have passed");
         }
 
         return true;

@@ -25,12 +25,15 @@ internal sealed class UserProgram : IDisposable
             case ".js" or ".cjs":
                 var source = InputFile.Read(file, MaxScriptBytes);
                 Script = source.Length <= ProgramOptions.MaxScriptLength ? source : null;
-                var host = _script = new ScriptHost(source, name => FindModule(file, name));
-                (_createHost, Way) = (() => host, "JavaScript interpreter");
+                var host = new ScriptHost(source, name => FindModule(file, name));
+                _script = host;
+                _createHost = () => host;
+                Way = "JavaScript interpreter";
                 break;
             case ".wasm":
                 _module = File.Exists(file) ? new WasmHost(file) : throw new FormatException($"{file}: file not found");
-                (_createHost, Way) = (_module.CreateHost, "WebAssembly");
+                _createHost = _module.CreateHost;
+                Way = "WebAssembly";
                 break;
             default:
                 throw new FormatException($"{file}: must be a .js or .wasm file; write any other program after --, "
@@ -42,7 +45,8 @@ internal sealed class UserProgram : IDisposable
     public UserProgram(IReadOnlyList<string> words, bool forcesRealTime)
     {
         _command = new ProgramCommand(words, forcesRealTime);
-        (_createHost, Way) = (_command.CreateHost, _command.Shim ?? "process");
+        _createHost = _command.CreateHost;
+        Way = _command.Shim ?? "process";
     }
 
     /// <summary>What runs the program, such as <c>WebAssembly</c>.</summary>

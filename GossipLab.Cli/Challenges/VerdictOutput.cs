@@ -30,8 +30,18 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
     public bool IsFileWhole { get; init; }
 
     /// <summary>"passed", "failed" or "unknown".</summary>
-    public string Verdict => Report.Failure?.Kind == FailureKind.Undecided || HasUnknownLatency ? "unknown"
-        : Report.IsPassed ? Passed : "failed";
+    public string Verdict
+    {
+        get
+        {
+            if (Report.Failure?.Kind == FailureKind.Undecided || HasUnknownLatency)
+            {
+                return "unknown";
+            }
+
+            return Report.IsPassed ? Passed : "failed";
+        }
+    }
 
     private bool HasUnknownLatency =>
         MaxDelay > MaxTrustedDelay && Report.Failure is null or { Kind: FailureKind.MissedGoal }
@@ -103,7 +113,9 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
             + Invariant($"simulator was at most {delay.TotalMilliseconds:0} ms behind the clock."),
         HasUnknownLatency ? "All replies are right, but that delay is too large for a verdict on latency." : null,
         Report.Failure is null ? Report.Challenge.Maelstrom : Report.Failure.Maelstrom,
-        File is null ? null : $"To watch the failure, open {File} on the page /build of the dashboard."
-            + (IsFileWhole ? "" : " The run is too large, so the file has only its beginning."),
+        File is null ? null : DescribeFile(),
     }.OfType<string>();
+
+    private string DescribeFile() => $"To watch the failure, open {File} on the page /build of the dashboard."
+        + (IsFileWhole ? "" : " The run is too large, so the file has only its beginning.");
 }

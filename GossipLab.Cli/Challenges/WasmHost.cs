@@ -43,11 +43,7 @@ internal sealed class WasmHost : IDisposable
     private Module Compile(string path)
     {
         var bytes = File.ReadAllBytes(path);
-        var root = Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is [_, ..] given ? given
-            : OperatingSystem.IsLinux()
-                ? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache")
-            : Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData);
-        var folder = Path.Combine(root, "gossiplab", "wasm",
+        var folder = Path.Combine(FindCacheFolder(), "gossiplab", "wasm",
             HashOf(System.Text.Encoding.UTF8.GetBytes(Path.GetFullPath(path))));
         var cached = Path.Combine(folder, HashOf(bytes));
         try
@@ -60,6 +56,18 @@ internal sealed class WasmHost : IDisposable
             Keep(module, folder, cached);
             return module;
         }
+    }
+
+    private static string FindCacheFolder()
+    {
+        if (Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is [_, ..] given)
+        {
+            return given;
+        }
+
+        return OperatingSystem.IsLinux()
+            ? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache")
+            : Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData);
     }
 
     private static void Keep(Module module, string folder, string cached)

@@ -193,12 +193,17 @@ internal sealed class WasmNode : IRunningNode
     {
         for (var start = _now; ;)
         {
-            var (ready, until) = (0, Instant.Max);
+            var ready = 0;
+            var until = Instant.Max;
             for (var at = subscriptions; at < subscriptions + SubscriptionBytes * count; at += SubscriptionBytes)
             {
                 var kind = _memory.ReadByte(at + 8);
                 var due = kind == ClockEvent ? DueOf(at, start) : Instant.Max;
-                until = due < until ? due : until;
+                if (due < until)
+                {
+                    until = due;
+                }
+
                 if (kind == ClockEvent ? due <= _now : kind == WriteEvent || _input.Count > 0)
                 {
                     var slot = events + EventBytes * ready++;
