@@ -235,11 +235,20 @@ internal static class BenchmarkCommands
                 return 0;
             }
 
-            var (farm, to) = (given.GetValue(address), Console.Out);
-            return await (given.GetValue(losses) is { } lost ? LossBenchmark.RunAsync(lost, farm, to)
-                : (given.GetValue(kills) ?? given.GetValue(freezes)) is { } count
-                    ? WorkerBenchmark.KillAsync(count, isFreeze: given.GetValue(kills) is null, chosen, farm, to)
-                : WorkerBenchmark.CompareAsync(farm, to)) ? 0 : 1;
+            var farm = given.GetValue(address);
+            var to = Console.Out;
+            if (given.GetValue(losses) is { } lost)
+            {
+                return await LossBenchmark.RunAsync(lost, farm, to) ? 0 : 1;
+            }
+
+            if ((given.GetValue(kills) ?? given.GetValue(freezes)) is { } count)
+            {
+                var isFreeze = given.GetValue(kills) is null;
+                return await WorkerBenchmark.KillAsync(count, isFreeze, chosen, farm, to) ? 0 : 1;
+            }
+
+            return await WorkerBenchmark.CompareAsync(farm, to) ? 0 : 1;
         });
         return command;
     }

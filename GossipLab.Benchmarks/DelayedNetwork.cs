@@ -53,7 +53,8 @@ public sealed class DelayedNetwork : IDisposable
     {
         using var near = accepted;
         using var far = new Socket(SocketType.Stream, ProtocolType.Tcp);
-        (near.NoDelay, far.NoDelay) = (true, true);
+        near.NoDelay = true;
+        far.NoDelay = true;
         await Task.Delay(_roundTrip, cancel);
         await far.ConnectAsync(IPAddress.Loopback, port, cancel);
         await Task.WhenAny(CopyAsync(near, far, cancel), CopyAsync(far, near, cancel));

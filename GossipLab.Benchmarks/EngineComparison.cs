@@ -68,8 +68,12 @@ internal static class EngineComparison
     {
         Workloads.WarmUp(run => other(name, run), WarmUp);
         Workloads.WarmUp(run => Workloads.Measure(name, run), WarmUp);
-        var (before, now, ratios) = (new List<double>(), new List<double>(), new List<double>());
-        var (areEqual, bytes, used) = (true, (Before: 0L, Now: 0L), TimeSpan.Zero);
+        var before = new List<double>();
+        var now = new List<double>();
+        var ratios = new List<double>();
+        var areEqual = true;
+        var bytes = (Before: 0L, Now: 0L);
+        var used = TimeSpan.Zero;
         for (var round = 0; round < MinRounds || (round < rounds && used < MaxPerWorkload); round++)
         {
             // The order alternates, because the first run of a pair can find the caches in another state.
@@ -80,7 +84,8 @@ internal static class EngineComparison
             now.Add(own.Cpu.TotalMilliseconds);
             ratios.Add(old.Cpu / own.Cpu);
             areEqual &= old.Result == own.Result;
-            (bytes, used) = ((old.Bytes, own.Bytes), used + old.Cpu + own.Cpu);
+            bytes = (old.Bytes, own.Bytes);
+            used = used + old.Cpu + own.Cpu;
         }
 
         return string.Create(CultureInfo.InvariantCulture,

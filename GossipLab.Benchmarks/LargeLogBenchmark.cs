@@ -50,10 +50,11 @@ internal static class LargeLogBenchmark
         var later = string.Join('\n', text.Split('\n').Where(line =>
             !line.Contains("starting", StringComparison.Ordinal)
             && !line.Contains("refused", StringComparison.Ordinal)));
-        for (var day = new DateOnly(2000, 1, 1); file.Position < bytes; (day, text) = (day.AddDays(1), later))
+        for (var day = new DateOnly(2000, 1, 1); file.Position < bytes; day = day.AddDays(1))
         {
             file.Write(Encoding.UTF8.GetBytes(text.Replace(
                 date, day.ToString("yyyy/MM/dd", CultureInfo.InvariantCulture), StringComparison.Ordinal)));
+            text = later;
         }
 
         file.Position = 0;

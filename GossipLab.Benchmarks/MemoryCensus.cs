@@ -38,10 +38,16 @@ public sealed class MemoryCensus
     private static void Print(string name, long idle, long churn) =>
         Console.WriteLine(FormattableString.Invariant($"| {name} | {idle / Nodes:N0} | {churn / Nodes:N0} |"));
 
-    private static string NameOf(Type type) => type.GetElementType() is { } element
-        ? NameOf(element) + "[]"
-        : (type.DeclaringType is { } outer ? outer.Name + "." : "") + type.Name
+    private static string NameOf(Type type)
+    {
+        if (type.GetElementType() is { } element)
+        {
+            return NameOf(element) + "[]";
+        }
+
+        return (type.DeclaringType is { } outer ? outer.Name + "." : "") + type.Name
             + string.Concat(type.GenericTypeArguments.Select(argument => $"<{argument.Name}>"));
+    }
 
     private static Dictionary<Type, long> Measure(Scenario scenario, int seconds)
     {

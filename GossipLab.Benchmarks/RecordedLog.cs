@@ -29,15 +29,24 @@ public sealed record RecordedLog(string Name, string Expected)
     }
 
     /// <summary>Returns the first cause in the format of the true cause.</summary>
-    public static string NameOf(ClusterDiagnosis diagnosis) => diagnosis.Causes is [var first, ..]
-        ? string.Join(' ', first.Members.Select(member => diagnosis.Log.Members[member].Name).Prepend($"{first.Kind}"))
-        : diagnosis.Verdict == DiagnosisVerdict.Healthy ? "none" : $"{diagnosis.Verdict}";
+    public static string NameOf(ClusterDiagnosis diagnosis)
+    {
+        if (diagnosis.Causes is [var first, ..])
+        {
+            var names = first.Members.Select(member => diagnosis.Log.Members[member].Name);
+            return string.Join(' ', names.Prepend($"{first.Kind}"));
+        }
+
+        return diagnosis.Verdict == DiagnosisVerdict.Healthy ? "none" : $"{diagnosis.Verdict}";
+    }
 
     /// <summary>Prints the true and the named cause of each log.</summary>
     /// <returns>Whether at most one fault is not named first, and no cause is named for a healthy cluster.</returns>
     public static bool Print(TextWriter output)
     {
-        var (faults, named, isHealthyClean) = (0, 0, true);
+        var faults = 0;
+        var named = 0;
+        var isHealthyClean = true;
         output.WriteLine("log | true cause | named first | explains | program | replay");
         foreach (var log in All())
         {
@@ -45,7 +54,12 @@ public sealed record RecordedLog(string Name, string Expected)
             var answer = NameOf(diagnosis);
             var share = diagnosis.Causes is [var first, ..] ? first.Share : 0;
             var isRight = answer == log.Expected;
-            (faults, named) = log.Expected == "none" ? (faults, named) : (faults + 1, named + (isRight ? 1 : 0));
+            if (log.Expected != "none")
+            {
+                faults = faults + 1;
+                named = named + (isRight ? 1 : 0);
+            }
+
             isHealthyClean &= isRight || log.Expected != "none";
             output.WriteLine(string.Create(CultureInfo.InvariantCulture,
                 $"{log.Name} | {log.Expected} | {(isRight ? "" : "WRONG ")}{answer} | {share:0 %} | ")
@@ -56,7 +70,16 @@ public sealed record RecordedLog(string Name, string Expected)
         return isHealthyClean && named >= faults - 1;
     }
 
-    private static string Describe(ReplayCheck? check) => check is null ? "none" : check.IsMatch ? "matches"
-        : string.Join("; ", check.Figures.Where(figure => !figure.IsMatch)
-            .Select(figure => $"{figure.Name} {figure.Logged:0} logged, {figure.Simulated:0} simulated"));
+    private static string Describe(ReplayCheck? check)
+    {
+        if (check is null)
+        {
+            return "none";
+        }
+
+        return check.IsMatch
+            ? "matches"
+            : string.Join("; ", check.Figures.Where(figure => !figure.IsMatch)
+                .Select(figure => $"{figure.Name} {figure.Logged:0} logged, {figure.Simulated:0} simulated"));
+    }
 }

@@ -36,21 +36,25 @@ internal static class ClassCrowd
         await using var room = new Classroom(browser);
         await room.StartAsync(Lesson);
         var students = await JoinAsync(room, count);
-        var (steps, isKept) = (new List<double>(), true);
+        var steps = new List<double>();
+        var isKept = true;
         for (var step = 1; step <= 3; step++)
         {
-            var (began, before) = (Stopwatch.GetTimestamp(), room.Server.ProcessorTime);
+            var began = Stopwatch.GetTimestamp();
+            var before = room.Server.ProcessorTime;
             await Task.WhenAll(students.Select(
                 (student, index) => student.AnswerAsync(Invariant($"two-truths/{step}/1"), index % 7 % 4)));
             await Expect(room.Teacher.GetByTestId("class-answered"))
                 .ToContainTextAsync(Invariant($"{count} of {count}"));
-            var (seconds, used) = (Stopwatch.GetElapsedTime(began).TotalSeconds, room.Server.ProcessorTime - before);
+            var seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
+            var used = room.Server.ProcessorTime - before;
 
             steps.Add(await StepAsync(room, students, "class-action", "\"phase\":\"answers\""));
             await Expect(room.Teacher.GetByTestId("class-chart").Locator("[data-count]")).ToHaveTextAsync(
                 Enumerable.Range(0, count).CountBy(index => index % 7 % 4).Select(bar => Invariant($"{bar.Value}")));
             steps.Add(await StepAsync(room, students, "class-action", "\"phase\":\"running\""));
-            (began, before) = (Stopwatch.GetTimestamp(), room.Server.ProcessorTime);
+            began = Stopwatch.GetTimestamp();
+            before = room.Server.ProcessorTime;
             var frames = students.Sum(student => student.Frames);
             var drawn = await room.Teacher.EvaluateAsync<double>(CountFrames);
             var time = Stopwatch.GetElapsedTime(began);

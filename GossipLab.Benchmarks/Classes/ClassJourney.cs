@@ -75,9 +75,17 @@ public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
     {
         var form = page.Locator(Invariant($"form[data-question='two-truths/{step}/1']"));
         await form.WaitForAsync();
-        var (options, answer) = (form.GetByRole(AriaRole.Radio), Answers[step - 1]);
-        await (await options.CountAsync() > 0
-            ? options.Nth(answer[0] - '0').CheckAsync() : form.GetByLabel("Your answer").FillAsync(answer));
+        var options = form.GetByRole(AriaRole.Radio);
+        var answer = Answers[step - 1];
+        if (await options.CountAsync() > 0)
+        {
+            await options.Nth(answer[0] - '0').CheckAsync();
+        }
+        else
+        {
+            await form.GetByLabel("Your answer").FillAsync(answer);
+        }
+
         await Button(page, "Send answer").ClickAsync();
         await Expect(page.GetByTestId("sent")).ToHaveAttributeAsync("data-state", state);
     }
@@ -98,8 +106,14 @@ public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
             await BranchAsync(result);
         }
 
-        await (step < StorySteps ? Teacher.GetByTestId("class-next").ClickAsync()
-            : Task.WhenAll(Students.Select(page => page.GetByTestId("key-point").WaitForAsync())));
+        if (step < StorySteps)
+        {
+            await Teacher.GetByTestId("class-next").ClickAsync();
+        }
+        else
+        {
+            await Task.WhenAll(Students.Select(page => page.GetByTestId("key-point").WaitForAsync()));
+        }
     }
 
     private async Task BranchAsync(string result)
@@ -133,8 +147,15 @@ public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
         else
         {
             await AnswerAsync(ben, step, "saved");
-            await (step == 2 ? room.RestartAsync(() => AnswerAsync(cy, step, "unsent"))
-                : AnswerAsync(cy, step, "saved"));
+            if (step == 2)
+            {
+                await room.RestartAsync(() => AnswerAsync(cy, step, "unsent"));
+            }
+            else
+            {
+                await AnswerAsync(cy, step, "saved");
+            }
+
             await Expect(Teacher.GetByTestId("class-answered")).ToContainTextAsync("3 of 3");
             await room.AdvanceAsync("answers");
         }
@@ -150,8 +171,14 @@ public sealed class ClassJourney(Classroom room, IPage ada, IPage ben, IPage cy)
                 "() => document.querySelector('[data-testid=stage]').report().informed > 0");
         }
 
-        await (step < LessonSteps ? Teacher.GetByTestId("class-next").ClickAsync()
-            : Task.WhenAll(Students.Select(page => page.GetByTestId("key-point").WaitForAsync())));
+        if (step < LessonSteps)
+        {
+            await Teacher.GetByTestId("class-next").ClickAsync();
+        }
+        else
+        {
+            await Task.WhenAll(Students.Select(page => page.GetByTestId("key-point").WaitForAsync()));
+        }
     }
 
     // The run may reach its end by itself at any moment, which removes the button.

@@ -18,7 +18,8 @@ internal sealed class AkkaCluster : FaultedCluster
     /// <summary>Creates the command of one member. It prints its events, and ends with its standard input.</summary>
     public static Command CreateNodeCommand()
     {
-        var (port, seed) = (new Argument<int>("port"), new Argument<int>("seed-port"));
+        var port = new Argument<int>("port");
+        var seed = new Argument<int>("seed-port");
         var command = new Command(NodeCommand, "A process of \"detectors\".") { port, seed };
         command.Hidden = true;
         command.SetAction(given =>

@@ -101,7 +101,8 @@ internal static class DetectorBenchmark
         var name = $"{program} as \"{detector.Name}\"";
         await cluster.StartAsync();
         var trial = new DetectorTrial(detector.Node, Pause: null);
-        var (real, simulated) = (await RepeatAsync(trial, kills), Simulator.Play(trial));
+        var real = await RepeatAsync(trial, kills);
+        var simulated = Simulator.Play(trial);
         List<DetectorFigure> figures =
             [Time("killed: dead for one", run => run.FirstDeath), Time("killed: dead for all", run => run.LastDeath)];
         if (program == "valkey")
@@ -109,7 +110,8 @@ internal static class DetectorBenchmark
             // See findings/valkey-notices-kill-later.sh. A frozen Valkey behaves as Redis does.
             figures = figures.ConvertAll(figure => figure with { Agrees = null, Doubt = "known to be later" });
             trial = trial with { Pause = TimeSpan.FromSeconds(25) };
-            (real, simulated) = (await RepeatAsync(trial, kills / 2), Simulator.Play(trial));
+            real = await RepeatAsync(trial, kills / 2);
+            simulated = Simulator.Play(trial);
             figures.Add(Time("frozen: dead for one", run => run.FirstDeath));
         }
 
@@ -122,7 +124,8 @@ internal static class DetectorBenchmark
         foreach (var seconds in pauses)
         {
             trial = trial with { Pause = TimeSpan.FromSeconds(seconds) };
-            (real, simulated) = (await RepeatAsync(trial, kills / 4), Simulator.Play(trial));
+            real = await RepeatAsync(trial, kills / 4);
+            simulated = Simulator.Play(trial);
             figures.Add(Count($"{seconds} s: dead", run => run.FirstDeath is not null));
             figures.Add(Count($"{seconds} s: accuses others", run => run.HasAccused));
             figures.Add(Count($"{seconds} s: is believed", run => run.IsAccusationBelieved));

@@ -37,8 +37,13 @@ public sealed record DetectorFigure(string Name, string Real, string Simulated, 
         // With few runs, a percentile of the real program is itself uncertain by more than the tolerance.
         bool IsChance(int at) => IsLikely(
             Rank(runs, at) + (real[at] < own[at] ? 1 : 0), runs, times.Count(time => time < real[at]), times.Length);
-        return new($"{name} (s): 10 %, median, 90 %", Invariant($"{TextOf(real)} ({runs} runs)"), TextOf(own),
-            missed.Length == 0 ? true : Array.TrueForAll(missed, IsChance) ? null : false);
+        bool? isMatch = missed switch
+        {
+            [] => true,
+            _ when Array.TrueForAll(missed, IsChance) => null,
+            _ => false,
+        };
+        return new($"{name} (s): 10 %, median, 90 %", Invariant($"{TextOf(real)} ({runs} runs)"), TextOf(own), isMatch);
     }
 
     /// <summary>Compares how often something happens, by a binomial test.</summary>
@@ -66,9 +71,11 @@ public sealed record DetectorFigure(string Name, string Real, string Simulated, 
     {
         var chance = (simulatedCount + 0.5) / (simulatedRuns + 1);
         var terms = new double[runs + 1];
-        for (var (k, ways) = (0, 1.0); k <= runs; ways = ways * (runs - k) / ++k)
+        var ways = 1.0;
+        for (var k = 0; k <= runs; k++)
         {
             terms[k] = ways * Math.Pow(chance, k) * Math.Pow(1 - chance, runs - k);
+            ways = ways * (runs - k) / (k + 1);
         }
 
         return 2 * Math.Min(terms[..(count + 1)].Sum(), terms[count..].Sum()) >= Significance;

@@ -48,7 +48,8 @@ public abstract class FaultedCluster : IDisposable
     {
         await Task.Delay((LearningTime ?? Calm) + Random.Shared.NextDouble() * Calm);
         _deaths.Clear();
-        var (victim, start) = (_programs[Victim] ?? throw new InvalidOperationException("not started"), DateTime.Now);
+        var victim = _programs[Victim] ?? throw new InvalidOperationException("not started");
+        var start = DateTime.Now;
         if (pause is { } length)
         {
             victim.Freeze();

@@ -23,7 +23,8 @@ public sealed class RedisCluster(string program, int timeoutMs) : FaultedCluster
     /// <summary>Returns the bytes per node and second, from the number of pings and their size in Redis 7.0.</summary>
     public async Task<double> MeasureIdleBytesAsync(TimeSpan period)
     {
-        var (before, clock) = (await CountPingsAsync(), Stopwatch.StartNew());
+        var before = await CountPingsAsync();
+        var clock = Stopwatch.StartNew();
         await Task.Delay(period);
         return 2.0 * MessageBytes * (await CountPingsAsync() - before) / clock.Elapsed.TotalSeconds / Count;
     }
@@ -53,7 +54,11 @@ public sealed class RedisCluster(string program, int timeoutMs) : FaultedCluster
     {
         for (var node = 0; node < Count; node++)
         {
-            await AwaitAsync(async () => (_ids[node] = (await AskAsync(node, "CLUSTER MYID"))[1]).Length == 40);
+            await AwaitAsync(async () =>
+            {
+                _ids[node] = (await AskAsync(node, "CLUSTER MYID"))[1];
+                return _ids[node].Length == 40;
+            });
             await AskAsync(node, $"CLUSTER ADDSLOTSRANGE {Slots * node / Count} {Slots * (node + 1) / Count - 1}");
             await AskAsync(node, $"CLUSTER MEET 127.0.0.1 {Ports[0]} {Ports[Count]}");
         }

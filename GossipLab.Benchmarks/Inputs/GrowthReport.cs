@@ -27,7 +27,8 @@ internal static class GrowthReport
                 var growth = InputGrowth.Rounds(
                         input.Read, shape.Make(SmallLength), shape.Make(LargeLength), LargeLength / SmallLength)
                     .Where((one, round) => round + 1 >= (one.Ratio <= MaxRatio ? MinRounds : MaxRounds)).First();
-                var (small, large) = (growth.Small.TotalMilliseconds, growth.Large.TotalMilliseconds);
+                var small = growth.Small.TotalMilliseconds;
+                var large = growth.Large.TotalMilliseconds;
                 output.WriteLine(
                     Invariant($"{input.Page} | {small:0.000} | {large:0.000} | {growth.Ratio:0.0} | {shape.Name}"));
                 results.Add((input.Page, growth));
@@ -36,7 +37,8 @@ internal static class GrowthReport
 
         foreach (var page in results.GroupBy(result => result.Page, result => result.Growth))
         {
-            var (ratio, time) = (page.Max(one => one.Ratio), page.Max(one => one.Large).TotalMilliseconds);
+            var ratio = page.Max(one => one.Ratio);
+            var time = page.Max(one => one.Large).TotalMilliseconds;
             output.WriteLine(Invariant(
                 $"{page.Key}: {page.Count()} shapes, ratio up to {ratio:0.0}, up to {time:0} ms {ThreadClock.Name}"));
         }

@@ -27,7 +27,8 @@ public sealed record InputGrowth(TimeSpan Small, TimeSpan Large)
         var best = new InputGrowth(TimeSpan.MaxValue, TimeSpan.MaxValue);
         while (true)
         {
-            yield return best = new(Lower(best.Small, read, small, repeats), Lower(best.Large, read, large, 1));
+            best = new(Lower(best.Small, read, small, repeats), Lower(best.Large, read, large, 1));
+            yield return best;
         }
     }
 

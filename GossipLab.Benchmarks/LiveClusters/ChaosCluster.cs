@@ -66,7 +66,8 @@ internal sealed class ChaosCluster(ProgramNetwork network) : IDisposable
     /// <summary>Replaces the key with "serf keys", which fails unless all members answer.</summary>
     public async Task<bool> RotateKeyAsync()
     {
-        var (old, next) = (_key, NewKey());
+        var old = _key;
+        var next = NewKey();
         foreach (var step in (string[])[$"-install={next}", $"-use={next}", $"-remove={old}", "-list"])
         {
             if (!await ChildProgram.UntilAsync(TimeSpan.FromMinutes(1), async () =>
@@ -134,8 +135,10 @@ internal sealed class ChaosCluster(ProgramNetwork network) : IDisposable
         else if (line.Split(' ') is ["state", var ticks, var health, var live])
         {
             report.Live = live;
-            report.HealthyAt = health == "Healthy"
-                ? new DateTime(long.Parse(ticks, CultureInfo.InvariantCulture), DateTimeKind.Utc) : report.HealthyAt;
+            if (health == "Healthy")
+            {
+                report.HealthyAt = new DateTime(long.Parse(ticks, CultureInfo.InvariantCulture), DateTimeKind.Utc);
+            }
         }
         else if (line.Split(' ') is ["memory", var heap, var resident])
         {

@@ -23,7 +23,9 @@ internal sealed class ChaosMember(GossipMembership gossip, HealthCheckService ch
         builder.Logging.AddFilter("Microsoft", LogLevel.None);
         builder.Services.AddGossipMembership(options =>
         {
-            (options.Name, options.BindAddress, options.KeyringFile) = (words[0], words[1], words[2]);
+            options.Name = words[0];
+            options.BindAddress = words[1];
+            options.KeyringFile = words[2];
             Array.ForEach(words[3..], options.Contacts.Add);
         });
         builder.Services.AddHealthChecks().AddGossipMembership();

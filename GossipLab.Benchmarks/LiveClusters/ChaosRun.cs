@@ -84,18 +84,30 @@ internal sealed class ChaosRun(ChaosCluster cluster, ProgramNetwork network, Ran
         {
             case "churn":
                 var count = Math.Min(NamesPerRound, names - _names);
-                _failures += await cluster.ChurnAsync(_names, count) ? 0 : 1;
+                if (!await cluster.ChurnAsync(_names, count))
+                {
+                    _failures++;
+                }
+
                 _names += count;
                 break;
             case "rotate":
-                _failures += await cluster.RotateKeyAsync() ? 0 : 1;
+                if (!await cluster.RotateKeyAsync())
+                {
+                    _failures++;
+                }
+
                 break;
             case "cut" or "partition":
                 await network.CutAsync(fault == "partition" ? [0, 2, 4, 6, 8] : [victim], ChaosCluster.All);
                 var cutAt = DateTime.UtcNow;
                 await Task.Delay(outage);
                 var healthy = fault == "partition" ? default : cluster.Reports[victim].HealthyAt - cutAt;
-                _healthyWhileCut = healthy > _healthyWhileCut ? healthy : _healthyWhileCut;
+                if (healthy > _healthyWhileCut)
+                {
+                    _healthyWhileCut = healthy;
+                }
+
                 await network.HealAsync();
                 break;
             case "freeze":
@@ -104,7 +116,15 @@ internal sealed class ChaosRun(ChaosCluster cluster, ProgramNetwork network, Ran
                 cluster[victim].Resume();
                 break;
             case "kill" or "restart" or "stop":
-                await (fault.StartsWith("stop") ? cluster[victim].StopAsync() : Task.Run(cluster[victim].Kill));
+                if (fault.StartsWith("stop"))
+                {
+                    await cluster[victim].StopAsync();
+                }
+                else
+                {
+                    await Task.Run(cluster[victim].Kill);
+                }
+
                 await Task.Delay(fault.StartsWith("restart") ? default : outage);
                 cluster.Start(victim);
                 break;
@@ -124,7 +144,11 @@ internal sealed class ChaosRun(ChaosCluster cluster, ProgramNetwork network, Ran
         var isQuiet = await ChildProgram.UntilAsync(MaxSettling, async () => Lost() == 0 && await AreListsEqualAsync());
         _lost += Lost();
         _doubled = Math.Max(_doubled, cluster.Reports.Sum(report => report.Events.Count(one => one.Value > 1)));
-        _failures += isQuiet ? 0 : 1;
+        if (!isQuiet)
+        {
+            _failures++;
+        }
+
         await cluster[0].WriteLineAsync("memory");
         await output.WriteLineAsync($"{DateTime.UtcNow:HH:mm:ss}  {fault}: {(isQuiet ? "quiet" : "NOT quiet")} after "
             + $"{clock.Elapsed.TotalSeconds:0} s; {_events} events, {_lost} lost, {_doubled} doubled; {_names} names");

@@ -79,9 +79,17 @@ internal sealed class ClusterWatchers : IAsyncDisposable
 
         public override void WriteLine(string? value)
         {
-            using var json = JsonDocument.Parse(value is ['{', ..] ? value : "{}");
-            Last = json.RootElement.TryGetProperty("verdict", out var verdict)
-                ? $"{verdict}: {json.RootElement.GetProperty("text")}" : value is ['{', ..] ? Last : value ?? "";
+            if (value is not ['{', ..])
+            {
+                Last = value ?? "";
+                return;
+            }
+
+            using var json = JsonDocument.Parse(value);
+            if (json.RootElement.TryGetProperty("verdict", out var verdict))
+            {
+                Last = $"{verdict}: {json.RootElement.GetProperty("text")}";
+            }
         }
     }
 }

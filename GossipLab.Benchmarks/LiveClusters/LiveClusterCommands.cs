@@ -17,9 +17,9 @@ internal static class LiveClusterCommands
         {
             minutes, names, seed,
         };
-        command.SetAction(async (given, stop) => !ProgramNetwork.IsIsolated ? await ProgramNetwork.IsolateAsync(stop)
-            : await ChaosRun.RunAsync(TimeSpan.FromMinutes(given.GetValue(minutes) ?? 30),
-                given.GetValue(names) ?? 50_000, given.GetValue(seed) ?? Random.Shared.Next(), Console.Out) ? 0 : 1);
+        command.SetAction((given, stop) => ProgramNetwork.RunIsolatedAsync(
+            () => ChaosRun.RunAsync(TimeSpan.FromMinutes(given.GetValue(minutes) ?? 30),
+                given.GetValue(names) ?? 50_000, given.GetValue(seed) ?? Random.Shared.Next(), Console.Out), stop));
         return command;
     }
 
@@ -32,8 +32,8 @@ internal static class LiveClusterCommands
         var command = new Command("verdicts", "Watches real programs during faults and prints the table of verdicts. "
             + "Needs Linux, \"ip\", \"unshare\", \"redis-cli\" and the programs in PATH. Exits with code 1 if a "
             + "verdict is wrong.") { only };
-        command.SetAction(async (given, stop) => !ProgramNetwork.IsIsolated ? await ProgramNetwork.IsolateAsync(stop)
-            : await PrintVerdictsAsync(given.GetValue(only) is [_, ..] names ? names : ProgramCluster.Names) ? 0 : 1);
+        command.SetAction((given, stop) => ProgramNetwork.RunIsolatedAsync(
+            () => PrintVerdictsAsync(given.GetValue(only) is [_, ..] names ? names : ProgramCluster.Names), stop));
         return command;
     }
 

@@ -26,7 +26,8 @@ internal sealed class MemberlistCluster(ProgramSetup setup) : ProgramCluster(set
 
     protected override string[] LineOf(int node, string folder)
     {
-        var (own, file) = (AddressOf(node), Path.Combine(folder, Setup.Program == "Nomad" ? "agent.hcl" : "agent.yml"));
+        var own = AddressOf(node);
+        var file = Path.Combine(folder, Setup.Program == "Nomad" ? "agent.hcl" : "agent.yml");
         string[] peers = [.. Enumerable.Range(0, Count).Where(other => other != node).Select(AddressOf)];
         string[] joins = ["-retry-interval=1s", .. peers.Select(peer => $"-retry-join={peer}")];
         File.WriteAllText(file, Setup.Program == "Nomad" ? NomadFileOf(node, folder)

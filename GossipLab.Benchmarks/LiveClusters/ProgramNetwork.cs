@@ -6,7 +6,7 @@ namespace GossipLab.Benchmarks.LiveClusters;
 
 /// <summary>
 /// Gives each real program an IP address of its own, so that all use their default ports. Needs Linux. In a network
-/// namespace from <see cref="IsolateAsync"/>, programs can be cut off from each other; otherwise they use loopback
+/// namespace from <see cref="RunIsolatedAsync"/>, programs can be cut off from each other; otherwise they use loopback
 /// addresses.
 /// </summary>
 internal sealed class ProgramNetwork
@@ -38,8 +38,19 @@ internal sealed class ProgramNetwork
     /// <summary>The command line that starts this program again.</summary>
     public static string[] Self => ["dotnet", typeof(ProgramNetwork).Assembly.Location];
 
-    /// <summary>Runs the present command again in namespaces of its own, and returns its exit code.</summary>
-    public static async Task<int> IsolateAsync(CancellationToken stop)
+    /// <summary>Runs a check in namespaces of its own, and returns the exit code: 0 if it passes.</summary>
+    public static async Task<int> RunIsolatedAsync(Func<Task<bool>> check, CancellationToken stop)
+    {
+        if (!IsIsolated)
+        {
+            return await IsolateAsync(stop);
+        }
+
+        return await check() ? 0 : 1;
+    }
+
+    // Runs the present command again, and returns its exit code.
+    private static async Task<int> IsolateAsync(CancellationToken stop)
     {
         if (Environment.GetEnvironmentVariable(Marker) is not null)
         {

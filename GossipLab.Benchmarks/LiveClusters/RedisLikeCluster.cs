@@ -57,19 +57,25 @@ internal sealed class RedisLikeCluster(ProgramSetup setup) : ProgramCluster(setu
         throw new IOException($"The replica did not take over: {this[Replica].LastLines}");
     }
 
-    protected override string[] LineOf(int node, string folder) => Setup.Program == "Garnet"
-        ?
-        [
-            Setup.Find("garnet-server"), "--cluster", "--aof", "--bind", AddressOf(node), "--checkpointdir", folder,
-            "--index", "1m", "--memory", "64m", "--page", "4m", "--device-type", "RandomAccess",
-        ]
-        :
+    protected override string[] LineOf(int node, string folder)
+    {
+        if (Setup.Program == "Garnet")
+        {
+            return
+            [
+                Setup.Find("garnet-server"), "--cluster", "--aof", "--bind", AddressOf(node), "--checkpointdir", folder,
+                "--index", "1m", "--memory", "64m", "--page", "4m", "--device-type", "RandomAccess",
+            ];
+        }
+
+        return
         [
             Setup.Find($"{Setup.Program.ToLowerInvariant()}-server"), "--cluster-enabled", "yes", "--dir", folder,
             "--bind", AddressOf(node), "--bind-source-addr", AddressOf(node), "--cluster-announce-ip", AddressOf(node),
             "--protected-mode", "no", "--cluster-node-timeout", Setup.IsQuick ? "2000" : "15000",
             "--repl-diskless-sync-delay", "0",
         ];
+    }
 
     private Task<string> AskAsync(int node, string command) =>
         ChildProgram.RunAsync([Setup.Find("redis-cli"), "-h", AddressOf(node), .. command.Split(' ')]);
@@ -77,10 +83,15 @@ internal sealed class RedisLikeCluster(ProgramSetup setup) : ProgramCluster(setu
     private async Task RequireAsync(int node, string command)
     {
         var reply = "";
-        if (!await ChildProgram.UntilAsync(
-            TimeSpan.FromMinutes(2), async () => (reply = await AskAsync(node, command)) == "OK"))
+        if (!await ChildProgram.UntilAsync(TimeSpan.FromMinutes(2), IsAcceptedAsync))
         {
             throw new IOException($"{command}: {reply} {this[node].LastLines}");
+        }
+
+        async Task<bool> IsAcceptedAsync()
+        {
+            reply = await AskAsync(node, command);
+            return reply == "OK";
         }
     }
 }

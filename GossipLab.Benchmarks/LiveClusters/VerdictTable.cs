@@ -26,12 +26,17 @@ internal sealed class VerdictTable(ProgramCluster cluster, ClusterWatchers watch
     {
         using var cluster = ProgramCluster.Of(setup);
         await using var watchers = new ClusterWatchers(cluster);
-        var (table, cells) = (new VerdictTable(cluster, watchers), new List<VerdictCell>());
+        var table = new VerdictTable(cluster, watchers);
+        var cells = new List<VerdictCell>();
         foreach (var fault in faults)
         {
             try
             {
-                await (cells.Count == 0 ? table.StartAsync() : Task.CompletedTask);
+                if (cells.Count == 0)
+                {
+                    await table.StartAsync();
+                }
+
                 cells.Add(cells.Exists(cell => !cell.IsRight)
                     ? new(fault, "not tried", IsRight: false) : new(fault, await table.TryAsync(fault), IsRight: true));
             }
@@ -77,7 +82,15 @@ internal sealed class VerdictTable(ProgramCluster cluster, ClusterWatchers watch
             case "rolling restart":
                 for (var node = 0; node < cluster.Count; node++)
                 {
-                    await (Setup.Program == "Serf" ? cluster.LeaveAsync(node) : cluster[node].StopAsync());
+                    if (Setup.Program == "Serf")
+                    {
+                        await cluster.LeaveAsync(node);
+                    }
+                    else
+                    {
+                        await cluster[node].StopAsync();
+                    }
+
                     cluster.Start(node);
                     await RequireHealthyAsync(cluster.Count);
                 }
@@ -100,8 +113,15 @@ internal sealed class VerdictTable(ProgramCluster cluster, ClusterWatchers watch
     {
         var truth = fault == "partition" ? VerdictKind.Disagree : VerdictKind.Down;
         var clock = Stopwatch.StartNew();
-        await (fault == "partition" ? Setup.Network.CutAsync([Victim], Enumerable.Range(0, cluster.Count))
-            : Task.Run(fault == "kill" ? cluster[Victim].Kill : cluster[Victim].Freeze));
+        if (fault == "partition")
+        {
+            await Setup.Network.CutAsync([Victim], Enumerable.Range(0, cluster.Count));
+        }
+        else
+        {
+            await Task.Run(fault == "kill" ? cluster[Victim].Kill : cluster[Victim].Freeze);
+        }
+
         if (fault != "partition") // Only the members themselves can notice a partition.
         {
             await RequireFailedCheckAsync();
@@ -127,7 +147,11 @@ internal sealed class VerdictTable(ProgramCluster cluster, ClusterWatchers watch
     // Consul and Nomad do not ask a server that they have removed to return.
     private async Task RepairAsync(string fault)
     {
-        await (fault == "partition" ? Setup.Network.HealAsync() : Task.CompletedTask);
+        if (fault == "partition")
+        {
+            await Setup.Network.HealAsync();
+        }
+
         if (fault == "freeze")
         {
             cluster[Victim].Resume();
@@ -167,10 +191,15 @@ internal sealed class VerdictTable(ProgramCluster cluster, ClusterWatchers watch
     private async Task RequireHealthyCheckAsync(int members)
     {
         var last = (Code: 0, Verdict: "");
-        if (!await ChildProgram.UntilAsync(Patience, async () => (last = await watchers.CheckAsync()).Code == 0
-            && last.Verdict.StartsWith($"healthy: All {members} ")))
+        if (!await ChildProgram.UntilAsync(Patience, IsHealthyAsync))
         {
             throw new IOException($"expected exit code 0 for {members} members: {last}\n{cluster[0].LastLines}");
+        }
+
+        async Task<bool> IsHealthyAsync()
+        {
+            last = await watchers.CheckAsync();
+            return last.Code == 0 && last.Verdict.StartsWith($"healthy: All {members} ");
         }
     }
 

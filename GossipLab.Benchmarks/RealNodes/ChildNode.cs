@@ -32,7 +32,9 @@ public sealed class ChildNode : IDisposable
     /// <param name="flags">Command-line flags in addition to name and port.</param>
     public ChildNode(string name, HttpClient client, params string[] flags)
     {
-        (Name, _client, Port) = (name, client, FreePort());
+        Name = name;
+        _client = client;
+        Port = FreePort();
         _flags = flags;
     }
 

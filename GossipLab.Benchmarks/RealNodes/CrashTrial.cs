@@ -73,10 +73,12 @@ public static class CrashTrial
     private static async Task<(long Count, long Newest)> SetUntilDeadAsync(
         ChildNode node, long first, TaskCompletionSource acknowledged)
     {
-        var (count, newest) = (0L, 0L);
+        var count = 0L;
+        var newest = 0L;
         while (await node.PutAsync(first + count) is { } value)
         {
-            (count, newest) = (count + 1, value.Generation);
+            count = count + 1;
+            newest = value.Generation;
             acknowledged.TrySetResult();
         }
 

@@ -111,7 +111,17 @@ public static class Flood
     {
         var path = string.Format(CultureInfo.InvariantCulture, Paths[random.Next(Paths.Length)],
             random.NextInt64(long.MinValue, long.MaxValue), random.Next(-3, 1000), Garbage(random));
-        var body = new byte[random.Next(200) == 0 ? 1 << 20 : random.Next(3) == 0 ? random.Next(400) : 0];
+        var length = 0;
+        if (random.Next(200) == 0)
+        {
+            length = 1 << 20;
+        }
+        else if (random.Next(3) == 0)
+        {
+            length = random.Next(400);
+        }
+
+        var body = new byte[length];
         random.NextBytes(body);
         if (body.Length > 4 && random.Next(2) == 0)
         {

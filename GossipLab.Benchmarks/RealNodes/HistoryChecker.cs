@@ -71,7 +71,10 @@ public static class HistoryChecker
         {
             while (ended.TryPeek(out var next) && next.End < operation.Start)
             {
-                newest = IsOlder(newest?.Answer, ended.Dequeue().Answer) ? next : newest;
+                if (IsOlder(newest?.Answer, ended.Dequeue().Answer))
+                {
+                    newest = next;
+                }
             }
 
             if (operation.Set is null ? IsOlder(operation.Answer, newest?.Answer)

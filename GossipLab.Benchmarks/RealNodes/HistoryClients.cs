@@ -24,7 +24,8 @@ internal sealed class HistoryClients : IAsyncDisposable
     /// <summary>Starts the clients.</summary>
     public HistoryClients(ChildCluster cluster, string token, Random random)
     {
-        (_client, _token) = (cluster.Client, token);
+        _client = cluster.Client;
+        _token = token;
         _running = Task.WhenAll(cluster.Nodes.SelectMany(node => Enumerable.Repeat(node, ClientsPerNode))
             .Select(node => RunAsync(node, new Random(random.Next()))));
     }
@@ -40,7 +41,8 @@ internal sealed class HistoryClients : IAsyncDisposable
     /// <param name="mustBeDone">Whether only acknowledged sets count.</param>
     public Task UntilSetsAnsweredAsync(IEnumerable<ChildNode> nodes, bool mustBeDone)
     {
-        var (since, before) = (Now, _operations.Count);
+        var since = Now;
+        var before = _operations.Count;
         return ChildNode.UntilAsync(() => Task.FromResult(!nodes.Select(node => node.Name).Except(_operations
             .Skip(before).Where(one => one.Set is not null && one.Start > since
                 && (mustBeDone ? one.Outcome == RequestOutcome.Done : one.Outcome != RequestOutcome.Unanswered))

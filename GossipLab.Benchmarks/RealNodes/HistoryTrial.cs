@@ -34,8 +34,12 @@ public sealed class HistoryTrial
     private readonly SignedClient _signed;
     private readonly List<Isolation> _isolations = [];
 
-    private HistoryTrial(ChildCluster cluster, string secret) => (_cluster, _signed) = (cluster, new SignedClient(
-        cluster.Client, new PeerCredentials(new RequestSigner([secret], TimeProvider.System), new(), false)));
+    private HistoryTrial(ChildCluster cluster, string secret)
+    {
+        _cluster = cluster;
+        _signed = new SignedClient(
+            cluster.Client, new PeerCredentials(new RequestSigner([secret], TimeProvider.System), new(), false));
+    }
 
     /// <summary>Returns random steps, and a last one in which two nodes have time to forget the other three.</summary>
     /// <param name="count">Number of random steps.</param>
@@ -59,7 +63,8 @@ public sealed class HistoryTrial
         IEnumerable<FaultStep> steps, bool hasVoters, int seed, params string[] flags)
     {
         using var cluster = new ChildCluster();
-        var (secret, token) = (RandomNumberGenerator.GetHexString(32), RandomNumberGenerator.GetHexString(32));
+        var secret = RandomNumberGenerator.GetHexString(32);
+        var token = RandomNumberGenerator.GetHexString(32);
         await File.WriteAllTextAsync(cluster.FolderOf("secret"), secret);
         await File.WriteAllTextAsync(cluster.FolderOf("token"), token);
         string[] voters = hasVoters ? ["--voters", "n0,n1,n2,n3,n4"] : [];
@@ -87,7 +92,8 @@ public sealed class HistoryTrial
     {
         int[] order = [.. Enumerable.Range(0, Nodes)];
         random.Shuffle(order);
-        var (killed, frozen) = (random.Next(3), random.Next(3));
+        var killed = random.Next(3);
+        var frozen = random.Next(3);
         return new FaultStep
         {
             Killed = order[..killed],
@@ -101,7 +107,9 @@ public sealed class HistoryTrial
     private async Task RunAsync(FaultStep step, HistoryClients clients)
     {
         ChildNode[] Of(IEnumerable<int> numbers) => [.. numbers.Select(number => _cluster.Nodes[number])];
-        var (side, killed, frozen) = (Of(step.Side), Of(step.Killed), Of(step.Frozen));
+        var side = Of(step.Side);
+        var killed = Of(step.Killed);
+        var frozen = Of(step.Frozen);
         var running = _cluster.Nodes.Except(killed).Except(frozen).ToArray();
         await SetNetworkAsync(side, step.Loss);
         Array.ForEach(killed, node => node.Kill());
@@ -135,7 +143,10 @@ public sealed class HistoryTrial
         try
         {
             await ChildNode.UntilAsync(async () =>
-                (held = await Task.WhenAll(_cluster.Nodes.Select(node => node.ValueAsync()))).Distinct().Count() == 1);
+            {
+                held = await Task.WhenAll(_cluster.Nodes.Select(node => node.ValueAsync()));
+                return held.Distinct().Count() == 1;
+            });
         }
         catch (TimeoutException)
         {

@@ -93,7 +93,8 @@ internal static class NodesBenchmark
         var before = cluster.Nodes.Sum(ProcessorSecondsOf);
         await Task.Delay(rest);
         var load = (cluster.Nodes.Sum(ProcessorSecondsOf) - before) / Nodes / rest.TotalSeconds;
-        var (memory, starts) = (cluster.Nodes.Average(MegabytesOf), new List<long>());
+        var memory = cluster.Nodes.Average(MegabytesOf);
+        var starts = new List<long>();
         foreach (var node in cluster.Nodes)
         {
             node.Kill();

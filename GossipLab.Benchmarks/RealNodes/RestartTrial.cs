@@ -36,7 +36,8 @@ public static class RestartTrial
         using var cluster = new ChildCluster();
         await cluster.StartAsync(2, index =>
             keepsData ? ["--data", cluster.FolderOf(FormattableString.Invariant($"data{index}")), .. flags] : flags);
-        var (results, value) = (new List<(string, TimeSpan)>(), 100);
+        var results = new List<(string, TimeSpan)>();
+        var value = 100;
         foreach (var ((kind, time), index) in stops.SelectMany(stop => new[] { (stop, 0), (stop, 1) }))
         {
             var node = cluster.Nodes[index];
@@ -45,7 +46,15 @@ public static class RestartTrial
             await Task.Delay(time);
 
             var watch = Stopwatch.StartNew();
-            await (kind == StopKind.Freeze ? node.SignalAsync("CONT") : node.StartAndWaitAsync());
+            if (kind == StopKind.Freeze)
+            {
+                await node.SignalAsync("CONT");
+            }
+            else
+            {
+                await node.StartAndWaitAsync();
+            }
+
             await cluster.UntilAllHoldAsync(value.ToString(CultureInfo.InvariantCulture));
             await ChildNode.UntilAsync(() => node.SetAsync(++value));
             await cluster.UntilAllHoldAsync(value.ToString(CultureInfo.InvariantCulture));

@@ -12,7 +12,10 @@ internal sealed class SerfAgent : IDisposable
 
     private SerfAgent(Process process, int number)
     {
-        (_process, Name, Address, Rpc) = (process, $"n{number}", AddressOf(number), RpcOf(number));
+        _process = process;
+        Name = $"n{number}";
+        Address = AddressOf(number);
+        Rpc = RpcOf(number);
         process.OutputDataReceived += (_, line) => Add(line.Data);
         process.BeginOutputReadLine();
     }

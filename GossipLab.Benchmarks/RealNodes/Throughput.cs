@@ -45,7 +45,10 @@ public static class Throughput
             var count = 0;
             while (watch.Elapsed < Span)
             {
-                count += await ask() ? 1 : 0;
+                if (await ask())
+                {
+                    count++;
+                }
             }
 
             return count;

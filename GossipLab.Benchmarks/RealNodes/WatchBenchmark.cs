@@ -72,7 +72,9 @@ internal static class WatchBenchmark
     {
         TimeSpan Used() => agents.Aggregate(TimeSpan.Zero, (sum, agent) => sum + agent.ProcessorTime);
 
-        var (start, before, oldest) = (DateTime.UtcNow, Used(), 0.0);
+        var start = DateTime.UtcNow;
+        var before = Used();
+        var oldest = 0.0;
         var dashboardBefore = dashboard?.Process.ProcessorTime ?? default;
         while (DateTime.UtcNow - start < span)
         {
@@ -94,7 +96,8 @@ internal static class WatchBenchmark
     // Compares the time at which an agent logs the death with the time at which the page shows its belief.
     private static async Task PrintDelaysAsync(List<SerfAgent> agents, IPage page)
     {
-        var (killedAt, victim) = (DateTime.UtcNow, agents[^1]);
+        var killedAt = DateTime.UtcNow;
+        var victim = agents[^1];
         victim.Kill();
         var observers = agents.Take(MaxDelays).ToArray();
         var shown = await page.EvaluateAsync<double[]>("""

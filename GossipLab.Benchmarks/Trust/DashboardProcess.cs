@@ -22,7 +22,8 @@ public sealed class DashboardProcess : IDisposable
 
     private DashboardProcess(Process process, Uri address)
     {
-        (_process, Address) = (process, address);
+        _process = process;
+        Address = address;
         ReadLogAsync(process.StandardOutput).Observe(); // Ends with the process.
     }
 

@@ -20,7 +20,8 @@ internal sealed class FlatMemoryCheck : ITrustCheck
         using var dashboard = await DashboardProcess.StartAsync("--labs-evict-after", "00:00:30");
         await using var staying = await LabCrowd.OpenAsync(
             dashboard.Address, scale.Of(full: Staying, quick: 1), static _ => "/lab?s=hello");
-        var (watch, visits) = (Stopwatch.StartNew(), staying.Frames.Count);
+        var watch = Stopwatch.StartNew();
+        var visits = staying.Frames.Count;
         var peaks = new List<(TimeSpan At, long Bytes)>();
         var errors = new HashSet<string>();
         while (watch.Elapsed < time)

@@ -21,7 +21,8 @@ internal sealed class FrameReading : IAsyncDisposable
 
     private FrameReading(Uri hub, string watchId, TimeSpan delay)
     {
-        (WatchId, _delay) = (watchId, delay);
+        WatchId = watchId;
+        _delay = delay;
         _hub = new HubConnectionBuilder().WithUrl(hub, options =>
         {
             options.SkipNegotiation = true;

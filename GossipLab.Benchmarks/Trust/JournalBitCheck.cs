@@ -17,7 +17,8 @@ internal sealed class JournalBitCheck : ITrustCheck
             var newest = Write(folder, scale.Of(full: 100, quick: 5), new Random(scale.Seed));
             var file = Path.Combine(folder, "state.log");
             var whole = await File.ReadAllBytesAsync(file);
-            var (silent, lost) = (0, 0);
+            var silent = 0;
+            var lost = 0;
             for (var bit = 0; bit < 8 * whole.Length; bit++)
             {
                 byte[] damaged = [.. whole];
@@ -25,8 +26,15 @@ internal sealed class JournalBitCheck : ITrustCheck
                 await File.WriteAllBytesAsync(file, damaged);
                 using var journal = new NodeJournal(folder);
                 var found = journal.Load();
-                silent += found.Damage is null ? 1 : 0;
-                lost += found.State == newest && found.LostStates == 0 ? 0 : 1;
+                if (found.Damage is null)
+                {
+                    silent++;
+                }
+
+                if (found.State != newest || found.LostStates != 0)
+                {
+                    lost++;
+                }
             }
 
             return new TrustResult(silent == 0 && lost == 0, string.Create(CultureInfo.InvariantCulture,

@@ -42,7 +42,9 @@ internal sealed record LabFigures
         await ChildNode.UntilAsync(() => Task.FromResult(viewers.All(viewer =>
             viewer.Count.Frames > 0 || viewer.Error is not null)));
         var before = viewers.Select(viewer => viewer.Count).ToList();
-        var (watch, busy, own) = (Stopwatch.StartNew(), dashboard.ProcessorTime, Environment.CpuUsage.TotalTime);
+        var watch = Stopwatch.StartNew();
+        var busy = dashboard.ProcessorTime;
+        var own = Environment.CpuUsage.TotalTime;
         await Task.Delay(time);
         var seconds = watch.Elapsed.TotalSeconds;
         var got = viewers.Select((viewer, index) => viewer.Count - before[index]).ToList();

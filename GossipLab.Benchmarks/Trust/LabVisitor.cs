@@ -24,7 +24,8 @@ internal sealed partial class LabVisitor : IAsyncDisposable
 
     private LabVisitor(Uri dashboard, CookieContainer cookies)
     {
-        (_dashboard, _cookies) = (dashboard, cookies);
+        _dashboard = dashboard;
+        _cookies = cookies;
         var builder = new HubConnectionBuilder().WithUrl(new Uri(dashboard, "_blazor"), Direct);
         builder.Services.AddSingleton<IHubProtocol>(new BlazorPackProtocol());
         _circuit = builder.Build();

@@ -23,12 +23,17 @@ internal sealed class MutatedMessageCheck : ITrustCheck
         var samples = Samples();
         var random = new Random(scale.Seed);
         var count = scale.Of(full: 10_000_000, quick: 100_000);
-        var (valid, most) = (0, 0L);
+        var valid = 0;
+        var most = 0L;
         for (var run = 0; run < count; run++)
         {
             var message = Mutate(samples, random);
             var before = GC.GetAllocatedBytesForCurrentThread();
-            valid += IsValid(message, isPacket: run % 2 == 0) ? 1 : 0;
+            if (IsValid(message, isPacket: run % 2 == 0))
+            {
+                valid++;
+            }
+
             most = Math.Max(most, GC.GetAllocatedBytesForCurrentThread() - before);
         }
 

@@ -62,14 +62,20 @@ internal static class EstimateValidation
     {
         output.WriteLine("| settings | cluster | reported per day | long run per day | events | ratio |");
         output.WriteLine("|---|---|--:|--:|--:|--:|");
-        var (compared, tooLow) = (new List<(double Rate, bool IsNear)>(), 0);
+        var compared = new List<(double Rate, bool IsNear)>();
+        var tooLow = 0;
         foreach (var (settings, text, cluster) in Points)
         {
             var plan = TuningPlan.For(GossipConfiguration.Read(text), cluster);
             var reported = Search.FalseDeaths(plan);
-            var (rate, (truth, events)) = (reported.PerDay, Count(plan));
+            var rate = reported.PerDay;
+            var (truth, events) = Count(plan);
             var ratio = rate.Value / truth.Value;
-            tooLow += rate.High < truth.Low ? 1 : 0;
+            if (rate.High < truth.Low)
+            {
+                tooLow++;
+            }
+
             compared.AddRange(events < MinEvents ? [] : [(truth.Value, ratio is >= 1 / MaxFactor and <= MaxFactor)]);
             output.WriteLine($"| {settings} | {Describe(cluster)} | {Text(rate)}, "
                 + $"{(reported.Basis == FalseDeathBasis.Model ? "model" : "counted")} | {Text(truth)} | {events} "
@@ -85,9 +91,11 @@ internal static class EstimateValidation
 
     private static (Estimate PerDay, int Events) Count(TuningPlan plan)
     {
-        var (simulation, nodes) = (plan.Simulation with { Seed = Search.OtherSeed }, plan.Cluster.Nodes);
+        var simulation = plan.Simulation with { Seed = Search.OtherSeed };
+        var nodes = plan.Cluster.Nodes;
         var lasts = TimeSpan.FromSeconds(Math.Min(MaxRun.TotalSeconds, Math.Round(RunNodeSeconds / nodes)));
-        var (counts, events) = (new List<int>(), 0);
+        var counts = new List<int>();
+        var events = 0;
         while (events < WantedEvents && counts.Count * lasts.TotalSeconds * nodes < MaxNodeSeconds)
         {
             counts.Add(simulation.MeasureLong(plan.Options, counts.Count, lasts).FalseDeaths);

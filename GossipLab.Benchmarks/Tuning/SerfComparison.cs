@@ -35,7 +35,8 @@ internal static class SerfComparison
         {
             var plan = TuningPlan.For(GossipConfiguration.Read($$"""{ "node_name": "a", "profile": "{{profile}}" }"""),
                 new TuningCluster { Nodes = nodes, Loss = Ratio.Percent(percent) });
-            var (simulated, spared) = (Simulate(plan, delaysStreams: true), Simulate(plan, delaysStreams: false));
+            var simulated = Simulate(plan, delaysStreams: true);
+            var spared = Simulate(plan, delaysStreams: false);
             var probes = Estimate.OfRate([log.FailedProbes], duration.TotalHours);
             var deaths = Estimate.OfRate([log.FalseDeaths], duration.TotalHours);
             await output.WriteLineAsync($"| {profile} | {nodes} | {percent} % | {probes.Value:N0} "
@@ -64,7 +65,8 @@ internal static class SerfComparison
     private static async Task<SerfLog> ObserveAsync(
         (string Profile, int Nodes, uint LossPercent) point, TimeSpan duration)
     {
-        var (network, log) = (await ProgramNetwork.CreateAsync(point.Nodes), new SerfLog());
+        var network = await ProgramNetwork.CreateAsync(point.Nodes);
+        var log = new SerfLog();
         var agents = new List<ChildProgram>();
         try
         {

@@ -27,7 +27,11 @@ internal sealed class SerfLog
         {
             if (WordAfter("EventMemberFailed: ") is { } failed)
             {
-                FalseDeaths += IsCounting && _believedDead.All(pair => pair.Subject != failed) ? 1 : 0;
+                if (IsCounting && _believedDead.All(pair => pair.Subject != failed))
+                {
+                    FalseDeaths++;
+                }
+
                 _believedDead.Add((observer, failed));
             }
             else if (WordAfter("EventMemberJoin: ") is { } joined)

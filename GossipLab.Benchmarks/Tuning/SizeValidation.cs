@@ -20,7 +20,8 @@ internal static class SizeValidation
     {
         var draft = new TuneDraft { Nodes = Nodes };
         var plan = draft.Plan(draft.Configuration, out var error) ?? throw new UnreachableException(error);
-        var (ranked, simulation) = (Search.Finish(plan), plan.Simulation with { Seed = Search.OtherSeed });
+        var ranked = Search.Finish(plan);
+        var simulation = plan.Simulation with { Seed = Search.OtherSeed };
         output.WriteLine("| settings | figure | reported | full size | difference |\n|---|---|--:|--:|--:|");
         var isGood = true;
         foreach (var result in new[] { ranked.First(one => one.Candidate.Index == 0), ranked[0] })

@@ -26,14 +26,17 @@ internal static class TuneBenchmark
             new RunLimits { MaxParallel = Threads }, TimeProvider.System, NullLogger<RunScheduler>.Instance);
         await output.WriteLineAsync(
             "| members | CPU (s) | ratio | peak (MB) | runs | answer |\n|--:|--:|--:|--:|--:|---|");
-        var (first, isGood) = ((double?)null, true);
+        var first = (double?)null;
+        var isGood = true;
         foreach (var nodes in Sizes)
         {
             var before = Environment.CpuUsage.TotalTime;
             var search = await SearchAsync(new TuneDraft { Nodes = nodes }, scheduler);
             var seconds = (Environment.CpuUsage.TotalTime - before).TotalSeconds;
             using var process = Process.GetCurrentProcess();
-            var (ratio, megabytes) = (seconds / (first ??= seconds), process.PeakWorkingSet64 / 1_000_000);
+            first ??= seconds;
+            var ratio = seconds / first.Value;
+            var megabytes = process.PeakWorkingSet64 / 1_000_000;
             var picture = search.Runner.Read(TuningPicture.Of);
             var best = picture.Best ?? throw new UnreachableException();
             var advice = TuningAdvice.Of(picture, search.ChangeTo(best.Candidate.Options).Settings);

@@ -40,8 +40,8 @@ internal static class TuningCommands
         var command = new Command("serf", "Compares false deaths of real Serf agents under packet loss with the "
             + "simulation. Needs Linux, \"serf\", \"ip\", \"iptables\" and \"unshare\". Exits with code 1 if a rate "
             + "clearly differs by more than 2 times.") { minutes };
-        command.SetAction(async (given, stop) => !ProgramNetwork.IsIsolated ? await ProgramNetwork.IsolateAsync(stop)
-            : await SerfComparison.RunAsync(TimeSpan.FromMinutes(given.GetValue(minutes) ?? 30), Console.Out) ? 0 : 1);
+        command.SetAction((given, stop) => ProgramNetwork.RunIsolatedAsync(
+            () => SerfComparison.RunAsync(TimeSpan.FromMinutes(given.GetValue(minutes) ?? 30), Console.Out), stop));
         return command;
     }
 }

@@ -50,10 +50,13 @@ internal sealed class ActionChooser(int seed)
         var before = _before;
         _before = [.. page.Controls.Select(control => control.Name)];
         var draw = _random.Next(100);
-        return draw < 3 ? new(WalkActionKind.Reload)
-            : draw < 5 ? new(WalkActionKind.Back)
-            : draw < 25 || page.Controls.Count == 0 ? new(WalkActionKind.Key, Text: Any(Keys))
-            : Use(ChooseControl(page.Controls, before));
+        return draw switch
+        {
+            < 3 => new(WalkActionKind.Reload),
+            < 5 => new(WalkActionKind.Back),
+            _ when draw < 25 || page.Controls.Count == 0 => new(WalkActionKind.Key, Text: Any(Keys)),
+            _ => Use(ChooseControl(page.Controls, before)),
+        };
     }
 
     private static string GroupOf(PageControl control) =>
@@ -64,11 +67,17 @@ internal sealed class ActionChooser(int seed)
         // The smallest of these exponential draws chooses each group in proportion to its weight.
         var chosen = controls.GroupBy(GroupOf).MinBy(group =>
             -Math.Log(1 - _random.NextDouble()) * Math.Sqrt(1 + _uses.GetValueOrDefault(group.Key))
-            / group.Max(control => control.Kind == "Link" ? LinkWeight
-                : control.Kind == "Node" || !before.Contains(control.Name) ? NewControlWeight : 1))!;
+            / group.Max(control => WeightOf(control, before)))!;
         _uses[chosen.Key] = _uses.GetValueOrDefault(chosen.Key) + 1;
         return Any([.. chosen]);
     }
+
+    private static double WeightOf(PageControl control, HashSet<string> before) => control.Kind switch
+    {
+        "Link" => LinkWeight,
+        "Node" => NewControlWeight,
+        _ => before.Contains(control.Name) ? 1 : NewControlWeight,
+    };
 
     private WalkAction Use(PageControl control) => control.Kind switch
     {

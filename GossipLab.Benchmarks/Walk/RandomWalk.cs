@@ -33,7 +33,8 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
     public async Task<int> WalkAsync(int seed, int actionCount, TextWriter output)
     {
         var chooser = new ActionChooser(seed);
-        var (done, violations) = (0, 0);
+        var done = 0;
+        var violations = 0;
         while (done < actionCount)
         {
             var (actions, violation) = await VisitAsync(chooser, Math.Min(ActionsPerVisit, actionCount - done));
@@ -62,8 +63,12 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
         var actions = new List<WalkAction>();
         while (actions.Count < count)
         {
-            var action = visit.Reading is { } page ? chooser.Choose(page)
-                : Start is null ? chooser.ChooseStart() : new(WalkActionKind.Open, Text: Start);
+            var action = visit.Reading switch
+            {
+                { } page => chooser.Choose(page),
+                null when Start is not null => new WalkAction(WalkActionKind.Open, Text: Start),
+                null => chooser.ChooseStart(),
+            };
             var (isDone, violation) = await visit.DoAsync(action);
             if (isDone)
             {

@@ -22,7 +22,9 @@ public sealed class WalkVisit : IAsyncDisposable
 
     private WalkVisit(IPage page, DashboardProcess dashboard, TimeSpan patience)
     {
-        (_page, _dashboard, Patience) = (page, dashboard, patience);
+        _page = page;
+        _dashboard = dashboard;
+        Patience = patience;
         page.PageError += (_, error) => _browserErrors.Enqueue(error);
         page.Console += (_, message) =>
         {
@@ -132,8 +134,14 @@ public sealed class WalkVisit : IAsyncDisposable
 
         if (action.Kind == WalkActionKind.Type)
         {
-            await (action.Text.Length > 0
-                ? _page.Keyboard.InsertTextAsync(action.Text) : _page.Keyboard.PressAsync("Delete"));
+            if (action.Text.Length > 0)
+            {
+                await _page.Keyboard.InsertTextAsync(action.Text);
+            }
+            else
+            {
+                await _page.Keyboard.PressAsync("Delete");
+            }
         }
         else if (await _page.EvaluateAsync<bool>("() => document.activeElement.matches('input, select, textarea')"))
         {
@@ -173,10 +181,12 @@ public sealed class WalkVisit : IAsyncDisposable
 
     private Task<PageError?> CheckClockAsync()
     {
-        var (last, moves) = (Reading?.Clock, 0);
+        var last = Reading?.Clock;
+        var moves = 0;
         return ExpectAsync("the clock does what the play button says", page =>
         {
-            var (before, now) = (last, page.Clock);
+            var before = last;
+            var now = page.Clock;
             last = now;
             if (now is null || now.Says == "busy")
             {
@@ -188,7 +198,11 @@ public sealed class WalkVisit : IAsyncDisposable
                 return now.Ms > before?.Ms ? null : $"it says \"playing\" and stays at {now.Ms} ms";
             }
 
-            moves += now == before ? 0 : 1;
+            if (now != before)
+            {
+                moves++;
+            }
+
             return now == before && moves <= MaxMovesWhilePaused ? null : "it says \"paused\" and advances";
         });
     }
@@ -270,12 +284,22 @@ public sealed class WalkVisit : IAsyncDisposable
         && (error.Contains("JSDisconnectedException", StringComparison.Ordinal)
             || error.Contains("VirtualizeJsInterop.DisposeAsync", StringComparison.Ordinal));
 
-    private PageError? FindError() =>
-        _dashboard.TakeErrors().FirstOrDefault(logged => !IsOfClosedPage(logged)) is { } first
-            ? new PageError("the server logs no error", first)
-        : _browserErrors.TryDequeue(out var error) ? new PageError("the browser logs no error", error)
-        : Reading?.HasCrashed == true
-            ? new PageError("no page crashes", $"{Reading.Path} shows an unhandled error") : null;
+    private PageError? FindError()
+    {
+        if (_dashboard.TakeErrors().FirstOrDefault(logged => !IsOfClosedPage(logged)) is { } first)
+        {
+            return new PageError("the server logs no error", first);
+        }
+
+        if (_browserErrors.TryDequeue(out var error))
+        {
+            return new PageError("the browser logs no error", error);
+        }
+
+        return Reading?.HasCrashed == true
+            ? new PageError("no page crashes", $"{Reading.Path} shows an unhandled error")
+            : null;
+    }
 }
 
 /// <summary>A rule that a page has violated.</summary>

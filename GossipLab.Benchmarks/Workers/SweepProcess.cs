@@ -24,7 +24,8 @@ internal sealed class SweepProcess : IDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         })!; // A new process is always started, so the result is not null.
-        (_output, _notes) = (_process.StandardOutput.ReadToEndAsync(), _process.StandardError.ReadToEndAsync());
+        _output = _process.StandardOutput.ReadToEndAsync();
+        _notes = _process.StandardError.ReadToEndAsync();
         _meter = MeasureAsync();
     }
 
@@ -121,8 +122,8 @@ internal sealed class SweepProcess : IDisposable
             try
             {
                 _process.Refresh();
-                (ProcessorTime, MaxBytes) =
-                    (_process.TotalProcessorTime, Math.Max(MaxBytes, _process.WorkingSet64));
+                ProcessorTime = _process.TotalProcessorTime;
+                MaxBytes = Math.Max(MaxBytes, _process.WorkingSet64);
             }
             catch (Exception ended) when (ended is InvalidOperationException or Win32Exception)
             {

@@ -43,15 +43,24 @@ internal static partial class WorkerBenchmark
             await alone.EndAsync();
         }
 
-        var (killed, begun, fault) = (new int[2], 0, isFreeze ? "frozen" : "killed");
+        var killed = new int[2];
+        var begun = 0;
+        var fault = isFreeze ? "frozen" : "killed";
         var isSame = true;
         while (killed.Sum() < kills)
         {
             var kept = $"kept{begun++}";
-            await (isFreeze
-                ? FreezeDuringAsync(sweep, kept, kills, killed, random)
-                : KillDuringAsync(sweep, kept, kills, killed, random));
-            var (runs, expected) = (sweep.RunsIn(kept), sweep.RunsIn("alone"));
+            if (isFreeze)
+            {
+                await FreezeDuringAsync(sweep, kept, kills, killed, random);
+            }
+            else
+            {
+                await KillDuringAsync(sweep, kept, kills, killed, random);
+            }
+
+            var runs = sweep.RunsIn(kept);
+            var expected = sweep.RunsIn("alone");
             var isEqual = sweep.ResultsOf(kept) == sweep.ResultsOf("alone") && runs == expected;
             isSame &= isEqual;
             await to.WriteLineAsync(string.Create(CultureInfo.InvariantCulture,
@@ -66,14 +75,19 @@ internal static partial class WorkerBenchmark
 #pragma warning disable CA2000 // All processes have ended when the method returns.
     private static async Task KillDuringAsync(SharedSweep sweep, string kept, int kills, int[] killed, Random random)
     {
-        var (coordinator, workers) = (sweep.Start(kept), new[] { sweep.Help(), sweep.Help() });
+        var coordinator = sweep.Start(kept);
+        var workers = new[] { sweep.Help(), sweep.Help() };
         var end = coordinator.EndAsync();
         while (await Task.WhenAny(end, Task.Delay(random.Next(2_000, 12_000))) != end && killed.Sum() < kills)
         {
             var victim = random.Next(3);
             if (victim < workers.Length)
             {
-                killed[0] += await workers[victim].KillAsync() ? 1 : 0;
+                if (await workers[victim].KillAsync())
+                {
+                    killed[0]++;
+                }
+
                 workers[victim] = sweep.Help();
             }
             else if (await coordinator.KillAsync())
@@ -116,12 +130,17 @@ internal static partial class WorkerBenchmark
     private static async Task<bool> CompareAsync(string name, SweepPlan plan, string? address, TextWriter to)
     {
         using var sweep = new SharedSweep(plan, address);
-        var (isSame, alone) = (true, 0.0);
+        var isSame = true;
+        var alone = 0.0;
         for (var processes = 1; processes <= MaxProcesses; processes++)
         {
             var watch = Stopwatch.StartNew();
             var (perRun, memory, shares) = await MeasureAsync(sweep, processes);
-            alone = processes == 1 ? perRun : alone;
+            if (processes == 1)
+            {
+                alone = perRun;
+            }
+
             var isEqual = sweep.ResultsOf($"{processes}") == sweep.ResultsOf("1");
             isSame &= isEqual && shares.Count(share => share > 0) == processes;
             await to.WriteLineAsync(string.Create(CultureInfo.InvariantCulture,
@@ -140,8 +159,10 @@ internal static partial class WorkerBenchmark
         using var coordinator = sweep.Start($"{processes}", isAlone: processes == 1);
         var end = coordinator.EndAsync();
         double UsedMs() => workers.Append(coordinator).Sum(process => process.ProcessorTime.TotalMilliseconds);
-        var (runsBefore, usedBefore) = (await sweep.UntilStoredAsync($"{processes}", 0.6, end), UsedMs());
-        var (runs, used) = (await sweep.UntilStoredAsync($"{processes}", 0.95, end), UsedMs());
+        var runsBefore = await sweep.UntilStoredAsync($"{processes}", 0.6, end);
+        var usedBefore = UsedMs();
+        var runs = await sweep.UntilStoredAsync($"{processes}", 0.95, end);
+        var used = UsedMs();
         var (_, _, notes) = await end;
         int[] shares = processes == 1 ? [100] : [.. Shares().Matches(notes).Select(share => int.Parse(share.Value))];
         foreach (var worker in workers)

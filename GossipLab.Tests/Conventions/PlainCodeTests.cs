@@ -10,17 +10,17 @@ public sealed class PlainCodeTests
     // Older code. These numbers may only fall. A project that is not listed was a part of Services.
     private static readonly Dictionary<string, int> Allowance = new()
     {
-        ["GossipLab.Analysis"] = 264,
-        ["GossipLab.Benchmarks"] = 116,
-        ["GossipLab.Cli"] = 28,
-        ["GossipLab.Core"] = 125,
-        ["GossipLab.Membership"] = 14,
-        ["GossipLab.Node"] = 21,
-        ["GossipLab.Programs"] = 21,
+        ["GossipLab.Analysis"] = 0,
+        ["GossipLab.Benchmarks"] = 0,
+        ["GossipLab.Cli"] = 0,
+        ["GossipLab.Core"] = 0,
+        ["GossipLab.Membership"] = 0,
+        ["GossipLab.Node"] = 0,
+        ["GossipLab.Programs"] = 0,
         ["GossipLab.Services"] = 334,
-        ["GossipLab.Simulation"] = 236,
+        ["GossipLab.Simulation"] = 0,
         ["GossipLab.Web"] = 263,
-        ["GossipLab.Workers"] = 8,
+        ["GossipLab.Workers"] = 0,
     };
 
     private static readonly List<SyntaxNode> Components =
@@ -91,6 +91,7 @@ public sealed class PlainCodeTests
     [InlineData("x = await (c ? ReadAsync() : LoadAsync());")]
     [InlineData("x = new Point { X = c ? 1 : X, [0] = 2, Inner = { Y = 3 } };")]
     [InlineData("x = point with { X = c ? 1 : X };")]
+    [InlineData("a?.B?.C = y;")]
     [InlineData("void Set() => x = y;")]
     [InlineData("Table Get() => x ??= new();")]
     [InlineData("On(value => x = value);")]
