@@ -137,11 +137,12 @@ public sealed partial class MemberlistHost
             _serf.Join();
         }
 
+        // The name was in use before.
         if (_joined.Task.IsFaulted)
         {
             _joined = _loop.CreateSource<bool>();
         }
- // The name was in use before.
+
         _afterBatch.Add(_joined);
     }
 
@@ -172,11 +173,12 @@ public sealed partial class MemberlistHost
 
     private void FailJoin(string problem)
     {
+        // An earlier reason is replaced.
         if (_joined.Task.IsFaulted)
         {
             _joined = _loop.CreateSource<bool>();
         }
- // An earlier reason is replaced.
+
         _joined.TrySetException(new InvalidOperationException(problem));
     }
 
