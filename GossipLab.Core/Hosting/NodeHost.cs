@@ -1,7 +1,7 @@
 using System.Threading;
 using System.Threading.Tasks;
-using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire;
 
@@ -12,7 +12,7 @@ namespace GossipLab.Core.Hosting;
 /// then saves the state, and only then sends messages and answers. No other node or client therefore learns of a change
 /// that a crash could still undo. The number of queued inputs is limited; further inputs are dropped, as on a network.
 /// </summary>
-public sealed partial class NodeHost : IAsyncDisposable
+public sealed class NodeHost : IAsyncDisposable
 {
     /// <summary>Maximum number of queued inputs.</summary>
     public const int MaxWaiting = 8_192;
@@ -20,15 +20,20 @@ public sealed partial class NodeHost : IAsyncDisposable
     /// <summary>Maximum size of all queued messages, in bytes.</summary>
     public const long MaxWaitingBytes = 64 << 20;
 
+    /// <summary>Maximum number of sets that wait for earlier majority writes; further sets are refused.</summary>
+    public const int MaxQueuedSets = 256;
+
     private readonly HostLoop _loop;
-    private readonly NodeHostOptions _options;
     private readonly TimeProvider _time;
-    private readonly AddressBook _book;
-    private readonly GossipNode _node;
-    private readonly ITransport _transport;
-    private readonly INodeStore? _store;
+    private readonly HostedNode _hosted;
+    private readonly NodeMessenger _messenger;
+    private readonly CatchUp _catchUp;
+    private readonly StateSaver _saver;
+    private readonly LocalSets _localSets;
+    private readonly MajoritySets _majoritySets;
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _waitingBytes;
+    private volatile NamedValue? _published;
 
     /// <summary>Creates the node; <see cref="Start"/> starts it.</summary>
     /// <param name="options">The settings of the node.</param>
@@ -48,35 +53,28 @@ public sealed partial class NodeHost : IAsyncDisposable
             throw new ArgumentException($"the protocol {kind} runs only in the simulator", nameof(options));
         }
 
-        _options = options;
-        _transport = transport;
-        _store = store;
+        var book = HostedNode.CreateBook(options);
+        var found = store?.Load() ?? new StoreLoadResult(null);
         _time = time ?? TimeProvider.System;
-        _loop = new HostLoop(MaxWaiting, _time)
-        {
-            Fire = timer => RunTurn((in turn) => _node!.Fire(turn, timer)), // It is created before the loop starts.
-            EndBatch = Commit,
-            TakeDeferred = () => CanDecideSets && _waitingSets.TryDequeue(out var set) ? set : null,
-        };
-        _book = new AddressBook(options.Name, options.Address, options.MaxMembers);
-        AddVoters(options);
-        AddFounders(options);
-        _random = RandomFor(options.Name, options.Seed);
-        var disk = ReadStore();
-        _node = new GossipNode(AddressBook.Self, Protocol(options), new StaticRoster(options.Voters.Count), disk);
-        _book.IsNeeded = IsNeeded;
-        _book.RecordedAddress = id => _node.Swim?.AddressOf(id) ?? default;
-        ShowFound(disk);
+        _loop = new HostLoop(MaxWaiting, _time) { Fire = Fire, EndBatch = Commit, TakeDeferred = TakeWaitingSet };
+        _hosted = new HostedNode(options, book, found.State, _loop.Timers);
+        _messenger = new NodeMessenger(_hosted, transport);
+        _catchUp = new CatchUp(_hosted, found);
+        _saver = new StateSaver(_hosted, _catchUp, store, found) { ErrorChanged = why => StoreChanged?.Invoke(why) };
+        _localSets = new LocalSets(_hosted, _catchUp, _saver);
+        _majoritySets = new MajoritySets(_hosted, _catchUp, _saver);
+        book.IsNeeded = id => _hosted.Uses(id) || _saver.Value.Writer == id;
+        PublishValue();
     }
 
     /// <summary>The name of the node.</summary>
-    public string Name => _options.Name;
+    public string Name => Options.Name;
 
     /// <summary>The settings of the node.</summary>
-    public NodeHostOptions Options => _options;
+    public NodeHostOptions Options => _hosted.Options;
 
     /// <summary>The counters of the host.</summary>
-    public HostCounters Counters { get; } = new();
+    public HostCounters Counters => _hosted.Counters;
 
     /// <summary>
     /// The last published value; null while the node does not know it, because its disk lost it. Can be read without
@@ -85,7 +83,7 @@ public sealed partial class NodeHost : IAsyncDisposable
     public NamedValue? Value => _published;
 
     /// <summary>Description of the damage found on the disk at the start of the node; null if there was none.</summary>
-    public string? StoreDamage => _found.Damage;
+    public string? StoreDamage => _saver.Damage;
 
     /// <summary>
     /// Called in the loop for every event, after the state was saved. The handler must be fast and may call
@@ -106,7 +104,7 @@ public sealed partial class NodeHost : IAsyncDisposable
     public int Waiting => _loop.Waiting;
 
     /// <summary>Starts the node. May be called once.</summary>
-    public void Start() => _loop.Start(Begin);
+    public void Start() => _loop.Start(_hosted.Start);
 
     /// <summary>Handles a received message.</summary>
     /// <param name="bytes">The encoded message; it must not change any more.</param>
@@ -134,12 +132,19 @@ public sealed partial class NodeHost : IAsyncDisposable
     /// <param name="expected">The generation that the current value must have; null for any.</param>
     /// <param name="cancel">Cancels the waiting. The value may be set nonetheless.</param>
     /// <returns>The result, available after the state was saved; with voters, by a majority of them.</returns>
-    public Task<SetOutcome> SetAsync(long value, long? expected = null, CancellationToken cancel = default) =>
-        _options.Voters.Count > 0 ? SetByMajorityAsync(value, expected, cancel) : AskAsync<SetOutcome>(() =>
+    public Task<SetOutcome> SetAsync(long value, long? expected = null, CancellationToken cancel = default)
+    {
+        if (Options.Voters.Count > 0)
         {
-            var outcome = Set(value, expected);
-            return () => Kept(outcome);
+            return SetByMajorityAsync(value, expected, cancel);
+        }
+
+        return AskAsync<SetOutcome>(() =>
+        {
+            var outcome = _localSets.Set(value, expected);
+            return () => _localSets.AfterSave(outcome);
         }, cancel, waits: true);
+    }
 
     /// <summary>Handles a value offered by a program that uses the article's protocol.</summary>
     /// <param name="value">The value.</param>
@@ -150,7 +155,7 @@ public sealed partial class NodeHost : IAsyncDisposable
         AskAsync<bool>(() =>
         {
             var offered = new VersionedValue(value, new Generation(generation), NodeId.None);
-            Receive(_book.Find(notifier), Message.Push(offered));
+            Receive(_hosted.Book.Find(notifier), Message.Push(offered));
             return static () => true;
         }, cancel);
 
@@ -170,7 +175,7 @@ public sealed partial class NodeHost : IAsyncDisposable
     /// <summary>Returns whether the node is joining and waits for an answer of a contact.</summary>
     /// <param name="cancel">Cancels the waiting.</param>
     public Task<bool> IsJoiningAsync(CancellationToken cancel = default) =>
-        AskAsync<bool>(() => () => _node.Swim?.IsJoining ?? false, cancel);
+        AskAsync<bool>(() => () => _hosted.Node.Swim?.IsJoining ?? false, cancel);
 
     /// <summary>
     /// Leaves the cluster, so that other members do not consider the node failed. Completes when the announcement has
@@ -181,9 +186,9 @@ public sealed partial class NodeHost : IAsyncDisposable
     {
         await AskAsync<bool>(() =>
         {
-            HandOverValue();
-            RunTurn((in turn) => _node.Leave(turn));
-            return () => _node.Swim is null && _left.TrySetResult();
+            _catchUp.HandOverValue();
+            _hosted.RunTurn((in turn) => _hosted.Node.Leave(turn));
+            return () => _hosted.Node.Swim is null && _left.TrySetResult();
         }, cancel).ConfigureAwait(false);
         await _left.Task.WaitAsync(cancel).ConfigureAwait(false);
     }
@@ -193,9 +198,9 @@ public sealed partial class NodeHost : IAsyncDisposable
     /// loop.
     /// </summary>
     /// <param name="what">The event.</param>
-    public HostEvent ToHostEvent(in NodeEvent what) => HostEvent.Of(what, _book, _time) with
+    public HostEvent ToHostEvent(in NodeEvent what) => HostEvent.Of(what, _hosted.Book, _time) with
     {
-        BlockedJoin = what.Rule == Rule.JoinBlocked ? FindBlockedJoin() : null,
+        BlockedJoin = what.Rule == Rule.JoinBlocked ? _hosted.FindBlockedJoin() : null,
     };
 
     /// <inheritdoc/>
@@ -213,45 +218,131 @@ public sealed partial class NodeHost : IAsyncDisposable
         void Input()
         {
             var found = act();
-            _answers.Add(() => answer.TrySetResult(found()));
+            _hosted.Output.Answers.Add(() => answer.TrySetResult(found()));
         }
 
-        await _loop.PostAsync(waits ? () => WhenCaughtUp(Input, cancel) : Input, cancel).ConfigureAwait(false);
+        Action input = waits ? () => _catchUp.WhenCaughtUp(Input, cancel) : Input;
+        await _loop.PostAsync(input, cancel).ConfigureAwait(false);
         return await _loop.WaitAsync(answer, cancel).ConfigureAwait(false);
     }
+
+    private async Task<SetOutcome> SetByMajorityAsync(long value, long? expected, CancellationToken cancel)
+    {
+        var answer = new TaskCompletionSource<SetOutcome>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await AskAsync<bool>(() =>
+        {
+            _majoritySets.Enqueue(value, expected, answer, cancel);
+            return static () => true;
+        }, cancel, waits: true).ConfigureAwait(false);
+        return await _loop.WaitAsync(answer, cancel).ConfigureAwait(false);
+    }
+
+    private void Fire(Protocol.Timer timer) => _hosted.RunTurn((in turn) => _hosted.Node.Fire(turn, timer));
+
+    private Action? TakeWaitingSet() => _catchUp.TakeWaitingSet();
+
+    private WireError Take(ReadOnlyMemory<byte> bytes)
+    {
+        Interlocked.Add(ref _waitingBytes, -bytes.Length);
+        var error = _messenger.TryRead(bytes.Span, out var envelope);
+        if (error == WireError.None)
+        {
+            Receive(envelope.From, envelope.Message);
+        }
+
+        return error;
+    }
+
+    private void Receive(NodeId from, Message message)
+    {
+        _hosted.RunTurn((in turn) => _hosted.Node.Receive(turn, from, message));
+        _catchUp.NoteReceived(from, message);
+    }
+
+    // Ends a batch. A change is published only after it is saved.
+    private void Commit()
+    {
+        _majoritySets.BeginNext();
+        var wasLost = _catchUp.Status == OwnValueStatus.Lost;
+        _saver.Save();
+        _catchUp.EndBatch(_saver.IsSaved);
+        PublishValue();
+        _majoritySets.CheckRunning();
+        if (_catchUp.HasDecidableSets || _majoritySets.CanBeginNext)
+        {
+            _loop.Wake();
+        }
+
+        _hosted.CountMembers();
+        ReleaseOutput(wasLost);
+        _hosted.Book.RemoveUnused();
+    }
+
+    private void PublishValue()
+    {
+        var value = _hosted.Node.Store.Current;
+        var shown = _published;
+        if (_catchUp.Status == OwnValueStatus.Lost)
+        {
+            _published = null;
+        }
+        else if (shown is null || value.Value != shown.Value || value.Generation.Number != shown.Generation
+            || _hosted.Book.NameOf(value.Writer) != shown.Writer)
+        {
+            _published = _hosted.Named(value);
+        }
+    }
+
+    private void ReleaseOutput(bool wasLost)
+    {
+        var output = _hosted.Output;
+        foreach (var what in output.Events)
+        {
+            EventReported?.Invoke(what);
+            if (what.Rule == Rule.LeaveSpread)
+            {
+                output.Answers.Add(() => _left.TrySetResult());
+            }
+        }
+
+        output.Events.Clear();
+        foreach (var (to, message) in output.Messages)
+        {
+            // An outdated value must not be sent, even if the current one arrived later in the same batch.
+            if (!wasLost || !message.CarriesValue)
+            {
+                _messenger.Send(to, message);
+            }
+        }
+
+        output.Messages.Clear();
+        foreach (var answer in output.Answers)
+        {
+            answer();
+        }
+
+        output.Answers.Clear();
+    }
+
+    private HostReport Report()
+    {
+        var view = _hosted.Node.View();
+        var siblings = view.Siblings.Where(value => value != view.Value).Select(_hosted.Named);
+        return new HostReport
+        {
+            Name = Name,
+            Value = _published,
+            Siblings = _published is null ? [] : [.. siblings],
+            Unconfirmed = _hosted.FindUnconfirmed(),
+            Incarnation = view.Membership?.Incarnation.Number,
+            Health = view.Membership?.Health,
+            IsJoining = view.Membership?.IsJoining ?? false,
+            BlockedJoin = _hosted.FindBlockedJoin(),
+            IsCatchingUp = _catchUp.Status == OwnValueStatus.Unconfirmed,
+            StoreFault = _saver.Error,
+            StoreDamage = _saver.Damage,
+            IsLeaving = view.Membership?.IsLeaving ?? false,
+            Members = [.. (view.Membership?.Members ?? []).Select(row => _hosted.Named(row.Member))],
+        };
+    }
 }
-
-/// <summary>Result of an attempt to set the value.</summary>
-public enum SetResult
-{
-    /// <summary>The value is set, and saved if the node has a disk.</summary>
-    Set,
-
-    /// <summary>The generation is at its limit. Nothing changed.</summary>
-    OutOfBounds,
-
-    /// <summary>Another client set the value in the meantime. Nothing changed.</summary>
-    Changed,
-
-    /// <summary>The value could not be saved to disk. Nothing changed.</summary>
-    NotKept,
-
-    /// <summary>The node does not know the value of the cluster yet. Nothing changed.</summary>
-    NotCaughtUp,
-
-    /// <summary>No majority of the voters answered. Nothing changed.</summary>
-    NoMajority,
-
-    /// <summary>Too many sets wait for a majority, or this one has waited too long. Nothing changed.</summary>
-    Busy,
-
-    /// <summary>
-    /// The node has set the value, but no majority of the voters confirmed it in time. It may spread or be replaced.
-    /// </summary>
-    Unknown,
-}
-
-/// <summary>Result of an attempt to set the value, with the value that the node holds afterwards.</summary>
-/// <param name="Result">The result.</param>
-/// <param name="Value">The value that the node holds.</param>
-public sealed record SetOutcome(SetResult Result, NamedValue Value);

@@ -3,7 +3,6 @@ using System.Text;
 using System.Threading;
 using System.Threading.Tasks;
 using GossipLab.Core.Membership;
-using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Wire.Memberlist;
 
@@ -14,7 +13,7 @@ namespace GossipLab.Core.Hosting.Memberlist;
 /// those of <see cref="SwimMembership"/>, which the simulator uses too. This class adds the names, the clock and what
 /// Serf needs. All inputs pass through one queue.
 /// </summary>
-public sealed partial class MemberlistHost : IAsyncDisposable
+public sealed class MemberlistHost : IAsyncDisposable
 {
     /// <summary>Maximum number of queued inputs; further packets are dropped.</summary>
     public const int MaxWaiting = 4096;
@@ -31,18 +30,18 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     /// <summary>Maximum size of a message to one member, in bytes.</summary>
     public const int MaxMessageBytes = 1 << 16;
 
+    // The simulator spreads its value with this kind of timer. Here, the tokens tell its uses apart.
+    private static readonly Protocol.Timer ContactTimer = Protocol.Timer.Of(TimerKind.ValueTick, 1);
+
     private readonly HostLoop _loop;
-    private readonly MemberlistHostOptions _options;
-    private readonly IMemberlistTransport _transport;
-    private readonly TimeProvider _time;
-    private readonly KeyedRandom _random;
-    private readonly AddressBook _book;
-    private readonly MemberlistTranslator _translator;
-    private readonly SwimMembership _swim;
-    private readonly ClusterPeers _peers;
-    private readonly ContactMonitor _contact;
-    private readonly SerfGossip _serf;
+    private readonly HostedMember _self;
+    private readonly BatchWaiters _waiters;
     private readonly SerfQueries _queries;
+    private readonly MessageReceiver _receiver;
+    private readonly Participation _participation;
+    private readonly MessageSender _sender;
+    private readonly MemberEvents _events;
+    private bool _hasLostContact;
 
     /// <summary>Creates the member; <see cref="Start"/> starts it.</summary>
     /// <param name="options">The settings.</param>
@@ -54,59 +53,61 @@ public sealed partial class MemberlistHost : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Contacts.Count, NodeHostOptions.MaxContacts);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.Meta.Length, MemberMeta.MaxBytes);
-        _options = options;
-        _transport = transport;
-        _time = time ?? TimeProvider.System;
-        _loop = new HostLoop(MaxWaiting, _time)
+        time ??= TimeProvider.System;
+        _loop = new HostLoop(MaxWaiting, time)
         {
             Fire = Fire, EndBatch = Publish, Ended = CancelWaiting, Schedule = options.Schedule,
         };
-        _joined = _loop.CreateSource<bool>();
-        _left = _loop.CreateSource<bool>();
-        _random = NodeHost.RandomFor(options.Name, options.Seed);
-        _book = new AddressBook(options.Name, options.Address, MaxNames, allowsAnyName: true);
-        _nonMember = _book.AddContact("0.0.0.0:1"); // Replaced with each use.
-        _translator = new MemberlistTranslator(_book, AddressOf) { Dropped = Drop };
-        _swim = new SwimMembership(AddressBook.Self, NodeAddress.Of(AddressBook.Self),
-            Protocol(options.Membership ?? MembershipOptions.Lan));
-        _peers = new ClusterPeers(_swim, _translator, transport, _random.Draw(DrawPurpose.Reconnect, Instant.Max));
-        _contact = new ContactMonitor(_peers, _time);
-        var member = new SerfMember(options.Name)
+        _self = new HostedMember(options, transport, time, _loop)
         {
-            EventReceived = (sent, isOwn) => EventReceived?.Invoke(sent, isOwn),
-            LeaveAnnounced = NoteLeave,
-            IsKnown = name => _swim.Remembers(_book.Find(name)),
-            Dropped = Drop,
+            Sent = Send,
+            Reported = Report,
+            Dropped = (reason, detail) => Dropped?.Invoke(reason, detail),
         };
-        _serf = new SerfGossip(member, _peers, _loop.Timers);
-        _queries = new SerfQueries(_serf, _peers, options.Keyring ?? new Keyring([]), Find)
+        _waiters = new BatchWaiters(_loop);
+        _queries = new SerfQueries(_self.Serf, _self.Peers, options.Keyring ?? new Keyring([]), _self.Find)
         {
-            Received = query => QueryReceived?.Invoke(query), Dropped = Drop,
+            Received = query => QueryReceived?.Invoke(query), Dropped = _self.Drop,
         };
-        _book.IsNeeded = id => _swim.Remembers(id) || _book.IsContact(id);
-        _book.RecordedAddress = _swim.AddressOf;
+        _receiver = new MessageReceiver(_self, _queries)
+        {
+            MembersMentioned = NoteAccusation,
+            MessageReceived = (from, payload) => MessageReceived?.Invoke(from, payload),
+        };
+        _participation = new Participation(_self, _receiver, _waiters)
+        {
+            Refused = problem => JoinRefused?.Invoke(problem),
+            Accused = accusation => Accused?.Invoke(accusation),
+        };
+        _sender = new MessageSender(_self, _receiver, _participation, Fail);
+        _events = new MemberEvents(_self) { LeaveSpread = _participation.NoteLeaveSpread };
+        _self.Serf.Member.LeaveAnnounced = _events.NoteLeave;
+        _self.Serf.Member.EventReceived = (sent, isOwn) => EventReceived?.Invoke(sent, isOwn);
     }
 
     /// <summary>The name of the member.</summary>
-    public string Name => _options.Name;
+    public string Name => _self.Name;
 
     /// <summary>Whether another member has listed the node as alive; also true if there are no contacts.</summary>
-    public bool HasJoined => _joined.Task.IsCompletedSuccessfully;
+    public bool HasJoined => _participation.Joined.IsCompletedSuccessfully;
 
     /// <summary>Whether the programs of the cluster use Serf, which passes on events and queries.</summary>
-    public bool IsSerf => _translator.Program.IsStated;
+    public bool IsSerf => _self.IsSerf;
 
     /// <summary>Whether the node leaves, has left or has ended.</summary>
-    public bool HasEnded => _isLeaving || Completion.IsCompleted;
+    public bool HasEnded => _participation.IsLeaving || Completion.IsCompleted;
 
     /// <summary>
     /// Whether the node is a member, and another one has answered it within 10 probe intervals. Also true for the only
     /// member of a cluster in which none has failed.
     /// </summary>
-    public bool IsInContact => HasJoined && !HasEnded && _contact.IsInContact;
+    public bool IsInContact => HasJoined && !HasEnded && _self.Contact.IsInContact;
+
+    /// <summary>Reason why the cluster does not accept the node at present; null if there is none.</summary>
+    public string? JoinProblem => _participation.Problem;
 
     /// <summary>Time since another member last answered the node; null if none did.</summary>
-    public TimeSpan? Silence => _contact.Silence;
+    public TimeSpan? Silence => _self.Contact.Silence;
 
     /// <summary>
     /// Completes when the loop ends: after disposal, or with an exception that indicates a bug, perhaps in a handler.
@@ -145,24 +146,46 @@ public sealed partial class MemberlistHost : IAsyncDisposable
 
     /// <summary>Returns a listed member; null if there is none. Call only from a handler of events.</summary>
     /// <param name="name">The name of the member.</param>
-    public ListedMember? Find(string name) => Find(_book.Find(name));
+    public ListedMember? Find(string name) => _self.Find(name);
 
     /// <summary>Starts the member. May be called once.</summary>
     public void Start() => _loop.Start(Begin);
+
+    /// <summary>Waits until another member lists the node as alive, and the members were reported.</summary>
+    /// <param name="cancel">Cancels the waiting.</param>
+    /// <exception cref="InvalidOperationException">
+    /// The node left before it joined. Or a contact answers but does not list the node, which stops trying. Or another
+    /// member uses the name: the node continues to try, and after it has joined, the method succeeds.
+    /// </exception>
+    public Task WaitForJoinAsync(CancellationToken cancel = default) => _participation.Joined.WaitAsync(cancel);
+
+    /// <summary>Makes one attempt to join the cluster of a member, in addition to the present one.</summary>
+    /// <param name="contact">The host and port of the member.</param>
+    /// <param name="cancel">Cancels the attempt.</param>
+    /// <returns>Null, or the reason why the contact does not list the node.</returns>
+    public Task<string?> JoinAsync(string contact, CancellationToken cancel = default) =>
+        _participation.JoinAsync(contact, cancel);
+
+    /// <summary>
+    /// Leaves the cluster, so that the other members list the node as left and not as failed. Completes when the
+    /// announcement has spread, or after <see cref="MembershipOptions.LeaveTimeout"/>.
+    /// </summary>
+    /// <param name="cancel">Cancels the waiting.</param>
+    public Task LeaveAsync(CancellationToken cancel = default) => _participation.LeaveAsync(cancel);
 
     /// <summary>Handles the messages of a received packet.</summary>
     /// <param name="from">The IP address and port of the sender.</param>
     /// <param name="messages">The messages.</param>
     /// <returns>False if the queue is full and the packet is dropped.</returns>
     public bool Receive(string from, IReadOnlyList<MemberlistMessage> messages) =>
-        _loop.TryPost(() => Take(from, messages));
+        _loop.TryPost(() => _receiver.TakePacket(from, messages));
 
     /// <summary>Handles a message of a connection.</summary>
     /// <param name="message">The message.</param>
     /// <param name="cancel">Cancels the waiting.</param>
     /// <returns>The answer; null if the connection is closed without one.</returns>
     public Task<MemberlistMessage?> AnswerAsync(MemberlistMessage message, CancellationToken cancel = default) =>
-        _loop.AskAsync(() => Answer(message), cancel);
+        _loop.AskAsync(() => _sender.Answer(message), cancel);
 
     /// <summary>Ends the member because of an unexpected error, which <see cref="Completion"/> then has.</summary>
     /// <param name="error">The error.</param>
@@ -206,7 +229,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
         await RequireSerfAsync("queries", cancel).ConfigureAwait(false);
         var open = await _loop.AskAsync(() => _queries.Ask(draft, _loop.CreateSource<bool>()), CancellationToken.None)
             .ConfigureAwait(false);
-        Task waiting = open.Complete.Task.WaitAsync(open.Query.Timeout, _time, cancel);
+        Task waiting = open.Complete.Task.WaitAsync(open.Query.Timeout, _self.Time, cancel);
         await waiting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var answers = await _loop.AskAsync(() => _queries.Close(open), CancellationToken.None).ConfigureAwait(false);
         cancel.ThrowIfCancellationRequested();
@@ -221,7 +244,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     public Task<bool> TellAsync(string address, ReadOnlyMemory<byte> payload, CancellationToken cancel = default)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(payload.Length, MaxMessageBytes);
-        return _transport.TellAsync(
+        return _self.Transport.TellAsync(
             address, new UserMessage(IsSerf ? SerfCodec.Write(new SerfDirectMessage(Name, payload)) : payload), cancel);
     }
 
@@ -233,7 +256,7 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     public async Task ForceLeaveAsync(string name, bool isPruned, CancellationToken cancel = default)
     {
         await RequireSerfAsync("forced leaves", cancel).ConfigureAwait(false);
-        await DoAndPublishAsync(() => _serf.TellAll(_serf.Member.ForceLeave(name, isPruned)), cancel)
+        await _waiters.DoAsync(() => _self.Serf.TellAll(_self.Serf.Member.ForceLeave(name, isPruned)), cancel)
             .ConfigureAwait(false);
     }
 
@@ -263,39 +286,103 @@ public sealed partial class MemberlistHost : IAsyncDisposable
     public Task AnnounceAsync(ReadOnlyMemory<byte> meta, CancellationToken cancel = default)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(meta.Length, MemberMeta.MaxBytes);
-        return _loop.DoAsync(() => RunTurn((in turn) => _swim.Announce(turn, ToMeta(meta))), cancel);
+        return _loop.DoAsync(() => _self.Announce(meta), cancel);
     }
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _loop.DisposeAsync();
 
+    /// <summary>Returns all listed members. Call only from a handler.</summary>
+    internal ListedMember[] ListMembers() => _self.ListMembers();
+
     private async Task SendAsync(SerfUserEvent sent, CancellationToken cancel)
     {
         await RequireSerfAsync("events", cancel).ConfigureAwait(false);
         var done = _loop.CreateSource<bool>();
-        await _loop.PostAsync(() => _serf.Enqueue(sent, done, cancel), cancel).ConfigureAwait(false);
+        await _loop.PostAsync(() => _self.Serf.Enqueue(sent, done, cancel), cancel).ConfigureAwait(false);
         await _loop.WaitAsync(done, cancel).ConfigureAwait(false);
     }
 
     private async Task RequireSerfAsync(string feature, CancellationToken cancel)
     {
         await WaitForJoinAsync(cancel).ConfigureAwait(false);
-        if (!IsSerf || _isLeaving)
+        if (!IsSerf || _participation.IsLeaving)
         {
             throw new InvalidOperationException(IsSerf
                 ? "The member has left the cluster." : $"This cluster has no {feature}: its programs do not use Serf.");
         }
     }
 
-    // The caller then sees the changes of members.
-    private async Task DoAndPublishAsync(Action act, CancellationToken cancel)
+    private void Begin()
     {
-        var published = _loop.CreateSource<bool>();
-        await _loop.PostAsync(() =>
-        {
-            act();
-            _afterBatch.Add(published);
-        }, cancel).ConfigureAwait(false);
-        await _loop.WaitAsync(published, cancel).ConfigureAwait(false);
+        _participation.Begin();
+        TickContact();
     }
+
+    private void Fire(Protocol.Timer timer)
+    {
+        if (timer == ContactTimer)
+        {
+            TickContact();
+        }
+        else if (timer == SerfGossip.GossipTimer)
+        {
+            _self.Serf.Tick();
+        }
+        else
+        {
+            _self.RunTurn((in turn) => _self.Swim.Fire(turn, timer));
+        }
+    }
+
+    private void TickContact()
+    {
+        _loop.Timers.Add(_self.Swim.Options.ProbeInterval, ContactTimer);
+        if (!_participation.IsMember)
+        {
+            return;
+        }
+
+        _self.Contact.Tick();
+        if (_hasLostContact == _self.Contact.IsInContact)
+        {
+            _hasLostContact = !_hasLostContact;
+            ContactChanged?.Invoke(!_hasLostContact);
+        }
+    }
+
+    private void Publish()
+    {
+        ForgetOldest();
+        _events.Publish(what => EventReported?.Invoke(what));
+        _self.Book.RemoveUnused();
+        _self.Serf.SendWaiting(_self.Contact.IsAnswered);
+        _waiters.ReleaseAll();
+    }
+
+    // A quarter more than necessary is removed, so that not every batch has to sort.
+    private void ForgetOldest()
+    {
+        if (_self.Swim.CountOf(MemberState.Dead) + _self.Swim.CountOf(MemberState.Left) > MaxGone)
+        {
+            _self.RunTurn((in turn) => _self.Swim.KeepNewestGone(turn, MaxGone * 3 / 4));
+        }
+
+        if (_self.Swim.FailedCount is > MaxFailed and var failed)
+        {
+            _self.Swim.KeepNewestFailed(MaxFailed * 3 / 4);
+            var forgotten = failed - _self.Swim.FailedCount;
+            _self.Drop(DropReason.FailedMembersForgotten,
+                $"{failed} members have failed; the oldest {forgotten} are no longer asked to return");
+        }
+    }
+
+    // The parts that make these calls are created before the parts that handle them.
+    private void Send(NodeId to, Message message) => _sender.Send(to, message);
+
+    private void Report(NodeEvent what) => _events.Add(what);
+
+    private void NoteAccusation(MemberlistMessage message) => _participation.NoteAccusation(message);
+
+    private void CancelWaiting() => _participation.CancelWaiting();
 }
