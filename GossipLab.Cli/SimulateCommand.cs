@@ -39,10 +39,10 @@ internal static class SimulateCommand
         {
             var scenario = WithSettings(Find(given.GetRequiredValue(name)), given.GetValue(settings) ?? []);
             scenario = scenario with { Seed = given.GetValue(seed) ?? scenario.Seed };
-            if (scenario.Program is { } program)
+            if (scenario.UserCode is { } code)
             {
-                throw new FormatException("the nodes of this file run a program; use gossiplab challenge "
-                    + $"{program.Challenge} PROGRAM --replay FILE");
+                throw new FormatException("the nodes of this file run user code; use gossiplab challenge "
+                    + $"{code.Challenge} NODE --replay FILE");
             }
 
             terminal.WarnOfVersion(scenario);

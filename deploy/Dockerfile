@@ -17,7 +17,7 @@ COPY GossipLab.Node/GossipLab.Node.csproj GossipLab.Node/
 COPY GossipLab.Workers/GossipLab.Workers.csproj GossipLab.Workers/
 COPY GossipLab.Simulation/GossipLab.Simulation.csproj GossipLab.Simulation/
 COPY GossipLab.Analysis/GossipLab.Analysis.csproj GossipLab.Analysis/
-COPY GossipLab.Programs/GossipLab.Programs.csproj GossipLab.Programs/
+COPY GossipLab.UserNodes/GossipLab.UserNodes.csproj GossipLab.UserNodes/
 COPY GossipLab.Labs/GossipLab.Labs.csproj GossipLab.Labs/Portable.props GossipLab.Labs/
 COPY GossipLab.Teaching/GossipLab.Teaching.csproj GossipLab.Teaching/
 COPY GossipLab.Services/GossipLab.Services.csproj GossipLab.Services/

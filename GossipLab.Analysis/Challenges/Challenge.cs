@@ -2,8 +2,8 @@ using GossipLab.Analysis.Challenges.Workloads;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Network;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
@@ -45,7 +45,7 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>The neighbors that a broadcast node is told. Default a grid.</summary>
     public NeighborShape Topology { get; init; }
 
-    /// <summary>Whether runs have the services from the start. Others get them when a program asks.</summary>
+    /// <summary>Whether runs have the services from the start. Others get them when a user node asks.</summary>
     public bool HasServices { get; init; }
 
     /// <summary>Upper limits for the figures of each run. Default none.</summary>
@@ -54,11 +54,11 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>Number of seeds of a check. Default 20.</summary>
     public int Seeds { get; init; } = 20;
 
-    /// <summary>How Maelstrom's verdict on the same program can differ, as sentences.</summary>
+    /// <summary>How Maelstrom's verdict on the same node can differ, as sentences.</summary>
     public string Maelstrom { get; init; } = "Maelstrom has no such test.";
 
-    /// <summary>Returns the run of one seed. Its nodes have no program yet.</summary>
-    /// <param name="seed">Decides requests, faults, latencies and the random numbers of the programs.</param>
+    /// <summary>Returns the run of one seed. Its nodes have no code yet.</summary>
+    /// <param name="seed">Decides requests, faults, latencies and the random numbers of the nodes.</param>
     public Scenario Draw(ulong seed)
     {
         var rng = new Rng(KeyedRandom.Mix(seed));
@@ -79,8 +79,8 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
             Network = new NetworkOptions { Latency = Latency },
             Commands = [.. commands.OrderBy(timed => timed.At)],
         };
-        return ProgramProtocol.Attach(scenario, Workload.Prepare(
-            this, new ProgramOptions(Name, Nodes) { HasServices = HasServices }));
+        return UserNodeProtocol.Attach(scenario, Workload.Prepare(
+            this, new UserNodeOptions(Name, Nodes) { HasServices = HasServices }));
     }
 
     /// <summary>Returns a run with about six requests, which a person can follow.</summary>

@@ -9,13 +9,13 @@ public static class ChallengeCatalog
     private const string OneRun = "Maelstrom judges one run, in real time and without latency between nodes. ";
     private const string LastRead = "It judges only the very last read; here every node's final read counts.";
     private const string OnlyFigures = "Maelstrom prints these figures for one run in real time, and does not judge "
-        + "them. Its latencies include the time that programs compute.";
+        + "them. Its latencies include the time that nodes compute.";
 
     private static readonly Challenge Echo = new("echo", "Echo", new EchoWorkload(), 1)
     {
         Task =
         [
-            "A node is a program that reads messages and writes messages. Each has a sender, a receiver and a `body`.",
+            "A node is code that reads messages and writes messages. Each has a sender, a receiver and a `body`.",
             "A client sends `{type: 'echo', echo: 'hello 7'}`. Reply with `{type: 'echo_ok', echo: 'hello 7'}`.",
         ],
         Hints = ["Press Run first, and read what is wrong.", "The text of the request is `request.body.echo`."],

@@ -1,28 +1,28 @@
 using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
 /// <summary>
-/// Judges a program: plays seed after seed until one fails, then shrinks and explains that run. It works in slices,
+/// Judges a user node: plays seed after seed until one fails, then shrinks and explains that run. It works in slices,
 /// so that its caller can show progress, cancel it, and share a thread.
 /// </summary>
 public sealed class ChallengeCheck : IDisposable
 {
-    private readonly Func<INodeProgram> _open;
+    private readonly Func<IUserCode> _open;
     private readonly CheckOptions _options;
     private readonly IEnumerator<ChallengeRun> _runs;
     private readonly List<IReadOnlyList<RunFigure>> _figures = [];
     private Challenge _challenge;
     private ChallengeRun? _current;
-    private INodeProgram? _program;
+    private IUserCode? _code;
 
     /// <summary>Creates a check that has not started.</summary>
     /// <param name="challenge">The challenge to pass.</param>
-    /// <param name="open">Returns the program for one run. If it is disposable, it is disposed after that run.</param>
+    /// <param name="open">Returns the code for one run. If it is disposable, it is disposed after that run.</param>
     /// <param name="options">Which runs to play.</param>
-    public ChallengeCheck(Challenge challenge, Func<INodeProgram> open, CheckOptions options)
+    public ChallengeCheck(Challenge challenge, Func<IUserCode> open, CheckOptions options)
     {
         _challenge = challenge;
         _open = open;
@@ -44,7 +44,7 @@ public sealed class ChallengeCheck : IDisposable
     {
         while (_current?.Continue(goesOn) is not false)
         {
-            CloseProgram();
+            CloseCode();
             if (!_runs.MoveNext())
             {
                 return true;
@@ -59,24 +59,24 @@ public sealed class ChallengeCheck : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
-        CloseProgram();
+        CloseCode();
         _runs.Dispose();
     }
 
     private static string? FindDifference(ChallengeRun first, ChallengeRun second) =>
         first.Turns.Zip(second.Turns, (one, again) => one.FindDifference(again)).OfType<string>().FirstOrDefault();
 
-    private void CloseProgram()
+    private void CloseCode()
     {
-        (_program as IDisposable)?.Dispose();
-        _program = null;
+        (_code as IDisposable)?.Dispose();
+        _code = null;
         _current = null;
     }
 
     private ChallengeRun Start(Scenario scenario)
     {
-        _program = _open();
-        return new ChallengeRun(_challenge, scenario, _program);
+        _code = _open();
+        return new ChallengeRun(_challenge, scenario, _code);
     }
 
     private IEnumerable<ChallengeRun> Plan()
@@ -85,13 +85,14 @@ public sealed class ChallengeCheck : IDisposable
         {
             var run = Start(Report.Replay ?? _challenge.Draw(_options.FirstSeed + (ulong)Report.PassedSeeds));
             yield return run;
-            if (run.Failure?.Crash?.Error.NeedsServices is true && run.Scenario.Program is { HasServices: false } setup)
+            if (run.Failure?.Crash?.Error.NeedsServices is true
+            && run.Scenario.UserCode is { HasServices: false } setup)
             {
                 _challenge = _challenge with { HasServices = true };
                 Report = Report with
                 {
                     Replay = Report.Replay is null ? null
-                        : ProgramProtocol.Attach(run.Scenario, setup with { HasServices = true }),
+                        : UserNodeProtocol.Attach(run.Scenario, setup with { HasServices = true }),
                 };
                 continue;
             }
@@ -176,10 +177,10 @@ public sealed record CheckOptions
     public Scenario? Replay { get; init; }
 
     /// <summary>
-    /// Whether the program runs in virtual time. Otherwise nothing is repeated or shrunk. Default true.
+    /// Whether the node runs in virtual time. Otherwise nothing is repeated or shrunk. Default true.
     /// </summary>
     public bool IsExact { get; init; } = true;
 
-    /// <summary>Whether the first seed runs twice, to find a program that reads the outside. Default true.</summary>
+    /// <summary>Whether the first seed runs twice, to find a user node that reads the outside. Default true.</summary>
     public bool RepeatsFirstSeed { get; init; } = true;
 }

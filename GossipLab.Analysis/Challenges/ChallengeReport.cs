@@ -1,11 +1,11 @@
 using GossipLab.Core.Primitives;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
-/// <summary>The verdict on a program, or what is known of it so far.</summary>
-/// <param name="Challenge">The challenge; with services if the program has asked for them.</param>
+/// <summary>The verdict on a user node, or what is known of it so far.</summary>
+/// <param name="Challenge">The challenge; with services if the node has asked for them.</param>
 /// <param name="PlannedSeeds">Number of runs that must pass.</param>
 public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
 {
@@ -44,7 +44,7 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     /// <summary>What is wrong in <see cref="Run"/>; null if no run fails.</summary>
     public RunFailure? Failure => Run?.Failure;
 
-    /// <summary>Whether a program stopped in its first turn, as after a syntax error. Nothing can be watched.</summary>
+    /// <summary>Whether a node stopped in its first turn, as after a syntax error. Nothing can be watched.</summary>
     public bool FailsAtStart => Failure?.Crash is var (error, _, _)
         && Run?.Turns.FirstOrDefault(turn => turn.Error == error) is { Previous: null };
 
@@ -63,13 +63,13 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
         ];
 
     /// <summary>Returns the run to watch, and the moment at which to pause it.</summary>
-    /// <param name="script">The source of the program, which the scenario then contains; null for none.</param>
+    /// <param name="script">The source code, which the scenario then contains; null for none.</param>
     /// <returns>The failing run; or a short example without a pause, if no single run shows what is wrong.</returns>
     public (Scenario Scenario, Instant? PauseAt) ToScenario(string? script)
     {
         var failed = Failure is { CanShrink: true } ? Run?.Scenario : null;
         var scenario = failed ?? Replay ?? Challenge.DrawExample(1);
-        var setup = scenario.Program!; // Runs of challenges have a program.
+        var setup = scenario.UserCode!; // Runs of challenges have user code.
         if (script is not null)
         {
             setup = setup with { Script = script, Record = null };
@@ -85,7 +85,7 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
             };
         }
 
-        return (ProgramProtocol.Attach(scenario, setup), failed is null ? null : Explanation?.PauseAt ?? Instant.Zero);
+        return (UserNodeProtocol.Attach(scenario, setup), failed is null ? null : Explanation?.PauseAt ?? Instant.Zero);
     }
 
     private static string TextOf(TimedCommand timed) => timed.Command is SendRequest request

@@ -3,21 +3,21 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
 /// <summary>
-/// Plays one scenario of a challenge with a program, and judges it. It stands between the simulator and the program,
+/// Plays one scenario of a challenge with a user node, and judges it. It stands between the simulator and the code,
 /// where it sees all that clients ask and are told.
 /// </summary>
-public sealed class ChallengeRun : INodeProgram, IClusterObserver
+public sealed class ChallengeRun : IUserCode, IClusterObserver
 {
-    private readonly INodeProgram _program;
+    private readonly IUserCode _code;
     private readonly SimulatedCluster _cluster;
     private readonly TraceHash _hash = new();
-    private readonly List<ProgramTurn> _turns = [];
+    private readonly List<UserNodeTurn> _turns = [];
     private readonly List<ClientOperation> _operations = [];
     private readonly Dictionary<(string Client, long Id), int> _open = [];
     private readonly Instant _lastCommand;
@@ -27,18 +27,18 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     /// <summary>Starts a run at time zero.</summary>
     /// <param name="challenge">The challenge that judges the run.</param>
     /// <param name="scenario">A run of this challenge; see <see cref="Challenge.Draw"/>.</param>
-    /// <param name="program">The program of the nodes.</param>
+    /// <param name="code">The code of the nodes.</param>
     /// <param name="observers">Further observers of the run.</param>
-    /// <exception cref="ArgumentException">The scenario is invalid, or its nodes run no program.</exception>
+    /// <exception cref="ArgumentException">The scenario is invalid, or its nodes run no user code.</exception>
     public ChallengeRun(
-        Challenge challenge, Scenario scenario, INodeProgram program, params IClusterObserver[] observers)
+        Challenge challenge, Scenario scenario, IUserCode code, params IClusterObserver[] observers)
     {
         Challenge = challenge;
-        _program = program;
+        _code = code;
         Scenario = scenario;
-        var setup = scenario.Program ?? throw new ArgumentException("the nodes run no program", nameof(scenario));
+        var setup = scenario.UserCode ?? throw new ArgumentException("the nodes run no user code", nameof(scenario));
         _lastCommand = scenario.Commands is [.., var last] ? last.At : Instant.Zero;
-        _cluster = new SimulatedCluster(ProgramProtocol.Attach(scenario, setup, this), [this, _hash, .. observers]);
+        _cluster = new SimulatedCluster(UserNodeProtocol.Attach(scenario, setup, this), [this, _hash, .. observers]);
     }
 
     /// <summary>The challenge that judges the run.</summary>
@@ -53,11 +53,11 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     /// <summary>What was measured; empty until the run has reached its end.</summary>
     public IReadOnlyList<RunFigure> Figures { get; private set; } = [];
 
-    /// <summary>The requests that have reached a program, in order.</summary>
+    /// <summary>The requests that have reached a user node, in order.</summary>
     public IReadOnlyList<ClientOperation> Operations => _operations;
 
-    /// <summary>The turns of all programs, in order.</summary>
-    public IReadOnlyList<ProgramTurn> Turns => _turns;
+    /// <summary>The turns of all nodes, in order.</summary>
+    public IReadOnlyList<UserNodeTurn> Turns => _turns;
 
     /// <summary>The trace hash so far. It covers all messages and replies with their times.</summary>
     public string Hash => _hash.ToString();
@@ -89,7 +89,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
         return true;
     }
 
-    // A program that has not answered init has read no request yet. Its node stops after 10 s.
+    // A node that has not answered init has read no request yet. It stops after 10 s.
     private Instant End
     {
         get
@@ -104,11 +104,11 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     }
 
     /// <inheritdoc/>
-    public ProgramTurn Next(ProgramTurn? previous, TurnInput input)
+    public UserNodeTurn Next(UserNodeTurn? previous, TurnInput input)
     {
-        var turn = _program.Next(previous, input);
+        var turn = _code.Next(previous, input);
         _turns.Add(turn);
-        if (input.Line is { IsFromClient: true, Source: not ProgramNode.Starter and var client, Id: { } id } line
+        if (input.Line is { IsFromClient: true, Source: not UserNode.Starter and var client, Id: { } id } line
             && _open.TryAdd((client, id), _operations.Count))
         {
             _operations.Add(new ClientOperation((int)id, input.Node, input.At, JsonElement.Parse(line.Body))
@@ -117,7 +117,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
             });
         }
 
-        foreach (var reply in turn.Output.Where(one => one.IsForClient && one.Destination != ProgramNode.Starter))
+        foreach (var reply in turn.Output.Where(one => one.IsForClient && one.Destination != UserNode.Starter))
         {
             Take(input, reply);
         }
@@ -133,7 +133,7 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     /// <inheritdoc/>
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
-        if (what.Rule == ProgramProtocol.Stopped.Id)
+        if (what.Rule == UserNodeProtocol.Stopped.Id)
         {
             _stopped ??= (stamp.Node, stamp.At);
         }
@@ -162,11 +162,11 @@ public sealed class ChallengeRun : INodeProgram, IClusterObserver
     }
 
     private RunFailure? FindCrash() =>
-        _stopped is var (node, at) && ProgramNode.Of(_cluster.Node(node))?.Error is { } error
-        ? new RunFailure(FailureKind.ProgramError, $"{node} stops at {at}. {error}") { Crash = (error, node, at) }
+        _stopped is var (node, at) && UserNode.Of(_cluster.Node(node))?.Error is { } error
+        ? new RunFailure(FailureKind.UserCodeError, $"{node} stops at {at}. {error}") { Crash = (error, node, at) }
         : null;
 
-    // A visitor can add commands in a lab. A program cannot be blamed for what it had no time to repair.
+    // A visitor can add commands in a lab. A user node cannot be blamed for what it had no time to repair.
     private RunFailure? FindUnfair()
     {
         var quiet = Scenario.Commands.FirstOrDefault(timed => timed.Command is SendRequest { IsFinal: true })?.At

@@ -1,14 +1,14 @@
 using System.Text.Json;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
-/// <summary>One request of a client that has reached a program, and its reply.</summary>
+/// <summary>One request of a client that has reached a user node, and its reply.</summary>
 /// <param name="Number">The place of its command in the run, from 1. It is also its <c>msg_id</c>.</param>
 /// <param name="Node">The node that received the request.</param>
-/// <param name="Start">Time at which the program read it.</param>
+/// <param name="Start">Time at which the node read it.</param>
 /// <param name="Request">The body of the request.</param>
 public sealed record ClientOperation(int Number, NodeId Node, Instant Start, JsonElement Request)
 {

@@ -1,15 +1,15 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
 /// <summary>Finds the cause of a failure in its messages, and tests it by a run without the fault.</summary>
 /// <param name="failed">The run that failed.</param>
 /// <param name="failure">What is wrong in it.</param>
-/// <param name="start">Creates another run of the program; null if it is not repeatable.</param>
+/// <param name="start">Creates another run of the node; null if it is not repeatable.</param>
 internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, Func<Scenario, ChallengeRun>? start)
 {
     private const int MaxTestedFaults = 3;
@@ -40,9 +40,9 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, 
             var trace = new Trace(MaxEvents, new TraceFilter
             {
                 KeepsReport = static _ => false,
-                KeepsMessage = (_, message) => message.Body is ProgramMessage sent && sent.Line.Contains(value),
+                KeepsMessage = (_, message) => message.Body is UserNodeMessage sent && sent.Line.Contains(value),
             });
-            yield return new ChallengeRun(failed.Challenge, scenario, RecordedProgram.Of(failed.Turns), trace);
+            yield return new ChallengeRun(failed.Challenge, scenario, RecordedCode.Of(failed.Turns), trace);
             Follow([.. trace.Entries], value, node);
         }
 

@@ -1,6 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
@@ -10,8 +10,8 @@ namespace GossipLab.Analysis.Challenges;
 /// <param name="Operations">The requests that show the failure; may be empty.</param>
 public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyList<ClientOperation> Operations)
 {
-    /// <summary>The error of a program, and where and when it ended; null for other kinds.</summary>
-    public (ProgramError Error, NodeId Node, Instant At)? Crash { get; init; }
+    /// <summary>The error of a user node, and where and when it ended; null for other kinds.</summary>
+    public (UserCodeError Error, NodeId Node, Instant At)? Crash { get; init; }
 
     /// <summary>The value that a node lacks at the end; null for other kinds.</summary>
     public (long Value, NodeId Node)? Missing { get; init; }
@@ -22,7 +22,7 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
     /// <summary>The kind of failure as a short heading.</summary>
     public string Title => Kind switch
     {
-        FailureKind.ProgramError => "The program stopped",
+        FailureKind.UserCodeError => "The node stopped",
         FailureKind.InvalidReply => "A reply has the wrong form",
         FailureKind.NotAnswered => "A request did not succeed",
         FailureKind.NothingTested => "Nothing was tested",
@@ -45,8 +45,8 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
 /// <summary>The kinds of failure of a run.</summary>
 public enum FailureKind
 {
-    /// <summary>A program ended, reached a limit or broke the protocol.</summary>
-    ProgramError,
+    /// <summary>A user node ended, reached a limit or broke the protocol.</summary>
+    UserCodeError,
 
     /// <summary>A reply has the wrong type or the wrong fields.</summary>
     InvalidReply,

@@ -1,5 +1,5 @@
 using GossipLab.Analysis.Challenges;
-using GossipLab.Programs;
+using GossipLab.UserNodes;
 
 namespace GossipLab.Benchmarks.Challenges;
 
@@ -7,7 +7,7 @@ namespace GossipLab.Benchmarks.Challenges;
 /// <param name="Bug">The bug in words.</param>
 /// <param name="Challenge">The name of the challenge that must find it.</param>
 /// <param name="Kind">The failure that it must cause.</param>
-/// <param name="Script">The program.</param>
+/// <param name="Script">The source code.</param>
 public sealed record BuggyNode(string Bug, string Challenge, FailureKind Kind, string Script)
 {
     private const string CounterWithRetries = """
@@ -29,15 +29,15 @@ public sealed record BuggyNode(string Bug, string Challenge, FailureKind Kind, s
     /// <summary>The nodes that each check must catch.</summary>
     public static IReadOnlyList<BuggyNode> All { get; } =
     [
-        new("no retry", "3c", FailureKind.LostValue, ExamplePrograms.SolutionOf("3b")),
+        new("no retry", "3c", FailureKind.LostValue, ExampleNodes.SolutionOf("3b")),
         new("gives up after 5 attempts", "3c", FailureKind.LostValue, Change("3c",
             ("function tell(neighbor, message)", "function tell(neighbor, message, left = 4)"),
             ("    tell(neighbor, message);\n  }", "    if (left > 0) tell(neighbor, message, left - 1);\n  }"))),
-        new("passes known values on", "3b", FailureKind.ProgramError,
+        new("passes known values on", "3b", FailureKind.UserCodeError,
             Change("3b", ("if (values.has(message)) return;", ""))),
-        new("state lost at restart", "restarts", FailureKind.LostValue, ExamplePrograms.SolutionOf("3c")),
+        new("state lost at restart", "restarts", FailureKind.LostValue, ExampleNodes.SolutionOf("3c")),
         new("retry without deduplication", "g-counter", FailureKind.TooHigh,
-            ExamplePrograms.WithLibrary(CounterWithRetries)),
+            ExampleNodes.WithLibrary(CounterWithRetries)),
         new("stale read of a counter", "g-counter", FailureKind.TooLow,
             Change("g-counter", ("await store({ type: 'write', key: node.id, value: ++reads });", ""))),
         new("write in place of cas", "g-counter", FailureKind.TooLow,
@@ -46,12 +46,12 @@ public sealed record BuggyNode(string Bug, string Challenge, FailureKind Kind, s
             Change("unique-ids", ("`${node.id}-${count}`", "Date.now()"))),
         new("no tie-break", "database", FailureKind.Disagreement, Change("database", (" || winsTie", ""))),
         new("timeout too short", "failure-detector", FailureKind.FalseDeath,
-            ExamplePrograms.StarterOf("failure-detector", null)),
-        new("gossip as a register", "lin-kv", FailureKind.NotLinearizable, ExamplePrograms.StarterOf("lin-kv", null)),
+            ExampleNodes.StarterOf("failure-detector", null)),
+        new("gossip as a register", "lin-kv", FailureKind.NotLinearizable, ExampleNodes.StarterOf("lin-kv", null)),
     ];
 
     private static string Change(string solution, params (string Right, string Wrong)[] changes) => changes.Aggregate(
-        ExamplePrograms.SolutionOf(solution),
+        ExampleNodes.SolutionOf(solution),
         (script, change) => script.Contains(change.Right, StringComparison.Ordinal)
             ? script.Replace(change.Right, change.Wrong, StringComparison.Ordinal)
             : throw new ArgumentException($"the solution of {solution} has no {change.Right}", nameof(changes)));

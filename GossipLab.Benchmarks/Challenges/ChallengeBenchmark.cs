@@ -1,7 +1,7 @@
 using System.CommandLine;
 using GossipLab.Analysis.Challenges;
-using GossipLab.Programs;
-using GossipLab.Programs.Scripts;
+using GossipLab.UserNodes;
+using GossipLab.UserNodes.Scripts;
 using static System.FormattableString;
 
 namespace GossipLab.Benchmarks.Challenges;
@@ -28,7 +28,7 @@ public static class ChallengeBenchmark
     {
         using var host = new ScriptHost(script);
         using var check = new ChallengeCheck(
-            challenge, () => new RememberedProgram(host, long.MaxValue), options ?? new CheckOptions());
+            challenge, () => new RememberedCode(host, long.MaxValue), options ?? new CheckOptions());
         check.Continue(static () => true);
         return check.Report;
     }
@@ -47,7 +47,7 @@ public static class ChallengeBenchmark
                     + Invariant($"{found.PassedSeeds + 1}, from {found.Found} to {size}; {time:0.0} s of CPU time"));
             }
 
-            var (report, seconds) = Measure(challenge, ExamplePrograms.SolutionOf(challenge.Name), seeds);
+            var (report, seconds) = Measure(challenge, ExampleNodes.SolutionOf(challenge.Name), seeds);
             holds &= report.IsPassed && report.Difference is null;
             Console.WriteLine(Invariant($"{challenge.Name}, solution: {report.PassedSeeds} of {seeds} seeds passed; ")
                 + Invariant($"{seconds / (report.PassedSeeds + 1):0.00} s of CPU time per run {report.Failure?.Text}"));

@@ -2,9 +2,9 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Diagnostics;
 using GossipLab.Analysis.Challenges;
-using GossipLab.Programs;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
+using GossipLab.UserNodes;
 
 namespace GossipLab.Cli.Challenges;
 
@@ -17,7 +17,7 @@ internal sealed class ChallengeCommand
 
     private readonly Argument<string> _name = new("challenge") { Description = $"One of {Names}" };
 
-    private readonly Argument<string[]> _program = new("program")
+    private readonly Argument<string[]> _code = new("node")
     {
         Description = "A .js or .wasm file, or -- and any command. Without it, the task is printed",
     };
@@ -44,8 +44,8 @@ internal sealed class ChallengeCommand
 
     private readonly Option<string?> _starter = new Option<string?>("--starter")
     {
-        Description = "Prints a program to begin with",
-    }.AcceptOnlyFromAmong([.. ExamplePrograms.Languages]);
+        Description = "Prints a node to begin with",
+    }.AcceptOnlyFromAmong([.. ExampleNodes.Languages]);
 
     private readonly Terminal _terminal;
 
@@ -58,7 +58,7 @@ internal sealed class ChallengeCommand
         var command = new Command("challenge", "Judges a node that you wrote against Maelstrom's protocol. Exit code 0 "
             + "for a pass, 3 otherwise. Try: gossiplab challenge echo --starter js > node.js")
         {
-            self._name, self._program, self._seed, self._seeds, self._json, self._out, self._replay, self._topology,
+            self._name, self._code, self._seed, self._seeds, self._json, self._out, self._replay, self._topology,
             self._realTime, self._starter,
         };
         command.SetAction((given, interrupt) => Task.FromResult(self.Run(given, interrupt)));
@@ -72,7 +72,7 @@ internal sealed class ChallengeCommand
             throw new FormatException($"--replay: {file}: {errors[0]}");
         }
 
-        if (scenario.Program?.Challenge == challenge.Name)
+        if (scenario.UserCode?.Challenge == challenge.Name)
         {
             return scenario;
         }
@@ -83,12 +83,12 @@ internal sealed class ChallengeCommand
     // Without a script, the file has the record of the run, or as much of its beginning as fits.
     private static (string Text, bool IsWhole) FileOf(ChallengeReport report, ChallengeRun run, string? script)
     {
-        var setup = run.Scenario.Program! with { Script = script, Record = null }; // Such a run has a program.
+        var setup = run.Scenario.UserCode! with { Script = script, Record = null }; // Such a run has user code.
         var scenario = report.Failure is { CanShrink: true } ? report.ToScenario(script).Scenario : run.Scenario;
         for (var turns = run.Turns.Count; ; turns /= 2)
         {
-            var record = script is null ? RecordedProgram.Write(run.Turns.Take(turns)) : null;
-            var text = ScenarioJson.Write(ProgramProtocol.Attach(scenario, setup with { Record = record }));
+            var record = script is null ? RecordedCode.Write(run.Turns.Take(turns)) : null;
+            var text = ScenarioJson.Write(UserNodeProtocol.Attach(scenario, setup with { Record = record }));
             if (script is not null || turns == 0 || (record is not null && text.Length < ScenarioJson.MaxBytes))
             {
                 return (text, turns == run.Turns.Count);
@@ -104,11 +104,11 @@ internal sealed class ChallengeCommand
         if (given.GetValue(_starter) is { } language)
         {
             _terminal.Out.Write(
-                ExamplePrograms.FindStarterIn(language) ?? ExamplePrograms.StarterOf(name, challenge.Continues));
+                ExampleNodes.FindStarterIn(language) ?? ExampleNodes.StarterOf(name, challenge.Continues));
             return ExitCode.Done;
         }
 
-        if (given.GetValue(_program) is not [_, ..] words)
+        if (given.GetValue(_code) is not [_, ..] words)
         {
             _terminal.Notes.WriteLine(string.Join("\n\n", [challenge.Title, .. challenge.Task, ""]).TrimEnd());
             throw new FormatException(
@@ -124,16 +124,18 @@ internal sealed class ChallengeCommand
         }
 
         var replay = given.GetValue(_replay) is { } file ? ReadFailure(file, challenge) : null;
-        using var program = isCommand ? new UserProgram(words, given.GetValue(_realTime)) : new UserProgram(words[0]);
-        var isExact = program.MaxDelay is null;
-        using var check = new ChallengeCheck(challenge, program.Open, new CheckOptions
+        using var code = isCommand
+            ? new UserCodeSource(words, given.GetValue(_realTime))
+            : new UserCodeSource(words[0]);
+        var isExact = code.MaxDelay is null;
+        using var check = new ChallengeCheck(challenge, code.Open, new CheckOptions
         {
             FirstSeed = given.GetValue(_seed) ?? 1,
             Seeds = given.GetValue(_seeds) ?? (given.GetValue(_seed) is null && isExact ? null : 1),
             Replay = replay,
             IsExact = isExact,
         });
-        return Play(check, interrupt) ? Report(given, check.Report, program) : ExitCode.Interrupted;
+        return Play(check, interrupt) ? Report(given, check.Report, code) : ExitCode.Interrupted;
     }
 
     private bool Play(ChallengeCheck check, CancellationToken interrupt)
@@ -156,13 +158,13 @@ internal sealed class ChallengeCommand
         return true;
     }
 
-    private int Report(ParseResult given, ChallengeReport report, UserProgram program)
+    private int Report(ParseResult given, ChallengeReport report, UserCodeSource code)
     {
-        var output = new VerdictOutput(report, program.Way, program.MaxDelay);
+        var output = new VerdictOutput(report, code.Way, code.MaxDelay);
         if (report.Run is { } run)
         {
             var file = given.GetValue(_out) ?? $"{report.Challenge.Name}-failure.gossiplab.json";
-            var (text, isWhole) = FileOf(report, run, program.Script);
+            var (text, isWhole) = FileOf(report, run, code.Script);
             try
             {
                 File.WriteAllText(file, text);

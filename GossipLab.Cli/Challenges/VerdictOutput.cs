@@ -5,15 +5,15 @@ using static System.FormattableString;
 
 namespace GossipLab.Cli.Challenges;
 
-/// <summary>The verdict on a program, as text and as JSON.</summary>
+/// <summary>The verdict on a user node, as text and as JSON.</summary>
 /// <param name="Report">The check that has ended.</param>
-/// <param name="Way">What ran the program.</param>
+/// <param name="Way">What ran the node.</param>
 /// <param name="MaxDelay">In real time, the most that the simulator was behind the clock; null in virtual time.</param>
 internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpan? MaxDelay)
 {
     public const string Passed = "passed";
 
-    // Beyond this, the machine was too busy for the latencies to say anything about the program.
+    // Beyond this, the machine was too busy for the latencies to say anything about the node.
     private static readonly TimeSpan MaxTrustedDelay = TimeSpan.FromMilliseconds(50);
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
@@ -62,7 +62,7 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
         figures = Report.Figures.Select(figure => new { figure.Name, figure.Value, below = GoalOf(figure) }),
         failure = Report is not { Run: { } run, Failure: { } failure } ? null : new
         {
-            kind = JsonNamingPolicy.KebabCaseLower.ConvertName(failure.Kind.ToString()),
+            kind = NameOf(failure.Kind),
             text = failure.Text,
             line = failure.Crash?.Error.Line,
             seed = run.Scenario.Seed,
@@ -107,7 +107,7 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
     private IEnumerable<string> Notes() => new[]
     {
         Report.PlannedSeeds > 1 && Report.Figures.Count > 0 ? "Each figure is the worst of all seeds." : null,
-        Report.Difference is null ? null : $"The program is not repeatable, so nothing is shrunk. {Report.Difference}",
+        Report.Difference is null ? null : $"The node is not repeatable, so nothing is shrunk. {Report.Difference}",
         MaxDelay is not { } delay ? null : "In real time, the same seed does not give the same run again, a failure "
             + "cannot be shrunk, and figures depend on the machine. One seed can miss a bug; use --seeds. The "
             + Invariant($"simulator was at most {delay.TotalMilliseconds:0} ms behind the clock."),
@@ -115,6 +115,11 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
         Report.Failure is null ? Report.Challenge.Maelstrom : Report.Failure.Maelstrom,
         File is null ? null : DescribeFile(),
     }.OfType<string>();
+
+    // Scripts of users read these names, so they do not follow renames.
+    private static string NameOf(FailureKind kind) => kind == FailureKind.UserCodeError
+        ? "program-error"
+        : JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
 
     private string DescribeFile() => $"To watch the failure, open {File} on the page /build of the dashboard."
         + (IsFileWhole ? "" : " The run is too large, so the file has only its beginning.");

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using GossipLab.Core.Protocol;
-using GossipLab.Programs;
+using GossipLab.UserNodes;
 using Wasmtime;
 
 namespace GossipLab.Cli.Challenges;
@@ -39,7 +39,7 @@ internal sealed class WasmHost : IDisposable
 
     private static string HashOf(ReadOnlySpan<byte> bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes), 0, 12);
 
-    // One entry for each path, so the cache does not grow with each build of a program.
+    // One entry for each path, so the cache does not grow with each build of a user node.
     private Module Compile(string path)
     {
         var bytes = File.ReadAllBytes(path);

@@ -1,14 +1,14 @@
 using System.Text;
 using GossipLab.Core.Primitives;
-using GossipLab.Programs;
-using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.UserNodes;
+using GossipLab.UserNodes;
 using Wasmtime;
 
 namespace GossipLab.Cli.Challenges;
 
 /// <summary>
-/// A WebAssembly program. This class is its whole system: clock, random bytes, input and output, and no files. The
-/// program has a thread only to keep its stack, and never runs at the same time as the simulator.
+/// A WebAssembly node. This class is its whole system: clock, random bytes, input and output, and no files. The
+/// node has a thread only to keep its stack, and never runs at the same time as the simulator.
 /// </summary>
 internal sealed class WasmNode : IRunningNode
 {
@@ -20,7 +20,7 @@ internal sealed class WasmNode : IRunningNode
     private const ulong FuelPerTurn = 4_000_000_000;
     private const long MaxMemory = 256 << 20;
     private const int StackBytes = 4 << 20;
-    private static readonly long EpochNanoseconds = ProgramClock.Epoch.ToUnixTimeMilliseconds() * 1_000_000;
+    private static readonly long EpochNanoseconds = UserNodeClock.Epoch.ToUnixTimeMilliseconds() * 1_000_000;
 
     // SemaphoreSlim would spin while the other thread needs the processor.
     private readonly Semaphore _go = new(0, 2);
@@ -30,7 +30,7 @@ internal sealed class WasmNode : IRunningNode
     private readonly Decoder[] _decoders = [Encoding.UTF8.GetDecoder(), Encoding.UTF8.GetDecoder()];
     private readonly Store _store;
     private readonly Thread _thread;
-    private Memory _memory = null!; // Set before the program makes its first call.
+    private Memory _memory = null!; // Set before the node makes its first call.
     private Rng _random;
     private Instant _now;
     private Instant _wake;
@@ -87,12 +87,12 @@ internal sealed class WasmNode : IRunningNode
             const string NoCommand = "The module is no WASI command. For Go, set GOOS=wasip1 GOARCH=wasm.";
             _memory = instance.GetMemory("memory") ?? throw new OperationCanceledException(NoCommand);
             (instance.GetAction("_start") ?? throw new OperationCanceledException(NoCommand))();
-            _end = "The program has ended.";
+            _end = "The node has ended.";
         }
         catch (Exception error) when (error is WasmtimeException or OperationCanceledException)
         {
             _end = error is TrapException { Type: TrapCode.OutOfFuel }
-                ? "The program runs billions of instructions without waiting. Is this an endless loop?"
+                ? "The node runs billions of instructions without waiting. Is this an endless loop?"
                 : (error.InnerException ?? error).Message.Trim().Split('\n')[^1].Trim();
         }
 
@@ -129,7 +129,7 @@ internal sealed class WasmNode : IRunningNode
             case "args_get" or "environ_get" or "sched_yield" or "fd_fdstat_set_flags" or "fd_close": return 0;
             case "fd_prestat_get": return BadFile;
             case "proc_exit": throw new OperationCanceledException(
-                $"The program has ended with the exit code {word[0]}.");
+                $"The node has ended with the exit code {word[0]}.");
             case "clock_time_get": _memory.WriteInt64(word[2], EpochNanoseconds + _now.Microseconds * 1_000); return 0;
             case "random_get":
                 foreach (ref var part in _memory.GetSpan(word[0], word[1]))

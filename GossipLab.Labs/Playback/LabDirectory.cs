@@ -5,8 +5,8 @@ using System.Security.Cryptography;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Nodes;
 using GossipLab.Labs.Visitors;
-using GossipLab.Programs.Scripts;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.UserNodes.Scripts;
 
 namespace GossipLab.Labs.Playback;
 

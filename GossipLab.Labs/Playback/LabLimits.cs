@@ -80,7 +80,7 @@ public sealed record LabHost(LabLimits Limits, TimeProvider Time, ILogger Logger
     public TimeSpan MaxIntentTime { get; init; } = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Runs the scripts of scenarios. Default none: their nodes stop at once.</summary>
-    public Programs.Scripts.ScriptSandbox? Scripts { get; init; }
+    public UserNodes.Scripts.ScriptSandbox? Scripts { get; init; }
 
     /// <summary>The frame rate and view rate of all labs of the server.</summary>
     public DrawingRate Rate { get; } = new(Time);

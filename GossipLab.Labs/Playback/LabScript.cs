@@ -1,7 +1,7 @@
-using GossipLab.Programs;
-using GossipLab.Programs.Scripts;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
+using GossipLab.UserNodes;
+using GossipLab.UserNodes.Scripts;
 
 namespace GossipLab.Labs.Playback;
 
@@ -9,22 +9,22 @@ namespace GossipLab.Labs.Playback;
 /// <param name="sandbox">Runs scripts; null if the server runs none.</param>
 internal sealed class LabScript(ScriptSandbox? sandbox) : IDisposable
 {
-    private RememberedProgram? _program;
+    private RememberedCode? _code;
 
     /// <summary>Estimated memory of what the script has written, in bytes.</summary>
-    public long Bytes => _program?.Bytes ?? 0;
+    public long Bytes => _code?.Bytes ?? 0;
 
     /// <summary>Ends the script of the run before, and returns the scenario with its own script attached.</summary>
     public Scenario Start(Scenario scenario)
     {
         Dispose();
-        return scenario.Program is { Script: { } script } setup && sandbox is not null
-            ? ProgramProtocol.Attach(scenario, setup, _program = sandbox.Open(script)) : scenario;
+        return scenario.UserCode is { Script: { } script } setup && sandbox is not null
+            ? UserNodeProtocol.Attach(scenario, setup, _code = sandbox.Open(script)) : scenario;
     }
 
     public void Dispose()
     {
-        _program?.Dispose();
-        _program = null;
+        _code?.Dispose();
+        _code = null;
     }
 }

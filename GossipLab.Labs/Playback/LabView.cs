@@ -93,7 +93,7 @@ public sealed record LabView : ClusterView
     /// <summary>Number of refutations.</summary>
     public long Refutations { get; init; }
 
-    /// <summary>The last lines of the log of the selected node; null unless it runs a user's program.</summary>
+    /// <summary>The last lines of the log of the selected node; null unless it is a user node.</summary>
     public IReadOnlyList<string>? SelectedLog { get; init; }
 
     /// <summary>The selected message in flight.</summary>

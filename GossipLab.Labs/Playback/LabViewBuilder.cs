@@ -7,8 +7,8 @@ using GossipLab.Labs.Playback.Frames;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Labs.Playback;
 
@@ -94,7 +94,7 @@ public sealed class LabViewBuilder
         {
             Selected = state is null ? null : NodeOf(run, state.Id),
             SelectedState = state,
-            SelectedLog = state is null ? null : ProgramNode.Of(run.Cluster.Node(state.Id))?.ReadLog(),
+            SelectedLog = state is null ? null : UserNode.Of(run.Cluster.Node(state.Id))?.ReadLog(),
             SelectedBeliefs = state is null ? [] : BeliefsOf(run, state),
             SelectedFlight = SelectedFlight is { } flight ? FindFlight(run, flight) : null,
         };
@@ -124,7 +124,7 @@ public sealed class LabViewBuilder
             Starts = 1 + condition.Life / 2,
             Slowness = condition.ProcessingDelay,
             IsObserved = true,
-            Value = node.Store.IsWritten || run.Options.Program is null ? node.Store.Current : null,
+            Value = node.Store.IsWritten || run.Options.UserCode is null ? node.Store.Current : null,
             Slot = condition.IsUp ? run.Cluster.Census.SlotOf(node.Store) : 0,
             Incarnation = node.Detector?.Incarnation.Number,
             Suspecting = run.Beliefs.Suspecting(id),

@@ -35,7 +35,7 @@ internal sealed partial class CauseGraphBuilder
 
     private string TextOf(TraceEntry entry)
     {
-        if (_scenario.Program is not null && entry.What.Kind == NodeEventKind.ValueChanged)
+        if (_scenario.UserCode is not null && entry.What.Kind == NodeEventKind.ValueChanged)
         {
             return $"{entry.Stamp.Node} received {CausePhrases.Number(entry.What.Value)} from "
                 + $"{(entry.What.Rule == Rule.ValueSet ? "a client" : entry.What.From)} at "
@@ -114,7 +114,7 @@ internal sealed partial class CauseGraphBuilder
         {
             AddMessage(node, way, entry);
         }
-        else if (entry.What.State == MemberState.Alive && _record.DroppedCount == 0 && _scenario.Program is null)
+        else if (entry.What.State == MemberState.Alive && _record.DroppedCount == 0 && _scenario.UserCode is null)
         {
             AddLeaf(node, CauseForm.Timer, "another node sent it in a full member list");
         }

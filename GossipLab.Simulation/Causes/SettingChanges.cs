@@ -21,7 +21,7 @@ internal static class SettingChanges
     /// <param name="node">Node settings of the run.</param>
     public static IEnumerable<RunChange> Of(CauseQuestion question, IEnumerable<Rule> rules, GossipNodeOptions node)
     {
-        if (node.MembershipKind is Programs.ProgramProtocol)
+        if (node.MembershipKind is UserNodes.UserNodeProtocol)
         {
             return []; // A user's program reads no setting.
         }

@@ -59,7 +59,7 @@ public sealed class Topic
     {
         if (_isValue)
         {
-            return message.IsAboutValue || message.Body is Programs.ProgramMessage;
+            return message.IsAboutValue || message.Body is UserNodes.UserNodeMessage;
         }
 
         return _subjects.Count == 0 || (!message.IsAboutValue && IsAboutSubject(flight, message));

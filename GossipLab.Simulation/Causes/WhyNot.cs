@@ -26,11 +26,11 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
                 ? "No value has been set yet." : $"{_node} holds the newest generation, {newest}.");
         }
 
-        var isProgram = inquiry.Scenario.Program is not null;
+        var isUserNode = inquiry.Scenario.UserCode is not null;
         var offers = FindMessages(way => way.Sent.Flight.To == _node && newest == (way.Sent.Message.CarriesValue
-            ? way.Sent.Message.Value : (way.Sent.Message.Body as Programs.ProgramMessage)?.Value)?.Generation);
-        var (none, model) = isProgram ? (null, "") : IgnoranceModel.Of(inquiry, newest);
-        var text = ExplainIgnorance(wasSent: offers.Length > 0, isProgram);
+            ? way.Sent.Message.Value : (way.Sent.Message.Body as UserNodes.UserNodeMessage)?.Value)?.Generation);
+        var (none, model) = isUserNode ? (null, "") : IgnoranceModel.Of(inquiry, newest);
+        var text = ExplainIgnorance(wasSent: offers.Length > 0, isUserNode);
         return Answer(text, offers) with { ProbabilityOfNone = none, Model = model };
     }
 
@@ -95,7 +95,7 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         return Answer(text, told);
     }
 
-    private string ExplainIgnorance(bool wasSent, bool isProgram)
+    private string ExplainIgnorance(bool wasSent, bool isUserNode)
     {
         var machines = builder.MachineFaultHistory;
         if (machines.Find(_node, MachineFaultKind.Down, inquiry.At) is not null
@@ -110,7 +110,7 @@ internal sealed class WhyNot(Inquiry inquiry, CauseGraphBuilder builder)
         }
 
         return $"No node has sent the value to {_node} yet"
-            + (isProgram ? "." : ": the informed nodes chose other nodes at random.");
+            + (isUserNode ? "." : ": the informed nodes chose other nodes at random.");
     }
 
     private MemberState? StateOf() => _cluster.Node(_node).Detector?.StateOf(_subject);

@@ -15,7 +15,7 @@ public static class CommandText
     public static string Of(ClusterCommand command) => command switch
     {
         SetValue set => FormattableString.Invariant($"set {set.Value} at {set.Node}"),
-        SendRequest request => $"send {Programs.NodeLine.Shorten(request.Body)} to {request.Node}",
+        SendRequest request => $"send {UserNodes.NodeLine.Shorten(request.Body)} to {request.Node}",
         KillNode kill => $"kill {kill.Node}",
         RestartNode restart => $"restart {restart.Node} with {(restart.KeepDisk ? "its" : "a new")} disk"
             + (restart.NewAddress ? " at a new address" : ""),

@@ -78,7 +78,7 @@ public static class CommandValidator
     private static ScenarioError? OfNode(string path, ClusterCommand command) => command switch
     {
         PauseNode pause => Span($"{path}.durationMs", "duration", pause.Duration, MinPause, MaxDuration),
-        SendRequest request when !Programs.ScenarioJsonProgram.IsRequest(request.Body) => new ScenarioError(
+        SendRequest request when !UserNodes.ScenarioJsonUserCode.IsRequest(request.Body) => new ScenarioError(
             $"{path}.body", "a request is a JSON object on one line, with a type and without a msg_id"),
         SlowNode slow => Span($"{path}.delayMs", "delay", slow.Delay, TimeSpan.Zero, MaxDelayPerMessage),
         _ => null,

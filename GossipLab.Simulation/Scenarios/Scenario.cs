@@ -71,8 +71,8 @@ public sealed record Scenario
     /// <summary>The protocol of the nodes; null with a fixed list and with SWIM.</summary>
     public ProtocolDefinition? Protocol => Node.MembershipKind as ProtocolDefinition;
 
-    /// <summary>The user's program that the nodes run; null if they run a protocol of GossipLab.</summary>
-    public Programs.ProgramOptions? Program => (Node.MembershipKind as Programs.ProgramProtocol)?.Setup;
+    /// <summary>The user code that the nodes run; null if they run a protocol of GossipLab.</summary>
+    public UserNodes.UserNodeOptions? UserCode => (Node.MembershipKind as UserNodes.UserNodeProtocol)?.Setup;
 
     /// <summary>Returns the name of a node; without one, its number.</summary>
     /// <param name="node">The node.</param>

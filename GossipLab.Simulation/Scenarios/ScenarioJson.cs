@@ -117,9 +117,9 @@ public static class ScenarioJson
 
         fields.PutSection(
             "dissemination", DisseminationSettings.All, scenario.Node.Dissemination, Defaults.Node.Dissemination);
-        if (scenario.Program is { } program)
+        if (scenario.UserCode is { } program)
         {
-            Programs.ScenarioJsonProgram.Write(fields, program);
+            UserNodes.ScenarioJsonUserCode.Write(fields, program);
         }
         else
         {
@@ -205,7 +205,7 @@ public static class ScenarioJson
             Commands = ScenarioJsonCommands.Read(root),
             Branches = ScenarioJsonBranches.Read(root),
         };
-        scenario = Programs.ScenarioJsonProgram.Read(root, scenario);
+        scenario = UserNodes.ScenarioJsonUserCode.Read(root, scenario);
         root.Finish();
         CheckEngine(root, scenario.Engine);
         CheckRanges(root, scenario, errors);

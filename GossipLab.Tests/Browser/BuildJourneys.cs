@@ -1,5 +1,5 @@
-using GossipLab.Programs;
 using GossipLab.Tests.TestKit;
+using GossipLab.UserNodes;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
@@ -21,7 +21,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
 
         await Expect(visit.Find("build-verdict")).ToContainTextAsync("Line 3: The script runs more than");
         await Expect(visit.Page.Locator(".cm-lintRange-error").First).ToBeVisibleAsync();
-        await TypeAsync(visit, ExamplePrograms.SolutionOf("echo"));
+        await TypeAsync(visit, ExampleNodes.SolutionOf("echo"));
         await visit.ReloadAsync();
         await visit.Find("build-run").ClickAsync();
         await Expect(visit.Find("build-next")).ToContainTextAsync("Unique ids");
@@ -40,7 +40,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "200.999");
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-status", "paused");
         Assert.Empty(await Axe.FindBarriersAsync(visit));
-        await TypeAsync(visit, ExamplePrograms.SolutionOf("3c"));
+        await TypeAsync(visit, ExampleNodes.SolutionOf("3c"));
         await Expect(visit.Page.GetByText("This verdict is for the code before.")).ToBeVisibleAsync();
         await visit.ReloadAsync();
         await visit.Find("build-run-again").ClickAsync();

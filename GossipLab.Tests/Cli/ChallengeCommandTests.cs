@@ -1,14 +1,14 @@
 using System.Text.Json;
 using GossipLab.Analysis.Challenges;
 using GossipLab.Cli;
-using GossipLab.Programs;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 using GossipLab.Tests.TestKit;
+using GossipLab.UserNodes;
 
 namespace GossipLab.Tests.Cli;
 
-/// <summary>gossiplab challenge, with each way to run a program.</summary>
+/// <summary>gossiplab challenge, with each way to run user code.</summary>
 [RealTime]
 public sealed class ChallengeCommandTests : IDisposable
 {
@@ -49,22 +49,30 @@ public sealed class ChallengeCommandTests : IDisposable
     public async Task A_failure_has_the_code_3_and_a_file_that_runs_again_with_the_fix()
     {
         var wrong = Save("wrong.js", (await RunAsync("3c", "--starter", "js")).Out);
-        var right = Save("right.js", ExamplePrograms.SolutionOf("3c"));
+        var right = Save("right.js", ExampleNodes.SolutionOf("3c"));
 
         var (code, output, _) = await RunAsync("3c", wrong, "--out", FailureFile);
 
         Assert.Equal(3, code);
         Assert.Contains("to 1 request and 1 fault", output, StringComparison.Ordinal);
         Assert.Equal(await File.ReadAllTextAsync(wrong, TestContext.Current.CancellationToken),
-            ReadFailure().Program?.Script);
+            ReadFailure().UserCode?.Script);
         Assert.Equal(0, (await RunAsync("3c", right, "--replay", FailureFile)).Code);
+    }
+
+    [Fact]
+    public async Task An_error_in_user_code_keeps_its_kind_in_the_JSON_verdict()
+    {
+        var verdict = await JudgeAsync("echo", Save("broken.js", "missing()"));
+
+        Assert.Equal("program-error", verdict.GetProperty("failure").GetProperty("kind").GetString());
     }
 
     [Theory]
     [InlineData("3z node.js", "3z: must be one of echo, unique-ids, 3a")]
     [InlineData("echo", "name a .js or .wasm file")]
     [InlineData("echo missing.js", "missing.js: file not found")]
-    [InlineData("echo node.py", "write any other program after --")]
+    [InlineData("echo node.py", "write any other executable after --")]
     [InlineData("echo node.js --sead 1", "--sead: unknown option")]
     [InlineData("echo node.js --seeds 0", "--seeds: must be a whole number from 1 to 100000")]
     [InlineData("echo -- no-such-program-here", "no-such-program-here: cannot be started")]
@@ -80,7 +88,7 @@ public sealed class ChallengeCommandTests : IDisposable
     public async Task A_script_has_the_same_trace_hash_in_the_interpreter_and_under_Node_js()
     {
         var node = await RequiredProgram.NodeJs.FindOrSkipAsync();
-        var script = Save("node.js", ExamplePrograms.SolutionOf("database"));
+        var script = Save("node.js", ExampleNodes.SolutionOf("database"));
 
         var inside = await JudgeAsync("database", "--seed", "5", script);
         var outside = await JudgeAsync("database", "--seed", "5", "--", node, script);
@@ -93,7 +101,7 @@ public sealed class ChallengeCommandTests : IDisposable
     public async Task Python_with_threads_and_random_sleeps_is_repeatable()
     {
         var python = await RequiredProgram.Python.FindOrSkipAsync();
-        var starter = ExamplePrograms.FindStarterIn("python")!;
+        var starter = ExampleNodes.FindStarterIn("python")!;
         var script = Save("node.py", starter[..starter.IndexOf("for line in", StringComparison.Ordinal)]
             + PythonWithThread);
 
@@ -106,14 +114,14 @@ public sealed class ChallengeCommandTests : IDisposable
     public async Task A_failure_in_real_time_has_a_record_that_fails_in_the_same_way()
     {
         var python = await RequiredProgram.Python.FindOrSkipAsync();
-        var script = Save("node.py", ExamplePrograms.FindStarterIn("python")!
+        var script = Save("node.py", ExampleNodes.FindStarterIn("python")!
             .Replace("type=\"echo_ok\"", "type=\"oops\"", StringComparison.Ordinal));
 
         var verdict = await JudgeAsync("echo", "--real-time", "--", python, script);
 
         var scenario = ReadFailure();
         var again = new ChallengeRun(ChallengeCatalog.All[0], scenario,
-            RecordedProgram.Read(scenario.Program!.Record!)!);
+            RecordedCode.Read(scenario.UserCode!.Record!)!);
         again.Continue(() => true);
         Assert.Equal(verdict.GetProperty("failure").GetProperty("text").GetString(), again.Failure?.Text);
         Assert.Contains("the same seed does not give the same run", Fields(verdict, "notes"), StringComparison.Ordinal);

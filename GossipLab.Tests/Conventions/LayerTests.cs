@@ -53,8 +53,8 @@ public sealed partial class LayerTests
         NamesUsedBy(project), name => name is Web || name.Contains("Blazor") || name.Contains(".Components"));
 
     [Theory]
-    [InlineData("GossipLab.Labs", "Analysis Core Programs Simulation", "")]
-    [InlineData("GossipLab.Teaching", "Analysis Core Labs Programs Simulation", "YamlDotNet")]
+    [InlineData("GossipLab.Labs", "Analysis Core Simulation UserNodes", "")]
+    [InlineData("GossipLab.Teaching", "Analysis Core Labs Simulation UserNodes", "YamlDotNet")]
     public void Playing_a_run_or_a_course_needs_no_server(string project, string projects, string package)
     {
         string[] allowed =

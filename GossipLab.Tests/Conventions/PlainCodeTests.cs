@@ -16,7 +16,7 @@ public sealed class PlainCodeTests
         ["GossipLab.Core"] = 0,
         ["GossipLab.Membership"] = 0,
         ["GossipLab.Node"] = 0,
-        ["GossipLab.Programs"] = 0,
+        ["GossipLab.UserNodes"] = 0,
         ["GossipLab.Services"] = 334,
         ["GossipLab.Simulation"] = 0,
         ["GossipLab.Web"] = 263,

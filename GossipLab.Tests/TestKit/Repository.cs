@@ -12,9 +12,12 @@ internal static class Repository
     /// <summary>The folder that contains the solution.</summary>
     public static string Root { get; } = FindRoot();
 
-    /// <summary>The folders of all projects.</summary>
+    /// <summary>The folders of all projects. A renamed project can leave a folder with only its build output.</summary>
     public static IReadOnlyList<string> Projects { get; } =
-        [.. Directory.GetDirectories(Root, "GossipLab.*").Select(RelativeToRoot).Order(StringComparer.Ordinal)];
+    [
+        .. Directory.GetDirectories(Root, "GossipLab.*").Where(path => Directory.GetFiles(path, "*.csproj").Length > 0)
+            .Select(RelativeToRoot).Order(StringComparer.Ordinal),
+    ];
 
     /// <summary>Returns the path of a file or folder.</summary>
     public static string PathOf(params string[] parts) => Path.Combine([Root, .. parts]);

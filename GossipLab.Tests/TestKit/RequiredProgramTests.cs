@@ -121,11 +121,11 @@ public sealed class RequiredProgramTests : IDisposable
         public Task UnpackAsync(string folder)
         {
             UnpackCount++;
-            WriteProgram(Directory.CreateDirectory(Path.Combine(folder, "bin")).FullName);
+            WriteCode(Directory.CreateDirectory(Path.Combine(folder, "bin")).FullName);
             return Completion;
         }
 
-        private static void WriteProgram(string bin) =>
+        private static void WriteCode(string bin) =>
             File.WriteAllText(Path.Combine(bin, OperatingSystem.IsWindows() ? $"{Name}.exe" : Name), "");
     }
 }

@@ -1,10 +1,10 @@
 using System.ComponentModel.DataAnnotations;
 using GossipLab.Labs.Playback;
 using GossipLab.Operations.RealClusters;
-using GossipLab.Programs.Scripts;
 using GossipLab.Services.Files;
 using GossipLab.Services.Scheduling;
 using GossipLab.Teaching.Classes;
+using GossipLab.UserNodes.Scripts;
 using GossipLab.Workers;
 
 namespace GossipLab.Web.Server;

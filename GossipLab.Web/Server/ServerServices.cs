@@ -22,7 +22,7 @@ internal static partial class ServerServices
         services.AddSingleton(options.Labs);
         services.AddSingleton(options.Real);
         services.AddSingleton(options.Scripts);
-        services.AddSingleton<Programs.Scripts.ScriptSandbox>();
+        services.AddSingleton<UserNodes.Scripts.ScriptSandbox>();
         services.Configure<KestrelServerOptions>(
             kestrel => kestrel.Limits.MaxConcurrentUpgradedConnections = options.MaxConnections);
         services.AddVisitors(everybodyIsTeacher: !options.Public && !options.Teacher.IsSet);

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 
@@ -11,7 +11,7 @@ internal sealed class BroadcastWorkload : Workload
 {
     internal override IReadOnlyList<string> MustSucceed => ["broadcast", "read"];
 
-    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup)
+    internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup)
     {
         var nodes = Enumerable.Range(0, challenge.Nodes).ToArray();
         var lists = nodes.Select(node => $"\"{new NodeId(node)}\":[" + string.Join(',',
@@ -22,7 +22,7 @@ internal sealed class BroadcastWorkload : Workload
         {
             AfterInit = $"{{\"type\":\"topology\",\"topology\":{{{string.Join(',', lists)}}}}}",
             FollowsValues = true,
-            Write = $$"""{"type":"broadcast","message":{{ProgramOptions.ValueMark}}}""",
+            Write = $$"""{"type":"broadcast","message":{{UserNodeOptions.ValueMark}}}""",
         };
     }
 

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 
@@ -11,8 +11,8 @@ internal sealed class CounterWorkload : Workload
 {
     internal override IReadOnlyList<string> MustSucceed => ["add", "read"];
 
-    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
-        setup with { Write = $$"""{"type":"add","delta":{{ProgramOptions.ValueMark}}}""" };
+    internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>
+        setup with { Write = $$"""{"type":"add","delta":{{UserNodeOptions.ValueMark}}}""" };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)
     {

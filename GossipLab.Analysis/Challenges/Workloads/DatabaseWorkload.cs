@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 
@@ -15,10 +15,10 @@ internal sealed class DatabaseWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["write", "read"];
 
-    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) => setup with
+    internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) => setup with
     {
         FollowsValues = true,
-        Write = $$"""{"type":"write","value":{{ProgramOptions.ValueMark}}}""",
+        Write = $$"""{"type":"write","value":{{UserNodeOptions.ValueMark}}}""",
     };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)

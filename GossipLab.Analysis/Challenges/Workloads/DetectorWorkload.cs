@@ -1,8 +1,8 @@
 using System.Text.Json;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 
@@ -20,7 +20,7 @@ internal sealed class DetectorWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["status"];
 
-    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
+    internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>
         setup with { DetectsFailures = true };
 
     internal override List<TimedCommand> DrawRequests(Challenge challenge, ref Rng rng)

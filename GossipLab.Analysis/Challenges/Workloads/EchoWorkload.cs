@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 
@@ -14,8 +14,8 @@ internal sealed class EchoWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["echo"];
 
-    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
-        setup with { Write = $$"""{"type":"echo","echo":"{{ProgramOptions.ValueMark}}"}""" };
+    internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>
+        setup with { Write = $$"""{"type":"echo","echo":"{{UserNodeOptions.ValueMark}}"}""" };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario) => (
         from one in operations

@@ -1,4 +1,4 @@
-using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 

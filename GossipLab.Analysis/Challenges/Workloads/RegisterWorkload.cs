@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 
@@ -18,8 +18,8 @@ internal sealed class RegisterWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["write", "read", "cas"];
 
-    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
-        setup with { Write = $$"""{"type":"write","key":0,"value":{{ProgramOptions.ValueMark}}}""" };
+    internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>
+        setup with { Write = $$"""{"type":"write","key":0,"value":{{UserNodeOptions.ValueMark}}}""" };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario) => operations
         .GroupBy(one => one.Request.Field("key").Canonical())

@@ -1,7 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 
@@ -14,7 +14,7 @@ internal sealed class UniqueIdWorkload : Workload
 
     internal override IReadOnlyList<string> MustSucceed => ["generate"];
 
-    internal override ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) =>
+    internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>
         setup with { Write = """{"type":"generate"}""" };
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)

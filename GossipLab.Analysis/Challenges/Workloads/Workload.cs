@@ -1,11 +1,11 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges.Workloads;
 
-/// <summary>What clients ask a program, and the rule that its replies must follow.</summary>
+/// <summary>What clients ask a user node, and the rule that its replies must follow.</summary>
 public abstract class Workload
 {
     /// <summary>Values begin above this number, so that a message's counter is never taken for one.</summary>
@@ -24,7 +24,7 @@ public abstract class Workload
     internal abstract IReadOnlyList<string> MustSucceed { get; }
 
     /// <summary>Returns the setup with the requests that nodes get at their start, and for a set.</summary>
-    internal virtual ProgramOptions Prepare(Challenge challenge, ProgramOptions setup) => setup;
+    internal virtual UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) => setup;
 
     /// <summary>
     /// Draws the requests, at random nodes and with gaps of 0 to twice their mean, as Maelstrom does.

@@ -161,7 +161,7 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
 
     private byte ColorOf(in Message message, MemberUpdate? update) => update?.State switch
     {
-        null when message.Body is Simulation.Programs.ProgramMessage { Value: { } value } => _colorOf(value),
+        null when message.Body is Simulation.UserNodes.UserNodeMessage { Value: { } value } => _colorOf(value),
         null => message.CarriesValue ? _colorOf(message.Value) : (byte)0,
         MemberState.Suspect => 5,
         MemberState.Dead => 6,

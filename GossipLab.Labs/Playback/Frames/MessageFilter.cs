@@ -3,7 +3,7 @@ using GossipLab.Core.Values;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Labs.Playback.Frames;
 
@@ -64,7 +64,7 @@ public sealed class MessageFilter(RunNarration run)
         {
             // A protocol that handles writes spreads the value by its own messages.
             return message.IsAboutValue ? OfValue(flight, message)
-                : message.Body is ProgramMessage line ? OfProgram(flight, line)
+                : message.Body is UserNodeMessage line ? OfUserNode(flight, line)
                 : message.Type is { IsPeriodic: false } ? Relevance.Related : Relevance.None;
         }
 
@@ -120,7 +120,7 @@ public sealed class MessageFilter(RunNarration run)
         }
     }
 
-    private Relevance OfProgram(in Flight flight, ProgramMessage line) =>
+    private Relevance OfUserNode(in Flight flight, UserNodeMessage line) =>
         (line.Value is { } value ? value.Generation > (run.ValueOf(flight.To)?.Generation ?? Generation.Zero)
             : line.Hops > 0 && run.Holders.Newest == Generation.Zero) ? Relevance.Decisive : Relevance.Related;
 

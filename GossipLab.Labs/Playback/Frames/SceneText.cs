@@ -50,7 +50,7 @@ public static class SceneText
             isUpright = type.Mark.IsUpright,
         }),
         generation = scene.Generation,
-        hasGenerations = scene.Protocol is not Simulation.Programs.ProgramProtocol,
+        hasGenerations = scene.Protocol is not Simulation.UserNodes.UserNodeProtocol,
         member = scene.Subject.Member?.Index,
         words = Enum.GetValues<MemberState>()
             .Select(state => (scene.Protocol?.Words ?? MemberWords.Default).Of(state).Label),

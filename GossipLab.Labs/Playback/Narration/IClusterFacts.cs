@@ -18,7 +18,7 @@ public interface IClusterFacts
     /// <summary>Whether nodes have beliefs about each other.</summary>
     bool DetectsFailures { get; }
 
-    /// <summary>Whether generations belong to the protocol. For a user's program they only order the colors.</summary>
+    /// <summary>Whether generations belong to the protocol. For a user node they only order the colors.</summary>
     bool HasGenerations => true;
 
     /// <summary>The rule for two values of one generation; null if it is unknown.</summary>

@@ -202,7 +202,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     {
         if (!facts.DetectsFailures)
         {
-            var body = Simulation.Programs.NodeLine.Shorten(request.Body);
+            var body = Simulation.UserNodes.NodeLine.Shorten(request.Body);
             var sentence = new StageSentence($"A client asks {request.Node}:", Tone.Plain, body);
             Log.Add(new Remark(at, request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable, sentence));
         }

@@ -7,9 +7,9 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Labs.Playback.Narration;
 
@@ -57,7 +57,7 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public long? ValueMessages => Cluster.Counters.SentAboutValue();
 
     /// <inheritdoc/>
-    public bool HasGenerations => _scenario.Program is null;
+    public bool HasGenerations => _scenario.UserCode is null;
 
     private SimulatedCluster Cluster => _history().Cluster;
 
@@ -107,9 +107,9 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
         if (!HasGenerations && what.Kind == NodeEventKind.Self
-            && ProgramNode.Of(Cluster.Node(stamp.Node)) is { } program)
+            && UserNode.Of(Cluster.Node(stamp.Node)) is { } userNode)
         {
-            OnProgram(stamp, program.Error, program.FindReply(what.Number));
+            OnUserNode(stamp, userNode.Error, userNode.FindReply(what.Number));
         }
         else if (what.Rule is not (Rule.ValueKnown or Rule.ValueOlder or Rule.ProbeStarted)
             && (stamp.At > Instant.Zero || stamp.CauseKind != CauseKind.Start))
@@ -164,7 +164,7 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     }
 
     // Replies are told, except for those that only confirm a followed value, and the many of a detector.
-    private void OnProgram(in TraceStamp stamp, ProgramError? error, NodeLine? reply)
+    private void OnUserNode(in TraceStamp stamp, UserCodeError? error, NodeLine? reply)
     {
         if (error is not null)
         {
@@ -172,7 +172,7 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
             Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = stamp.Node }), "error");
         }
         else if (!DetectsFailures && reply is not null
-            && (reply.Type == "read_ok" || _scenario.Program?.FollowsValues is false))
+            && (reply.Type == "read_ok" || _scenario.UserCode?.FollowsValues is false))
         {
             var sentence = new StageSentence($"{stamp.Node} answers:", Tone.Plain, NodeLine.Shorten(reply.Body));
             Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }));

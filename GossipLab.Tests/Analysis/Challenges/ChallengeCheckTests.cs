@@ -1,8 +1,8 @@
 using GossipLab.Analysis.Challenges;
 using GossipLab.Benchmarks.Challenges;
-using GossipLab.Programs;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
+using GossipLab.UserNodes;
 
 namespace GossipLab.Tests.Analysis.Challenges;
 
@@ -17,7 +17,7 @@ public sealed class ChallengeCheckTests
     [MemberData(nameof(Names))]
     public void The_solution_of_a_challenge_passes_it(string name)
     {
-        var report = Check(name, ExamplePrograms.SolutionOf(name), new() { Seeds = 1, IsExact = false });
+        var report = Check(name, ExampleNodes.SolutionOf(name), new() { Seeds = 1, IsExact = false });
 
         Assert.True(report.IsPassed, report.Failure?.Text);
         Assert.Superset(
@@ -29,7 +29,7 @@ public sealed class ChallengeCheckTests
     [MemberData(nameof(Names))]
     public void The_starter_of_a_challenge_runs_but_does_not_pass(string name)
     {
-        var starter = ExamplePrograms.StarterOf(name, ChallengeCatalog.Find(name)!.Continues);
+        var starter = ExampleNodes.StarterOf(name, ChallengeCatalog.Find(name)!.Continues);
 
         var failure = Check(name, starter, new() { IsExact = false }).Failure;
 
@@ -42,9 +42,9 @@ public sealed class ChallengeCheckTests
     [InlineData("node.on('echo', () => JSON.parse('{'));", false)]
     public void A_script_that_cannot_start_leaves_nothing_to_watch(string line, bool failsAtStart)
     {
-        var report = Check("echo", $"{ExamplePrograms.SolutionOf("echo")}\n{line}");
+        var report = Check("echo", $"{ExampleNodes.SolutionOf("echo")}\n{line}");
 
-        Assert.Equal((FailureKind.ProgramError, failsAtStart), (report.Failure?.Kind, report.FailsAtStart));
+        Assert.Equal((FailureKind.UserCodeError, failsAtStart), (report.Failure?.Kind, report.FailsAtStart));
     }
 
     [Theory]
@@ -62,7 +62,7 @@ public sealed class ChallengeCheckTests
     [Fact]
     public void A_lost_value_is_explained_by_its_message_and_a_run_without_the_fault()
     {
-        var report = Check("3c", ExamplePrograms.SolutionOf("3b"));
+        var report = Check("3c", ExampleNodes.SolutionOf("3b"));
 
         Assert.Equal("A partition cuts off n0 from 0.200 s to 0.301 s.", report.Steps[0]);
         Assert.Equal("Why does n0 not have 7001?", report.Explanation?.Question);
@@ -83,12 +83,12 @@ public sealed class ChallengeCheckTests
     [InlineData("failure-detector", null)]
     public void The_same_failure_fails_again_and_passes_with_the_solution(string name, string? continues)
     {
-        var starter = ExamplePrograms.StarterOf(name, continues);
+        var starter = ExampleNodes.StarterOf(name, continues);
         var failed = Check(name, starter).Run!;
         var again = new CheckOptions { Replay = failed.Scenario };
 
         Assert.Equal(failed.Hash, Check(name, starter, again).Run?.Hash);
-        Assert.True(Check(name, ExamplePrograms.SolutionOf(name), again).IsPassed);
+        Assert.True(Check(name, ExampleNodes.SolutionOf(name), again).IsPassed);
     }
 
     [Theory]
@@ -103,7 +103,7 @@ public sealed class ChallengeCheckTests
     [InlineData("3b", "console.log('hello')", "The line was: hello")]
     public void A_node_that_does_not_serve_its_clients_never_passes(string name, string handler, string expected)
     {
-        var report = Check(name, ExamplePrograms.WithLibrary($$"""
+        var report = Check(name, ExampleNodes.WithLibrary($$"""
             const node = createNode();
             node.on('topology', (request) => node.reply(request, { type: 'topology_ok' }));
             node.on('read', (request) => node.reply(request, { type: 'read_ok', messages: null }));
@@ -127,7 +127,7 @@ public sealed class ChallengeCheckTests
         ];
         var changed = example with { Commands = [.. example.Commands.Concat(fault).OrderBy(timed => timed.At)] };
 
-        Assert.Equal(expected, Check("3b", ExamplePrograms.SolutionOf("3b"), new() { Replay = changed }).Failure?.Kind);
+        Assert.Equal(expected, Check("3b", ExampleNodes.SolutionOf("3b"), new() { Replay = changed }).Failure?.Kind);
     }
 
     [Fact]
@@ -137,15 +137,15 @@ public sealed class ChallengeCheckTests
     [Fact]
     public void A_value_that_nobody_sent_fails_although_Maelstrom_would_pass_it()
     {
-        var script = ExamplePrograms.SolutionOf("3a").Replace("new Set()", "new Set([5])", StringComparison.Ordinal);
+        var script = ExampleNodes.SolutionOf("3a").Replace("new Set()", "new Set([5])", StringComparison.Ordinal);
 
         Assert.True(Check("3a", script).Failure is { Kind: FailureKind.WrongReply, Maelstrom: not null });
     }
 
     [Fact]
-    public void A_program_that_asks_a_service_gets_it_in_any_challenge()
+    public void A_user_node_that_asks_a_service_gets_it_in_any_challenge()
     {
-        var report = Check("echo", ExamplePrograms.WithLibrary("""
+        var report = Check("echo", ExampleNodes.WithLibrary("""
             const node = createNode();
             node.on('echo', async (request) => {
               const key = request.body.msg_id;
@@ -168,7 +168,7 @@ public sealed class ChallengeCheckTests
         var challenge = ChallengeCatalog.Find("3d")! with { Topology = shape, Goals = [] };
 
         var figures = ChallengeBenchmark.Check(
-            challenge, ExamplePrograms.SolutionOf("3b"), new() { Seeds = 1, IsExact = false }).Figures;
+            challenge, ExampleNodes.SolutionOf("3b"), new() { Seeds = 1, IsExact = false }).Figures;
 
         Assert.All(figures.Zip([messages, median, maximum]),
             pair => Assert.InRange(pair.First.Value, 0.95 * pair.Second, 1.05 * pair.Second));
@@ -176,11 +176,11 @@ public sealed class ChallengeCheckTests
     }
 
     [Fact]
-    public void A_program_that_is_not_repeatable_is_reported_with_the_first_line_that_differs()
+    public void A_user_node_that_is_not_repeatable_is_reported_with_the_first_line_that_differs()
     {
         var runs = 0;
-        using var check = new ChallengeCheck(ChallengeCatalog.Find("echo")!, () => new RememberedProgram(
-            new GossipLab.Programs.Scripts.ScriptHost(ExamplePrograms.SolutionOf("echo").Replace(
+        using var check = new ChallengeCheck(ChallengeCatalog.Find("echo")!, () => new RememberedCode(
+            new GossipLab.UserNodes.Scripts.ScriptHost(ExampleNodes.SolutionOf("echo").Replace(
                 "'echo_ok',", $"'echo_ok', msg_id: {++runs},", StringComparison.Ordinal)), long.MaxValue), new());
 
         check.Continue(() => true);
@@ -190,18 +190,18 @@ public sealed class ChallengeCheckTests
     }
 
     [Fact]
-    public void A_record_replays_its_run_without_the_program_and_no_other_run()
+    public void A_record_replays_its_run_without_the_user_node_and_no_other_run()
     {
         var challenge = ChallengeCatalog.Find("failure-detector")!;
-        var run = Check(challenge.Name, ExamplePrograms.StarterOf(challenge.Name, null)).Run!;
-        var record = RecordedProgram.Read(RecordedProgram.Write(run.Turns)!)!;
+        var run = Check(challenge.Name, ExampleNodes.StarterOf(challenge.Name, null)).Run!;
+        var record = RecordedCode.Read(RecordedCode.Write(run.Turns)!)!;
 
         var same = new ChallengeRun(challenge, run.Scenario, record);
         var other = new ChallengeRun(challenge, run.Scenario with { Seed = 99 }, record);
 
         Assert.True(same.Continue(() => true) && other.Continue(() => true));
         Assert.Equal((run.Hash, run.Failure!.Text), (same.Hash, same.Failure?.Text));
-        Assert.Contains("The record of the program has no answer", other.Failure!.Text, StringComparison.Ordinal);
+        Assert.Contains("The record has no answer", other.Failure!.Text, StringComparison.Ordinal);
     }
 
     private static ChallengeReport Check(string name, string script, CheckOptions? options = null)

@@ -25,7 +25,7 @@ internal static class BuildText
     public const string Replaced = "The code was replaced. Ctrl+Z in the editor brings yours back.";
     public const string NotKept = "This browser does not keep your code. Save it as a file before you leave.";
     public const string TooLong = "The code must be at most 65,536 bytes long.";
-    public const string NoProgram = "The nodes of this file run no program. Open it in the lab.";
+    public const string NoUserCode = "The nodes of this file run no user code. Open it in the lab.";
     public const string Verdict = "Verdict";
     public const string Waiting = "Press Run. Your code is checked in many runs, each with other timing and faults "
         + "from a random seed. One of them appears here.";
@@ -40,7 +40,7 @@ internal static class BuildText
     public const string Paused = "The stage shows this run, paused before it goes wrong. Press Play.";
     public const string Maelstrom = "Compared with Maelstrom, the usual checker for these challenges";
     public const string FileScript = "This run uses the script of the file, not the code in the editor.";
-    public const string FileRecord = "This is the record of a program. It can be rewound, but not changed.";
+    public const string FileRecord = "This is the record of a user node. It can be rewound, but not changed.";
     public const string UseScript = "Copy it into the editor.";
     public const string Finished = "That was the last challenge.";
 

@@ -1,7 +1,7 @@
 using GossipLab.Analysis.Challenges;
 using GossipLab.Core.Hosting;
-using GossipLab.Programs;
-using GossipLab.Simulation.Programs;
+using GossipLab.Simulation.UserNodes;
+using GossipLab.UserNodes;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -34,7 +34,7 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
     public async Task<string?> ReadAsync()
     {
         await _created.Task;
-        var code = await js.ReadTextAsync(Module, ProgramOptions.MaxScriptLength);
+        var code = await js.ReadTextAsync(Module, UserNodeOptions.MaxScriptLength);
         if (code is null)
         {
             snackbar.Add(BuildText.TooLong, Severity.Warning);
@@ -52,7 +52,7 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
     }
 
     /// <summary>Marks the line of an error, or removes the mark.</summary>
-    public Task MarkAsync(ProgramError? error) => _editor.CallAsync("mark", error?.Line, error?.Message);
+    public Task MarkAsync(UserCodeError? error) => _editor.CallAsync("mark", error?.Line, error?.Message);
 
     /// <summary>Puts the cursor into a line.</summary>
     public Task GoToAsync(int line) => _editor.CallAsync("goTo", line);
@@ -80,7 +80,7 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
                 prefix = BrowserKeys.Code,
                 name = Challenge.Name,
                 before = Challenge.Continues,
-                starter = ExamplePrograms.StarterOf(Challenge.Name, Challenge.Continues),
+                starter = ExampleNodes.StarterOf(Challenge.Name, Challenge.Continues),
                 label = BuildText.Code,
             }, _editor.ReferenceTo(this));
             _created.SetResult();

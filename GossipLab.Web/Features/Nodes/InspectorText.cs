@@ -11,8 +11,8 @@ internal static class InspectorText
     public const string Value = "Value";
     public const string Generation = "Generation";
     public const string Received = "reached this node in a message";
-    public const string ProgramLog = "Log and clients, newest first";
-    public const string EmptyLog = "Nothing yet. What the program writes with console.error appears here.";
+    public const string UserNodeLog = "Log and clients, newest first";
+    public const string EmptyLog = "Nothing yet. What the node writes with console.error appears here.";
     public const string Writer = "Set by";
     public const string NoWriter = "no node (initial value)";
     public const string Learned = "Received";
@@ -97,7 +97,7 @@ internal static class InspectorTestIds
     public const string NodeInspector = "node-inspector";
     public const string NodeTable = "node-table";
     public const string NodeTableHead = "node-table-head";
-    public const string ProgramLog = "program-log";
+    public const string UserNodeLog = "user-node-log";
     public const string NodePicker = "node-picker";
     public const string NodeStore = "node-store";
     public const string NodeViewTable = "node-view";

@@ -21,7 +21,7 @@ internal static class NodeFacts
     public static IEnumerable<(string Name, string Text)> Of(ClusterView view) => view switch
     {
         { Selected: null } => [],
-        { Membership: Simulation.Programs.ProgramProtocol, SelectedState: { } state } =>
+        { Membership: Simulation.UserNodes.UserNodeProtocol, SelectedState: { } state } =>
             state.Facts.Select(fact => (fact.Name, fact.Text)),
         { Selected: { } node, SelectedState: { } state } =>
             state.Facts.Select(fact => (fact.Name, fact.Text)).Concat(OfState(node, state)),

@@ -91,7 +91,7 @@ internal static class LegendEntries
 
     private static IEnumerable<LegendEntry> Values(ClusterView view) =>
     [
-        new("none", view.Capabilities.HasValues && view.Membership is not Simulation.Programs.ProgramProtocol
+        new("none", view.Capabilities.HasValues && view.Membership is not Simulation.UserNodes.UserNodeProtocol
             ? StageText.Initial : StageText.Member, StageFilter.OfSlot(0)),
         .. from held in view.IsWritten ? view.Values.DistinctBy(held => held.Slot) : []
            orderby held.Slot

@@ -36,9 +36,9 @@ internal static class TrafficFigures
             new(TrafficText.Refutations, Numbers.Of(view.Refutations), TrafficText.RefutationsHint),
         ];
 
-        // Nobody knows which messages of a user's program are useful, or whom it suspects.
+        // Nobody knows which messages of a user node are useful, or whom it suspects.
         const int AboutNetwork = 6;
-        return view.Scenario.Program is null ? all : all[..AboutNetwork];
+        return view.Scenario.UserCode is null ? all : all[..AboutNetwork];
     }
 
     private static string BytesPerNodeAndSecond(LabView view) => view.Now.Seconds <= 0

@@ -3,10 +3,10 @@ using GossipLab.Analysis.Challenges;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
-using GossipLab.Programs;
-using GossipLab.Programs.Scripts;
-using GossipLab.Simulation.Programs;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
+using GossipLab.UserNodes;
+using GossipLab.UserNodes.Scripts;
 using GossipLab.Web.Features.Build;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Parts;
@@ -36,7 +36,7 @@ public sealed partial class BuildPage(
     private ChallengeReport? _progress;
     private ChallengeReport? _report;
     private Scenario? _failure;
-    private ProgramOptions? _opened;
+    private UserNodeOptions? _opened;
     private string? _problem;
     private bool _isEdited;
     private Lab? _lab;
@@ -60,7 +60,7 @@ public sealed partial class BuildPage(
 
     private CodeEditor Editor { get; set; } = null!; // Set by the first render.
 
-    private string Starter => ExamplePrograms.StarterOf(_challenge.Name, _challenge.Continues);
+    private string Starter => ExampleNodes.StarterOf(_challenge.Name, _challenge.Continues);
 
     private IEnumerable<SelectOption<string>> Options => ChallengeCatalog.All.Select(
         one => new SelectOption<string>(one.Name, BuildText.TitleOf(one, _passed.Contains(one.Name))));
@@ -98,7 +98,7 @@ public sealed partial class BuildPage(
     {
         var text = await js.CallModuleAsync<string>(Store, "findFailure", BrowserKeys.Code, challenge.Name);
         if (text is not null && challenge == _challenge && ScenarioJson.TryRead(text, out var failure, out _)
-            && failure.Program?.Challenge == challenge.Name)
+            && failure.UserCode?.Challenge == challenge.Name)
         {
             _failure ??= failure;
             StateHasChanged();
@@ -167,16 +167,16 @@ public sealed partial class BuildPage(
             return;
         }
 
-        if (scenario.Program is not { } setup || ChallengeCatalog.Find(setup.Challenge) is not { } challenge)
+        if (scenario.UserCode is not { } setup || ChallengeCatalog.Find(setup.Challenge) is not { } challenge)
         {
-            _problem = BuildText.NoProgram;
+            _problem = BuildText.NoUserCode;
             return;
         }
 
         await ShowAsync(challenge);
         Name = challenge.Name;
         navigation.NavigateTo(PageRoutes.Challenge(challenge.Name));
-        var record = RecordedProgram.Read(setup.Record ?? "") ?? RecordedProgram.Of([]);
+        var record = RecordedCode.Read(setup.Record ?? "") ?? RecordedCode.Of([]);
         var options = new CheckOptions { Replay = scenario, IsExact = setup.Script is not null };
         if (await CheckAsync(() => setup.Script is null ? record : sandbox.Open(setup.Script), options) is { } report)
         {
@@ -186,7 +186,7 @@ public sealed partial class BuildPage(
     }
 
     // Returns null if the check was canceled, or replaced by another one.
-    private async Task<ChallengeReport?> CheckAsync(Func<INodeProgram> open, CheckOptions options)
+    private async Task<ChallengeReport?> CheckAsync(Func<IUserCode> open, CheckOptions options)
     {
         await StopAsync();
         using var checking = _checking = new CancellationTokenSource();

@@ -18,7 +18,7 @@
  * @property {{ slot: number, text: string }[]} values
  * @property {Map<number, import('./message-marks.mjs').Mark>} marks the symbols of a protocol's own messages, by kind
  * @property {number} generation     of the values
- * @property {boolean} hasGenerations false for a user's program, whose nodes show only a value that reached them
+ * @property {boolean} hasGenerations false for a user node, whose nodes show only a value that reached them
  * @property {number | null} member  the member that is the subject
  * @property {string[]} words        the protocol's words for alive, suspect, dead and left
  * @property {{ from: number, to: number, text: string, isDirect: boolean }[]} pastMessages  stay as arrows

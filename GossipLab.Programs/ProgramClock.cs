@@ -1,8 +1,0 @@
-namespace GossipLab.Programs;
-
-/// <summary>The calendar of programs in virtual time.</summary>
-public static class ProgramClock
-{
-    /// <summary>The date at time zero of a run. The shims have the same number.</summary>
-    public static readonly DateTimeOffset Epoch = DateTimeOffset.FromUnixTimeSeconds(1_700_000_000);
-}

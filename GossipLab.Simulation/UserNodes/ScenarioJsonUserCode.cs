@@ -1,0 +1,72 @@
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Simulation.UserNodes;
+
+/// <summary>Reads and writes the member <c>program</c> of a scenario file.</summary>
+internal static class ScenarioJsonUserCode
+{
+    private const int MaxRequestLength = 65_536;
+
+    public static void Write(ScenarioJsonFields json, UserNodeOptions setup) => json.PutObject("program", fields =>
+    {
+        fields.Put("challenge", setup.Challenge);
+        fields.Put("services", setup.HasServices, usual: false);
+        fields.Put("detectsFailures", setup.DetectsFailures, usual: false);
+        fields.Put("followsValues", setup.FollowsValues, usual: false);
+        (string Name, string? Text)[] texts =
+        [
+            ("afterInit", setup.AfterInit), ("write", setup.Write), ("script", setup.Script), ("record", setup.Record),
+        ];
+        foreach (var (name, text) in texts)
+        {
+            if (text is not null)
+            {
+                fields.Put(name, text);
+            }
+        }
+    });
+
+    /// <summary>Returns the scenario with the code of its file; unchanged if the file has none.</summary>
+    public static Scenario Read(ScenarioJsonObject root, Scenario scenario)
+    {
+        if (root.Child("program") is not { } json)
+        {
+            return scenario;
+        }
+
+        string? TextOf(string name, Func<string, bool> isValid, string expected)
+        {
+            var text = json.Has(name) ? json.Text(name, "") : null;
+            if (text is not null && !isValid(text))
+            {
+                json.AddError(name, $"must be {expected}");
+            }
+
+            return text;
+        }
+
+        const string Request = "a JSON object on one line, with a type and without a msg_id";
+        var hasServices = json.Flag("services", false);
+        var nodes = scenario.Nodes - (hasServices ? 1 : 0);
+        var setup = new UserNodeOptions(json.Text("challenge", ""), Math.Clamp(nodes, 1, UserNodeOptions.MaxNodes))
+        {
+            HasServices = hasServices,
+            DetectsFailures = json.Flag("detectsFailures", false),
+            FollowsValues = json.Flag("followsValues", false),
+            AfterInit = TextOf("afterInit", IsRequest, Request),
+            Write = TextOf("write", IsRequest, Request),
+            Script = TextOf("script", text => text.Length <= UserNodeOptions.MaxScriptLength,
+                $"at most {UserNodeOptions.MaxScriptLength} characters long"),
+            Record = TextOf("record", text => RecordedCode.Read(text) is not null, "written by gossiplab challenge"),
+        };
+        json.Finish();
+        if (nodes != setup.Nodes)
+        {
+            root.AddError("nodes", $"user code runs on 1 to {UserNodeOptions.MaxNodes} nodes");
+        }
+
+        return UserNodeProtocol.Attach(scenario, setup);
+    }
+
+    public static bool IsRequest(string body) => body.Length <= MaxRequestLength && NodeLine.IsRequest(body);
+}

@@ -1,0 +1,153 @@
+using System.Globalization;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
+
+namespace GossipLab.Simulation.UserNodes;
+
+/// <summary>
+/// The protocol whose nodes run user code. It is not in the catalog, because each run has its own. A scenario
+/// that was read from a file executes nothing: it replays its record, or waits for <see cref="Attach"/>.
+/// </summary>
+public sealed class UserNodeProtocol : ProtocolDefinition
+{
+    /// <summary>The kind of membership in scenario files.</summary>
+    public const string KindName = "program";
+
+    /// <summary>Creates the protocol of one run.</summary>
+    /// <param name="setup">How the nodes are started.</param>
+    /// <param name="code">Runs the code; null to replay the record of the setup.</param>
+    public UserNodeProtocol(UserNodeOptions setup, IUserCode? code = null)
+        : base(KindName, "your node", Creator(setup, code ?? new RecordedCode([])))
+    {
+        Setup = setup;
+        MaxNodes = setup.Nodes + (setup.HasServices ? 1 : 0);
+        DetectsFailures = setup.DetectsFailures;
+        HandlesWrites = true;
+        Messages = [UserNodeMessage.Request, UserNodeMessage.Reply, UserNodeMessage.Plain];
+        Timers = [UserNode.OwnTimer, UserNode.StartTimer];
+        Rules = [Replied, Stopped, Listed];
+    }
+
+    /// <summary>A node writes to a client. The number is that of the request, the value a hash of the reply.</summary>
+    public static ProtocolRule Replied { get; } = new(0, "Program.Replied", "{node} answers request {number}");
+
+    /// <summary>The code of a node ends with an error.</summary>
+    public static ProtocolRule Stopped { get; } = new(1, "Program.Stopped", "{node} stops with an error");
+
+    /// <summary>A failure detector gives a client another list of dead nodes than before.</summary>
+    public static ProtocolRule Listed { get; } =
+        new(2, "Program.Listed", "{node} gives a client a new verdict on {subject}");
+
+    /// <summary>How the nodes are started.</summary>
+    public UserNodeOptions Setup { get; }
+
+    /// <summary>Returns a scenario whose nodes run user code.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="setup">How the nodes are started.</param>
+    /// <param name="code">Runs the code; null to replay the record of the setup.</param>
+    public static Scenario Attach(Scenario scenario, UserNodeOptions setup, IUserCode? code = null) =>
+        scenario with
+    {
+        Nodes = setup.Nodes + (setup.HasServices ? 1 : 0),
+        NodeNames = setup.HasServices ? [.. Enumerable.Repeat("", setup.Nodes), KeyValueNode.Label] : [],
+        Node = scenario.Node with
+        {
+            MembershipKind = new UserNodeProtocol(setup, code ?? RecordedCode.Read(setup.Record ?? "")),
+        },
+    };
+
+    /// <inheritdoc/>
+    public override SendRequest? RequestOf(SetValue set)
+    {
+        var value = set.Value.ToString(CultureInfo.InvariantCulture);
+        var body = Setup.Write?.Replace(UserNodeOptions.ValueMark, value, StringComparison.Ordinal);
+        if (body is null || !NodeLine.IsRequest(body))
+        {
+            return null;
+        }
+
+        return new SendRequest(set.Node, body) { Follows = Setup.FollowsValues ? set.Value : null };
+    }
+
+    private static Func<NodeContext, INode> Creator(UserNodeOptions setup, IUserCode code) => context =>
+    {
+        if (context.Self.Index >= setup.Nodes)
+        {
+            return new KeyValueNode();
+        }
+
+        var node = new UserNode(setup, code);
+        return setup.DetectsFailures ? new UserDetectorNode(context, node) : node;
+    };
+}
+
+/// <summary>What a scenario says about the code of its nodes.</summary>
+/// <param name="Challenge">The name of the challenge that judges the run.</param>
+/// <param name="Nodes">Number of nodes that run the code; 1 to 50.</param>
+public sealed record UserNodeOptions(string Challenge, int Nodes)
+{
+    /// <summary>Maximum number of nodes that run user code.</summary>
+    public const int MaxNodes = 50;
+
+    /// <summary>Maximum length of a script, in characters.</summary>
+    public const int MaxScriptLength = 65_536;
+
+    /// <summary>The number in <see cref="Write"/> that stands for the value.</summary>
+    public const string ValueMark = "999999";
+
+    /// <summary>Whether one more node hosts <c>seq-kv</c> and <c>lin-kv</c>. Default false.</summary>
+    public bool HasServices { get; init; }
+
+    /// <summary>Whether the list <c>dead</c> in a reply is shown as the node's beliefs. Default false.</summary>
+    public bool DetectsFailures { get; init; }
+
+    /// <summary>Whether the stage follows a value that a client sets from node to node. Default false.</summary>
+    public bool FollowsValues { get; init; }
+
+    /// <summary>The request that follows <c>init</c> at each start, such as the topology. Default none.</summary>
+    public string? AfterInit { get; init; }
+
+    /// <summary>The request with which a client sets a value. Default none: sets have no effect.</summary>
+    public string? Write { get; init; }
+
+    /// <summary>The JavaScript source code. Default none.</summary>
+    public string? Script { get; init; }
+
+    /// <summary>The turns of a user node that is no script; see <see cref="RecordedCode"/>. Default none.</summary>
+    public string? Record { get; init; }
+}
+
+/// <summary>A line that one node sends to another.</summary>
+/// <param name="Line">The line as its sender wrote it.</param>
+public sealed record UserNodeMessage(NodeLine Line) : MessageBody
+{
+    internal static MessageType Request { get; } = new(0, "request") { Mark = MessageMark.Arrow };
+
+    internal static MessageType Reply { get; } = new(1, "reply") { Mark = MessageMark.Arrow with { IsHollow = true } };
+
+    internal static MessageType Plain { get; } = new(2, "message") { Mark = MessageMark.Diamond };
+
+    /// <summary>The value that the stage follows, if the sender has it and the line contains it.</summary>
+    public VersionedValue? Value { get; init; }
+
+    /// <summary>
+    /// Length of the chain of messages that leads to this one without a timer, from a client's request or from the
+    /// reply of a service to such a message. 0 if there is no such chain.
+    /// </summary>
+    public int Hops { get; init; }
+
+    /// <inheritdoc/>
+    public override int Bytes => Line.Body.Length;
+
+    /// <inheritdoc/>
+    public override string Text => Line.Body;
+
+    internal Message ToMessage() => Line switch
+    {
+        { InReplyTo: not null } => Reply.Create(this),
+        { Id: not null } => Request.Create(this),
+        _ => Plain.Create(this),
+    };
+}

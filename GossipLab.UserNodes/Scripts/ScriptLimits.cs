@@ -1,0 +1,21 @@
+using System.ComponentModel.DataAnnotations;
+
+namespace GossipLab.UserNodes.Scripts;
+
+/// <summary>Limits of the scripts that visitors run on this server.</summary>
+public sealed record ScriptLimits
+{
+    /// <summary>
+    /// Maximum number of processes that run scripts; 0 turns scripts off. With more runs, they take turns. Default 16.
+    /// </summary>
+    [Range(0, 1_000)]
+    public int MaxProcesses { get; init; } = 16;
+
+    /// <summary>Maximum memory of the objects of all nodes in one such process, in megabytes. Default 256.</summary>
+    [Range(64, 16_000)]
+    public int MaxMegabytes { get; init; } = 256;
+
+    /// <summary>Maximum memory of the messages that the server keeps of one run, in megabytes. Default 100.</summary>
+    [Range(1, 16_000)]
+    public int MaxRunMegabytes { get; init; } = 100;
+}

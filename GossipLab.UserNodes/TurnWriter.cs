@@ -1,0 +1,75 @@
+using System.Text;
+using GossipLab.Core.Primitives;
+using GossipLab.Simulation.UserNodes;
+
+namespace GossipLab.UserNodes;
+
+/// <summary>Collects what a user node writes into lines, within the limits of a turn.</summary>
+public sealed class TurnWriter
+{
+    /// <summary>Maximum output of one turn, in characters.</summary>
+    public const int MaxCharacters = 4_000_000;
+
+    /// <summary>Maximum number of lines of the log that one turn keeps.</summary>
+    public const int MaxLogLines = 40;
+
+    private const int MaxLogLineLength = 400;
+
+    private readonly StringBuilder _output = new();
+    private readonly StringBuilder _logLine = new();
+    private readonly Queue<string> _log = [];
+    private bool _isLogCut;
+
+    /// <summary>Whether the output has exceeded its limit. The turn then ends with an error.</summary>
+    public bool IsFull { get; private set; }
+
+    /// <summary>Adds text of standard output.</summary>
+    /// <param name="text">Any part of the output, with its line breaks.</param>
+    public void Write(ReadOnlySpan<char> text)
+    {
+        IsFull |= _output.Length + text.Length > MaxCharacters;
+        _output.Append(IsFull ? [] : text);
+    }
+
+    /// <summary>Adds text of standard error. The last lines are kept.</summary>
+    /// <param name="text">Any part of the log, with its line breaks.</param>
+    public void Log(ReadOnlySpan<char> text)
+    {
+        for (var end = text.IndexOf('\n'); !text.IsEmpty; end = text.IndexOf('\n'))
+        {
+            var part = end < 0 ? text : text[..end];
+            _logLine.Append(part[..Math.Min(part.Length, MaxLogLineLength - _logLine.Length)]);
+            text = end < 0 ? [] : text[(end + 1)..];
+            if (end >= 0)
+            {
+                _log.Enqueue(_logLine.ToString().TrimEnd('\r'));
+                _logLine.Clear();
+                _isLogCut |= _log.Count > MaxLogLines && _log.TryDequeue(out _);
+            }
+        }
+    }
+
+    /// <summary>Ends a turn. An unfinished line stays for the next one.</summary>
+    /// <param name="wake">Time of the node's next timer; <see cref="Instant.Max"/> for none.</param>
+    /// <param name="error">Why the node ended; null if it continues.</param>
+    public TurnOutput Take(Instant wake, UserCodeError? error = null)
+    {
+        string[] log = _isLogCut ? ["(earlier lines of this moment are not kept)", .. _log] : [.. _log];
+        var lines = IsFull || _output.Length == 0 ? [""] : _output.ToString().Split('\n');
+        _output.Clear().Append(lines[^1]);
+        _log.Clear();
+        _isLogCut = false;
+        return new TurnOutput(lines[..^1], log, wake, IsFull
+            ? new UserCodeError("The node writes more than 4,000,000 characters at once.", error?.Line) : error);
+    }
+
+    /// <summary>Ends the last turn of a user node that has ended itself. The error quotes the end of its log.</summary>
+    /// <param name="how">What happened, as a sentence.</param>
+    public TurnOutput End(string how)
+    {
+        const int QuotedLines = 12;
+        Log(_logLine.Length > 0 ? "\n" : "");
+        var last = string.Join('\n', _log.Where(line => line.Length > 0).TakeLast(QuotedLines));
+        return Take(Instant.Max, new UserCodeError(last.Length == 0 ? how : $"{how} Its log ends with:\n{last}"));
+    }
+}
