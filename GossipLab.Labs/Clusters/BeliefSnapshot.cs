@@ -50,7 +50,11 @@ public sealed class BeliefSnapshot(int nodes)
     /// <summary>Adds a running node.</summary>
     /// <param name="node">The node.</param>
     /// <param name="value">The value that it holds; null if it is unknown.</param>
-    public void SetUp(int node, VersionedValue? value) => (_areUp[node], _values[node]) = (true, value);
+    public void SetUp(int node, VersionedValue? value)
+    {
+        _areUp[node] = true;
+        _values[node] = value;
+    }
 
     /// <summary>Sets a belief. A belief of a node about itself has only an incarnation.</summary>
     public void Set(int observer, int subject, ObservedBelief belief, uint? incarnation)
@@ -90,9 +94,9 @@ public sealed class BeliefSnapshot(int nodes)
             var id = new NodeId(subject);
             var member = new Member { State = MemberState.Alive };
             var isListed = detector is null || detector.TryFind(id, out member);
-            var own = detector?.Incarnation;
-            Set(observer, subject, ObservedBeliefs.Of(isListed ? member.State : null),
-                observer == subject ? own?.Number ?? 0 : isListed ? member.Incarnation.Number : 0);
+            var listed = isListed ? member.Incarnation.Number : 0;
+            var incarnation = observer == subject ? detector?.Incarnation.Number ?? 0 : listed;
+            Set(observer, subject, ObservedBeliefs.Of(isListed ? member.State : null), incarnation);
         }
     }
 }

@@ -57,8 +57,14 @@ public sealed class Evaluator
     {
         ArgumentNullException.ThrowIfNull(expression);
         var value = Evaluate(expression.Script, run);
-        return value.IsString() ? ExpressionValue.Of(value.AsString())
-            : value.IsBoolean() ? ExpressionValue.Of(value.AsBoolean()) : new ExpressionValue(Finite(value.AsNumber()));
+        if (value.IsString())
+        {
+            return ExpressionValue.Of(value.AsString());
+        }
+
+        return value.IsBoolean()
+            ? ExpressionValue.Of(value.AsBoolean())
+            : new ExpressionValue(Finite(value.AsNumber()));
     }
 
     /// <summary>Returns whether a condition holds, and adds the calls that it made to a list.</summary>

@@ -135,7 +135,11 @@ internal static class ExpressionSyntax
         }
 
         var comment = text.IndexOf("//", StringComparison.Ordinal);
-        comment = comment >= 0 ? comment : text.IndexOf("/*", StringComparison.Ordinal);
+        if (comment < 0)
+        {
+            comment = text.IndexOf("/*", StringComparison.Ordinal);
+        }
+
         return comment >= 0 ? new ExpressionError(comment + 1, "comments are not allowed in an expression") : null;
     }
 

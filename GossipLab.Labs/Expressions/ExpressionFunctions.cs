@@ -26,7 +26,8 @@ public static class ExpressionFunctions
             if (distance < least || (distance > 2 && nearest is null && word.Length > 3
                 && function.Name.StartsWith(word, StringComparison.OrdinalIgnoreCase)))
             {
-                (nearest, least) = (function.Name, Math.Min(distance, least));
+                nearest = function.Name;
+                least = Math.Min(distance, least);
             }
         }
 

@@ -38,7 +38,10 @@ internal static class MemberFunctions
             var live = 0;
             for (var place = 0; place < roster.PlaceCount; place++)
             {
-                live += roster[place] is { IsValid: true } id && roster.IsLive(id) ? 1 : 0;
+                if (roster[place] is { IsValid: true } id && roster.IsLive(id))
+                {
+                    live++;
+                }
             }
 
             return live;

@@ -109,7 +109,10 @@ public sealed class RunObservations(
             {
                 foreach (ref readonly var held in Cluster.Node(id).Store.Siblings)
                 {
-                    holders += held.Generation != Generation.Zero && held.Value == value ? 1 : 0;
+                    if (held.Generation != Generation.Zero && held.Value == value)
+                    {
+                        holders++;
+                    }
                 }
             }
         }
@@ -173,11 +176,13 @@ public sealed class RunObservations(
     /// <exception cref="ExpressionException">
     /// The node never crashed, or its last crash has not been detected.
     /// </exception>
-    public double DetectionTime(NodeId node) =>
-        chronicle.LastCrash(node) is not { } crash ? throw new ExpressionException($"{node} never crashed")
-        : crash.DetectedAt is { } at ? (at - crash.At).TotalSeconds
-        : crash.IsDown && beliefs.BelievingDead(node) > 0 ? 0
-        : throw new ExpressionException($"no node believes {node} dead yet");
+    public double DetectionTime(NodeId node) => chronicle.LastCrash(node) switch
+    {
+        null => throw new ExpressionException($"{node} never crashed"),
+        { DetectedAt: { } at } crash => (at - crash.At).TotalSeconds,
+        { IsDown: true } when beliefs.BelievingDead(node) > 0 => 0,
+        _ => throw new ExpressionException($"no node believes {node} dead yet"),
+    };
 
     /// <summary>Returns the id of a node from its index.</summary>
     /// <exception cref="ExpressionException">The node does not exist.</exception>
@@ -203,7 +208,10 @@ public sealed class RunObservations(
         {
             var subject = new NodeId(index);
             var isMember = Cluster.Condition(subject) is { IsUp: true, HasLeft: false };
-            wrong += index != observer.Index && roster.IsLive(subject) != isMember ? 1 : 0;
+            if (index != observer.Index && roster.IsLive(subject) != isMember)
+            {
+                wrong++;
+            }
         }
 
         return wrong;

@@ -42,8 +42,15 @@ public sealed class RunStatistics : IRewindable
     /// <summary>
     /// Returns the moment when a number of running nodes first held the newest generation; null if they have not.
     /// </summary>
-    public Instant? ReachedAt(int nodes) =>
-        nodes <= 0 ? NewestSince : nodes <= _reached.Count ? _reached[nodes - 1] : null;
+    public Instant? ReachedAt(int nodes)
+    {
+        if (nodes <= 0)
+        {
+            return NewestSince;
+        }
+
+        return nodes <= _reached.Count ? _reached[nodes - 1] : null;
+    }
 
     /// <summary>The moment when all running nodes first held the same newest value; null until then.</summary>
     public Instant? ConvergedAt { get; private set; }
@@ -65,12 +72,16 @@ public sealed class RunStatistics : IRewindable
         var census = cluster.Census;
         if (census.Newest != _newest)
         {
-            (_newest, NewestSince) = (census.Newest, cluster.Now);
+            _newest = census.Newest;
+            NewestSince = cluster.Now;
             _reached.Clear();
             ConvergedAt = null;
         }
 
-        ConvergedAt ??= _newest != Generation.Zero && census.IsConverged ? cluster.Now : null;
+        if (_newest != Generation.Zero && census.IsConverged)
+        {
+            ConvergedAt ??= cluster.Now;
+        }
 
         while (_newest != Generation.Zero && _reached.Count < census.Informed)
         {
@@ -82,7 +93,11 @@ public sealed class RunStatistics : IRewindable
     public void OnReported(in TraceStamp stamp, in NodeEvent what)
     {
         Count(KeyOf(what.Rule, -1, false), stamp.At);
-        LastLearner = what.Rule is Rule.ValueAccepted or Rule.ValueCaughtUp ? stamp.Node : LastLearner;
+        if (what.Rule is Rule.ValueAccepted or Rule.ValueCaughtUp)
+        {
+            LastLearner = stamp.Node;
+        }
+
         if (stamp.Node.Index < MaxNodesWithDetails)
         {
             Count(KeyOf(what.Rule, stamp.Node.Index, false), stamp.At);

@@ -31,7 +31,8 @@ internal static class StatementStrength
     private static bool Overrides(
         (MemberState State, uint Incarnation) statement, (MemberState State, uint Incarnation) held)
     {
-        var (self, subject) = (new NodeId(0), new NodeId(1));
+        var self = new NodeId(0);
+        var subject = new NodeId(1);
         var node = new SwimMembership(self, NodeAddress.Of(self), MembershipOptions.Lan);
         var effects = default(NoEffects);
         var turn = new Turn<NoEffects>(self, Instant.Zero, new KeyedRandom(1, 0), ref effects);

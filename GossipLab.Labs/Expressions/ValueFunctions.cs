@@ -79,8 +79,13 @@ internal static class ValueFunctions
     private static string NameOf(string kind) => string.Concat(kind.Select(
         (letter, index) => index > 0 && char.IsUpper(letter) ? $"-{letter}" : $"{letter}")).ToLowerInvariant();
 
-    private static long SentOf(SimulatedCluster cluster, string? name) =>
-        cluster.Protocol?.Messages.FirstOrDefault(type => NameOf(type.TraceName) == name) is { } own
-            ? cluster.Counters.SentOf(own.Kind)
-            : Array.IndexOf(Kinds, name) is >= 0 and var kind ? cluster.Counters.SentOf((MessageKind)kind) : 0;
+    private static long SentOf(SimulatedCluster cluster, string? name)
+    {
+        if (cluster.Protocol?.Messages.FirstOrDefault(type => NameOf(type.TraceName) == name) is { } own)
+        {
+            return cluster.Counters.SentOf(own.Kind);
+        }
+
+        return Array.IndexOf(Kinds, name) is >= 0 and var kind ? cluster.Counters.SentOf((MessageKind)kind) : 0;
+    }
 }

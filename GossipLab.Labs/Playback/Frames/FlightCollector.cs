@@ -56,8 +56,11 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     /// <summary>Creates a collector.</summary>
     /// <param name="colorOf">Returns the color of a value that a message carries.</param>
     /// <param name="filter">Selects the messages about the subject of the stage.</param>
-    public FlightCollector(Func<VersionedValue, byte> colorOf, MessageFilter filter) =>
-        (_colorOf, _filter) = (colorOf, filter);
+    public FlightCollector(Func<VersionedValue, byte> colorOf, MessageFilter filter)
+    {
+        _colorOf = colorOf;
+        _filter = filter;
+    }
 
     /// <summary>The messages collected since the last <see cref="Clear"/>.</summary>
     public IReadOnlyList<FlightMark> Marks => _marks;

@@ -35,8 +35,12 @@ public sealed class FrameBuilder
     private readonly List<PastFrame> _past = [];
 
     /// <summary>Returns the drawing mode of the stage for a number of nodes: "ring", "cloud" or "grid".</summary>
-    public static string ModeFor(int nodes) =>
-        nodes <= MaxLabelled ? "ring" : nodes <= MaxWithFlights ? "cloud" : "grid";
+    public static string ModeFor(int nodes) => nodes switch
+    {
+        <= MaxLabelled => "ring",
+        <= MaxWithFlights => "cloud",
+        _ => "grid",
+    };
 
     /// <summary>Sequence number of the latest frame.</summary>
     public uint Sequence { get; private set; }
@@ -143,7 +147,8 @@ public sealed class FrameBuilder
             }
             else if (_drawn[index] != mark)
             {
-                (_drawn[index], _changedAt[index]) = (mark, Sequence);
+                _drawn[index] = mark;
+                _changedAt[index] = Sequence;
             }
         }
     }

@@ -72,7 +72,8 @@ public sealed class FrameViewers(int most)
 
         if (_sceneVersion == 0 || !scene.Equals(_scene))
         {
-            (_scene, _sceneFrame) = (scene, SceneText.Frame(SceneText.Of(scene)));
+            _scene = scene;
+            _sceneFrame = SceneText.Frame(SceneText.Of(scene));
             _sceneVersion++;
         }
 
@@ -96,7 +97,8 @@ public sealed class FrameViewers(int most)
         _frames.Reset();
         foreach (var viewer in Volatile.Read(ref _viewers))
         {
-            (viewer.NeedsSnapshot, viewer.IsBehind) = (true, true);
+            viewer.NeedsSnapshot = true;
+            viewer.IsBehind = true;
         }
     }
 
@@ -145,12 +147,14 @@ public sealed class FrameViewers(int most)
         }
 
         var frame = viewer.NeedsSnapshot || !_frames.CanBuildSince(viewer.Last)
-            ? _snapshot ??= _frames.BuildSnapshot(source, span)
+            ? Snapshot(source, span)
             : Since(viewer.Last, source, span);
         // Set before the frame is written: a viewer that reads the frame immediately must not see itself as behind.
         var isNewScene = viewer.Scene != _sceneVersion;
-        (viewer.Last, viewer.Scene) = (_frames.Sequence, _sceneVersion);
-        (viewer.NeedsSnapshot, viewer.IsBehind) = (false, false);
+        viewer.Last = _frames.Sequence;
+        viewer.Scene = _sceneVersion;
+        viewer.NeedsSnapshot = false;
+        viewer.IsBehind = false;
         if (isNewScene)
         {
             viewer.Frames.Writer.TryWrite(_sceneFrame);
@@ -159,6 +163,9 @@ public sealed class FrameViewers(int most)
         viewer.Frames.Writer.TryWrite(frame);
         return true;
     }
+
+    private byte[] Snapshot(IStageSource source, in FrameSpan span) =>
+        _snapshot ??= _frames.BuildSnapshot(source, span);
 
     private byte[] Since(uint last, IStageSource source, in FrameSpan span)
     {

@@ -63,9 +63,13 @@ public sealed class MessageFilter(RunNarration run)
         if (subject.Member is not { } member)
         {
             // A protocol that handles writes spreads the value by its own messages.
-            return message.IsAboutValue ? OfValue(flight, message)
-                : message.Body is UserNodeMessage line ? OfUserNode(flight, line)
-                : message.Type is { IsPeriodic: false } ? Relevance.Related : Relevance.None;
+            return message switch
+            {
+                { IsAboutValue: true } => OfValue(flight, message),
+                { Body: UserNodeMessage line } => OfUserNode(flight, line),
+                { Type.IsPeriodic: false } => Relevance.Related,
+                _ => Relevance.None,
+            };
         }
 
         if (message.IsAboutValue)
@@ -76,8 +80,12 @@ public sealed class MessageFilter(RunNarration run)
 
         if (message.Kind is MessageKind.SyncRequest or MessageKind.SyncReply)
         {
-            return flight.From != member && flight.To != member ? Relevance.None
-                : message.Flag ? Relevance.Decisive : Relevance.Related;
+            if (flight.From != member && flight.To != member)
+            {
+                return Relevance.None;
+            }
+
+            return message.Flag ? Relevance.Decisive : Relevance.Related;
         }
 
         var probe = OfProbe(member, flight, message);
@@ -120,9 +128,13 @@ public sealed class MessageFilter(RunNarration run)
         }
     }
 
-    private Relevance OfUserNode(in Flight flight, UserNodeMessage line) =>
-        (line.Value is { } value ? value.Generation > (run.ValueOf(flight.To)?.Generation ?? Generation.Zero)
-            : line.Hops > 0 && run.Holders.Newest == Generation.Zero) ? Relevance.Decisive : Relevance.Related;
+    private Relevance OfUserNode(in Flight flight, UserNodeMessage line)
+    {
+        var isNew = line.Value is { } value
+            ? value.Generation > (run.ValueOf(flight.To)?.Generation ?? Generation.Zero)
+            : line.Hops > 0 && run.Holders.Newest == Generation.Zero;
+        return isNew ? Relevance.Decisive : Relevance.Related;
+    }
 
     private Relevance OfValue(in Flight flight, in Message message)
     {
@@ -141,8 +153,16 @@ public sealed class MessageFilter(RunNarration run)
             MessageKind.Exchange => held.Generation != sent.Generation,
             _ => sent.Generation > held.Generation,
         };
-        return !isNew && !isTie ? Relevance.Redundant
-            : run.ProcessOf(flight.To) != ProcessState.Running || (isTie && run.TieBreak == TieBreak.KeepMine)
-                ? Relevance.Related : Relevance.Decisive;
+        if (!isNew && !isTie)
+        {
+            return Relevance.Redundant;
+        }
+
+        if (run.ProcessOf(flight.To) != ProcessState.Running || (isTie && run.TieBreak == TieBreak.KeepMine))
+        {
+            return Relevance.Related;
+        }
+
+        return Relevance.Decisive;
     }
 }

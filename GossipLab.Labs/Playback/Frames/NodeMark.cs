@@ -51,14 +51,17 @@ public readonly record struct NodeMark(
     internal NodeMark WithSubject(NodeId id, Narrator narrator, IClusterFacts facts, NodeId? lens)
     {
         var (sender, round) = narrator.Trees.OfValue(id);
-        return narrator.Subject.Member is { } member && member != id && lens is null && facts.DetectsFailures
-            ? this with
-            {
-                Belief = facts.BeliefOf(id, member) is { } belief and not ObservedBelief.Unknown
-                    ? RingOf(belief) : (byte)0,
-                ToldBy = narrator.Trees.OfBelief(id, member),
-            }
-            : this with { InformedBy = sender, Round = round };
+        if (narrator.Subject.Member is not { } member || member == id || lens is not null || !facts.DetectsFailures)
+        {
+            return this with { InformedBy = sender, Round = round };
+        }
+
+        return this with
+        {
+            Belief = facts.BeliefOf(id, member) is { } belief and not ObservedBelief.Unknown
+                ? RingOf(belief) : (byte)0,
+            ToldBy = narrator.Trees.OfBelief(id, member),
+        };
     }
 
     /// <summary>Returns the state in which an observer lists a member; null if it does not list the member.</summary>
@@ -79,10 +82,17 @@ public readonly record struct NodeMark(
     /// Returns the ring without a selected observer: the most frequent problem that other nodes see and the number of
     /// these nodes; null if they see none.
     /// </summary>
-    internal static (byte Ring, byte Aux)? RingOfMost(int suspecting, int dead) =>
-        suspecting == 0 && dead == 0 ? null
-        : dead >= suspecting ? (Dead, (byte)Math.Min(dead, byte.MaxValue))
-        : (Suspect, (byte)Math.Min(suspecting, byte.MaxValue));
+    internal static (byte Ring, byte Aux)? RingOfMost(int suspecting, int dead)
+    {
+        if (suspecting == 0 && dead == 0)
+        {
+            return null;
+        }
+
+        return dead >= suspecting
+            ? (Dead, (byte)Math.Min(dead, byte.MaxValue))
+            : (Suspect, (byte)Math.Min(suspecting, byte.MaxValue));
+    }
 
     private static byte FillOf(LabRun run, GossipNode node, in NodeCondition condition)
     {
@@ -94,20 +104,52 @@ public readonly record struct NodeMark(
         }
 
         var fill = (byte)slot;
-        fill |= run.IsPushMode ? node.IsSpreading ? Hot : Quiet : (byte)0;
+        if (run.IsPushMode)
+        {
+            fill |= node.IsSpreading ? Hot : Quiet;
+        }
+
         return census.Values.Count > 1 ? (byte)(fill | Tie) : fill;
     }
 
     private static byte BadgesOf(LabRun run, NodeId id, in NodeCondition condition, NodeId? lens, int? cue)
     {
         var badges = 0;
-        badges |= condition is { IsUp: false, HasLeft: false } ? Down : 0;
-        badges |= condition.HasLeft ? HasLeft : 0;
-        badges |= condition.IsPaused ? Paused : 0;
-        badges |= condition.ProcessingDelay > TimeSpan.Zero ? Slow : 0;
-        badges |= lens == id ? Crown : 0;
-        badges |= run.Cluster.Network.NodeLoss.ContainsKey(id.Index) ? Lossy : 0;
-        badges |= cue == id.Index ? Cue : 0;
+        if (condition is { IsUp: false, HasLeft: false })
+        {
+            badges |= Down;
+        }
+
+        if (condition.HasLeft)
+        {
+            badges |= HasLeft;
+        }
+
+        if (condition.IsPaused)
+        {
+            badges |= Paused;
+        }
+
+        if (condition.ProcessingDelay > TimeSpan.Zero)
+        {
+            badges |= Slow;
+        }
+
+        if (lens == id)
+        {
+            badges |= Crown;
+        }
+
+        if (run.Cluster.Network.NodeLoss.ContainsKey(id.Index))
+        {
+            badges |= Lossy;
+        }
+
+        if (cue == id.Index)
+        {
+            badges |= Cue;
+        }
+
         return (byte)badges;
     }
 
@@ -123,8 +165,13 @@ public readonly record struct NodeMark(
         }
 
         var condition = run.Cluster.Condition(subject);
-        return condition.HasLeft ? (Left, (byte)0)
-            : condition.IsUp && run.Beliefs.Forgetting(subject) is > 0 and var forgetting
-                ? (Unknown, (byte)Math.Min(forgetting, byte.MaxValue)) : ((byte)0, (byte)0);
+        if (condition.HasLeft)
+        {
+            return (Left, (byte)0);
+        }
+
+        return condition.IsUp && run.Beliefs.Forgetting(subject) is > 0 and var forgetting
+            ? (Unknown, (byte)Math.Min(forgetting, byte.MaxValue))
+            : ((byte)0, (byte)0);
     }
 }

@@ -60,12 +60,20 @@ public static class SceneText
     }, Json);
 
     // A heat grid has no room for positions.
-    private static object? DrawingOf(StageScene scene) => scene.Nodes > FrameBuilder.MaxWithFlights ? null : new
+    private static object? DrawingOf(StageScene scene)
     {
-        nodes = scene.Layout.Nodes.Take(scene.Nodes).Select(node => new[] { node.X, node.Y }),
-        zones = scene.Layout.Zones.Count != scene.Network.Zones ? []
-            : scene.Layout.Zones.Select(zone => new[] { zone.X, zone.Y, zone.Width, zone.Height }),
-    };
+        if (scene.Nodes > FrameBuilder.MaxWithFlights)
+        {
+            return null;
+        }
+
+        return new
+        {
+            nodes = scene.Layout.Nodes.Take(scene.Nodes).Select(node => new[] { node.X, node.Y }),
+            zones = scene.Layout.Zones.Count != scene.Network.Zones ? []
+                : scene.Layout.Zones.Select(zone => new[] { zone.X, zone.Y, zone.Width, zone.Height }),
+        };
+    }
 
     private static IEnumerable<int[]> EdgesOf(Overlay? overlay) => overlay is null ? []
         : from node in Enumerable.Range(0, overlay.NodeCount)
@@ -100,14 +108,21 @@ public sealed record LinkLabel(int From, int To, bool IsBothWays, string Text)
 
     /// <summary>Returns the labels of the links between zones; none for many zones.</summary>
     /// <param name="network">The network.</param>
-    public static IEnumerable<LinkLabel> Of(NetworkOptions network) => network.Zones is 1 or > MaxZones ? []
-        : Merge([.. from place in Enumerable.Range(0, network.Zones * network.Zones)
-                    let pair = (From: place / network.Zones, To: place % network.Zones)
-                    let text = TextOf(
-                        network.ZoneLoss.Count == 0 ? Ratio.Zero : network.ZoneLoss[place],
-                        network.ZoneLatency.Count == 0 ? TimeSpan.Zero : network.ZoneLatency[place], "")
-                    where pair.From != pair.To && text.Length > 0
-                    select (pair.From, pair.To, text)]);
+    public static IEnumerable<LinkLabel> Of(NetworkOptions network)
+    {
+        if (network.Zones is 1 or > MaxZones)
+        {
+            return [];
+        }
+
+        return Merge([.. from place in Enumerable.Range(0, network.Zones * network.Zones)
+            let pair = (From: place / network.Zones, To: place % network.Zones)
+            let text = TextOf(
+                network.ZoneLoss.Count == 0 ? Ratio.Zero : network.ZoneLoss[place],
+                network.ZoneLatency.Count == 0 ? TimeSpan.Zero : network.ZoneLatency[place], "")
+            where pair.From != pair.To && text.Length > 0
+            select (pair.From, pair.To, text)]);
+    }
 
     // One label for both directions if they are equal.
     private static IEnumerable<LinkLabel> Merge((int From, int To, string Text)[] links)
