@@ -136,9 +136,15 @@ public sealed class RealClusterDirectory : IAsyncDisposable
         }
     }
 
-    private string? FindRefusal(Visitor visitor) =>
-        _limits.MaxClusters == 0 ? "Real nodes are disabled on this server."
-        : visitor.IsTeacher ? null : "Only teachers can use real nodes. Sign in first.";
+    private string? FindRefusal(Visitor visitor)
+    {
+        if (_limits.MaxClusters == 0)
+        {
+            return "Real nodes are disabled on this server.";
+        }
+
+        return visitor.IsTeacher ? null : "Only teachers can use real nodes. Sign in first.";
+    }
 
     private string? FindFull() => _clusters.Count < _limits.MaxClusters ? null : string.Create(
         CultureInfo.InvariantCulture,

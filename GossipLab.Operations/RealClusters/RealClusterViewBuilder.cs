@@ -33,7 +33,8 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimePro
     {
         Log.Update(cluster.Log, cluster.LogForgotten, onlyIfRead: false);
         var (problems, report) = Judge(cluster);
-        var (census, network) = (cluster.Census, cluster.Network);
+        var census = cluster.Census;
+        var network = cluster.Network;
         var nodes = cluster.Nodes.Select(node => RowOf(cluster, node)).ToList();
         var beliefs = Summarize(nodes);
         var view = new RealClusterView

@@ -19,8 +19,14 @@ internal static class RealNodeActions
 
         if (command is AddNode add && options.SpareNodes > 0)
         {
-            return cluster.NodeCount >= options.MaxNodes ? $"this cluster has at most {options.MaxNodes} nodes"
-                : add.Contact.Index < 0 || add.Contact.Index >= cluster.NodeCount ? $"there is no {add.Contact}" : null;
+            if (cluster.NodeCount >= options.MaxNodes)
+            {
+                return $"this cluster has at most {options.MaxNodes} nodes";
+            }
+
+            return add.Contact.Index < 0 || add.Contact.Index >= cluster.NodeCount
+                ? $"there is no {add.Contact}"
+                : null;
         }
 
         if (CommandValidator.NodeOf(command) is { IsValid: true } id)
@@ -79,7 +85,8 @@ internal static class RealNodeActions
             KillNode => node.IsUp ? null : NotRunning(node.Id),
             PauseNode when options.Kind == NodeKind.InProcess =>
                 "nodes in the dashboard process cannot be paused; start nodes as processes instead",
-            PauseNode => !node.IsUp ? NotRunning(node.Id) : isPaused ? $"{node.Id} is already paused" : null,
+            PauseNode when !node.IsUp => NotRunning(node.Id),
+            PauseNode => isPaused ? $"{node.Id} is already paused" : null,
             ResumeNode => isPaused ? null : $"{node.Id} is not paused",
             LeaveNode or SetValue when isPaused => $"{node.Id} is paused; resume it first",
             LeaveNode or SetValue => node.IsUp ? null : NotRunning(node.Id),

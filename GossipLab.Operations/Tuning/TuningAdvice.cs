@@ -40,20 +40,26 @@ public sealed record TuningAdvice(string Sentence, string Reason)
     {
         if (best == given)
         {
-            return given.Verdict == TuningVerdict.Holds
-                ? new($"{(plan.IsCheck ? "Your settings" : "Keep your settings: they")} are within all limits.",
-                    $"Expect {Deaths(given.FalseDeaths.PerDay)}, crashes detected within "
-                    + $"{Seconds(given.Detection.Percentile95)}, and {Bandwidth(given.Bytes.Value)} per node.")
-                : new($"Your settings {Failures(plan, given)}.", WayOut(plan, given));
+            if (given.Verdict != TuningVerdict.Holds)
+            {
+                return new($"Your settings {Failures(plan, given)}.", WayOut(plan, given));
+            }
+
+            return new($"{(plan.IsCheck ? "Your settings" : "Keep your settings: they")} are within all limits.",
+                $"Expect {Deaths(given.FalseDeaths.PerDay)}, crashes detected within "
+                + $"{Seconds(given.Detection.Percentile95)}, and {Bandwidth(given.Bytes.Value)} per node.");
         }
 
         var set = List(changes.Select(change => $"`{change.Key}` to {change.After}"));
         var effect = Effect(plan, given, best);
-        return best.Verdict == TuningVerdict.Holds
-            ? new($"Set {set}: {effect}.", given.Verdict == TuningVerdict.Holds ? "Both are within all limits."
-                : $"Your settings {Failures(plan, given)}. The new ones are within all limits.")
-            : new($"No settings tried are shown to be within all limits. To come nearest, set {set}: {effect}.",
+        if (best.Verdict != TuningVerdict.Holds)
+        {
+            return new($"No settings tried are shown to be within all limits. To come nearest, set {set}: {effect}.",
                 $"The new settings {Failures(plan, best)}. {Remedy(plan, best)}");
+        }
+
+        return new($"Set {set}: {effect}.", given.Verdict == TuningVerdict.Holds ? "Both are within all limits."
+            : $"Your settings {Failures(plan, given)}. The new ones are within all limits.");
     }
 
     private static string WayOut(TuningPlan plan, CandidateResult given) => plan switch
@@ -104,7 +110,8 @@ public sealed record TuningAdvice(string Sentence, string Reason)
 
     private static string Effect(TuningPlan plan, CandidateResult given, CandidateResult best)
     {
-        var (gains, costs) = (new List<string>(), new List<string>());
+        var gains = new List<string>();
+        var costs = new List<string>();
         Compare(plan.Cluster.SlowNodes > 0 ? "false deaths of healthy nodes" : "false deaths",
             given.FalseDeaths.PerDay, best.FalseDeaths.PerDay);
         if (plan.Limits.SlowDeathsPerDay is not null)
@@ -112,7 +119,8 @@ public sealed record TuningAdvice(string Sentence, string Reason)
             Compare("false deaths of overloaded nodes", given.SlowDeathsPerDay, best.SlowDeathsPerDay);
         }
 
-        var (before, after) = (given.Detection.Percentile95, best.Detection.Percentile95);
+        var before = given.Detection.Percentile95;
+        var after = best.Detection.Percentile95;
         Add(gains, MinTimeChange * after < before, $"crashes are detected within {Seconds(after)}"
             + (double.IsFinite(before) ? $" instead of {Seconds(before)}" : ""));
         Add(costs, after > MinTimeChange * before, $"detection within {Seconds(after)} instead of {Seconds(before)}");

@@ -32,8 +32,10 @@ public static class TuningFigures
     {
         ArgumentNullException.ThrowIfNull(plan);
         ArgumentNullException.ThrowIfNull(result);
-        var (limits, scaled) = (plan.Limits, plan.Cluster.IsSampled ? Model : "");
-        var (deaths, slow) = (result.FalseDeaths.PerDay, result.SlowDeathsPerDay);
+        var limits = plan.Limits;
+        var scaled = plan.Cluster.IsSampled ? Model : "";
+        var deaths = result.FalseDeaths.PerDay;
+        var slow = result.SlowDeathsPerDay;
         TuningFigure[] figures =
         [
             new("False deaths of healthy nodes per day", Limit(limits.FalseDeathsPerDay, Number), Rate(deaths),
@@ -97,10 +99,15 @@ public static class TuningFigures
     private static string? Limit(double? limit, Func<double, string> format) =>
         limit is { } value ? format(value) : null;
 
-    private static string Bounds(Estimate rate, string label) => string.Join(", ", new[]
+    private static string Bounds(Estimate rate, string label)
     {
-        rate.High < MinRate ? "" : rate.Value == 0 ? "none seen"
-            : $"{(rate.Low < MinRate ? "0" : Rough(rate.Low))} to {Rough(rate.High)}",
-        label,
-    }.Where(part => part.Length > 0));
+        var low = rate.Low < MinRate ? "0" : Rough(rate.Low);
+        var range = rate switch
+        {
+            _ when rate.High < MinRate => "",
+            { Value: 0 } => "none seen",
+            _ => $"{low} to {Rough(rate.High)}",
+        };
+        return string.Join(", ", new[] { range, label }.Where(part => part.Length > 0));
+    }
 }

@@ -37,8 +37,13 @@ public static class TuningMethod
             let values = picture.Ranked.Select(one => setting.Get(one.Candidate.Options)).Distinct().Order().ToList()
             where values.Count > 1
             select $"{setting.Label.ToLowerInvariant()} {Setting(values[0])} to {Setting(values[^1])}";
-        return picture.Ranked.Count == 1 ? "Only your settings were measured."
-            : picture.Plan.Profiles.Count > 1 ? "Tried: the profiles lan, wan and local."
+        if (picture.Ranked.Count == 1)
+        {
+            return "Only your settings were measured.";
+        }
+
+        return picture.Plan.Profiles.Count > 1
+            ? "Tried: the profiles lan, wan and local."
             : $"{Number(picture.Ranked.Count)} settings tried: {string.Join(", ", ranges)}.";
     }
 
@@ -87,7 +92,8 @@ public static class TuningMethod
 
     private static string Detection(TuningPlan plan, CandidateResult result)
     {
-        var (band, late) = (result.Detection, result.Late);
+        var band = result.Detection;
+        var late = result.Late;
         var said = $"Crashes: {Number(band.Runs)}. "
             + $"All healthy nodes knew of half of them within {Seconds(band.Median)}.";
         return late is null || plan.Limits.DetectWithin is not { } limit ? said
@@ -98,13 +104,21 @@ public static class TuningMethod
 
     private static string? FullSize(TuningPlan plan, CandidateResult result)
     {
-        var confirmed = result.FullSize is not { } check ? "They are not confirmed at full size."
-            : $"{check.Runs} short runs at full size {(check.Agrees ? "confirm" : "contradict")} them: a crash was "
-                + $"detected after {Seconds(check.Detection.Measured)} on average (predicted: "
-                + $"{Seconds(check.Detection.Predicted)}), with {Bandwidth(check.Bytes.Measured)} per node "
-                + $"while that news spread (predicted: {Bandwidth(check.Bytes.Predicted)}).";
-        return !plan.Cluster.IsSampled ? null
-            : $"These runs had {TuningCluster.MaxSample} nodes with the timeouts and transmissions of "
-                + $"{Number(plan.Cluster.Nodes)}. {confirmed}";
+        if (!plan.Cluster.IsSampled)
+        {
+            return null;
+        }
+
+        var sample = $"These runs had {TuningCluster.MaxSample} nodes with the timeouts and transmissions of "
+            + $"{Number(plan.Cluster.Nodes)}.";
+        if (result.FullSize is not { } check)
+        {
+            return $"{sample} They are not confirmed at full size.";
+        }
+
+        return $"{sample} {check.Runs} short runs at full size {(check.Agrees ? "confirm" : "contradict")} them: "
+            + $"a crash was detected after {Seconds(check.Detection.Measured)} on average (predicted: "
+            + $"{Seconds(check.Detection.Predicted)}), with {Bandwidth(check.Bytes.Measured)} per node "
+            + $"while that news spread (predicted: {Bandwidth(check.Bytes.Predicted)}).";
     }
 }

@@ -93,6 +93,14 @@ public sealed record TuningSearch(
 
     /// <summary>Returns the change from the given configuration to other settings.</summary>
     /// <param name="options">The other settings.</param>
-    public ConfigurationChange ChangeTo(MembershipOptions options) =>
-        _last is { } last && last.Options == options ? last : _last = ConfigurationChange.Of(Configuration, options);
+    public ConfigurationChange ChangeTo(MembershipOptions options)
+    {
+        if (_last is not { } change || change.Options != options)
+        {
+            change = ConfigurationChange.Of(Configuration, options);
+            _last = change;
+        }
+
+        return change;
+    }
 }

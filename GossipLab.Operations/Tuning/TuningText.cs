@@ -33,7 +33,8 @@ public static class TuningText
 
     private static void AppendLine(StringBuilder text, int rank, CandidateResult finding)
     {
-        var (options, deaths) = (finding.Candidate.Options, finding.FalseDeaths.PerDay);
+        var options = finding.Candidate.Options;
+        var deaths = finding.FalseDeaths.PerDay;
         object?[] cells =
         [
             rank, finding.Candidate.Index,

@@ -124,7 +124,8 @@ public sealed class JoinedMember(
         GossipMembership member;
         try
         {
-            member = _member = new GossipMembership(options);
+            member = new GossipMembership(options);
+            _member = member;
         }
         catch (OptionsValidationException invalid)
         {
@@ -169,7 +170,8 @@ public sealed class JoinedMember(
         await member.DisposeAsync();
         await _reading.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _record?.Dispose();
-        (_record, _status) = (null, null);
+        _record = null;
+        _status = null;
     }
 
     private async Task ReadChangesAsync(GossipMembership member)
@@ -193,7 +195,11 @@ public sealed class JoinedMember(
         await foreach (var sent in member.ReadEventsAsync())
         {
             var value = sent.Time >= newest ? SerfValue.Read(sent) : null;
-            newest = value is null ? newest : sent.Time;
+            if (value is not null)
+            {
+                newest = sent.Time;
+            }
+
             var content = PollText.Clean(
                 Encoding.UTF8.GetString(sent.Payload.Span[..Math.Min(MaxShownBytes, sent.Payload.Length)])).TrimEnd();
             var status = _status;

@@ -34,7 +34,9 @@ internal sealed class NodeClient : IDisposable
     /// <param name="reach">The connection settings; the client disposes the connections.</param>
     public NodeClient(string? secret, NodeReportMapper card, DateTimeOffset bornAt, NodeReach reach)
     {
-        (_reports, _bornAt, _reach) = (card, bornAt, reach);
+        _reports = card;
+        _bornAt = bornAt;
+        _reach = reach;
         _client = new HttpClient(reach.Connections) { Timeout = Timeout.InfiniteTimeSpan };
         _client.DefaultRequestHeaders.ConnectionClose = true; // Another member may use the address later.
         _signed = new SignedClient(_client, new PeerCredentials(
@@ -86,7 +88,11 @@ internal sealed class NodeClient : IDisposable
                 await _reach.Pace.WaitAsync(cancel).ConfigureAwait(false);
                 var began = _reach.Time.GetTimestamp();
                 var why = await ListenOnceAsync(node, say, cancel).ConfigureAwait(false);
-                pause = _reach.Time.GetElapsedTime(began) > _reach.MaxPause ? _reach.FirstPause : pause;
+                if (_reach.Time.GetElapsedTime(began) > _reach.MaxPause)
+                {
+                    pause = _reach.FirstPause;
+                }
+
                 await say(new StreamLost(node.Id, node.Life, why ?? "the event stream ended")).ConfigureAwait(false);
                 await Task.Delay(pause, _reach.Time, cancel).ConfigureAwait(false);
                 pause = 2 * pause < _reach.MaxPause ? 2 * pause : _reach.MaxPause;
@@ -183,10 +189,14 @@ internal sealed class NodeClient : IDisposable
         if (item.EventType == EventsApi.StateName)
         {
             var state = JsonSerializer.Deserialize(item.Data, NodeJson.Default.HostReport);
-            return state is null ? null
-                : node.Name is { } name && name != state.Name
-                    ? new StreamLost(node.Id, node.Life, "another node answers at this address")
-                    : new StateStated(node.Id, node.Life, _reports.ReportOf(state));
+            if (state is null)
+            {
+                return null;
+            }
+
+            return node.Name is { } name && name != state.Name
+                ? new StreamLost(node.Id, node.Life, "another node answers at this address")
+                : new StateStated(node.Id, node.Life, _reports.ReportOf(state));
         }
 
         if (item.EventType == EventsApi.EventName

@@ -37,7 +37,9 @@ internal sealed class NodeFleet : INodeFleet
     /// <exception cref="InvalidOperationException">There are not enough free ports.</exception>
     public NodeFleet(FleetOptions order, NodeStarter starter, ChannelWriter<NodeObservation> heard)
     {
-        (_options, _starter, _observations) = (order, starter, heard);
+        _options = order;
+        _starter = starter;
+        _observations = heard;
         _ports = starter.Ports.Reserve(order.Options.MaxNodes);
         _addresses = [.. _ports.Select(port => string.Create(CultureInfo.InvariantCulture, $"127.0.0.1:{port}"))];
         _count = order.Options.Nodes;
@@ -164,10 +166,16 @@ internal sealed class NodeFleet : INodeFleet
             {
                 var isFounder = _isInProcess && life == 1 && slot.Contact is null;
                 var settings = SettingsOf(slot.Id, keepsData);
+                var ready = Task.CompletedTask;
+                if (isFounder)
+                {
+                    settings = settings with { Join = [], Founders = _founders };
+                    ready = _allStarted.Task;
+                }
+
                 slot.Runner = await _starter.StartAsync(
-                    isFounder ? settings with { Join = [], Founders = _founders } : settings,
-                    _isInProcess ? null : (_secret.File, _token.File),
-                    isFounder ? _allStarted.Task : Task.CompletedTask, _stop.Token).ConfigureAwait(false);
+                    settings, _isInProcess ? null : (_secret.File, _token.File), ready, _stop.Token)
+                    .ConfigureAwait(false);
                 listening = await ListenAsync(slot, slot.Runner, life, over.Token).ConfigureAwait(false);
             }
             finally

@@ -71,6 +71,11 @@ internal sealed class AttemptPace(TimeProvider time, TimeSpan between)
             wait = turn - now;
         }
 
-        return wait > TimeSpan.Zero ? Task.Delay(wait, time, cancel) : Task.CompletedTask;
+        if (wait > TimeSpan.Zero)
+        {
+            return Task.Delay(wait, time, cancel);
+        }
+
+        return Task.CompletedTask;
     }
 }

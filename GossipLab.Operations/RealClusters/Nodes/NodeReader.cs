@@ -20,7 +20,8 @@ internal sealed class NodeReader : IClusterReader
     /// <param name="heard">Receives the observations.</param>
     public NodeReader(WatchedNodes watched, NodeReach reach, ChannelWriter<NodeObservation> heard)
     {
-        (_members, _observations) = (watched.Members, heard);
+        _members = watched.Members;
+        _observations = heard;
         _numbers = _members.Select((member, index) => (member.Name, index))
             .ToDictionary(one => one.Name, one => one.index, StringComparer.Ordinal);
         _client = new NodeClient(watched.Secret, new NodeReportMapper(NumberOf), reach.Time.GetUtcNow(), reach);

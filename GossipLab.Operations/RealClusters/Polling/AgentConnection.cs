@@ -117,7 +117,9 @@ internal sealed class AgentConnection(Stream stream) : IAsyncDisposable
             var rest = _buffer.AsSpan(_start.._end);
             var larger = new byte[Math.Max(BufferBytes, 2 * rest.Length)];
             rest.CopyTo(larger);
-            (_buffer, _start, _end) = (larger, 0, rest.Length);
+            _buffer = larger;
+            _start = 0;
+            _end = rest.Length;
         }
 
         var read = await stream.ReadAsync(_buffer.AsMemory(_end), cancel);

@@ -27,8 +27,13 @@ internal sealed class AgentLogs
     private readonly GuardedConnections _connections;
     private readonly TimeProvider _time;
 
-    private AgentLogs(IReadOnlyList<string> addresses, string key, GuardedConnections connections, TimeProvider time) =>
-        (_addresses, _key, _connections, _time) = (addresses, key, connections, time);
+    private AgentLogs(IReadOnlyList<string> addresses, string key, GuardedConnections connections, TimeProvider time)
+    {
+        _addresses = addresses;
+        _key = key;
+        _connections = connections;
+        _time = time;
+    }
 
     /// <summary>Reads the addresses that a visitor entered.</summary>
     /// <param name="request">The addresses and the key.</param>
@@ -55,9 +60,13 @@ internal sealed class AgentLogs
             }
         }
 
-        return addresses.Count > MaxAgents
-            ? (null, FormattableString.Invariant($"Agent logs: {addresses.Count} addresses; enter 1 to {MaxAgents}."))
-            : (addresses.Count == 0 ? null : new AgentLogs(addresses, request.AgentKey, connections, time), null);
+        if (addresses.Count > MaxAgents)
+        {
+            return (null,
+                FormattableString.Invariant($"Agent logs: {addresses.Count} addresses; enter 1 to {MaxAgents}."));
+        }
+
+        return (addresses.Count == 0 ? null : new AgentLogs(addresses, request.AgentKey, connections, time), null);
     }
 
     /// <summary>Reads all logs until canceled.</summary>

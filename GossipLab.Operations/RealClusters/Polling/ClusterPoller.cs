@@ -33,8 +33,18 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     /// <summary>
     /// The verdict and the history. Can be read at any time; the verdict is unknown if watching has stalled or ended.
     /// </summary>
-    public WatchReport Report => _report is not var (report, at) ? WatchReport.None
-        : Now - at <= ReportLifetime ? report : report with { Verdict = ClusterVerdict.Outdated };
+    public WatchReport Report
+    {
+        get
+        {
+            if (_report is not var (report, at))
+            {
+                return WatchReport.None;
+            }
+
+            return Now - at <= ReportLifetime ? report : report with { Verdict = ClusterVerdict.Outdated };
+        }
+    }
 
     /// <summary>The answers so far. It changes only while the next update is awaited.</summary>
     public PolledCluster Cluster { get; } = new();
@@ -90,7 +100,8 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     private async Task<string?> FindMembersAsync(string contact, CancellationToken cancel)
     {
         var answer = await AskPatientlyAsync(contact, cancel);
-        (Program, Preset) = (answer.Program, answer.Preset);
+        Program = answer.Program;
+        Preset = answer.Preset;
         if (answer.Problem is null)
         {
             _listed = answer.Members;
@@ -137,8 +148,10 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
             }
 
             UpdateReport(isUrgent: false);
-            hasAnswer = hasAnswer.IsCompleted
-                ? answers.Reader.WaitToReadAsync(CancellationToken.None).AsTask() : hasAnswer;
+            if (hasAnswer.IsCompleted)
+            {
+                hasAnswer = answers.Reader.WaitToReadAsync(CancellationToken.None).AsTask();
+            }
         }
     }
 

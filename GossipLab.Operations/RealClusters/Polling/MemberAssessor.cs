@@ -76,17 +76,41 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             if (observer != member)
             {
                 tally.Others++;
-                tally.Alive += belief.Belief == ObservedBelief.Alive ? 1 : 0;
-                tally.Suspect += belief.Belief == ObservedBelief.Suspect ? 1 : 0;
-                tally.Dead += belief.Belief == ObservedBelief.Dead ? 1 : 0;
-                tally.Left += belief is { Belief: ObservedBelief.Left, IsRemoved: false } ? 1 : 0;
-                tally.Removed += belief.IsRemoved ? 1 : 0;
+                if (belief.Belief == ObservedBelief.Alive)
+                {
+                    tally.Alive++;
+                }
+
+                if (belief.Belief == ObservedBelief.Suspect)
+                {
+                    tally.Suspect++;
+                }
+
+                if (belief.Belief == ObservedBelief.Dead)
+                {
+                    tally.Dead++;
+                }
+
+                if (belief is { Belief: ObservedBelief.Left, IsRemoved: false })
+                {
+                    tally.Left++;
+                }
+
+                if (belief.IsRemoved)
+                {
+                    tally.Removed++;
+                }
+
                 tally.HasOtherRole |= belief.Belief == ObservedBelief.Alive && belief.IsPrimary != isPrimary;
             }
         }
 
         tally.IsListed = tally.Alive + tally.Suspect + tally.Dead + tally.Left + tally.Removed > 0;
-        tally.Dead += !tally.IsListed && failed.Contains(cluster.Member(member).Name) ? 1 : 0;
+        if (!tally.IsListed && failed.Contains(cluster.Member(member).Name))
+        {
+            tally.Dead++;
+        }
+
         return tally;
     }
 
@@ -119,7 +143,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             _ => memory.Fate == Fate.Unseen || answers[0].IsRedis
                 || answers.Exists(answer => answer.LeftNames.Contains(memory.Name)) ? Fate.Left : Fate.Failed,
         };
-        memory.FailureNumber = fate == Fate.Failed && memory.Fate != Fate.Failed ? ++_failures : memory.FailureNumber;
+        if (fate == Fate.Failed && memory.Fate != Fate.Failed)
+        {
+            memory.FailureNumber = ++_failures;
+        }
+
         memory.Fate = fate;
     }
 
@@ -136,29 +164,30 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             }
 
             var heir = answering.FindIndex(other => cluster.Member(other).Address == cluster.Member(member).Address);
-            heir = heir >= 0 || !IsRemoved(tally) || memory.Fate != Fate.Failed ? heir : answering.FindIndex(
-                other => !_memories[other].IsHeir && _memories[other].FailuresBefore >= memory.FailureNumber);
+            if (heir < 0 && IsRemoved(tally) && memory.Fate == Fate.Failed)
+            {
+                heir = answering.FindIndex(
+                    other => !_memories[other].IsHeir && _memories[other].FailuresBefore >= memory.FailureNumber);
+            }
+
             if (heir >= 0)
             {
                 _memories[answering[heir]].IsHeir = true;
             }
 
             var isComplete = IsRemoved(tally) && Expected > 0 && answering.Count >= Expected;
-            memory.Fate = heir >= 0 || isComplete ? Fate.Replaced : memory.Fate;
+            if (heir >= 0 || isComplete)
+            {
+                memory.Fate = Fate.Replaced;
+            }
         }
     }
 
     private MemberReading ReadingOf(int member, Tally tally, Instant now)
     {
         var fate = _memories[member].Fate;
-        var condition = tally.Answers
-            ? tally.Alive < tally.Others || tally.HasOtherRole ? MemberCondition.Disputed : MemberCondition.Healthy
-            : fate == Fate.Failed ? MemberCondition.Down
-            : fate is Fate.Left or Fate.Replaced || (fate == Fate.Unseen && tally.Removed > 0) ? MemberCondition.Gone
-            : MemberCondition.Silent;
-        var isOver = condition is MemberCondition.Gone or MemberCondition.Down && tally.Alive + tally.Suspect == 0;
-        cluster.SetVacancy(member, condition == MemberCondition.Gone && !tally.IsListed && !cluster.IsCurrent(member)
-            ? Vacancy.Free : isOver ? Vacancy.IfFull : Vacancy.None);
+        var condition = ConditionOf(tally, fate);
+        cluster.SetVacancy(member, VacancyOf(member, tally, condition));
         return new MemberReading(_memories[member].Name, condition)
         {
             AnswerAge = now - cluster.AnsweredAt(member),
@@ -171,6 +200,30 @@ internal sealed class MemberAssessor(PolledCluster cluster)
         };
     }
 
+    private static MemberCondition ConditionOf(Tally tally, Fate fate)
+    {
+        if (tally.Answers)
+        {
+            var isDisputed = tally.Alive < tally.Others || tally.HasOtherRole;
+            return isDisputed ? MemberCondition.Disputed : MemberCondition.Healthy;
+        }
+
+        return fate switch
+        {
+            Fate.Failed => MemberCondition.Down,
+            Fate.Left or Fate.Replaced => MemberCondition.Gone,
+            Fate.Unseen when tally.Removed > 0 => MemberCondition.Gone,
+            _ => MemberCondition.Silent,
+        };
+    }
+
+    private Vacancy VacancyOf(int member, Tally tally, MemberCondition condition) => condition switch
+    {
+        MemberCondition.Gone when !tally.IsListed && !cluster.IsCurrent(member) => Vacancy.Free,
+        MemberCondition.Gone or MemberCondition.Down when tally.Alive + tally.Suspect == 0 => Vacancy.IfFull,
+        _ => Vacancy.None,
+    };
+
     private int CountMissingServers(MemberReading[] members) => members.Index()
         .Where(one => one.Item.Condition != MemberCondition.Gone).Select(one => cluster.Member(one.Index).Servers)
         .OfType<ServerGroup>().GroupBy(servers => servers.Name)
@@ -179,10 +232,14 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     private string? FindDoubt(List<PollAnswer> answers, Tally[] tallies)
     {
         var unclear = _memories.Where((memory, member) => memory.Fate == Fate.Unseen && tallies[member].Removed > 0);
-        return answers.Exists(answer => answer.Members.Count > 0)
-            ? $"The cluster has more than {PolledCluster.MaxMembers:N0} members; the others are not asked."
-            : unclear.Select(memory => memory.Name).ToList() is [_, ..] names
-                ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began." : null;
+        if (answers.Exists(answer => answer.Members.Count > 0))
+        {
+            return $"The cluster has more than {PolledCluster.MaxMembers:N0} members; the others are not asked.";
+        }
+
+        return unclear.Select(memory => memory.Name).ToList() is [_, ..] names
+            ? $"{ClusterVerdict.Join(names)} left, or failed and was removed, before watching began."
+            : null;
     }
 
     private enum Fate

@@ -108,8 +108,8 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
         var self = default(PolledMember);
         foreach (var listed in list.Members)
         {
-            var (name, address) = (PollText.NameOf(listed.Name),
-                listed.Address.Length is 4 or 16 ? new IPAddress(listed.Address.Span) : IPAddress.Any);
+            var name = PollText.NameOf(listed.Name);
+            var address = listed.Address.Length is 4 or 16 ? new IPAddress(listed.Address.Span) : IPAddress.Any;
             var where = new IPEndPoint(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address, listed.Port);
             var isRemoved = listed.State == MemberState.Dead && left.Contains(name);
             var member = new PolledMember(
@@ -150,10 +150,14 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
     private static ServerGroup? ServersOf(ListedMember member)
     {
         var tags = SerfTags.Read(member.Meta).DistinctBy(tag => tag.Name).ToDictionary();
-        return tags.GetValueOrDefault("role") is ("consul" or "nomad") and var role && tags.ContainsKey("build")
-            ? new ServerGroup(tags.GetValueOrDefault(role == "nomad" ? "region" : "dc", ""),
-                byte.TryParse(tags.GetValueOrDefault("expect"), out var expected) ? expected : 0)
-            : null;
+        var role = tags.GetValueOrDefault("role");
+        if (role is not ("consul" or "nomad") || !tags.ContainsKey("build"))
+        {
+            return null;
+        }
+
+        return new ServerGroup(tags.GetValueOrDefault(role == "nomad" ? "region" : "dc", ""),
+            byte.TryParse(tags.GetValueOrDefault("expect"), out var expected) ? expected : 0);
     }
 
     // The order of tags differs between members, so they are sorted.

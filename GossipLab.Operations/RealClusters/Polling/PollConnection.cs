@@ -75,7 +75,8 @@ internal static class PollConnection
     private static async Task<(byte[] Start, long Length)> ReadToEndAsync(
         Stream stream, int maxBytes, CancellationToken cancel)
     {
-        var (answer, length) = (new ArrayBufferWriter<byte>(), 0L);
+        var answer = new ArrayBufferWriter<byte>();
+        var length = 0L;
         try
         {
             while (length < MaxSkippedBytes

@@ -84,8 +84,11 @@ internal sealed class PolledCluster
     }
 
     /// <summary>Sets the only address at which a member is asked, whatever others say.</summary>
-    public void FixAddress(int member, string address) =>
-        (_rows[member].Member, _rows[member].IsFixed) = (Member(member) with { Address = address }, true);
+    public void FixAddress(int member, string address)
+    {
+        _rows[member].Member = Member(member) with { Address = address };
+        _rows[member].IsFixed = true;
+    }
 
     /// <summary>Returns the number of a member; null if it is unknown.</summary>
     public int? Find(string? name) => name is not null && _numbers.TryGetValue(name, out var number) ? number : null;
@@ -142,8 +145,14 @@ internal sealed class PolledCluster
             }
         }
 
-        row.Member = listed[observer] is { } self ? self with { Address = row.Member.Address } : row.Member;
-        (row.AnsweredAt, row.Answer, row.Problem) = (now, Shrink(answer), null);
+        if (listed[observer] is { } self)
+        {
+            row.Member = self with { Address = row.Member.Address };
+        }
+
+        row.AnsweredAt = now;
+        row.Answer = Shrink(answer);
+        row.Problem = null;
         return changes;
     }
 
@@ -163,9 +172,7 @@ internal sealed class PolledCluster
 
     private void AddNew(PolledMember member)
     {
-        var number = _rows.FindIndex(row => row.Vacancy == Vacancy.Free);
-        number = number >= 0 ? number : Count < MaxMembers ? Count
-            : IsRunning(member) ? _rows.FindIndex(row => row.Vacancy == Vacancy.IfFull) : -1;
+        var number = FindRow(member);
         if (number == Count)
         {
             _rows.Add(new Row(member));
@@ -185,6 +192,23 @@ internal sealed class PolledCluster
             _numbers[member.Name] = number;
             _found.Add(number);
         }
+    }
+
+    // Returns the number for a new member: Count for a new row, -1 if there is no room.
+    private int FindRow(PolledMember member)
+    {
+        var free = _rows.FindIndex(row => row.Vacancy == Vacancy.Free);
+        if (free >= 0)
+        {
+            return free;
+        }
+
+        if (Count < MaxMembers)
+        {
+            return Count;
+        }
+
+        return IsRunning(member) ? _rows.FindIndex(row => row.Vacancy == Vacancy.IfFull) : -1;
     }
 
     // A member keeps its address while it answers there. Another member's list may contain an older one.

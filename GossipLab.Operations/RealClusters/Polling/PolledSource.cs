@@ -46,7 +46,10 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
         var access = new RedisAccess(request.User, request.Secret);
         try
         {
-            access = request.UsesTls ? access.OverTls(request.Certificates) : access;
+            if (request.UsesTls)
+            {
+                access = access.OverTls(request.Certificates);
+            }
         }
         catch (FormatException invalid)
         {
@@ -83,21 +86,24 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
             return (null, error);
         }
 
-        return poller.Cluster.Count > limits.MaxInProcess
-            ? (null, FormattableString.Invariant(
-                $"The cluster has {poller.Cluster.Count:N0} members; this server can watch {limits.MaxInProcess:N0}."))
-            : (new RealClusterOptions
+        if (poller.Cluster.Count > limits.MaxInProcess)
+        {
+            return (null, FormattableString.Invariant(
+                $"The cluster has {poller.Cluster.Count:N0} members; this server can watch {limits.MaxInProcess:N0}."));
+        }
+
+        return (new RealClusterOptions
+        {
+            Kind = NodeKind.Watched,
+            Nodes = poller.Cluster.Count,
+            Membership = request.Settings ?? poller.Preset,
+            Watched = new PolledSource(poller, logs)
             {
-                Kind = NodeKind.Watched,
-                Nodes = poller.Cluster.Count,
-                Membership = request.Settings ?? poller.Preset,
-                Watched = new PolledSource(poller, logs)
-                {
-                    Protocol = FindProtocol(query, poller.Listed),
-                    NonVoters = poller.IsRedis ? poller.Listed.Count(member => !member.HasSlots) : 0,
-                    Joining = poller.IsRedis ? null : () => FindMembership(request, poller.Listed, limits),
-                },
-            }, null);
+                Protocol = FindProtocol(query, poller.Listed),
+                NonVoters = poller.IsRedis ? poller.Listed.Count(member => !member.HasSlots) : 0,
+                Joining = poller.IsRedis ? null : () => FindMembership(request, poller.Listed, limits),
+            },
+        }, null);
     }
 
     // The simulator has no failover, so with replicas it shows the flags, but no refused writes.
@@ -152,10 +158,15 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
         return (options, null);
     }
 
-    private static EncryptionKey[]? TryReadKeys(WatchRequest request) =>
-        request.Program == WatchedProgram.Redis || string.IsNullOrWhiteSpace(request.Secret) ? []
-        : EncryptionKey.TryParse(request.Secret, out var key) ? [key!] // Parsed.
-        : null;
+    private static EncryptionKey[]? TryReadKeys(WatchRequest request)
+    {
+        if (request.Program == WatchedProgram.Redis || string.IsNullOrWhiteSpace(request.Secret))
+        {
+            return [];
+        }
+
+        return EncryptionKey.TryParse(request.Secret, out var key) ? [key!] : null; // Parsed.
+    }
 
     private static IEnumerable<WatchedMember> MembersOf(PolledCluster cluster) =>
         Enumerable.Range(0, cluster.Count).Select(cluster.Member).Select(member => new WatchedMember(

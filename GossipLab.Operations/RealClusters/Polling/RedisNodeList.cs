@@ -48,7 +48,8 @@ internal sealed class RedisNodeList(string address)
         }
 
         var isGarnet = Fact("garnet_version") is not null || nodes.Exists(node => node.Pong > MinTicks);
-        var program = isGarnet ? "Garnet" : Fact("valkey_version") is not null ? "Valkey" : "Redis";
+        var redisOrValkey = Fact("valkey_version") is null ? "Redis" : "Valkey";
+        var program = isGarnet ? "Garnet" : redisOrValkey;
         var version = Fact($"{program.ToLowerInvariant()}_version");
         var members = nodes.Select(node => MemberOf(node, isGarnet) with { Version = node.IsSelf ? version : null });
         return new PollAnswer(self.Id[..NameLetters], [.. members.OrderBy(one => one.Address, StringComparer.Ordinal)])
@@ -71,9 +72,16 @@ internal sealed class RedisNodeList(string address)
         _ => 0,
     });
 
-    private static string RoleOf(NodeLine node) => (!node.IsPrimary ? $"replica of {node.Primary}"
-        : node.Slots == 0 ? "primary without slots" : $"primary of {node.Slots:N0} slots in epoch {node.Epoch}")
-        + (node.Host.Length > 0 ? $" on {node.Host}" : "");
+    private static string RoleOf(NodeLine node)
+    {
+        var role = node switch
+        {
+            { IsPrimary: false } => $"replica of {node.Primary}",
+            { Slots: 0 } => "primary without slots",
+            _ => $"primary of {node.Slots:N0} slots in epoch {node.Epoch}",
+        };
+        return node.Host.Length > 0 ? $"{role} on {node.Host}" : role;
+    }
 
     private NodeLine? Parse(string line)
     {
@@ -84,9 +92,13 @@ internal sealed class RedisNodeList(string address)
         }
 
         var flags = flagList.Split(',');
+        if (flags.Contains("handshake"))
+        {
+            return null; // The node is not a member yet.
+        }
+
         var where = flags.Contains("myself") ? address : WithBrackets(place.Split('@')[0]);
-        return flags.Contains("handshake") ? null // The node is not a member yet.
-            : new NodeLine(id, AddressBook.IsAddress(where) ? where : ":0", flags, PollText.Clean(link.Trim()))
+        return new NodeLine(id, AddressBook.IsAddress(where) ? where : ":0", flags, PollText.Clean(link.Trim()))
             {
                 Host = PollText.Clean(place.Split(',').ElementAtOrDefault(1) ?? ""),
                 Primary = PollText.Clean(primary[..Math.Min(primary.Length, NameLetters)]),
@@ -118,15 +130,25 @@ internal sealed class RedisNodeList(string address)
     }
 
     // CLUSTER NODES alone shows the two lasting causes of CLUSTERDOWN. Garnet reports "ok" in any case.
-    private string? OutageOf(List<NodeLine> nodes, NodeLine self)
+    private string? OutageOf(List<NodeLine> nodes, NodeLine self) =>
+        FindCauseOfOutage(nodes) is { } cause ? $"{self.Id[..NameLetters]} cannot serve all requests: {cause}." : null;
+
+    private string? FindCauseOfOutage(List<NodeLine> nodes)
     {
         var primaries = nodes.FindAll(node => node.Slots > 0);
         var served = primaries.Where(node => !node.Flags.Contains("fail")).Sum(node => (long)node.Slots);
         var reached = primaries.Count(node => StateOf(node.Flags) == MemberState.Alive);
-        var cause = served < Slots ? $"{Slots - served:N0} of {Slots:N0} slots have no working primary"
-            : 2 * reached <= primaries.Count ? $"it reaches only {reached} of {primaries.Count} primaries"
-            : Fact("cluster_state") is not (null or "ok") and var state ? $"cluster_state is {state}" : null;
-        return cause is null ? null : $"{self.Id[..NameLetters]} cannot serve all requests: {cause}.";
+        if (served < Slots)
+        {
+            return $"{Slots - served:N0} of {Slots:N0} slots have no working primary";
+        }
+
+        if (2 * reached <= primaries.Count)
+        {
+            return $"it reaches only {reached} of {primaries.Count} primaries";
+        }
+
+        return Fact("cluster_state") is not (null or "ok") and var state ? $"cluster_state is {state}" : null;
     }
 
     // Redis writes IPv6 addresses without brackets.
@@ -136,8 +158,15 @@ internal sealed class RedisNodeList(string address)
         return place.IndexOf(':') < colon ? $"[{place[..colon]}]{place[colon..]}" : place;
     }
 
-    private static MemberState StateOf(string[] flags) => flags.Contains("fail") ? MemberState.Dead
-        : flags.Contains("fail?") ? MemberState.Suspect : MemberState.Alive;
+    private static MemberState StateOf(string[] flags)
+    {
+        if (flags.Contains("fail"))
+        {
+            return MemberState.Dead;
+        }
+
+        return flags.Contains("fail?") ? MemberState.Suspect : MemberState.Alive;
+    }
 
     private string NoteOf(NodeLine node, long? silenceMs)
     {

@@ -134,8 +134,12 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     // Redis closes the connection after QUIT, which ends the answer.
     private string CommandsFor(string[] extras)
     {
-        var login = access.Password.Length == 0 ? "" : access.User.Length == 0 ? Command("AUTH", access.Password)
-            : Command("AUTH", access.User, access.Password);
+        var login = access switch
+        {
+            { Password: "" } => "",
+            { User: "" } => Command("AUTH", access.Password),
+            _ => Command("AUTH", access.User, access.Password),
+        };
         var more = string.Concat(extras.Select(command => Command(command.Split(' '))));
         return login + Command("CLUSTER", "NODES") + more + Command("QUIT");
     }

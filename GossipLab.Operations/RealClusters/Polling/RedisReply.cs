@@ -28,7 +28,8 @@ internal readonly record struct RedisReply(string Text, bool IsError)
             return null;
         }
 
-        var (kind, text) = (bytes[place], bytes[(place + 1)..end]);
+        var kind = bytes[place];
+        var text = bytes[(place + 1)..end];
         place = end + 2;
         if (kind is '+' or ':' or '-')
         {

@@ -22,7 +22,8 @@ public sealed record BaselineComparison(IReadOnlyList<BaselineDeviation> Deviati
     public static BaselineComparison Of(BaselineBand band, IReadOnlyList<CurvePoint> curve, Instant start, Instant now)
     {
         var baselineDeviations = new List<BaselineDeviation>();
-        var (compared, inside) = (0, 0);
+        var compared = 0;
+        var inside = 0;
         BaselineDeviation? open = null;
         foreach (var point in band.Points)
         {
@@ -35,15 +36,21 @@ public sealed record BaselineComparison(IReadOnlyList<BaselineDeviation> Deviati
             var real = CountAt(curve, start + point.After);
 
             // Reports of several nodes arrive out of order, so nodes that were informed next may count from the start.
-            var (isAhead, isBehind) = (real > point.High && point.After > TimeSpan.Zero, real < point.Low);
+            var isAhead = real > point.High && point.After > TimeSpan.Zero;
+            var isBehind = real < point.Low;
             if (open is not null && (isAhead || isBehind) && open.IsAhead == isAhead)
             {
-                open = baselineDeviations[^1] = open with { To = point.After };
+                open = open with { To = point.After };
+                baselineDeviations[^1] = open;
                 continue;
             }
 
             open = isAhead || isBehind ? new BaselineDeviation(point.After, point.After, isAhead, real, point) : null;
-            inside += open is null ? 1 : 0;
+            if (open is null)
+            {
+                inside++;
+            }
+
             if (open is not null)
             {
                 baselineDeviations.Add(open);

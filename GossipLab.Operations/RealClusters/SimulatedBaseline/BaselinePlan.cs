@@ -61,7 +61,12 @@ public sealed record BaselinePlan(
         Of(cluster, options, isDeath: true) is { Running: > 3 } plan ? plan with { Running = plan.Running - 1 } : null;
 
     /// <summary>Number of simulated runs.</summary>
-    public int Runs => Running <= SmallCluster ? 200 : Running <= MidCluster ? 100 : 40;
+    public int Runs => Running switch
+    {
+        <= SmallCluster => 200,
+        <= MidCluster => 100,
+        _ => 40,
+    };
 
     /// <summary>Creates the runs, which differ only in their seeds.</summary>
     public RunSeries<SpreadRun, BaselineBand?> CreateRuns() => new(Runs, CreateEnsemble().Simulate, BaselineBand.Of);

@@ -28,7 +28,8 @@ public sealed class BaselineService(RunScheduler scheduler, VisitorId owner)
         if (plan != Plan)
         {
             Cancel();
-            (Plan, _runs) = (plan, plan?.CreateRuns());
+            Plan = plan;
+            _runs = plan?.CreateRuns();
             Resume();
         }
     }

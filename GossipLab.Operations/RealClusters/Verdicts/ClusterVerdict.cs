@@ -70,7 +70,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             Silent = NamesOf(MemberCondition.Silent),
             Notes = [.. new[] { MissingNote(facts, missing), facts.Outage, facts.Doubt }.OfType<string>()],
         };
-        var (down, all) = (verdict.Down.Count + missing, verdict.Expected);
+        var down = verdict.Down.Count + missing;
+        var all = verdict.Expected;
         var (kind, headline) = verdict switch
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
@@ -97,7 +98,15 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
     private static string Share(int count, int all, string singular, string plural) =>
         $"{count:N0} of {all:N0} members {(count == 1 ? singular : plural)}";
 
-    private static string? MissingNote(ClusterFacts facts, int missing) => missing == 0 ? null
-        : missing == facts.MissingServers ? $"The cluster lists {missing:N0} fewer servers than its bootstrap_expect."
-        : $"The cluster lists {missing:N0} fewer members than expected.";
+    private static string? MissingNote(ClusterFacts facts, int missing)
+    {
+        if (missing == 0)
+        {
+            return null;
+        }
+
+        return missing == facts.MissingServers
+            ? $"The cluster lists {missing:N0} fewer servers than its bootstrap_expect."
+            : $"The cluster lists {missing:N0} fewer members than expected.";
+    }
 }

@@ -24,7 +24,7 @@ internal sealed class WatchRecorder
         var started = present.Values.SelectMany(member => Begin(member, now)).ToList();
         _before = present;
         var since = _last?.Since ?? now;
-        return _last = new WatchReport(ClusterVerdict.Of(members, facts), members)
+        _last = new WatchReport(ClusterVerdict.Of(members, facts), members)
         {
             Since = since > now - Length ? since : now - Length,
             At = now,
@@ -32,6 +32,7 @@ internal sealed class WatchRecorder
             Suspicions = (_last?.Suspicions ?? 0) + started.Count(episode => episode.Kind == EpisodeKind.Suspected),
             Refutations = (_last?.Refutations ?? 0) + started.Count(episode => episode.Kind == EpisodeKind.Refuted),
         };
+        return _last;
     }
 
     private static bool Lasts(EpisodeKind kind, MemberReading? member) =>
@@ -53,12 +54,7 @@ internal sealed class WatchRecorder
             }
         }
 
-        var isGone = member.Condition == MemberCondition.Gone;
-        var change = _last is null ? null
-            : isGone != (before?.Condition is null or MemberCondition.Gone)
-                ? !isGone ? "joined" : before!.HasFailed ? "was replaced" : "left" // It was not gone, so it is known.
-            : before?.Role is not null && member.Role is not null && member.Role != before.Role ? $"is {member.Role}"
-            : null;
+        var change = _last is null ? null : DescribeChange(before, member);
         if (change is not null)
         {
             yield return new MemberEpisode(member.Name, EpisodeKind.Changed, now, now, change);
@@ -67,5 +63,22 @@ internal sealed class WatchRecorder
         {
             yield return new MemberEpisode(member.Name, EpisodeKind.Refuted, now, now);
         }
+    }
+
+    private static string? DescribeChange(MemberReading? before, MemberReading member)
+    {
+        var isGone = member.Condition == MemberCondition.Gone;
+        if (!isGone && before is null or { Condition: MemberCondition.Gone })
+        {
+            return "joined";
+        }
+
+        if (isGone && before is { Condition: not MemberCondition.Gone })
+        {
+            return before.HasFailed ? "was replaced" : "left";
+        }
+
+        var hasNewRole = before?.Role is not null && member.Role is not null && member.Role != before.Role;
+        return hasNewRole ? $"is {member.Role}" : null;
     }
 }

@@ -59,7 +59,8 @@ public sealed class AgentEvidence
         var about = logged.Line.Kind == LogEventKind.Refutation ? author : subject;
         if (!_lines.TryGetValue(about, out var lines))
         {
-            _lines[about] = lines = [];
+            lines = [];
+            _lines[about] = lines;
         }
 
         if (lines.Count == MaxLines)

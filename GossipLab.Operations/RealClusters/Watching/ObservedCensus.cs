@@ -66,7 +66,8 @@ public sealed class ObservedCensus
 
     private void Hold(in VersionedValue value, ValueCensus.HeldValue[] before)
     {
-        var (number, writer) = (value.Value, value.Writer);
+        var number = value.Value;
+        var writer = value.Writer;
         var place = _newest.FindIndex(one => one.Value == number && one.Writer == writer);
         if (place >= 0)
         {

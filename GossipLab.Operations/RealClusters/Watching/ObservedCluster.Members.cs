@@ -71,8 +71,13 @@ public sealed partial class ObservedCluster
         if (before.Process == ProcessState.Running && node is { Process: ProcessState.Unknown, Starts: 0 })
         {
             // Connections to a paused process are accepted, but not answered.
-            Outages.OnLost(before.LastObservedAt ?? Now, Beliefs.CountsOf(node.Id).Left > 0 ? new LeaveNode(node.Id)
-                : node.Problem == ReachText.TimedOut ? new PauseNode(node.Id, null) : new KillNode(node.Id));
+            ClusterCommand cause = node.Problem switch
+            {
+                _ when Beliefs.CountsOf(node.Id).Left > 0 => new LeaveNode(node.Id),
+                ReachText.TimedOut => new PauseNode(node.Id, null),
+                _ => new KillNode(node.Id),
+            };
+            Outages.OnLost(before.LastObservedAt ?? Now, cause);
         }
         else if (before.Process == ProcessState.Unknown && node is { Process: ProcessState.Running, Starts: 0 })
         {

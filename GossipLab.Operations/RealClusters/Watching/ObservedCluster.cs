@@ -99,7 +99,13 @@ public sealed partial class ObservedCluster : IStageSource
     public IEnumerable<SuspicionArc> SuspicionArcs() => Narration.ArcsOf(Lens);
 
     /// <summary>Advances the present moment.</summary>
-    public void AdvanceTo(Instant now) => Now = now > Now ? now : Now;
+    public void AdvanceTo(Instant now)
+    {
+        if (now > Now)
+        {
+            Now = now;
+        }
+    }
 
     /// <summary>Records the state of a process. When a process ends, its value and beliefs are cleared.</summary>
     public void SetProcessState(NodeId id, ProcessState state, string? trouble = null)
@@ -287,7 +293,11 @@ public sealed partial class ObservedCluster : IStageSource
             _curve = new CurvePoints();
         }
 
-        InformedAt ??= Census.IsConverged ? at : null;
+        if (Census.IsConverged)
+        {
+            InformedAt ??= at;
+        }
+
         if (_curve.Last is not { } last || last.Informed != Census.Informed || last.Running != Census.Running)
         {
             _curve.Add(new CurvePoint(at, Census.Informed, Census.Running));

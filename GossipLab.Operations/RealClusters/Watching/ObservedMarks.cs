@@ -13,9 +13,12 @@ public static class ObservedMarks
     public static NodeMark Of(ObservedCluster cluster, NodeId id)
     {
         var node = cluster.Node(id);
-        var (ring, aux) = cluster.Lens is { } observer
-            ? (observer == id ? (byte)0 : NodeMark.RingOf(cluster.Beliefs.Of(observer, id)), (byte)0)
-            : RingOfMost(cluster, node);
+        var (ring, aux) = cluster.Lens switch
+        {
+            null => RingOfMost(cluster, node),
+            { } observer when observer == id => ((byte)0, (byte)0),
+            { } observer => (NodeMark.RingOf(cluster.Beliefs.Of(observer, id)), (byte)0),
+        };
         var value = node.Value ?? default;
         return new NodeMark(
             FillOf(cluster, node), ring, BadgesOf(cluster, node), aux, value.Value,
@@ -28,8 +31,12 @@ public static class ObservedMarks
         var slot = node.IsUp ? cluster.Census.SlotOf(node.Value) : 0;
         if (slot == 0)
         {
-            return node.Value is not { } value ? NodeMark.NoValue
-                : value.Generation > Generation.Zero ? NodeMark.Stale : (byte)0;
+            if (node.Value is not { } value)
+            {
+                return NodeMark.NoValue;
+            }
+
+            return value.Generation > Generation.Zero ? NodeMark.Stale : (byte)0;
         }
 
         return cluster.Census.Values.Count > 1 ? (byte)(slot | NodeMark.Tie) : (byte)slot;
@@ -38,21 +45,53 @@ public static class ObservedMarks
     private static byte BadgesOf(ObservedCluster cluster, ClusterNode node)
     {
         var badges = 0;
-        badges |= node.Process is ProcessState.Ended or ProcessState.NotStarted ? NodeMark.Down : 0;
-        badges |= node.Process == ProcessState.NotStarted ? NodeMark.NotStarted : 0;
-        badges |= node.Process == ProcessState.Left ? NodeMark.HasLeft : 0;
-        badges |= node.Process == ProcessState.Paused ? NodeMark.Paused : 0;
-        badges |= cluster.Lens == node.Id ? NodeMark.Crown : 0;
-        badges |= cluster.Network.LossOf(node.Id) > 0 ? NodeMark.Lossy : 0;
+        if (node.Process is ProcessState.Ended or ProcessState.NotStarted)
+        {
+            badges |= NodeMark.Down;
+        }
+
+        if (node.Process == ProcessState.NotStarted)
+        {
+            badges |= NodeMark.NotStarted;
+        }
+
+        if (node.Process == ProcessState.Left)
+        {
+            badges |= NodeMark.HasLeft;
+        }
+
+        if (node.Process == ProcessState.Paused)
+        {
+            badges |= NodeMark.Paused;
+        }
+
+        if (cluster.Lens == node.Id)
+        {
+            badges |= NodeMark.Crown;
+        }
+
+        if (cluster.Network.LossOf(node.Id) > 0)
+        {
+            badges |= NodeMark.Lossy;
+        }
+
         return (byte)badges;
     }
 
     private static (byte Ring, byte Aux) RingOfMost(ObservedCluster cluster, ClusterNode node)
     {
         var others = cluster.Beliefs.CountsOf(node.Id);
-        return NodeMark.RingOfMost(others.Suspect, others.Dead)
-            ?? (IsUnknown(node) ? NodeMark.Unknown
-                : node.Process == ProcessState.Left ? NodeMark.Left : (byte)0, (byte)0);
+        if (NodeMark.RingOfMost(others.Suspect, others.Dead) is { } doubted)
+        {
+            return doubted;
+        }
+
+        if (IsUnknown(node))
+        {
+            return (NodeMark.Unknown, 0);
+        }
+
+        return (node.Process == ProcessState.Left ? NodeMark.Left : (byte)0, 0);
     }
 
     private static bool IsUnknown(ClusterNode node) => node.Process == ProcessState.Unknown

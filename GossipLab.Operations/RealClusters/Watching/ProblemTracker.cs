@@ -32,10 +32,10 @@ internal sealed class ProblemTracker
             }
 
             var isDeadToAll = problem.Belief == ObservedBelief.Dead && problem.Believers == problem.Observers;
+            Instant? firstSeen = cluster.Now > Instant.Zero + FirstLook ? cluster.Now : null;
             _problems[node.Id] = problem with
             {
-                Since = before is not null ? before.Since
-                    : cluster.Now > Instant.Zero + FirstLook ? cluster.Now : null,
+                Since = before is null ? firstSeen : before.Since,
                 Problem = node.IsObserved ? null : node.Problem,
                 Detection = before?.Detection ?? (isDeadToAll && before is { Since: not null }
                     && node is { IsObserved: false, LastObservedAt: { } last } ? cluster.Now - last : null),
@@ -58,9 +58,13 @@ internal sealed class ProblemTracker
             var others = cluster.Beliefs.CountsOf(node.Id);
             var doubters = others.Suspect + others.Dead + others.Left + others.Absent;
             var hasFailed = beliefs.GetValueOrDefault(node.Id) == ObservedBelief.Dead;
-            var condition = node.IsObserved ? doubters > 0 ? MemberCondition.Disputed : MemberCondition.Healthy
-                : hasFailed ? MemberCondition.Down
-                : others is { Alive: 0, Suspect: 0 } && doubters > 0 ? MemberCondition.Gone : MemberCondition.Silent;
+            var condition = node.IsObserved switch
+            {
+                true => doubters > 0 ? MemberCondition.Disputed : MemberCondition.Healthy,
+                false when hasFailed => MemberCondition.Down,
+                false when others is { Alive: 0, Suspect: 0 } && doubters > 0 => MemberCondition.Gone,
+                false => MemberCondition.Silent,
+            };
             return new MemberReading(cluster.Names.FullOf(node.Id), condition)
             {
                 AnswerAge = cluster.Now - node.LastObservedAt,
@@ -78,7 +82,12 @@ internal sealed class ProblemTracker
     {
         var others = cluster.Beliefs.CountsOf(node.Id);
         var removed = others.Left + others.Absent;
-        return reading is null || reading.Name != node.Name ? found : reading.Condition switch
+        if (reading is null || reading.Name != node.Name)
+        {
+            return found;
+        }
+
+        return reading.Condition switch
         {
             MemberCondition.Gone or MemberCondition.Healthy => null,
             MemberCondition.Down when found is null || (others.Left > 0 && others.Dead == 0) =>
