@@ -53,7 +53,10 @@ public sealed class Machine(string name, int cores, TimeProvider time)
         {
             _clock.End();
             _runs += runs;
-            _lastHeard = runs > 0 ? time.GetUtcNow() : _lastHeard;
+            if (runs > 0)
+            {
+                _lastHeard = time.GetUtcNow();
+            }
         }
     }
 

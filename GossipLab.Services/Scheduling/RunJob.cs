@@ -26,7 +26,10 @@ public sealed class RunJob : IRunJob
     internal RunJob(
         RunScheduler scheduler, VisitorId owner, IRunSource source, TimeProvider time, TimeSpan stopAfter)
     {
-        (_scheduler, Owner, Source, _stopAfter) = (scheduler, owner, source, stopAfter);
+        _scheduler = scheduler;
+        Owner = owner;
+        Source = source;
+        _stopAfter = stopAfter;
         _stopTimer = time.CreateTimer(_ => StopWithoutPage(), null, stopAfter, Timeout.InfiniteTimeSpan);
     }
 

@@ -74,10 +74,22 @@ internal sealed class RunQueue(TimeSpan shortJob)
     public int PositionOf(RunJob job)
     {
         var place = _jobs.IndexOf(job);
-        return place < 0 || job.Measuring > 0 ? 0 : _jobs.Index().Count(other => other.Item.HasPage != job.HasPage
-            ? other.Item.HasPage
-            : other.Item.Owner == job.Owner && (IsShort(other.Item) == IsShort(job)
-                ? other.Index < place : IsShort(other.Item)));
+        return place < 0 || job.Measuring > 0 ? 0 : _jobs.Index().Count(other => IsAhead(other.Item, other.Index));
+
+        bool IsAhead(RunJob other, int otherPlace)
+        {
+            if (other.HasPage != job.HasPage)
+            {
+                return other.HasPage;
+            }
+
+            if (other.Owner != job.Owner)
+            {
+                return false;
+            }
+
+            return IsShort(other) == IsShort(job) ? otherPlace < place : IsShort(other);
+        }
     }
 
     private bool IsShort(RunJob job) => job.UsedTime < shortJob;

@@ -67,15 +67,22 @@ public sealed partial class RunScheduler
         lock (_turn)
         {
             var job = _isStopped ? null : _sweeps.Next(job => job.Source is IRemoteRunSource && IsOpen(job));
-            woken = job is null
-                ? (_woken ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task : Task.CompletedTask;
+            woken = Task.CompletedTask;
+            if (job is null)
+            {
+                _woken ??= new(TaskCreationOptions.RunContinuationsAsynchronously);
+                woken = _woken.Task;
+            }
+
             return job;
         }
     }
 
     private async Task MeasureAsync(RunJob job, RemoteCore core, CancellationToken lost)
     {
-        var (began, endedRuns, isMeasured) = (_time.GetTimestamp(), Volatile.Read(ref _endedRuns), true);
+        var began = _time.GetTimestamp();
+        var endedRuns = Volatile.Read(ref _endedRuns);
+        var isMeasured = true;
         using var cancel = CancellationTokenSource.CreateLinkedTokenSource(lost, job.Stopping);
         try
         {

@@ -35,9 +35,13 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
     /// The clock for measuring the used time, and for stopping jobs after their last page was closed.
     /// </param>
     /// <param name="logger">The logger for failed runs.</param>
-    public RunScheduler(RunLimits limits, TimeProvider time, ILogger<RunScheduler> logger) =>
-        (_limits, _time, _logger, _own) =
-            (limits, time, logger, new Machine(Environment.MachineName, limits.Threads, time));
+    public RunScheduler(RunLimits limits, TimeProvider time, ILogger<RunScheduler> logger)
+    {
+        _limits = limits;
+        _time = time;
+        _logger = logger;
+        _own = new Machine(Environment.MachineName, limits.Threads, time);
+    }
 
     /// <summary>The unfinished jobs: answers, then sweeps and searches, each in the order of their start.</summary>
     public IReadOnlyList<RunJob> Jobs
@@ -71,9 +75,23 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
             }
 
             var near = _sweeps.Jobs.Count(job => owner.SharesAddressWith(job.Owner) && !job.IsStopping);
-            refusal = own.Count >= _limits.MaxJobsPerVisitor ? JobText.TooManyOfVisitor(own.Count)
-                : near >= _limits.MaxJobsPerAddress ? JobText.TooManyOfAddress(near)
-                : _sweeps.Jobs.Count >= _limits.MaxJobs ? JobText.TooManyOfServer(_sweeps.Jobs.Count) : null;
+            if (own.Count >= _limits.MaxJobsPerVisitor)
+            {
+                refusal = JobText.TooManyOfVisitor(own.Count);
+            }
+            else if (near >= _limits.MaxJobsPerAddress)
+            {
+                refusal = JobText.TooManyOfAddress(near);
+            }
+            else if (_sweeps.Jobs.Count >= _limits.MaxJobs)
+            {
+                refusal = JobText.TooManyOfServer(_sweeps.Jobs.Count);
+            }
+            else
+            {
+                refusal = null;
+            }
+
             return refusal is null ? Add(owner, source, isAnswer: false) : null;
         }
     }
@@ -207,7 +225,9 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
 
     private void Measure(RunJob job)
     {
-        var (began, endedRuns, interrupted) = (_time.GetTimestamp(), Volatile.Read(ref _endedRuns), TimeSpan.Zero);
+        var began = _time.GetTimestamp();
+        var endedRuns = Volatile.Read(ref _endedRuns);
+        var interrupted = TimeSpan.Zero;
         if (!job.IsAnswer)
         {
             _own.Begin();
@@ -215,7 +235,11 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
 
         var isMeasured = TryMeasure(job, () =>
         {
-            interrupted += job.IsAnswer ? TimeSpan.Zero : MeasureAnswers();
+            if (!job.IsAnswer)
+            {
+                interrupted += MeasureAnswers();
+            }
+
             return job.IsStopping;
         });
         if (!job.IsAnswer)
@@ -233,7 +257,11 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
         {
             QueueOf(job).End(job, took);
             job.EmptySince = emptySince ?? Never;
-            _endedRuns += emptySince is null ? 1 : 0;
+            if (emptySince is null)
+            {
+                _endedRuns++;
+            }
+
             _hasOpenAnswers = _answers.Jobs.Count > 0;
             EndStoppedJobs();
         }

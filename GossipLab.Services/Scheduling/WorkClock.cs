@@ -36,7 +36,11 @@ internal sealed class WorkClock(TimeProvider time)
     {
         var now = time.GetTimestamp();
         var gap = time.GetElapsedTime(_last, now);
-        _worked += _measuring > 0 || (_worked > TimeSpan.Zero && gap < MaxGap) ? gap : TimeSpan.Zero;
+        if (_measuring > 0 || (_worked > TimeSpan.Zero && gap < MaxGap))
+        {
+            _worked += gap;
+        }
+
         _last = now;
     }
 }

@@ -42,7 +42,8 @@ public sealed class SweepArchive : IDisposable
     /// </exception>
     public SweepArchive(string? path, TimeProvider time)
     {
-        (_time, IsOnDisk) = (time, path is not null);
+        _time = time;
+        IsOnDisk = path is not null;
         var source = new SqliteConnectionStringBuilder { DataSource = path ?? ":memory:", Pooling = false };
         _connection = new SqliteConnection(source.ToString());
         try

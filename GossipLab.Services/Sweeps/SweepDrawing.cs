@@ -67,9 +67,15 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
     }
 
     /// <summary>Formats a number with three decimals at most, or as "never" if it is not finite.</summary>
-    public static string Format(double figure) => double.IsFinite(figure)
-        ? figure.ToString(Math.Abs(figure) >= 1_000 ? "N0" : "0.###", CultureInfo.InvariantCulture)
-        : SweepChartText.Never;
+    public static string Format(double figure)
+    {
+        if (!double.IsFinite(figure))
+        {
+            return SweepChartText.Never;
+        }
+
+        return figure.ToString(Math.Abs(figure) >= 1_000 ? "N0" : "0.###", CultureInfo.InvariantCulture);
+    }
 
     private void Line()
     {
@@ -124,13 +130,16 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
 
     private void Heat(SweepAxis second)
     {
-        var (columns, rows) = (_plan.X.Values.Count, second.Values.Count);
-        var (width, height) = ((double)Wide / columns, (double)High / rows);
+        var columns = _plan.X.Values.Count;
+        var rows = second.Values.Count;
+        var width = (double)Wide / columns;
+        var height = (double)High / rows;
         AppendAxisTitle(14, second.Parameter.LabelWithUnit);
         for (var point = 0; point < _plan.Points; point++)
         {
             var (row, column) = Math.DivRem(point, columns);
-            var (x, y) = (_left + column * width, Top + (rows - 1 - row) * height);
+            var x = _left + column * width;
+            var y = Top + (rows - 1 - row) * height;
             if (column == 0 && row % ((rows + 11) / 12) == 0)
             {
                 AppendText(_left - 8, y + height / 2 + 4, "end", second.TextOf(row));
@@ -158,7 +167,8 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
             $"<rect class=\"cell\" x=\"{corner.X:0.#}\" y=\"{corner.Y:0.#}\" width=\"{size.Wide:0.#}\"")
             + string.Create(CultureInfo.InvariantCulture,
                 $" height=\"{size.High:0.#}\" fill=\"#095dad\" fill-opacity=\"{shade:0.##}\"/>");
-        var (middle, foot) = (corner.X + size.Wide / 2, corner.Y + size.High / 2 + 4);
+        var middle = corner.X + size.Wide / 2;
+        var foot = corner.Y + size.High / 2 + 4;
         var word = size is not { Wide: > 44, High: > 18 } ? "" : string.Create(CultureInfo.InvariantCulture,
             $"<text class=\"cell-word{side}\" x=\"{middle:0.#}\" y=\"{foot:0.#}\" text-anchor=\"middle\"")
             + $" fill=\"{ink}\">{Encode(Format(band.Median))}</text>";
@@ -192,8 +202,14 @@ internal sealed class SweepDrawing(SweepPicture picture, Func<Scenario, string?>
     private double X(int point)
     {
         var values = _plan.X.Values;
-        return _plan.X.HasWords ? _left + Wide * (point + 0.5) / values.Count : values.Count == 1
-            ? _left + Wide / 2.0 : _left + (double)Wide * (values[point] - values[0]) / (values[^1] - values[0]);
+        if (_plan.X.HasWords)
+        {
+            return _left + Wide * (point + 0.5) / values.Count;
+        }
+
+        return values.Count == 1
+            ? _left + Wide / 2.0
+            : _left + (double)Wide * (values[point] - values[0]) / (values[^1] - values[0]);
     }
 
     // The distance of a label from the drawing. Many words side by side need two rows.

@@ -24,7 +24,8 @@ internal static class SweepFrame
     /// <param name="picture">The data of the drawing.</param>
     public static string Write(SweepPicture picture)
     {
-        var (text, plan) = (new StringBuilder(), picture.Plan);
+        var text = new StringBuilder();
+        var plan = picture.Plan;
         AppendText(text, (Left, -36), SweepChartText.MetricName(plan.Metric), " font-size=\"18\" font-weight=\"600\"");
         AppendText(text, (Left, -14), SweepChartText.Played(plan, Scenario.EngineVersion), " fill=\"#4a5561\"");
         if (plan.Y is not null)

@@ -85,8 +85,10 @@ public sealed record SweepPicture(SweepPlan Plan, IReadOnlyList<Band?> Bands, IR
             return null;
         }
 
-        var (first, last) = (medians[0], medians[^1]);
-        var (start, length) = (Plan.X.Values[0], (double)(Plan.X.Values[^1] - Plan.X.Values[0]));
+        var first = medians[0];
+        var last = medians[^1];
+        var start = Plan.X.Values[0];
+        var length = (double)(Plan.X.Values[^1] - Plan.X.Values[0]);
         double Distance(int index) => first.Equals(last) ? 0 : Math.Abs(
             (medians[index] - first) / (last - first) - (Plan.X.Values[index] - start) / length);
         var knee = Enumerable.Range(0, medians.Length).MaxBy(Distance);

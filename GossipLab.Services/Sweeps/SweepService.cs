@@ -32,7 +32,8 @@ public sealed partial class SweepService(
         {
             lock (_turn)
             {
-                return _archive ??= OpenArchive();
+                _archive ??= OpenArchive();
+                return _archive;
             }
         }
     }
