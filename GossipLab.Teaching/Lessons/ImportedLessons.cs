@@ -54,7 +54,11 @@ public sealed class ImportedLessons(TimeProvider time)
         }
 
         var errors = LessonReader.Read(text, out var read);
-        errors = read is null ? errors : ErrorsOfSize(read);
+        if (read is not null)
+        {
+            errors = ErrorsOfSize(read);
+        }
+
         if (errors.Count == 0)
         {
             errors = LessonCatalog.Check(text, out read, time);

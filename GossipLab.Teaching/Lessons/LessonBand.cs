@@ -46,7 +46,8 @@ public sealed record LessonBand(IReadOnlyList<LessonAnswer> Answers, int Planned
     public static RunSeries<LessonAnswer, LessonBand> RunsOf(LessonStep step, Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        var (evaluator, seeds) = (new Evaluator(), Seeds);
+        var evaluator = new Evaluator();
+        var seeds = Seeds;
         return new(Seeds, Measure, runs => Summarize(runs, seeds));
 
         LessonAnswer? Measure(int index, Func<bool> isCancelled)
@@ -59,7 +60,11 @@ public sealed record LessonBand(IReadOnlyList<LessonAnswer> Answers, int Planned
             var other = scenario with { Seed = scenario.Seed + (ulong)index + 1 };
             var run = LessonRun.Play(step, other, evaluator, () => !isCancelled());
             var answer = (run.IsReached ? step.Question.FindAnswer(run) : null) ?? NoAnswer;
-            seeds = index > 0 ? seeds : (int)Math.Clamp(MaxEvents / (1 + run.EventCount) / 10 * 10, MinSeeds, Seeds);
+            if (index == 0)
+            {
+                seeds = (int)Math.Clamp(MaxEvents / (1 + run.EventCount) / 10 * 10, MinSeeds, Seeds);
+            }
+
             return answer;
         }
     }

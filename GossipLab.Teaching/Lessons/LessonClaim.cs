@@ -94,7 +94,8 @@ internal static partial class ClaimedText
 
     private static (int Start, int End) PlaceOf(string text, string quotation)
     {
-        var (from, to) = (0, 0);
+        var from = 0;
+        var to = 0;
         foreach (var (index, words) in quotation.Split(Gap).Index())
         {
             var place = text.IndexOf(words, to, StringComparison.Ordinal);
@@ -103,7 +104,12 @@ internal static partial class ClaimedText
                 return (0, 0);
             }
 
-            (from, to) = (index == 0 ? place : from, place + words.Length);
+            if (index == 0)
+            {
+                from = place;
+            }
+
+            to = place + words.Length;
         }
 
         return (from, to);
@@ -112,7 +118,8 @@ internal static partial class ClaimedText
     // A sentence ends at a period, a question mark or an exclamation mark before a space, but not inside braces.
     private static IEnumerable<(int Start, int End)> Sentences(string text)
     {
-        var (start, isAsking) = (0, false);
+        var start = 0;
+        var isAsking = false;
         for (var at = 0; at < text.Length; at++)
         {
             isAsking = text[at] == '{' || (isAsking && text[at] != '}');

@@ -69,7 +69,12 @@ internal sealed partial class LessonReader
 
     private ScenarioChange? ReadClaimChange(YamlPart item, YamlPart? within, Scenario scenario)
     {
-        var part = item["change"] is not { } own ? within : within is null ? own : ScenarioPatch.Merge(within, own);
+        var part = item["change"] ?? within;
+        if (within is not null && item["change"] is { } own)
+        {
+            part = ScenarioPatch.Merge(within, own);
+        }
+
         if (part is null)
         {
             return null;

@@ -145,7 +145,12 @@ internal sealed partial class LessonReader
             CheckChanges(question, [scenario, .. tries.Select(change => change.Scenario)]);
         }
 
-        return until is null || question is null || scenario is null ? null : new LessonStep
+        if (until is null || question is null || scenario is null)
+        {
+            return null;
+        }
+
+        return new LessonStep
         {
             Line = part.Line,
             Title = ReadText(part, "title"),

@@ -35,7 +35,8 @@ public sealed class LessonRun
             .Where(check => invariants.Contains(check.Name))];
         var beliefs = new BeliefCensus(id => made!.Condition(id).IsUp);
         made = new SimulatedCluster(scenario, [.. _checks, beliefs, _statistics]);
-        (_cluster, _evaluator) = (made, evaluator);
+        _cluster = made;
+        _evaluator = evaluator;
         Array.ForEach(_checks, check => check.OnStarted(_cluster));
         Observations = new RunObservations(() => _cluster, beliefs, _statistics)
         {
@@ -158,15 +159,18 @@ public sealed class LessonRun
             return;
         }
 
-        for (var (moment, next) = (Instant.Zero, _cluster.NextDue); _inputs < MaxInputs && next <= end;
-            next = _cluster.NextDue)
+        var moment = Instant.Zero;
+        for (var next = _cluster.NextDue; _inputs < MaxInputs && next <= end; next = _cluster.NextDue)
         {
             // The condition is evaluated after all events of a moment, and once more if it may have become true by time
             // alone.
-            if (next > moment && next >= earliest && needed?.Holds() != false
-                && (IsReached = condition.Holds() || (asksTime && AdvanceToBefore(next) && condition.Holds())))
+            if (next > moment && next >= earliest && needed?.Holds() != false)
             {
-                return;
+                IsReached = condition.Holds() || (asksTime && AdvanceToBefore(next) && condition.Holds());
+                if (IsReached)
+                {
+                    return;
+                }
             }
 
             if (++_inputs % EventsPerPiece == 0 && goesOn?.Invoke() == false)

@@ -27,7 +27,8 @@ public static class LessonTestRun
             return StoryRun.FindErrors(story);
         }
 
-        var (start, pieces) = (time.GetTimestamp(), 0);
+        var start = time.GetTimestamp();
+        var pieces = 0;
         return Play(lesson, () => ++pieces < MaxEvents / LessonRun.EventsPerPiece
             && time.GetElapsedTime(start) < MaxTime);
     }

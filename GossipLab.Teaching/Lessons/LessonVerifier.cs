@@ -104,11 +104,24 @@ public static class LessonVerifier
         private string? ErrorOf(LessonRun run, bool isOwn)
         {
             var answer = step.Question.FindAnswer(run);
-            _answer = isOwn ? answer : _answer;
-            return !run.IsReached ? $"\"{step.Until.Text}\" does not become true"
-                : answer is null ? "the question has no answer or several answers"
-                : step.Question.HasFixedAnswer && answer != _answer
-                ? "the answer differs from that with the lesson's own seed" : null;
+            if (isOwn)
+            {
+                _answer = answer;
+            }
+
+            if (!run.IsReached)
+            {
+                return $"\"{step.Until.Text}\" does not become true";
+            }
+
+            if (answer is null)
+            {
+                return "the question has no answer or several answers";
+            }
+
+            return step.Question.HasFixedAnswer && answer != _answer
+                ? "the answer differs from that with the lesson's own seed"
+                : null;
         }
 
         private static string? ErrorOf(LessonClaim claim, LessonRun own, LessonRun asked)

@@ -10,7 +10,11 @@ public sealed class Phrase
 {
     private readonly List<(string Text, Expression? Asks)> _pieces;
 
-    private Phrase(string written, List<(string, Expression?)> pieces) => (Source, _pieces) = (written, pieces);
+    private Phrase(string written, List<(string, Expression?)> pieces)
+    {
+        Source = written;
+        _pieces = pieces;
+    }
 
     /// <summary>An empty text.</summary>
     public static Phrase Empty { get; } = new("", []);

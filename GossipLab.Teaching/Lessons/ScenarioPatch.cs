@@ -73,7 +73,8 @@ internal static class ScenarioPatch
     /// </summary>
     public static int? LineOf(YamlPart scenario, string path)
     {
-        var (part, line) = (scenario, (int?)null);
+        var part = scenario;
+        var line = (int?)null;
         foreach (var step in path.Split('.', '[').Skip(1))
         {
             var next = int.TryParse(step.TrimEnd(']'), NumberStyles.None, CultureInfo.InvariantCulture, out var index)
@@ -83,7 +84,8 @@ internal static class ScenarioPatch
                 break;
             }
 
-            (part, line) = (next, next.Line);
+            part = next;
+            line = next.Line;
         }
 
         return line;

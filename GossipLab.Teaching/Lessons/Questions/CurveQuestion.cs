@@ -58,9 +58,18 @@ public sealed class CurveQuestion : LessonQuestion
     private protected override LessonVerdict JudgeDifference(LessonAnswer prediction, LessonAttempt attempt)
     {
         var plot = PlotOf(attempt);
-        var (inside, all) = (plot.Inside(attempt.Tolerance), plot.Drawn.Count);
-        return inside == all ? new LessonVerdict("right", LessonText.CurveRight)
-            : plot.Band.Count == 0 ? new LessonVerdict("open", LessonText.Waiting)
-            : new LessonVerdict(2 * inside >= all ? "close" : "surprised", LessonText.CurveInside(inside, all));
+        var inside = plot.Inside(attempt.Tolerance);
+        var all = plot.Drawn.Count;
+        if (inside == all)
+        {
+            return new LessonVerdict("right", LessonText.CurveRight);
+        }
+
+        if (plot.Band.Count == 0)
+        {
+            return new LessonVerdict("open", LessonText.Waiting);
+        }
+
+        return new LessonVerdict(2 * inside >= all ? "close" : "surprised", LessonText.CurveInside(inside, all));
     }
 }

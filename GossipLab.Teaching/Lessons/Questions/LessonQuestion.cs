@@ -92,8 +92,13 @@ public abstract class LessonQuestion
     public LessonVerdict Judge(LessonAttempt attempt)
     {
         ArgumentNullException.ThrowIfNull(attempt);
-        return attempt.Prediction is not { } prediction ? new LessonVerdict("open", LessonText.NoIdeaVerdict)
-            : prediction == attempt.Answer ? new LessonVerdict("right", LessonText.Exact)
+        if (attempt.Prediction is not { } prediction)
+        {
+            return new LessonVerdict("open", LessonText.NoIdeaVerdict);
+        }
+
+        return prediction == attempt.Answer
+            ? new LessonVerdict("right", LessonText.Exact)
             : JudgeDifference(prediction, attempt);
     }
 

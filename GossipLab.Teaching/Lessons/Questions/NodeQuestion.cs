@@ -23,9 +23,14 @@ public sealed class NodeQuestion : LessonQuestion
 
     private protected override LessonVerdict JudgeDifference(LessonAnswer prediction, LessonAttempt attempt)
     {
-        var (band, count) = (attempt.Band, attempt.Band.Answers.Count(other => other == prediction));
-        return !band.IsSignificant ? new LessonVerdict("open", LessonText.Waiting)
-            : new LessonVerdict(count > 0 ? "close" : "surprised",
-                LessonText.OtherNode(LessonText.OtherRuns(count, band.Answers.Count, Format(prediction, attempt))));
+        var band = attempt.Band;
+        var count = attempt.Band.Answers.Count(other => other == prediction);
+        if (!band.IsSignificant)
+        {
+            return new LessonVerdict("open", LessonText.Waiting);
+        }
+
+        return new LessonVerdict(count > 0 ? "close" : "surprised",
+            LessonText.OtherNode(LessonText.OtherRuns(count, band.Answers.Count, Format(prediction, attempt))));
     }
 }

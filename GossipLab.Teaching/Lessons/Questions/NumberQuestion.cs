@@ -33,18 +33,24 @@ public sealed class NumberQuestion : LessonQuestion
         ArgumentNullException.ThrowIfNull(attempt);
         var band = attempt.Band;
         var (low, _, high) = band.Range;
-        var (from, to) = (Phrase.FormatNumber(low), Phrase.FormatNumber(high));
-        return band.Answers.All(answer => answer.Value >= low && answer.Value <= high)
-            ? high - low == 1 && band.Answers.All(answer => double.IsInteger(answer.Value))
-                ? LessonText.Either(from, to) : LessonText.InAll(from, to)
-            : LessonText.BandOf(from, to);
+        var from = Phrase.FormatNumber(low);
+        var to = Phrase.FormatNumber(high);
+        if (!band.Answers.All(answer => answer.Value >= low && answer.Value <= high))
+        {
+            return LessonText.BandOf(from, to);
+        }
+
+        return high - low == 1 && band.Answers.All(answer => double.IsInteger(answer.Value))
+            ? LessonText.Either(from, to)
+            : LessonText.InAll(from, to);
     }
 
     private protected override LessonAnswer Compute(LessonRun run) => new(run.Answer(_answer).Number);
 
     private protected override LessonVerdict JudgeDifference(LessonAnswer prediction, LessonAttempt attempt)
     {
-        var (given, tolerance) = (prediction.Value, attempt.Tolerance);
+        var given = prediction.Value;
+        var tolerance = attempt.Tolerance;
         if (attempt.Answer is { } answer && Math.Abs(given - answer.Value) <= tolerance)
         {
             return new LessonVerdict("right", LessonText.Within);
@@ -61,9 +67,14 @@ public sealed class NumberQuestion : LessonQuestion
         var count = attempt.Band.Answers.Count(other => Math.Abs(other.Value - given) <= tolerance);
         var others = LessonText.OtherRuns(count, attempt.Band.Answers.Count,
             LessonText.Between(Phrase.FormatNumber(given - tolerance), Phrase.FormatNumber(given + tolerance)));
-        return distance <= 0 && count > 0 ? new LessonVerdict("right", LessonText.InBand(others))
-            : distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(given < low ? low : high) / 2)
-                ? new LessonVerdict("close", LessonText.Close(others))
+        if (distance <= 0 && count > 0)
+        {
+            return new LessonVerdict("right", LessonText.InBand(others));
+        }
+
+        var nearest = given < low ? low : high;
+        return distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(nearest) / 2)
+            ? new LessonVerdict("close", LessonText.Close(others))
             : base.JudgeDifference(prediction, attempt);
     }
 }

@@ -139,9 +139,13 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
 
         YamlPart Number(int number) => new(item.Line) { Text = FormattableString.Invariant($"{number}") };
         var defaults = new YamlPart(item.Line) { Map = [("atMs", Number(0))] };
-        if ((OfOneNode.Contains(verb) ? "node" : verb == "add-node" ? "contact" : null) is { } key)
+        if (OfOneNode.Contains(verb))
         {
-            defaults.Map.Add((key, Number(0)));
+            defaults.Map.Add(("node", Number(0)));
+        }
+        else if (verb == "add-node")
+        {
+            defaults.Map.Add(("contact", Number(0)));
         }
 
         var commands = new YamlPart(item.Line) { List = [ScenarioPatch.Merge(defaults, item)] };

@@ -53,7 +53,8 @@ public sealed class StoryRun
         ArgumentNullException.ThrowIfNull(step);
         if (step.NewCluster is { } scenario)
         {
-            (_cluster, _node) = (new SimulatedCluster(scenario), new NodeId(0));
+            _cluster = new SimulatedCluster(scenario);
+            _node = new NodeId(0);
         }
 
         _node = chosen ?? _node;
@@ -79,7 +80,11 @@ public sealed class StoryRun
         var at = _cluster.Now;
         commands.ForEach(command => at = _cluster.Post(command).At);
         _ = _cluster.RunUntil(at);
-        _node = commands.Exists(command => command is AddNode) ? new NodeId(_cluster.NodeCount - 1) : _node;
+        if (commands.Exists(command => command is AddNode))
+        {
+            _node = new NodeId(_cluster.NodeCount - 1);
+        }
+
         return null;
     }
 
@@ -101,8 +106,12 @@ public sealed class StoryRun
             // The goal is judged again at the end only.
         }
 
-        return _events >= MaxEvents ? StoryOutcome.TooManyEvents
-            : Observe().Has(step.Goal) ? null : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
+        if (_events >= MaxEvents)
+        {
+            return StoryOutcome.TooManyEvents;
+        }
+
+        return Observe().Has(step.Goal) ? null : StoryOutcome.DescribeMissedGoal(step.Goal, Observe());
     }
 
     private bool AdvanceOneMoment(Instant end)
