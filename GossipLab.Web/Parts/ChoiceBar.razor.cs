@@ -29,7 +29,8 @@ public sealed partial class ChoiceBar<TValue>
     protected override void OnParametersSet()
     {
         _isStale = !EqualityComparer<TValue>.Default.Equals(_value, Value) || !_choices.SequenceEqual(Choices);
-        (_value, _choices) = (Value, Choices);
+        _value = Value;
+        _choices = Choices;
     }
 
     // As in TextField.

@@ -41,7 +41,8 @@ internal static class MomentLabels
         {
             foreach (var index in Enumerable.Range(0, places.Length).OrderBy(index => places[index].Moment.IsMinor))
             {
-                var (place, bar) = (places[index], Widths[size]);
+                var place = places[index];
+                var bar = Widths[size];
                 if (place.Fits is null && place.Width <= bar && !places.Any(other => other.Fits is not null
                     && Math.Abs(other.CenterOn(bar) - place.CenterOn(bar)) < (other.Width + place.Width) / 2))
                 {

@@ -39,14 +39,20 @@ public sealed partial class SelectField<TValue>
     protected override void OnParametersSet()
     {
         _isStale = !_drawn.Equals((Value, Label)) || !_options.SequenceEqual(Options);
-        (_drawn, _options) = ((Value, Label), [.. Options]);
+        _drawn = (Value, Label);
+        _options = [.. Options];
     }
 
     // As in TextField.
     protected override bool ShouldRender() => _isStale;
 
-    private Task ChooseAsync(SelectOption<TValue>? option) =>
-        option is null ? Task.CompletedTask : ValueChanged.InvokeAsync(option.Value);
+    private async Task ChooseAsync(SelectOption<TValue>? option)
+    {
+        if (option is not null)
+        {
+            await ValueChanged.InvokeAsync(option.Value);
+        }
+    }
 }
 
 /// <summary>One option of a <see cref="SelectField{TValue}"/>.</summary>

@@ -19,10 +19,14 @@ internal sealed class RequestGuard(string hosts)
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var request = context.Request;
-        var (status, error) = !IsOwn(request.Host.Host)
-            ? (StatusCodes.Status400BadRequest, UiText.Server.UnknownHost(request.Host.Host))
-            : request.Headers.Origin is [{ } origin] && !IsSame(origin, request.Host)
-                ? (StatusCodes.Status403Forbidden, UiText.Server.ForeignOrigin) : (0, "");
+        var (status, error) = request.Headers.Origin switch
+        {
+            _ when !IsOwn(request.Host.Host) =>
+                (StatusCodes.Status400BadRequest, UiText.Server.UnknownHost(request.Host.Host)),
+            [{ } origin] when !IsSame(origin, request.Host) =>
+                (StatusCodes.Status403Forbidden, UiText.Server.ForeignOrigin),
+            _ => (0, ""),
+        };
         if (status == 0)
         {
             return next(context);

@@ -43,9 +43,17 @@ internal sealed class TeacherPassword(string? password) : IDisposable
     public PasswordAnswer Check(string? attempt, IPAddress? from)
     {
         using var permit = _attempts.AttemptAcquire(VisitorId.AddressOf(from));
-        return !permit.IsAcquired ? PasswordAnswer.TooMany
-            : password is not null && CryptographicOperations.FixedTimeEquals(Hash(password), Hash(attempt ?? ""))
-                ? PasswordAnswer.Right : PasswordAnswer.Wrong;
+        if (!permit.IsAcquired)
+        {
+            return PasswordAnswer.TooMany;
+        }
+
+        if (password is not null && CryptographicOperations.FixedTimeEquals(Hash(password), Hash(attempt ?? "")))
+        {
+            return PasswordAnswer.Right;
+        }
+
+        return PasswordAnswer.Wrong;
     }
 
     /// <inheritdoc/>

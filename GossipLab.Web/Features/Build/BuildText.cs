@@ -67,9 +67,16 @@ internal static class BuildText
         && size == report.Found ? Invariant($"Seed {run.Scenario.Seed}: {size}")
         : Invariant($"Seed {run.Scenario.Seed} had {report.Found}. This is enough:");
 
-    public static string Figure(RunFigure figure, FigureGoal? goal) => Invariant($"{figure.Value:#,0.#}")
-        + (goal is null ? ""
-            : Invariant($" (goal: below {goal.Below:N0}{(figure.Value < goal.Below ? "" : ", missed")})"));
+    public static string Figure(RunFigure figure, FigureGoal? goal)
+    {
+        if (goal is null)
+        {
+            return Invariant($"{figure.Value:#,0.#}");
+        }
+
+        var missed = figure.Value < goal.Below ? "" : ", missed";
+        return Invariant($"{figure.Value:#,0.#} (goal: below {goal.Below:N0}{missed})");
+    }
 
     public static string Unknown(string name) => $"There is no challenge \"{name}\". This is the first one.";
 }

@@ -27,9 +27,20 @@ public sealed partial class BandChip(IJSRuntime js) : IAsyncDisposable
 
     private string Progress => CurveText.BandRuns(Numbers.Of(Service.CompletedRuns), Numbers.Of(Service.TotalRuns));
 
-    private string Said => !Service.IsComplete || Service.Band is null ? Service.UnavailableReason ?? ""
-        : _percentile is { } percentile ? CurveText.PercentileAnnouncement(percentile, Runs)
-        : CurveText.BandAnnouncement(Runs);
+    private string Said
+    {
+        get
+        {
+            if (!Service.IsComplete || Service.Band is null)
+            {
+                return Service.UnavailableReason ?? "";
+            }
+
+            return _percentile is { } percentile
+                ? CurveText.PercentileAnnouncement(percentile, Runs)
+                : CurveText.BandAnnouncement(Runs);
+        }
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -42,7 +53,8 @@ public sealed partial class BandChip(IJSRuntime js) : IAsyncDisposable
         var judged = (Service.IsComplete ? Service.Band : null, View.SetAt, View.InformedAt);
         if (judged != _judged)
         {
-            (_judged, _percentile) = (judged, Service.Percentile(View));
+            _judged = judged;
+            _percentile = Service.Percentile(View);
         }
     }
 

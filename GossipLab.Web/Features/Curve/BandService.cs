@@ -116,6 +116,9 @@ public sealed class BandService(VisitorRuns runs, EnsembleBounds bounds) : IDisp
     {
         Stop();
         _watch?.Dispose();
-        (_watch, _scenario, _ensemble, _series) = (null, null, null, null);
+        _watch = null;
+        _scenario = null;
+        _ensemble = null;
+        _series = null;
     }
 }

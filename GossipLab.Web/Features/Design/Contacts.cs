@@ -21,9 +21,17 @@ internal enum ContactChoice
 internal static class Contacts
 {
     /// <summary>Returns how the nodes of a scenario join.</summary>
-    public static ContactChoice ChoiceOf(Scenario scenario) => scenario.Contacts.Count == 0 ? ContactChoice.Everybody
-        : scenario.Contacts.SequenceEqual(Create(scenario, ContactChoice.FirstOfZone)) ? ContactChoice.FirstOfZone
-        : ContactChoice.Own;
+    public static ContactChoice ChoiceOf(Scenario scenario)
+    {
+        if (scenario.Contacts.Count == 0)
+        {
+            return ContactChoice.Everybody;
+        }
+
+        return scenario.Contacts.SequenceEqual(Create(scenario, ContactChoice.FirstOfZone))
+            ? ContactChoice.FirstOfZone
+            : ContactChoice.Own;
+    }
 
     /// <summary>Returns the contacts of each node that has any.</summary>
     public static ILookup<int, NodeId> Of(Scenario scenario) =>
@@ -52,12 +60,17 @@ internal static class Contacts
         }
 
         var contacts = new List<JoinContact>();
-        var (first, zone) = (0, 0);
+        var first = 0;
+        var zone = 0;
         for (var node = 1; node < scenario.Nodes; node++)
         {
             var own = scenario.Network.ZoneOf(node, scenario.Nodes);
             contacts.Add(new JoinContact(new NodeId(node), new NodeId(own == zone ? first : 0)));
-            (first, zone) = own == zone ? (first, zone) : (node, own);
+            if (own != zone)
+            {
+                first = node;
+                zone = own;
+            }
         }
 
         return contacts;

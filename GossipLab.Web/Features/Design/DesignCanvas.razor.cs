@@ -59,7 +59,8 @@ public sealed partial class DesignCanvas(IJSRuntime js, ISnackbar snackbar) : IA
             return;
         }
 
-        var (pan, zoom) = (_board.Diagram.Pan, _board.Diagram.Zoom);
+        var pan = _board.Diagram.Pan;
+        var zoom = _board.Diagram.Zoom;
         var point = new DrawnNode(Coordinate((x - pan.X) / zoom), Coordinate((y - pan.Y) / zoom));
         if (tool.AddAt is { } add)
         {
@@ -79,9 +80,14 @@ public sealed partial class DesignCanvas(IJSRuntime js, ISnackbar snackbar) : IA
     }
 
     /// <inheritdoc/>
-    protected override Task OnAfterRenderAsync(bool firstRender) => firstRender
-        ? _view.CreateAsync(js, "open", _stage, EditorKey.All.Select(key => key.Chord), _view.ReferenceTo(this))
-        : Task.CompletedTask;
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (firstRender)
+        {
+            var chords = EditorKey.All.Select(key => key.Chord);
+            await _view.CreateAsync(js, "open", _stage, chords, _view.ReferenceTo(this));
+        }
+    }
 
     private static int Coordinate(double value) =>
         (int)Math.Clamp(value, -DrawnLayout.MaxCoordinate, DrawnLayout.MaxCoordinate);

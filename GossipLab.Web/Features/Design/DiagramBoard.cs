@@ -113,7 +113,8 @@ internal sealed class DiagramBoard : IDisposable
         var before = _shown is null ? default : _picture.Bounds;
         if (!ReferenceEquals(_shown, _editor.Scenario) || !ReferenceEquals(_marked, _editor.Problems))
         {
-            (_shown, _marked) = (_editor.Scenario, _editor.Problems);
+            _shown = _editor.Scenario;
+            _marked = _editor.Problems;
             _picture = new TopologyPicture(_shown, _marked);
         }
 
@@ -170,7 +171,8 @@ internal sealed class DiagramBoard : IDisposable
         var shape = box.Draw(look);
         if (model.Area != box.Area || model.Markup != shape)
         {
-            (model.Area, model.Markup) = (box.Area, shape);
+            model.Area = box.Area;
+            model.Markup = shape;
             model.Refresh();
             model.RefreshLinks();
         }
@@ -193,7 +195,8 @@ internal sealed class DiagramBoard : IDisposable
 
         if (model.Line != line || model.Look != look)
         {
-            (model.Line, model.Look) = (line, look);
+            model.Line = line;
+            model.Look = look;
             model.Refresh();
         }
 
@@ -236,7 +239,8 @@ internal sealed class DiagramBoard : IDisposable
     private void EndLink(DiagramLink link)
     {
         Diagram.Links.Remove(link);
-        var (from, to) = (((DiagramItem)link.Source.Model!).Item, ((DiagramItem)link.Target.Model!).Item);
+        var from = ((DiagramItem)link.Source.Model!).Item;
+        var to = ((DiagramItem)link.Target.Model!).Item;
         var scenario = _editor.Scenario;
         if (from.Kind == TopologyItemKind.Zone && to.Kind == TopologyItemKind.Node)
         {

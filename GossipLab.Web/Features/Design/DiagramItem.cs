@@ -40,7 +40,8 @@ public sealed class DiagramItem : SvgNodeModel
     /// <summary>Moves the item. The selected nodes of a zone are dragged themselves.</summary>
     public override void SetPosition(double x, double y)
     {
-        var (right, down) = (x - Position.X, y - Position.Y);
+        var right = x - Position.X;
+        var down = y - Position.Y;
         if (right == 0 && down == 0)
         {
             return;

@@ -48,12 +48,13 @@ public sealed record FaultPlan(PlannedFault Kind, IReadOnlyList<NodeId> Nodes, I
     public static bool HasEnd(PlannedFault kind) => kind != PlannedFault.SetValue;
 
     /// <summary>Returns why a scenario cannot have this plan, as a sentence; null if it can.</summary>
-    public string? FindError(Scenario scenario) =>
-        Kind == PlannedFault.CutOff && Nodes.Count >= scenario.Nodes ? DesignText.CutOffAll
-        : Kind == PlannedFault.SlowLink && Nodes.Count * (long)Others.Count > MaxLinks ? DesignText.TooManyLinks
-        : Kind == PlannedFault.SlowLink && !Links(Latency).Any() ? DesignText.SameEnds
-        : AddTo(scenario).Commands.Count > Scenario.MaxCommands ? DesignText.TooManyCommands
-        : null;
+    public string? FindError(Scenario scenario) => Kind switch
+    {
+        PlannedFault.CutOff when Nodes.Count >= scenario.Nodes => DesignText.CutOffAll,
+        PlannedFault.SlowLink when Nodes.Count * (long)Others.Count > MaxLinks => DesignText.TooManyLinks,
+        PlannedFault.SlowLink when !Links(Latency).Any() => DesignText.SameEnds,
+        _ => AddTo(scenario).Commands.Count > Scenario.MaxCommands ? DesignText.TooManyCommands : null,
+    };
 
     /// <summary>Returns the scenario with the commands of this plan.</summary>
     public Scenario AddTo(Scenario scenario)

@@ -59,7 +59,8 @@ public sealed partial class FaultRows
         if (_error is null && plan is not null)
         {
             Editor.Apply(plan.AddTo(Editor.Scenario));
-            (_nodes, _others) = ("", "");
+            _nodes = "";
+            _others = "";
         }
     }
 

@@ -38,7 +38,12 @@ internal static class FieldText
         }
 
         _ = NodeNames.TryReadList(text, scenario.Nodes, out nodes, out var error);
-        return error is not null ? UiSentence.Of(error) : nodes.Count > 0 ? null : DesignText.NoNodes;
+        if (error is not null)
+        {
+            return UiSentence.Of(error);
+        }
+
+        return nodes.Count > 0 ? null : DesignText.NoNodes;
     }
 
     /// <summary>Returns a duration of milliseconds.</summary>

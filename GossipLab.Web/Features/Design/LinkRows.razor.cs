@@ -32,7 +32,8 @@ public sealed partial class LinkRows : IDisposable
 
     private string NameOf(TopologyLink link)
     {
-        var (from, to) = (NameOf(link.Item.Source), NameOf(link.Item.Target));
+        var from = NameOf(link.Item.Source);
+        var to = NameOf(link.Item.Target);
         return link.BothWays ? $"{from} – {to}" : $"{from} → {to}";
     }
 
@@ -56,17 +57,24 @@ public sealed partial class LinkRows : IDisposable
 
     private void Add()
     {
-        var (fromError, toError) = (Find(_from, out var from), Find(_to, out var to));
+        var fromError = Find(_from, out var from);
+        var toError = Find(_to, out var to);
         ClearError();
         var isFilled = !string.IsNullOrWhiteSpace(_from) && !string.IsNullOrWhiteSpace(_to);
         _error = isFilled ? fromError ?? toError ?? Connect(from, to) : DesignText.NotConnected;
         if (_error is null)
         {
-            (_from, _to) = ("", "");
+            _from = "";
+            _to = "";
         }
         else if (isFilled)
         {
-            Editor.Report(this, new(_error, fromError is null ? [from] : toError is null ? [to] : []));
+            Editor.Report(this, (fromError, toError) switch
+            {
+                (null, _) => new(_error, [from]),
+                (_, null) => new(_error, [to]),
+                _ => new(_error, []),
+            });
         }
     }
 

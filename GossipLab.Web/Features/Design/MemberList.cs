@@ -61,7 +61,8 @@ public sealed partial record MemberList(IReadOnlyList<MemberZone> Zones)
 
     private static MemberList Group(IEnumerable<Member> rows)
     {
-        var (zones, names) = (new List<MemberZone>(), new List<string>());
+        var zones = new List<MemberZone>();
+        var names = new List<string>();
         foreach (var group in rows.GroupBy(row => row.Zone))
         {
             zones.Add(new MemberZone(NameOf(group.Key), group.Count(), group.Max(row => row.LatencyMs)));

@@ -47,8 +47,13 @@ public sealed partial class NameField
         ? OnCanvas(new DrawnNode(Area.X, Area.Y), 0, 0) : OnCanvas(TopologyShapes.PointOf(Area), Width / 2, Height / 2);
 
     /// <inheritdoc/>
-    protected override Task OnAfterRenderAsync(bool firstRender) =>
-        firstRender ? _input.FocusAsync(preventScroll: true).AsTask() : Task.CompletedTask;
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (firstRender)
+        {
+            await _input.FocusAsync(preventScroll: true);
+        }
+    }
 
     private DrawnNode OnCanvas(DrawnNode point, int left, int up) => new(
         Math.Max(0, (int)(point.X * Diagram.Zoom + Diagram.Pan.X) - left),

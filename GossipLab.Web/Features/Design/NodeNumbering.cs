@@ -18,7 +18,8 @@ internal sealed class NodeNumbering
     /// <param name="nodes">The nodes after the change, in order of their new numbers.</param>
     public NodeNumbering(int before, IReadOnlyList<NodeDraft> nodes)
     {
-        (_numbers, _after) = (new int[before], nodes.Count);
+        _numbers = new int[before];
+        _after = nodes.Count;
         Array.Fill(_numbers, -1);
         for (var number = 0; number < nodes.Count; number++)
         {

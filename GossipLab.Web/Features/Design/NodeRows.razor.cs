@@ -30,8 +30,12 @@ public sealed partial class NodeRows
         [.. Editor.Selected.Where(item => item.Kind == TopologyItemKind.Node).Select(item => item.Index)];
 
     /// <inheritdoc/>
-    protected override void OnParametersSet() =>
-        (_roles, _contacts, _error) = (NodeRoles.Of(Editor.Scenario), Contacts.Of(Editor.Scenario), null);
+    protected override void OnParametersSet()
+    {
+        _roles = NodeRoles.Of(Editor.Scenario);
+        _contacts = Contacts.Of(Editor.Scenario);
+        _error = null;
+    }
 
     private void Toggle(TopologyItem item) => Editor.Select(Editor.Selected.Contains(item)
         ? [.. Editor.Selected.Where(other => other != item)]
@@ -41,8 +45,12 @@ public sealed partial class NodeRows
 
     private bool HasContacts => _contacts.Count > 0;
 
-    private static string TextOf(NodeRole role) =>
-        role == NodeRole.Normal ? "" : role == NodeRole.Slow ? DesignText.Slow : DesignText.Paused;
+    private static string TextOf(NodeRole role) => role switch
+    {
+        NodeRole.Normal => "",
+        NodeRole.Slow => DesignText.Slow,
+        _ => DesignText.Paused,
+    };
 
     // A node without contacts waits until another one asks it.
     private string ContactsOf(int node) => _contacts.Contains(node)

@@ -25,11 +25,18 @@ internal readonly record struct PartitionLine(DrawnNode From, DrawnNode To)
             var center = TopologyShapes.PointOf(zone.Area);
             foreach (var node in zone.Nodes)
             {
-                (IsLeft(draft.IsDrawn ? node.Point : center) ? left : right).Add(new NodeId(number++));
+                var point = draft.IsDrawn ? node.Point : center;
+                var side = IsLeft(point) ? left : right;
+                side.Add(new NodeId(number++));
             }
         }
 
-        return left.Count < right.Count ? left : right.Count < scenario.Nodes ? right : [];
+        if (left.Count < right.Count)
+        {
+            return left;
+        }
+
+        return right.Count < scenario.Nodes ? right : [];
     }
 
     /// <summary>Returns the scenario with a partition along the line from 5 s to 30 s.</summary>

@@ -64,14 +64,18 @@ internal static class TopologyBranch
 
     private static string? AddLinks(Scenario before, Scenario after, List<ClusterCommand> commands)
     {
-        var (old, changed) = (new LinkTable(before), new LinkTable(after));
+        var old = new LinkTable(before);
+        var changed = new LinkTable(after);
         foreach (var from in after.FirstNodes())
         {
             foreach (var to in after.FirstNodes().Where(to => to != from))
             {
                 // A command changes the link itself; the values between the zones stay as they were.
-                var (zone, own, wanted) = (old.BetweenZones(from, to), old.Own(from, to), changed.Total(from, to));
-                var (latency, loss) = (wanted.Latency - zone.Latency, Without(zone.Loss, wanted.Loss));
+                var zone = old.BetweenZones(from, to);
+                var own = old.Own(from, to);
+                var wanted = changed.Total(from, to);
+                var latency = wanted.Latency - zone.Latency;
+                var loss = Without(zone.Loss, wanted.Loss);
                 if (latency < TimeSpan.Zero || loss < 0)
                 {
                     return DesignText.NotFaster;
@@ -116,7 +120,8 @@ internal static class TopologyBranch
 
         public (TimeSpan Latency, decimal Loss) Total(NodeId from, NodeId to)
         {
-            var (own, zone) = (Own(from, to), BetweenZones(from, to));
+            var own = Own(from, to);
+            var zone = BetweenZones(from, to);
             return (own.Latency + zone.Latency, 1 - (1 - own.Loss) * (1 - zone.Loss));
         }
     }

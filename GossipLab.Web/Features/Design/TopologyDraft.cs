@@ -19,8 +19,10 @@ internal sealed class TopologyDraft
     public TopologyDraft(Scenario scenario)
     {
         _scenario = scenario;
-        var (network, layout) = (scenario.Network, scenario.Layout);
-        var (hasAreas, hasPoints) = (layout.Zones.Count == network.Zones, layout.Nodes.Count == scenario.Nodes);
+        var network = scenario.Network;
+        var layout = scenario.Layout;
+        var hasAreas = layout.Zones.Count == network.Zones;
+        var hasPoints = layout.Nodes.Count == scenario.Nodes;
         for (var zone = 0; zone < network.Zones; zone++)
         {
             Zones.Add(new ZoneDraft(zone, network.ZoneName(zone)) { Area = hasAreas ? layout.Zones[zone] : default });
@@ -104,7 +106,8 @@ internal sealed class TopologyDraft
     public TopologyChange ToChange(IEnumerable<ZoneDraft> zones, IEnumerable<NodeDraft> nodes)
     {
         var scenario = ToScenario();
-        var (chosenZones, chosenNodes) = (zones.ToHashSet(), nodes.ToHashSet());
+        var chosenZones = zones.ToHashSet();
+        var chosenNodes = nodes.ToHashSet();
         return new TopologyChange(scenario,
         [
             .. from zone in Zones.Index() where chosenZones.Contains(zone.Item) select TopologyItem.Zone(zone.Index),

@@ -73,7 +73,8 @@ public sealed class TopologyEditor
         {
             if (!ReferenceEquals(_checked, Scenario))
             {
-                (_checked, _problems) = (Scenario, [.. _invalidFields.Values, .. TopologyProblem.Of(Scenario)]);
+                _checked = Scenario;
+                _problems = [.. _invalidFields.Values, .. TopologyProblem.Of(Scenario)];
             }
 
             return _problems;
@@ -106,9 +107,12 @@ public sealed class TopologyEditor
     /// <returns>Null, or what is wrong with the name.</returns>
     public string? Rename(TopologyItem item, string name)
     {
-        var renamed = !Exists(item) ? Scenario
-            : item.Kind == TopologyItemKind.Zone ? Scenario.WithZoneName(item.Index, name.Trim())
-            : Scenario.WithNodeName(item.Index, name.Trim());
+        var renamed = item.Kind switch
+        {
+            _ when !Exists(item) => Scenario,
+            TopologyItemKind.Zone => Scenario.WithZoneName(item.Index, name.Trim()),
+            _ => Scenario.WithNodeName(item.Index, name.Trim()),
+        };
         if (ScenarioValidator.Validate(renamed).Except(ScenarioValidator.Validate(Scenario)).ToList() is [var error])
         {
             return UiSentence.Of(error.Problem);

@@ -126,7 +126,12 @@ internal static class TopologyEdits
         var nodes = draft.Find(items);
         draft.Zones.RemoveAll(zone => zone.Source is { } number && items.Contains(TopologyItem.Zone(number)));
         draft.Zones.ForEach(zone => zone.Nodes.RemoveAll(nodes.Contains));
-        return draft.NodeCount == 0 ? scenario : items.All(item => item.IsLink) ? kept : draft.ToScenario();
+        if (draft.NodeCount == 0)
+        {
+            return scenario;
+        }
+
+        return items.All(item => item.IsLink) ? kept : draft.ToScenario();
     }
 
     /// <summary>Adds copies of zones and nodes with their behavior, and selects them.</summary>
@@ -134,7 +139,8 @@ internal static class TopologyEdits
     /// <param name="copied">The originals, in the version from which they were copied.</param>
     public static TopologyChange Paste(this Scenario scenario, TopologyChange copied)
     {
-        var (draft, source) = (new TopologyDraft(scenario), new TopologyDraft(copied.Scenario));
+        var draft = new TopologyDraft(scenario);
+        var source = new TopologyDraft(copied.Scenario);
         var selected = source.Find(copied.Selected);
         List<ZoneDraft> zones = [];
         List<(NodeDraft Copy, NodeDraft Original)> pairs = [];

@@ -133,7 +133,8 @@ internal static class TopologyLayout
     /// <summary>Moves a zone with its nodes.</summary>
     public static void MoveTo(ZoneDraft zone, int x, int y)
     {
-        var (right, down) = (x - zone.Area.X, y - zone.Area.Y);
+        var right = x - zone.Area.X;
+        var down = y - zone.Area.Y;
         zone.Area = zone.Area with { X = x, Y = y };
         foreach (var node in zone.Nodes)
         {
@@ -145,8 +146,10 @@ internal static class TopologyLayout
     public static void Grow(ZoneDraft zone, bool isDrawn)
     {
         var area = zone.Area;
-        var (left, top) = (area.X, area.Y);
-        var (right, bottom) = (left + Math.Max(area.Width, MinWidth), top + Math.Max(area.Height, MinHeight));
+        var left = area.X;
+        var top = area.Y;
+        var right = left + Math.Max(area.Width, MinWidth);
+        var bottom = top + Math.Max(area.Height, MinHeight);
         foreach (var point in isDrawn ? zone.Nodes.Select(node => node.Point) : [])
         {
             left = Math.Min(left, point.X - NodeWidth / 2 - Margin);

@@ -18,7 +18,8 @@ internal static class TopologyLinks
         {
             for (var to = from + 1; to < network.Zones; to++)
             {
-                var (there, back) = (BetweenZones(network, from, to), BetweenZones(network, to, from));
+                var there = BetweenZones(network, from, to);
+                var back = BetweenZones(network, to, from);
                 if (there with { Item = back.Item } == back)
                 {
                     links.Add(there);
@@ -75,13 +76,17 @@ internal static class TopologyLinks
         var known = Of(scenario).FirstOrDefault(other => other.Item == link.Item);
         if (link.Item.Kind == TopologyItemKind.ZoneLink)
         {
-            var there = WithZones(scenario.Network, link.Item, link.Latency, link.Loss);
-            return scenario with
+            var network = WithZones(scenario.Network, link.Item, link.Latency, link.Loss);
+            if (link.BothWays)
             {
-                Network = link.BothWays ? WithZones(there, Reverse(link.Item), link.Latency, link.Loss)
-                    : known?.BothWays == true ? WithZones(there, Reverse(link.Item), TimeSpan.Zero, Ratio.Zero)
-                    : there,
-            };
+                network = WithZones(network, Reverse(link.Item), link.Latency, link.Loss);
+            }
+            else if (known?.BothWays == true)
+            {
+                network = WithZones(network, Reverse(link.Item), TimeSpan.Zero, Ratio.Zero);
+            }
+
+            return scenario with { Network = network };
         }
 
         var changed = new SetLink(
@@ -148,7 +153,8 @@ internal static class TopologyLinks
 
     private static NetworkOptions WithZones(NetworkOptions network, TopologyItem link, TimeSpan latency, Ratio loss)
     {
-        var (place, count) = (link.Index * network.Zones + link.To, network.Zones * network.Zones);
+        var place = link.Index * network.Zones + link.To;
+        var count = network.Zones * network.Zones;
         return network with
         {
             ZoneLatency = With(network.ZoneLatency, place, count, latency),

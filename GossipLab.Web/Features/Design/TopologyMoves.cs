@@ -18,7 +18,8 @@ internal static class TopologyMoves
         IReadOnlyDictionary<TopologyItem, DrawnNode> places)
     {
         var draft = new TopologyDraft(scenario);
-        var (zones, nodes) = (draft.FindZones(selected), draft.Find(selected));
+        var zones = draft.FindZones(selected);
+        var nodes = draft.Find(selected);
         foreach (var (index, zone) in draft.Zones.Index())
         {
             if (places.TryGetValue(TopologyItem.Zone(index), out var corner))

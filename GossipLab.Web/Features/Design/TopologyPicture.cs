@@ -36,7 +36,8 @@ internal sealed class TopologyPicture
                 title, zone.Area, draft.IsDrawn ? null : DesignText.NodeCount(zone.Nodes.Count), look));
         }
 
-        var (edges, links) = (draft.IsDrawn ? OverlayEdges.Of(scenario) : [], TopologyLinks.Of(scenario));
+        var edges = draft.IsDrawn ? OverlayEdges.Of(scenario) : [];
+        var links = TopologyLinks.Of(scenario);
         foreach (var edge in edges.Where(edge => IsNode(scenario, edge.From) && IsNode(scenario, edge.To)))
         {
             Links.Add(new(new TopologyItem(TopologyItemKind.Edge, edge.From, edge.To), Label: null, IsOneWay: false));
@@ -75,7 +76,8 @@ internal sealed class TopologyPicture
     {
         get
         {
-            var (left, top) = (Boxes.Min(box => box.Area.X), Boxes.Min(box => box.Area.Y));
+            var left = Boxes.Min(box => box.Area.X);
+            var top = Boxes.Min(box => box.Area.Y);
             var right = Boxes.Max(box => box.Area.X + box.Area.Width);
             var bottom = Boxes.Max(box => box.Area.Y + box.Area.Height);
             return new(left - Margin, top - Margin, right - left + 2 * Margin, bottom - top + 2 * Margin);

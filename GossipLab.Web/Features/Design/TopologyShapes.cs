@@ -59,10 +59,13 @@ internal static class TopologyShapes
     /// <param name="look">How the line is highlighted.</param>
     public static string Link(DrawnZone from, DrawnZone to, DrawnLine line, ItemLook look)
     {
-        var (start, end) = (Border(from, Center(to)), Border(to, Center(from)));
-        var (right, down) = (end.X - start.X, end.Y - start.Y);
+        var start = Border(from, Center(to));
+        var end = Border(to, Center(from));
+        var right = end.X - start.X;
+        var down = end.Y - start.Y;
         var length = Math.Max(1, Math.Sqrt(right * right + down * down));
-        var (x, y) = (right / length, down / length);
+        var x = right / length;
+        var y = down / length;
         if (line.IsOneWay)
         {
             // Beside the middle, so that two directions are two lines.
@@ -118,7 +121,8 @@ internal static class TopologyShapes
 
     private static string Outline(ItemLook look, string token, int width)
     {
-        var color = look.HasFlag(ItemLook.Wrong) ? "--error" : look.HasFlag(ItemLook.Selected) ? "--accent" : token;
+        var usual = look.HasFlag(ItemLook.Selected) ? "--accent" : token;
+        var color = look.HasFlag(ItemLook.Wrong) ? "--error" : usual;
         var dashes = look.HasFlag(ItemLook.Wrong) ? " stroke-dasharray=\"6 3\"" : "";
         return $"stroke=\"var({color})\" stroke-width=\"{(look == ItemLook.None ? width : width + 1)}\"{dashes}";
     }
@@ -128,7 +132,8 @@ internal static class TopologyShapes
 
     private static string Arrow((double X, double Y) end, double x, double y)
     {
-        var (left, top) = (end.X - ArrowLength * x, end.Y - ArrowLength * y);
+        var left = end.X - ArrowLength * x;
+        var top = end.Y - ArrowLength * y;
         return Svg($"M{left - y * 5:0.#} {top + x * 5:0.#}L{end.X:0.#} {end.Y:0.#}")
             + Svg($"L{left + y * 5:0.#} {top - x * 5:0.#}");
     }
@@ -139,7 +144,8 @@ internal static class TopologyShapes
     private static (double X, double Y) Border(DrawnZone box, (double X, double Y) toward)
     {
         var center = Center(box);
-        var (right, down) = (toward.X - center.X, toward.Y - center.Y);
+        var right = toward.X - center.X;
+        var down = toward.Y - center.Y;
         var share = 2 * Math.Max(
             Math.Abs(right) / Math.Max(1, box.Width), Math.Abs(down) / Math.Max(1, box.Height));
         return share <= 1 ? center : (center.X + right / share, center.Y + down / share);

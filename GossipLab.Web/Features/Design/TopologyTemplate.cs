@@ -141,7 +141,8 @@ public sealed record TopologyTemplate(string Title, string Text, Scenario Scenar
         var values = new TimeSpan[zones * zones];
         for (var place = 0; place < values.Length; place++)
         {
-            var (from, to) = (place / zones, place % zones);
+            var from = place / zones;
+            var to = place % zones;
             values[place] = TimeSpan.FromMilliseconds(from == to ? 0 : latencyMs(from, to));
         }
 

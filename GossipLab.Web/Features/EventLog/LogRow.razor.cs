@@ -34,6 +34,11 @@ public sealed partial class LogRow
         return isOther;
     }
 
-    private Task ChooseAsync() =>
-        Entry.Stamp.Node.IsValid ? Chosen.InvokeAsync(Entry.Stamp.Node) : Task.CompletedTask;
+    private async Task ChooseAsync()
+    {
+        if (Entry.Stamp.Node.IsValid)
+        {
+            await Chosen.InvokeAsync(Entry.Stamp.Node);
+        }
+    }
 }

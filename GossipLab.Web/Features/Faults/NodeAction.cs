@@ -16,10 +16,16 @@ public sealed record NodeAction(NodeActionKind Kind, string Text, string Icon, s
     /// <summary>Returns the possible actions on a node in its present state, in display order.</summary>
     /// <param name="node">The node.</param>
     /// <param name="capabilities">The capabilities of its cluster.</param>
-    public static IReadOnlyList<NodeAction> For(ClusterNode node, ClusterCapabilities capabilities) =>
-        node.Process == ProcessState.Unknown ? []
-        : [.. (node.IsUp ? Running(node.Process == ProcessState.Paused) : Down)
-            .Where(action => capabilities.NodeActions.Contains(action.Kind) && IsPossible(action.Kind, node))];
+    public static IReadOnlyList<NodeAction> For(ClusterNode node, ClusterCapabilities capabilities)
+    {
+        if (node.Process == ProcessState.Unknown)
+        {
+            return [];
+        }
+
+        var all = node.IsUp ? Running(node.Process == ProcessState.Paused) : Down;
+        return [.. all.Where(one => capabilities.NodeActions.Contains(one.Kind) && IsPossible(one.Kind, node))];
+    }
 
     // A paused node takes no request.
     private static bool IsPossible(NodeActionKind kind, ClusterNode node) => kind switch

@@ -31,7 +31,8 @@ public sealed partial class NodeMenu
     /// <param name="flight">The message, which must be selected already; null for a node or the cluster.</param>
     public async Task OpenAsync(NodeId? node, double x, double y, long? flight = null)
     {
-        (_node, _flight) = (node, flight);
+        _node = node;
+        _flight = flight;
         StateHasChanged();
         if (_menu is null)
         {

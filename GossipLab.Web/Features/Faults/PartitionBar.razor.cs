@@ -37,7 +37,8 @@ public sealed partial class PartitionBar
 
     private Task SelectHalfAsync()
     {
-        _typed = _error = null;
+        _typed = null;
+        _error = null;
         return DraftChanged.InvokeAsync(PartitionDraft.Half(View.Nodes));
     }
 

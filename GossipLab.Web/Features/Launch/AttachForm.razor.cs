@@ -70,8 +70,16 @@ public sealed partial class AttachForm
     };
 
     // A secret of one program must not be sent to another.
-    private void Choose(WatchedProgram program) =>
-        (_program, _secret, _label, _user, _agents, _agentKey, _certificates) = (program, "", "", "", "", "", "");
+    private void Choose(WatchedProgram program)
+    {
+        _program = program;
+        _secret = "";
+        _label = "";
+        _user = "";
+        _agents = "";
+        _agentKey = "";
+        _certificates = "";
+    }
 
     private Task AttachAsync() => Wanted.InvokeAsync(new WatchRequest(_program, _address)
     {

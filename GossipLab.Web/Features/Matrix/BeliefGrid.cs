@@ -46,7 +46,9 @@ public sealed class BeliefGrid
 
     internal BeliefGrid(IReadOnlyList<GridLine> rows, IReadOnlyList<GridLine> columns, GridCell[] cells)
     {
-        (Rows, Columns, _cells) = (rows, columns, cells);
+        Rows = rows;
+        Columns = columns;
+        _cells = cells;
     }
 
     /// <summary>Number of nodes in the cluster.</summary>

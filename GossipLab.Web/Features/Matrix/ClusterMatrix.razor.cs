@@ -65,7 +65,8 @@ public sealed partial class ClusterMatrix(TimeProvider time)
             _isReading = false;
         }
 
-        (_read, _readAt) = (wanted, time.GetTimestamp());
+        _read = wanted;
+        _readAt = time.GetTimestamp();
         Draw();
     }
 
@@ -83,7 +84,8 @@ public sealed partial class ClusterMatrix(TimeProvider time)
 
     private void Show(MatrixTopic topic, MatrixOrder order)
     {
-        (_topic, _order) = (topic, order);
+        _topic = topic;
+        _order = order;
         Draw();
     }
 

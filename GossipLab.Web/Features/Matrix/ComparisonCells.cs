@@ -54,8 +54,17 @@ internal sealed class ComparisonCells
     {
         _cells[row * Nodes + column] = kind;
         // A node counts itself as alive and as equal. Otherwise no two views could be the same.
-        var compared = kind != CellKind.Self ? kind : HasView[row] ? CellKind.Alive : CellKind.Unknown;
-        compared = _areGone[column] && HasView[row] ? CellKind.Absent : compared;
+        var compared = kind;
+        if (kind == CellKind.Self)
+        {
+            compared = HasView[row] ? CellKind.Alive : CellKind.Unknown;
+        }
+
+        if (_areGone[column] && HasView[row])
+        {
+            compared = CellKind.Absent;
+        }
+
         RowKeys[row] += Mix(column, compared);
         ColumnKeys[column] += Mix(row, compared);
         if (HasView[row] && !_areGone[column] && kind is not (CellKind.Self or CellKind.Unknown))
@@ -72,8 +81,15 @@ internal sealed class ComparisonCells
         return key ^ (key >> 31);
     }
 
-    private static CellKind Of(BeliefSnapshot source, int row, int column) => row == column ? CellKind.Self
-        : source.IsUp(row) ? KindOf(source.Belief(row, column)) : CellKind.Unknown;
+    private static CellKind Of(BeliefSnapshot source, int row, int column)
+    {
+        if (row == column)
+        {
+            return CellKind.Self;
+        }
+
+        return source.IsUp(row) ? KindOf(source.Belief(row, column)) : CellKind.Unknown;
+    }
 
     private static CellKind KindOf(ObservedBelief belief) => belief switch
     {

@@ -50,7 +50,8 @@ internal static class GridBuilder
         {
             if (!places.TryGetValue(keys[node], out var place))
             {
-                places.Add(keys[node], place = groups.Count);
+                place = groups.Count;
+                places.Add(keys[node], place);
                 groups.Add([]);
             }
 
@@ -129,7 +130,11 @@ internal static class GridBuilder
 
                 isMixed |= shown != CellKind.Self && shown != kind;
                 var count = kind == CellKind.Unknown ? int.MaxValue - 1 : table.Count(subject.Index, kind);
-                (shown, fewest) = count < fewest ? (kind, count) : (shown, fewest);
+                if (count < fewest)
+                {
+                    shown = kind;
+                    fewest = count;
+                }
             }
         }
 

@@ -55,10 +55,18 @@ public sealed partial class MatrixPanel(IJSRuntime js) : IAsyncDisposable
             var agreement = Grid.Views <= 1
                 ? MatrixText.AllAgree(Numbers.Of(Grid.Observers))
                 : MatrixText.Views(Numbers.Of(Grid.Observers), Numbers.Of(Grid.Views), index);
-            agreement += Grid.Unreported > 0 ? $" {MatrixText.Unreported(Numbers.Of(Grid.Unreported))}" : "";
+            if (Grid.Unreported > 0)
+            {
+                agreement += $" {MatrixText.Unreported(Numbers.Of(Grid.Unreported))}";
+            }
+
             var isCut = Grid.Rows.Any(row => row.IsCombined) || Grid.Columns.Any(column => column.IsCombined);
-            return Grid.IsComplete ? agreement
-                : $"{agreement} {(isCut ? MatrixText.Sampled : MatrixText.Grouped)}";
+            if (Grid.IsComplete)
+            {
+                return agreement;
+            }
+
+            return $"{agreement} {(isCut ? MatrixText.Sampled : MatrixText.Grouped)}";
         }
     }
 

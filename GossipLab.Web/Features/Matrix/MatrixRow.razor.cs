@@ -34,7 +34,9 @@ public sealed partial class MatrixRow
             && IsEqual(shown.Rows[_shownIndex], Line)
             && shown.Row(_shownIndex).SequenceEqual(Grid.Row(Index))
             && shown.Columns.Zip(Grid.Columns).All(pair => IsEqual(pair.First, pair.Second));
-        (_shown, _shownIndex, _shownLens) = (Grid, Index, IsLens);
+        _shown = Grid;
+        _shownIndex = Index;
+        _shownLens = IsLens;
         return !isEqual;
     }
 

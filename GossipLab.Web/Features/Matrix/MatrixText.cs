@@ -128,7 +128,9 @@ internal static class MatrixText
     /// <summary>Returns a sentence that describes a cell.</summary>
     public static string DescriptionOf(BeliefGrid grid, int row, int column)
     {
-        var (cell, observer, subject) = (grid.At(row, column), grid.Rows[row], grid.Columns[column]);
+        var cell = grid.At(row, column);
+        var observer = grid.Rows[row];
+        var subject = grid.Columns[column];
         return (cell.Kind, cell.IsMixed) switch
         {
             (CellKind.Self, _) => Self(NameOf(grid, subject), cell.Incarnation?.ToString() ?? ""),

@@ -38,7 +38,8 @@ public sealed record FormulaPart(string Text, FormulaPlace Place)
             var end = EndOf(formula, at + 1);
             yield return Of(formula[begin..at], FormulaPlace.Line);
             yield return Of(formula[(at + 1)..end], formula[at] == '^' ? FormulaPlace.Raised : FormulaPlace.Lowered);
-            (begin, at) = (end, end - 1);
+            begin = end;
+            at = end - 1;
         }
 
         yield return Of(formula[begin..], FormulaPlace.Line);

@@ -45,11 +45,22 @@ public sealed partial class NodeBeliefs
 
     private List<BeliefRow> Unlisted => [.. Rows.Where(row => row.Belief == ObservedBelief.Absent)];
 
-    private string Summary => !View.Membership.DetectsFailures ? InspectorText.NoMembership
-        : !HasBeliefs ? InspectorText.NothingKnown
-        : InspectorText.Counts(
-            Count(ObservedBelief.Alive), Count(ObservedBelief.Suspect), Count(ObservedBelief.Dead),
-            Count(ObservedBelief.Left));
+    private string Summary
+    {
+        get
+        {
+            if (!View.Membership.DetectsFailures)
+            {
+                return InspectorText.NoMembership;
+            }
+
+            return !HasBeliefs
+                ? InspectorText.NothingKnown
+                : InspectorText.Counts(
+                    Count(ObservedBelief.Alive), Count(ObservedBelief.Suspect), Count(ObservedBelief.Dead),
+                    Count(ObservedBelief.Left));
+        }
+    }
 
     private int Count(ObservedBelief belief) => Rows.Count(row => row.Belief == belief);
 }

@@ -34,8 +34,9 @@ internal static class NodeFacts
             state.Value.Writer.IsValid ? state.Value.Writer.ToString() : InspectorText.NoWriter);
         yield return (InspectorText.Learned, !state.LearnedFrom.IsValid ? InspectorText.AtStart
             : $"{TimeText.Of(state.LearnedAt)}, {InspectorText.From(SenderOf(node, state.LearnedFrom))}");
-        yield return (InspectorText.Spreading, state.Value.Generation == Generation.Zero ? InspectorText.NoValueSet
-            : state.IsSpreading ? InspectorText.Yes : InspectorText.No);
+        var spreads = state.IsSpreading ? InspectorText.Yes : InspectorText.No;
+        yield return (InspectorText.Spreading,
+            state.Value.Generation == Generation.Zero ? InspectorText.NoValueSet : spreads);
         yield return (InspectorText.Rounds, Number(state.Rounds));
         if (state.Neighbors is { } neighbors)
         {

@@ -107,7 +107,8 @@ public sealed class ParameterDraft
 
     private IEnumerable<ScenarioError> ErrorsIn(Scenario scenario)
     {
-        var (errors, most) = (ScenarioValidator.Validate(scenario), _limits.MaxNodesOf(scenario));
+        var errors = ScenarioValidator.Validate(scenario);
+        var most = _limits.MaxNodesOf(scenario);
         if (scenario.Nodes <= most)
         {
             return errors;

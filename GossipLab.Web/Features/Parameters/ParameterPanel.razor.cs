@@ -33,7 +33,8 @@ public sealed partial class ParameterPanel(LabLimits limits)
         {
             var isNewSeed = _drafted is not null && _drafted.Seed != Scenario.Seed && ScenarioJson.Write(Scenario)
                 == ScenarioJson.Write(_drafted with { Seed = Scenario.Seed, Engine = Scenario.Engine });
-            (_draftedEpoch, _drafted) = (Epoch, Scenario);
+            _draftedEpoch = Epoch;
+            _drafted = Scenario;
             if (!isNewSeed)
             {
                 Undo();
@@ -70,6 +71,11 @@ public sealed partial class ParameterPanel(LabLimits limits)
         _isStale = true;
     }
 
-    private Task ApplyAsync() =>
-        _draft.IsValid ? Applied.InvokeAsync(_draft.Edited with { Seed = Scenario.Seed }) : Task.CompletedTask;
+    private async Task ApplyAsync()
+    {
+        if (_draft.IsValid)
+        {
+            await Applied.InvokeAsync(_draft.Edited with { Seed = Scenario.Seed });
+        }
+    }
 }

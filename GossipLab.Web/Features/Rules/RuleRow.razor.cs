@@ -23,12 +23,36 @@ public sealed partial class RuleRow
     [Parameter]
     public EventCallback<string> RemoveWanted { get; set; }
 
-    private string Mark => Rule.IsBrokenAt(Now) ? "broken" : Rule.SkipReason is not null ? "unasked" : "holds";
+    private string Mark
+    {
+        get
+        {
+            if (Rule.IsBrokenAt(Now))
+            {
+                return "broken";
+            }
+
+            return Rule.SkipReason is not null ? "unasked" : "holds";
+        }
+    }
 
     private string Sign => Mark switch { "broken" => "✕", "unasked" => "–", _ => "✓" };
 
-    private string State =>
-        Rule.IsBrokenAt(Now) && Rule.Violation is { } broken ? RuleText.BrokenAt(TimeText.Of(broken.At))
-        : Rule.SkipReason is { } why ? RuleText.NotEvaluated(why)
-        : Rule.Violation is { } later ? RuleText.HoldsUntil(TimeText.Of(later.At)) : RuleText.Holds;
+    private string State
+    {
+        get
+        {
+            if (Rule.IsBrokenAt(Now) && Rule.Violation is { } broken)
+            {
+                return RuleText.BrokenAt(TimeText.Of(broken.At));
+            }
+
+            if (Rule.SkipReason is { } why)
+            {
+                return RuleText.NotEvaluated(why);
+            }
+
+            return Rule.Violation is { } later ? RuleText.HoldsUntil(TimeText.Of(later.At)) : RuleText.Holds;
+        }
+    }
 }

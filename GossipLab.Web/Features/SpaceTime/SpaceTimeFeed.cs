@@ -25,7 +25,16 @@ public sealed class SpaceTimeFeed(IJSRuntime js) : IAsyncDisposable
         var isReset = _beginning != run.RestartCount;
         var standing = isReset ? run.Recorder.InitialState : [];
         List<DiagramEvent> updates = [.. run.Recorder.Events.Where(one => isReset || one.Id > _sent)];
-        (_beginning, _sent) = (run.RestartCount, updates.Count > 0 ? updates[^1].Id : isReset ? 0 : _sent);
+        _beginning = run.RestartCount;
+        if (updates.Count > 0)
+        {
+            _sent = updates[^1].Id;
+        }
+        else if (isReset)
+        {
+            _sent = 0;
+        }
+
         var facts = new
         {
             isReset, now = (double)view.Now.Microseconds, subject = view.Selected?.Id.Index ?? -1,

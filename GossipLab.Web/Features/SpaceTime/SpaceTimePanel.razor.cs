@@ -54,8 +54,13 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
 
     /// <summary>Asks why the selected event happened. Called by the browser.</summary>
     [JSInvokable]
-    public Task Asked() => _chosen is { } chosen
-        ? WhyAsked.InvokeAsync(CauseQuestion.OfEvent(chosen.Entry)) : Task.CompletedTask;
+    public async Task Asked()
+    {
+        if (_chosen is { } chosen)
+        {
+            await WhyAsked.InvokeAsync(CauseQuestion.OfEvent(chosen.Entry));
+        }
+    }
 
     public async ValueTask DisposeAsync()
     {
@@ -96,7 +101,8 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
                 followed = View;
                 await runs.PlayAsync(
                     goesOn => !feed.IsOpen || _run.Follow(followed, goesOn), () => followed = View);
-                (_events, _discarded) = ([.. _run.Recorder.Events], _run.Recorder.DiscardedCount);
+                _events = [.. _run.Recorder.Events];
+                _discarded = _run.Recorder.DiscardedCount;
                 await feed.SendAsync(_run, followed);
             }
             while (followed.Event != View.Event && feed.IsOpen);
@@ -115,6 +121,11 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
         StateHasChanged();
     }
 
-    private Task CallAsync(string what, params object?[] with) =>
-        _feed is { } feed ? feed.CallAsync(what, with) : Task.CompletedTask;
+    private async Task CallAsync(string what, params object?[] with)
+    {
+        if (_feed is { } feed)
+        {
+            await feed.CallAsync(what, with);
+        }
+    }
 }

@@ -35,7 +35,8 @@ public sealed class SpaceTimeRun
             RestartCount++;
         }
 
-        (_played, _epoch) = (view.Scenario, view.Epoch);
+        _played = view.Scenario;
+        _epoch = view.Epoch;
         var isThere = Advance(_cluster!, view); // Set above or by an earlier call.
         while (!isThere && goesOn())
         {

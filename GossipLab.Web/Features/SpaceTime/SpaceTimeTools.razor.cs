@@ -40,7 +40,11 @@ public sealed partial class SpaceTimeTools
 
     private Task CallAsync(string what, params object?[] with) => Feed?.CallAsync(what, with) ?? Task.CompletedTask;
 
-    private Task OrderAsync(bool isOrder) => CallAsync("setOrder", _isOrder = isOrder);
+    private Task OrderAsync(bool isOrder)
+    {
+        _isOrder = isOrder;
+        return CallAsync("setOrder", isOrder);
+    }
 
     private Task ConeAsync(CausalDirection cone)
     {
@@ -50,11 +54,13 @@ public sealed partial class SpaceTimeTools
 
     private Task SaveAsync() => CallAsync("saveSvg", "space-time.svg", SpaceTimeText.Title);
 
-    private Task HideAsync(string names)
+    private async Task HideAsync(string names)
     {
         _hidden = names;
-        return NodeNames.TryReadList(_hidden, Nodes, out IReadOnlyList<NodeId> nodes, out _error)
-            ? CallAsync("setHidden", nodes.Select(node => node.Index).ToArray()) : Task.CompletedTask;
+        if (NodeNames.TryReadList(_hidden, Nodes, out IReadOnlyList<NodeId> nodes, out _error))
+        {
+            await CallAsync("setHidden", nodes.Select(node => node.Index).ToArray());
+        }
     }
 }
 

@@ -79,9 +79,15 @@ internal static class LegendEntries
             ? new("dead-to-some", StageText.DeadToSome, StageFilter.OfRing(3))
             : new("dead", StageText.Dead, StageFilter.OfRing(3)),
         new("left", StageText.Left, StageFilter.OfRing(4)),
-        new("unknown", !view.Capabilities.KnowsTruth ? UiText.Belief.Unknown
-            : view.Lens is null ? StageText.Forgotten : UiText.Belief.Absent, StageFilter.OfRing(6)),
+        new("unknown", NameOfUnknown(view), StageFilter.OfRing(6)),
     ];
+
+    private static string NameOfUnknown(ClusterView view) => view switch
+    {
+        { Capabilities.KnowsTruth: false } => UiText.Belief.Unknown,
+        { Lens: null } => StageText.Forgotten,
+        _ => UiText.Belief.Absent,
+    };
 
     private static IEnumerable<LegendEntry> Beliefs(ClusterView view, MemberWords words) =>
         view.Subject.Member is not { } member ? []

@@ -121,7 +121,8 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
 
         if (_selected != View.Selected?.Id || !ReferenceEquals(_marked, Marked))
         {
-            (_selected, _marked) = (View.Selected?.Id, Marked);
+            _selected = View.Selected?.Id;
+            _marked = Marked;
             var shown = Marked ?? (_selected is { } node ? [node] : []);
             await _bridge.SelectAsync(shown);
         }

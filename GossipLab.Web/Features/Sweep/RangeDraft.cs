@@ -26,7 +26,9 @@ public sealed class RangeDraft
     {
         ArgumentNullException.ThrowIfNull(values);
         _taken = values;
-        (From, To, Step) = (values[0], values[^1], values.Count > 1 ? values[1] - values[0] : 1);
+        From = values[0];
+        To = values[^1];
+        Step = values.Count > 1 ? values[1] - values[0] : 1;
         _takenAs = (From, To, Step);
     }
 

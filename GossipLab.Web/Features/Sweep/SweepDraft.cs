@@ -58,16 +58,24 @@ public sealed class SweepDraft
         var text = ScenarioJson.Write(plan.Scenario);
         Scenario = ScenarioLibrary.All.FirstOrDefault(entry => ScenarioJson.Write(entry.Scenario) == text)?.Name
             ?? (ScenarioJson.Write(PlainScenario()) == text ? Plain : OwnName);
-        Own = Scenario == OwnName ? plan.Scenario : Own;
-        (First, Second) = ($"{plan.X.Parameter}", plan.Y?.Parameter.ToString());
+        if (Scenario == OwnName)
+        {
+            Own = plan.Scenario;
+        }
+
+        First = $"{plan.X.Parameter}";
+        Second = plan.Y?.Parameter.ToString();
         Copy(plan.X, FirstRange);
         if (plan.Y is { } second)
         {
             Copy(second, SecondRange);
         }
 
-        (Seeds, Metric, NarrowEnough) = (plan.Seeds, plan.Metric, plan.MaxBandWidth);
-        (AtLeastSeconds, _limit) = (plan.MinDuration.TotalSeconds, plan.Limit);
+        Seeds = plan.Seeds;
+        Metric = plan.Metric;
+        NarrowEnough = plan.MaxBandWidth;
+        AtLeastSeconds = plan.MinDuration.TotalSeconds;
+        _limit = plan.Limit;
     }
 
     /// <summary>

@@ -82,5 +82,11 @@ public sealed partial class SweepForm(NavigationManager navigation) : IDisposabl
         await ChooseAsync(SweepJson.Read(await reader.ReadToEndAsync(), out _error));
     }
 
-    private Task ChooseAsync(SweepPlan? plan) => plan is null ? Task.CompletedTask : PlanChosen.InvokeAsync(plan);
+    private async Task ChooseAsync(SweepPlan? plan)
+    {
+        if (plan is not null)
+        {
+            await PlanChosen.InvokeAsync(plan);
+        }
+    }
 }

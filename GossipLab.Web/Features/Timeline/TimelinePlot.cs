@@ -86,7 +86,8 @@ internal sealed record TimelinePlot
 
     private static string BandOf(TimelineView timeline, Instant end)
     {
-        var (path, drawn) = (new StringBuilder("M0 40"), double.NaN);
+        var path = new StringBuilder("M0 40");
+        var drawn = double.NaN;
         foreach (var (stretch, start) in Placed(timeline))
         {
             var share = stretch.Running > 0 ? Math.Min(1.0, (double)stretch.Informed / stretch.Running) : 0;

@@ -25,10 +25,17 @@ internal static class PauseText
 
     public static string Row(bool isGiven, string value) => $"{(isGiven ? "Now" : "With")} {value}";
 
-    public static string Read(DetectorConfiguration configuration) => "Read as a configuration of "
-        + $"{configuration.Program}." + (configuration.Error is not null ? ""
-            : $" {configuration.Key} is {(configuration.IsTimeoutSet ? "" : "not set, so it is ")}"
-                + $"{configuration.ValueOf(configuration.Node)}.");
+    public static string Read(DetectorConfiguration configuration)
+    {
+        var read = $"Read as a configuration of {configuration.Program}.";
+        if (configuration.Error is not null)
+        {
+            return read;
+        }
+
+        var unset = configuration.IsTimeoutSet ? "" : "not set, so it is ";
+        return $"{read} {configuration.Key} is {unset}{configuration.ValueOf(configuration.Node)}.";
+    }
 }
 
 /// <summary>The test ids of the search for a timeout that survives pauses.</summary>

@@ -88,12 +88,18 @@ internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
 
     private void Mark(CandidateResult finding)
     {
-        var (rate, isNone) = (finding.FalseDeaths.PerDay, finding.FalseDeaths.PerDay.Value == 0);
-        var (x, y) = (X(finding.Detection.Percentile95), Y(isNone ? rate.High : rate.Value));
+        var rate = finding.FalseDeaths.PerDay;
+        var isNone = finding.FalseDeaths.PerDay.Value == 0;
+        var x = X(finding.Detection.Percentile95);
+        var y = Y(isNone ? rate.High : rate.Value);
         var size = Math.Clamp(3 + Math.Sqrt(finding.Bytes.Value) / 6, 4, 14);
         var verdict = finding.Verdict.ToString().ToLowerInvariant();
-        var name = finding == picture.Best ? TuneText.BestName(finding)
-            : finding.Candidate.Index == 0 ? TuneText.Yours : null;
+        var name = finding switch
+        {
+            _ when finding == picture.Best => TuneText.BestName(finding),
+            { Candidate.Index: 0 } => TuneText.Yours,
+            _ => null,
+        };
         var label = Encode($"{TuneText.Changes(picture.Plan, finding)}: {TuneText.Point(finding)}");
         var bar = isNone
             ? $"M{Format(x)} {Format(y)}V{Format(Math.Min(Top + High, y + 26))}m-4 -6l4 6l4 -6"
@@ -114,7 +120,8 @@ internal sealed class TradeOffDrawing(TuningPicture picture, TuneRunLinks links)
     // A disc, a diamond or a cross, so that the verdict does not depend on color.
     private static string Shape(TuningVerdict verdict, double x, double y, double size)
     {
-        var (radius, width) = (Format(size), Format(2 * size));
+        var radius = Format(size);
+        var width = Format(2 * size);
         return verdict switch
         {
             TuningVerdict.Holds => $"M{Format(x - size)} {Format(y)}a{radius} {radius} 0 1 0 {width} 0"

@@ -131,8 +131,12 @@ public sealed class TuneDraft
     public void CopyFrom(TuningSearch search)
     {
         ArgumentNullException.ThrowIfNull(search);
-        var (plan, cluster, limits) = (search.Plan, search.Plan.Cluster, search.Plan.Limits);
-        (Text, Pool, Effort) = (search.Configuration.Text, search.Configuration.Pool, plan.Effort);
+        var plan = search.Plan;
+        var cluster = search.Plan.Cluster;
+        var limits = search.Plan.Limits;
+        Text = search.Configuration.Text;
+        Pool = search.Configuration.Pool;
+        Effort = plan.Effort;
         Program = search.Configuration.Chosen;
         Nodes = cluster.Nodes;
         LossPercent = (double)(100 * cluster.Loss.ToDecimal());
@@ -140,9 +144,13 @@ public sealed class TuneDraft
         LatencyFromMs = cluster.Latency.Base.TotalMilliseconds;
         LatencyToMs = (cluster.Latency.Base + cluster.Latency.Spread).TotalMilliseconds;
         BetweenZonesMs = cluster.LatencyBetweenZones.TotalMilliseconds;
-        (SlowNodes, SlowByMs) = (cluster.SlowNodes, cluster.TimePerMessage.TotalMilliseconds);
+        SlowNodes = cluster.SlowNodes;
+        SlowByMs = cluster.TimePerMessage.TotalMilliseconds;
         StallMs = cluster.PauseDuration.TotalMilliseconds;
-        SlowDeathsPerDay = cluster.SlowNodes > 0 ? limits.SlowDeathsPerDay : SlowDeathsPerDay;
+        if (cluster.SlowNodes > 0)
+        {
+            SlowDeathsPerDay = limits.SlowDeathsPerDay;
+        }
 
         // Default limits stay empty, so that they follow the size and the settings.
         var usual = TuningLimits.Default(plan.Options, cluster.Nodes);

@@ -121,7 +121,9 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     {
         if (TunePreset.All.FirstOrDefault(preset => preset.Name == name) is { } chosen)
         {
-            (_preset, _draft.Text, _draft.Pool) = (chosen, chosen.Text, chosen.Pool);
+            _preset = chosen;
+            _draft.Text = chosen.Text;
+            _draft.Pool = chosen.Pool;
             _draft.Program = GossipProgram.Unknown;
             ParseConfiguration();
         }
@@ -129,7 +131,8 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
 
     private void ParseConfiguration()
     {
-        (_configuration, _error) = (_draft.Configuration, null);
+        _configuration = _draft.Configuration;
+        _error = null;
         _detector = _configuration.Program == GossipProgram.Unknown ? DetectorConfiguration.Read(_draft.Text) : null;
     }
 
@@ -180,7 +183,15 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
         }
     }
 
-    private Task SubmitAsync() => _detector is not null && _pauses is not null ? _pauses.SearchAsync()
-        : _draft.Plan(_configuration, out _error) is { } plan
-        ? Submitted.InvokeAsync((plan, _configuration)) : Task.CompletedTask;
+    private async Task SubmitAsync()
+    {
+        if (_detector is not null && _pauses is not null)
+        {
+            await _pauses.SearchAsync();
+        }
+        else if (_draft.Plan(_configuration, out _error) is { } plan)
+        {
+            await Submitted.InvokeAsync((plan, _configuration));
+        }
+    }
 }

@@ -14,8 +14,12 @@ public sealed record TuneRunLinks(string Id)
     public string Of(CandidateResult result, TrialKind kind)
     {
         ArgumentNullException.ThrowIfNull(result);
-        var (shown, run) = kind == TrialKind.Steady ? (kind, result.WorstRun ?? 0)
-            : (result.FullSize is { Agrees: false } ? TrialKind.FullSize : TrialKind.Crash, result.Detection.MedianRun);
+        var (shown, run) = kind switch
+        {
+            TrialKind.Steady => (kind, result.WorstRun ?? 0),
+            _ when result.FullSize is { Agrees: false } => (TrialKind.FullSize, result.Detection.MedianRun),
+            _ => (TrialKind.Crash, result.Detection.MedianRun),
+        };
         return PageRoutes.TuneRun(Id,
             TuningLedger.PointOf(result.Candidate.Index, shown).ToString(CultureInfo.InvariantCulture),
             run.ToString(CultureInfo.InvariantCulture));

@@ -150,8 +150,15 @@ internal static class TuneText
         _ => "Used",
     };
 
-    public static string Place(ConfigurationNote note) => note.Line == 0 ? "whole text"
-        : $"line {note.Line}" + (note.Kind == ConfigurationNoteKind.Error ? $", column {note.Column}" : "");
+    public static string Place(ConfigurationNote note)
+    {
+        if (note.Line == 0)
+        {
+            return "whole text";
+        }
+
+        return $"line {note.Line}" + (note.Kind == ConfigurationNoteKind.Error ? $", column {note.Column}" : "");
+    }
 
     public static string IgnoredKeys(int count) => count == 1
         ? "1 key that is not simulated, with the reason" : $"{count} keys that are not simulated, with reasons";
@@ -169,10 +176,17 @@ internal static class TuneText
 
     public static string Limit(string? limit) => limit is null ? NoLimit : $"limit {limit}";
 
-    public static string Limits(TuningLimits? limits) => limits is not
-    { FalseDeathsPerDay: { } deaths, DetectWithin: { } within, BytesPerNodeSecond: { } bytes } ? "Limits"
-        : $"Limits: {TuningFigures.Number(deaths)} false {(deaths == 1 ? "death" : "deaths")} a day, detection within "
+    public static string Limits(TuningLimits? limits)
+    {
+        if (limits is not { FalseDeathsPerDay: { } deaths, DetectWithin: { } within, BytesPerNodeSecond: { } bytes })
+        {
+            return "Limits";
+        }
+
+        var noun = deaths == 1 ? "death" : "deaths";
+        return $"Limits: {TuningFigures.Number(deaths)} false {noun} a day, detection within "
             + $"{TuningFigures.Seconds(within.TotalSeconds)}, {TuningFigures.Bandwidth(bytes)}";
+    }
 
     public static string Confirmed(TuningPlan plan, CandidateResult best) => best.FullSize is { Agrees: true }
         ? $"Runs with all {TuningFigures.Number(plan.Cluster.Nodes)} nodes confirm detection and bandwidth." : "";
@@ -197,7 +211,9 @@ internal static class TuneText
     // Null if the command has no option for something that was entered.
     public static string? CheckCommand(TuningPlan plan, GossipPool pool)
     {
-        var (cluster, limits, usual) = (plan.Cluster, plan.Limits, TuningCluster.Default);
+        var cluster = plan.Cluster;
+        var limits = plan.Limits;
+        var usual = TuningCluster.Default;
         var isZoned = cluster.Zones > 1;
         (string Name, double? Value)[] options =
         [
@@ -207,11 +223,15 @@ internal static class TuneText
             ("max-false-deaths", limits.FalseDeathsPerDay), ("max-overloaded-deaths", limits.SlowDeathsPerDay),
             ("detect-within", limits.DetectWithin?.TotalSeconds), ("max-bandwidth", limits.BytesPerNodeSecond / 1_000),
         ];
-        return cluster.Latency != usual.Latency || cluster.TimePerMessage != usual.TimePerMessage
-            || cluster.PauseDuration != usual.PauseDuration ? null
-            : $"gossiplab tune FILE --check{(pool == GossipPool.Wan ? " --wan" : "")}" + string.Concat(
-                options.Where(option => option.Value is not null)
-                    .Select(option => FormattableString.Invariant($" --{option.Name} {option.Value}")));
+        if (cluster.Latency != usual.Latency || cluster.TimePerMessage != usual.TimePerMessage
+            || cluster.PauseDuration != usual.PauseDuration)
+        {
+            return null;
+        }
+
+        return $"gossiplab tune FILE --check{(pool == GossipPool.Wan ? " --wan" : "")}" + string.Concat(
+            options.Where(option => option.Value is not null)
+                .Select(option => FormattableString.Invariant($" --{option.Name} {option.Value}")));
     }
 
     public static string HeatMiddle(double limit) => $"near {TuningFigures.Number(limit)}";
@@ -232,8 +252,13 @@ internal static class TuneText
         ? YoursColumn : Settings(finding.Candidate.Options,
             TuningPlan.Varied.Where(setting => setting.Differs(finding.Candidate.Options, plan.Options)));
 
-    public static string ProfileName(int profile, bool isYours, bool isBest) => ProfileNames[profile]
-        + (isYours && isBest ? ", yours and the best" : isYours ? ", yours" : isBest ? ", the best" : "");
+    public static string ProfileName(int profile, bool isYours, bool isBest) => (isYours, isBest) switch
+    {
+        (true, true) => $"{ProfileNames[profile]}, yours and the best",
+        (true, false) => $"{ProfileNames[profile]}, yours",
+        (false, true) => $"{ProfileNames[profile]}, the best",
+        (false, false) => ProfileNames[profile],
+    };
 
     public static string BestColumn(CandidateResult best) =>
         best.Verdict == TuningVerdict.Holds ? "Recommended" : "Nearest";

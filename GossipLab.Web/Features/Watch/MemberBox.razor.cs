@@ -27,14 +27,17 @@ public sealed partial class MemberBox
 
     private async Task JoinAsync()
     {
-        (_isBusy, _problem) = (true, null);
+        _isBusy = true;
+        _problem = null;
         _problem = Member is null ? null : await Member.JoinAsync();
-        (_isBusy, _isAsking) = (false, _problem is not null);
+        _isBusy = false;
+        _isAsking = _problem is not null;
     }
 
     private async Task LeaveAsync()
     {
-        (_isBusy, _problem) = (true, null);
+        _isBusy = true;
+        _problem = null;
         await (Member?.LeaveAsync() ?? Task.CompletedTask);
         _isBusy = false;
     }

@@ -70,9 +70,16 @@ internal static class WatchText
     public static string IsMember(string name, string address) =>
         $"Member. The cluster lists GossipLab as {name} at {address}.";
 
-    public static string Refutations(int count, string? most) => count == 0 ? "No refutations in the last minute."
-        : string.Create(CultureInfo.InvariantCulture,
+    public static string Refutations(int count, string? most)
+    {
+        if (count == 0)
+        {
+            return "No refutations in the last minute.";
+        }
+
+        return string.Create(CultureInfo.InvariantCulture,
             $"{count:N0} {(count == 1 ? "refutation" : "refutations")} in the last minute, most by {most}.");
+    }
 
     public static string Versions(IReadOnlyList<(string Version, int Members)> versions) => versions.Count == 1
         ? $"Version: {versions[0].Version}."

@@ -35,7 +35,8 @@ internal static class CauseLayout
         foreach (var box in boxes)
         {
             var shape = CurveFactory.CreateRectangle(CausePlot.BoxWidth, box.Height, new Point());
-            graph.Nodes.Add(nodes[box] = new GraphNode(shape));
+            nodes[box] = new GraphNode(shape);
+            graph.Nodes.Add(nodes[box]);
         }
 
         var lines = new List<(PlotEdge Edge, Edge Line)>();
@@ -63,7 +64,8 @@ internal static class CauseLayout
         graph.Translate(new Point(Margin - graph.Left, Margin - graph.Bottom));
         foreach (var (box, node) in nodes)
         {
-            (box.X, box.Y) = (node.BoundingBox.Left, node.BoundingBox.Bottom);
+            box.X = node.BoundingBox.Left;
+            box.Y = node.BoundingBox.Bottom;
         }
 
         foreach (var (edge, line) in lines)

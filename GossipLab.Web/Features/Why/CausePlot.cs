@@ -55,7 +55,11 @@ internal sealed class CausePlot
     private readonly List<PlotEdge> _edges = [];
     private readonly int _max;
 
-    private CausePlot(CauseGraph graph, int most) => (_graph, _max) = (graph, most);
+    private CausePlot(CauseGraph graph, int most)
+    {
+        _graph = graph;
+        _max = most;
+    }
 
     /// <summary>The explanation that is drawn.</summary>
     public CauseGraph Graph => _graph;

@@ -30,8 +30,16 @@ public sealed partial class WhatIfList
         : WhyText.Tried(Numbers.Of(Run.Results.Count), Numbers.Of(Run.Candidates),
             Numbers.Of(Run.Results.Count(result => result.Prevents)));
 
-    private string Sentence(Counterfactual result) => UiSentence.Of(
-        Run.Question.Kind != CauseQuestionKind.Belief ? $"{result.Change.Text}: {result.Outcome}"
-        : result.Prevents ? $"{result.Change.Text}: {WhyText.Never(Run.Question, Run.Graph?.Root.Belief)}"
-        : $"{result.Change.Text}: it happens {result.Recurrence(Run.Moment.At)}; {result.Outcome}");
+    private string Sentence(Counterfactual result)
+    {
+        if (Run.Question.Kind != CauseQuestionKind.Belief)
+        {
+            return UiSentence.Of($"{result.Change.Text}: {result.Outcome}");
+        }
+
+        var effect = result.Prevents
+            ? WhyText.Never(Run.Question, Run.Graph?.Root.Belief)
+            : $"it happens {result.Recurrence(Run.Moment.At)}; {result.Outcome}";
+        return UiSentence.Of($"{result.Change.Text}: {effect}");
+    }
 }

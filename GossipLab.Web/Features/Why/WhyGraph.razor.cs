@@ -25,7 +25,8 @@ public sealed partial class WhyGraph
     {
         if (_plot is null || !ReferenceEquals(_plot.Graph, Graph) || _isWhole != isWhole)
         {
-            (_isWhole, _plot) = (isWhole, CausePlot.Of(Graph, isWhole));
+            _isWhole = isWhole;
+            _plot = CausePlot.Of(Graph, isWhole);
         }
     }
 
@@ -34,7 +35,8 @@ public sealed partial class WhyGraph
     // Written as a string, because Razor treats a lower-case text element as its own syntax.
     private static string LabelOf(PlotEdge edge)
     {
-        var (x, y) = (N(edge.LabelX), edge.LabelY);
+        var x = N(edge.LabelX);
+        var y = edge.LabelY;
         return $"""<text class="label" x="{x}" y="{N(y - 2)}" text-anchor="middle">{WhyText.ToldBy}</text>"""
             + $"""<text class="label" x="{x}" y="{N(y + 11)}" text-anchor="middle">"""
             + $"{WebUtility.HtmlEncode(edge.Label)}</text>";

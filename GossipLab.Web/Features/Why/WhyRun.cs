@@ -39,7 +39,11 @@ public sealed class WhyRun : IDisposable
     /// <summary>Prepares the question without playing anything.</summary>
     public WhyRun(VisitorRuns runs, WhyMoment moment, CauseQuestion question, Action changed)
     {
-        (_runs, Moment, Question, _changed, _closed) = (runs, moment, question, changed, _closing.Token);
+        _runs = runs;
+        Moment = moment;
+        Question = question;
+        _changed = changed;
+        _closed = _closing.Token;
         _inquiry = new Inquiry(moment.Scenario, question, moment.At, moment.Event);
     }
 
@@ -90,7 +94,8 @@ public sealed class WhyRun : IDisposable
             return;
         }
 
-        (IsSearching, _isStopped) = (true, false);
+        IsSearching = true;
+        _isStopped = false;
         var start = Stopwatch.GetTimestamp();
         await _runs.PlayAsync(
             goesOn => search.Continue(goesOn) || _isStopped || Stopwatch.GetElapsedTime(start) >= Budget,
@@ -124,7 +129,8 @@ public sealed class WhyRun : IDisposable
 
     private void ShowProgress()
     {
-        (Progress, Results) = (_inquiry.Progress, [.. _search?.Results ?? []]);
+        Progress = _inquiry.Progress;
+        Results = [.. _search?.Results ?? []];
         _changed();
     }
 }

@@ -77,7 +77,8 @@ internal static class WhyText
     /// <summary>Returns the text of a question.</summary>
     public static string Title(CauseQuestion question)
     {
-        var (node, subject) = (question.Node.ToString(), question.Subject.ToString());
+        var node = question.Node.ToString();
+        var subject = question.Subject.ToString();
         return question.Kind switch
         {
             CauseQuestionKind.Belief => Belief(node, subject),
