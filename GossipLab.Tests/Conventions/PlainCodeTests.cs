@@ -7,20 +7,13 @@ namespace GossipLab.Tests.Conventions;
 /// <summary>The section "Plain code" of docs/design/STYLE.md, for all projects except the tests.</summary>
 public sealed class PlainCodeTests
 {
-    // Older code. These numbers may only fall. A project that is not listed was a part of Services.
+    // Older code. These numbers may only fall.
     private static readonly Dictionary<string, int> Allowance = new()
     {
-        ["GossipLab.Analysis"] = 0,
-        ["GossipLab.Benchmarks"] = 0,
-        ["GossipLab.Cli"] = 0,
-        ["GossipLab.Core"] = 0,
-        ["GossipLab.Membership"] = 0,
-        ["GossipLab.Node"] = 0,
-        ["GossipLab.UserNodes"] = 0,
-        ["GossipLab.Services"] = 334,
-        ["GossipLab.Simulation"] = 0,
-        ["GossipLab.Web"] = 263,
-        ["GossipLab.Workers"] = 0,
+        ["GossipLab.Labs"] = 77,
+        ["GossipLab.Operations"] = 9,
+        ["GossipLab.Teaching"] = 67,
+        ["GossipLab.Web"] = 105,
     };
 
     private static readonly List<SyntaxNode> Components =
@@ -39,8 +32,8 @@ public sealed class PlainCodeTests
                        select $"{PlaceInMarkup(found.Node)} {found.Form}";
 
         Faults.AssertNone(inCode.Concat(inMarkup)
-            .GroupBy(error => Allowance.Keys.FirstOrDefault(error.StartsWith) ?? "GossipLab.Services")
-            .Where(project => project.Count() > Allowance[project.Key])
+            .GroupBy(error => error.Split('/')[0])
+            .Where(project => project.Count() > Allowance.GetValueOrDefault(project.Key))
             .SelectMany(project => project));
     }
 
