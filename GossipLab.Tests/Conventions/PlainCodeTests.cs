@@ -94,6 +94,35 @@ public sealed class PlainCodeTests
     [InlineData("pair = (x, y);")]
     public void A_plain_statement_is_accepted(string statement) => Assert.Empty(FormsIn(statement));
 
+    [Fact]
+    public void Our_scripts_are_written_in_plain_code() => Faults.AssertNone(
+        from path in Repository.FilesBelow("wwwroot-assets/js")
+        where path.EndsWith(".mjs") && !path.EndsWith("/answer-form.mjs")
+        from found in new PlainScript(Repository.Read(path)).Find()
+        select $"{path}({found.Line}) {found.Form}");
+
+    [Theory]
+    [InlineData("x = a ? 1 : b ? 2 : c ? 3 : 4;", DenseForm.ChainedConditional)]
+    [InlineData("x = a ? `${b ? 1 : 2}` : '';", DenseForm.ChainedConditional)]
+    [InlineData("x = c ? y : x;", DenseForm.ConditionalInPlaceOfIf)]
+    [InlineData("x += c ? 1 : 0;", DenseForm.ConditionalInPlaceOfIf)]
+    [InlineData("c ? play() : pause();", DenseForm.ConditionalInPlaceOfIf)]
+    [InlineData("x = y = 0;", DenseForm.AssignmentInExpression)]
+    [InlineData("lists.set(key, list = []);", DenseForm.AssignmentInExpression)]
+    [InlineData("[a, b] = [x, y];", DenseForm.TupleAssignment)]
+    [InlineData("const [a, b] = [x, y];", DenseForm.TupleAssignment)]
+    public void A_dense_statement_of_a_script_is_found_once(string statement, DenseForm form) =>
+        Assert.Equal([form], new PlainScript(statement).Find().Select(found => found.Form));
+
+    [Theory]
+    [InlineData("x = c ? all.map(one => one.isUp ? 1 : 2) : [];")]
+    [InlineData("on(value => x = value);")]
+    [InlineData("for (i = 0; i < 9; i++, at += 4) { }")]
+    [InlineData("[a, b] = [b, a];")]
+    [InlineData("const [a, b = 0] = split();")]
+    public void A_plain_statement_of_a_script_is_accepted(string statement) =>
+        Assert.Empty(new PlainScript(statement).Find());
+
     private static IEnumerable<DenseForm> FormsIn(string statement)
     {
         var tree = CSharpSyntaxTree.ParseText($"class Sample {{ async Task Run() {{ {statement} }} }}");

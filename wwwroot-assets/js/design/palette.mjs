@@ -15,21 +15,24 @@ export function dragTool(press, stage, drop) {
   let isDragged = false;
   tool.setPointerCapture(press.pointerId);
   tool.onpointermove = (move) => {
-    const [right, down] = [move.clientX - press.clientX, move.clientY - press.clientY];
+    const right = move.clientX - press.clientX;
+    const down = move.clientY - press.clientY;
     isDragged ||= Math.hypot(right, down) >= minDistance;
     tool.classList.toggle("dragged", isDragged);
     tool.style.translate = isDragged ? `${right}px ${down}px` : "";
   };
   tool.onpointerup = (release) => {
     const box = stage.getBoundingClientRect();
-    const [x, y] = [release.clientX - box.left, release.clientY - box.top];
+    const x = release.clientX - box.left;
+    const y = release.clientY - box.top;
     if (isDragged && x >= 0 && x <= box.width && y >= 0 && y <= box.height) {
       stage.focus();
       drop(tool.dataset.tool, x, y);
     }
   };
   tool.onlostpointercapture = () => {
-    tool.onpointermove = tool.onpointerup = null;
+    tool.onpointermove = null;
+    tool.onpointerup = null;
     tool.classList.remove("dragged");
     tool.style.translate = "";
   };

@@ -22,7 +22,8 @@ export function keepsKey(element, key) {
 export function chordOf(event) {
   const key = event.key === " " ? "Space" : event.key;
   const isLetter = /^[a-z]$/i.test(key);
-  return isLetter && event.shiftKey ? `Shift+${key.toLowerCase()}` : isLetter ? key.toLowerCase() : key;
+  if (!isLetter) return key;
+  return event.shiftKey ? `Shift+${key.toLowerCase()}` : key.toLowerCase();
 }
 
 /** Returns the key and the focused element; null if the key belongs to another control. */

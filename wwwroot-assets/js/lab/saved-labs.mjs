@@ -7,7 +7,8 @@ const maxLabs = 20;
 export function read(key, id) {
   let text = "null";
   try {
-    const [run, stored] = [localStorage.getItem(`${key}:run:${id}`), localStorage.getItem(`${key}:at:${id}`)];
+    const run = localStorage.getItem(`${key}:run:${id}`);
+    const stored = localStorage.getItem(`${key}:at:${id}`);
     if (run && stored) text = `{"run":${run},"playback":${JSON.parse(stored).playback}}`;
   } catch {
     // Storage is unavailable, or the entry is damaged.

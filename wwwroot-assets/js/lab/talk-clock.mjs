@@ -8,7 +8,8 @@ export function count(element, passedMs) {
 
   function show() {
     const seconds = Math.floor((performance.now() - began) / 1000);
-    const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
+    const hours = Math.floor(seconds / 3600);
+    const minutes = Math.floor(seconds / 60) % 60;
     element.textContent = hours > 0
       ? `${hours}:${two(minutes)}:${two(seconds % 60)}` : `${minutes}:${two(seconds % 60)}`;
   }

@@ -3,9 +3,11 @@
 
 /** Returns the step that a key requests: a share of the timeline or one event; null for other keys. */
 export function stepOf(event) {
-  const way = event.key === "ArrowLeft" || event.key === "ArrowDown" ? -1
-    : event.key === "ArrowRight" || event.key === "ArrowUp" ? 1 : 0;
-  if (way !== 0) return event.altKey ? { event: way } : { share: way * (event.shiftKey ? 0.1 : 0.01) };
+  let way = 0;
+  if (event.key === "ArrowLeft" || event.key === "ArrowDown") way = -1;
+  if (event.key === "ArrowRight" || event.key === "ArrowUp") way = 1;
+  if (way !== 0 && event.altKey) return { event: way };
+  if (way !== 0) return { share: way * (event.shiftKey ? 0.1 : 0.01) };
   if (event.key === "PageUp") return { share: 0.1 };
   if (event.key === "PageDown") return { share: -0.1 };
   if (event.key === "Home") return { share: -1 };

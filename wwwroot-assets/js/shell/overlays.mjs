@@ -76,8 +76,10 @@ function close(overlay, opener) {
 function onKey(event) {
   const overlay = [...openers.keys()].at(-1);
   if (event.key !== "Escape" || event.isComposing || !overlay) return;
-  const backdrop = overlay.matches(".mud-drawer") ? document.querySelector(".mud-overlay-drawer")
-    : overlay.matches(".mud-dialog-container") ? overlay.querySelector(".mud-overlay") : null;
+  /** @type {HTMLElement | null} */
+  let backdrop = null;
+  if (overlay.matches(".mud-drawer")) backdrop = document.querySelector(".mud-overlay-drawer");
+  else if (overlay.matches(".mud-dialog-container")) backdrop = overlay.querySelector(".mud-overlay");
   backdrop?.click();
 }
 

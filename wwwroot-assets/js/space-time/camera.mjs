@@ -208,14 +208,17 @@ export class Camera {
       const wanted = view.from + along / view.zoom;
       return times[Math.min(times.length - 1, Math.max(0, firstAfter(units, wanted) - 1))];
     };
-    const [from, to] = [timeAt(0), timeAt(this.length)];
+    const from = timeAt(0);
+    const to = timeAt(this.length);
     const step = niceStep((to - from) / 6);
     const ticks = [];
     let last = -Infinity;
     for (let time = Math.ceil(from / step) * step; time <= to; time += step) {
       const along = this.along(time);
-      if (along - last > 52) ticks.push(time);
-      last = along - last > 52 ? along : last;
+      if (along - last > 52) {
+        ticks.push(time);
+        last = along;
+      }
     }
     return ticks;
   }

@@ -113,7 +113,8 @@ export class Diagram {
 
   /** Switches between simulated time and the order of events. The selected event keeps its position. */
   setOrder(isOrder) {
-    const [from, to] = [this.camera.order, isOrder ? 1 : 0];
+    const from = this.camera.order;
+    const to = isOrder ? 1 : 0;
     const chosen = this.trace.byId.get(this.chosen);
     if (chosen !== undefined) this.camera.hold(chosen);
     const start = performance.now();
@@ -174,8 +175,10 @@ export class Diagram {
       this.select(trace.events.at(-1)?.id ?? null);
       return;
     }
-    const next = way === 'back' ? trace.neighbor(event, -1) : way === 'on' ? trace.neighbor(event, 1)
-      : trace.acrossFrom(event, way === 'from');
+    let next;
+    if (way === 'back') next = trace.neighbor(event, -1);
+    else if (way === 'on') next = trace.neighbor(event, 1);
+    else next = trace.acrossFrom(event, way === 'from');
     if (next !== null) this.select(next.id);
   }
 

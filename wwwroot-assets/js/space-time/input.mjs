@@ -25,9 +25,11 @@ export function listenTo(canvas, diagram, ask) {
     },
     pointermove(event) {
       if (down === null) return;
-      const [dx, dy] = [event.offsetX - down.lastX, event.offsetY - down.lastY];
+      const dx = event.offsetX - down.lastX;
+      const dy = event.offsetY - down.lastY;
       down.moved += Math.abs(dx) + Math.abs(dy);
-      [down.lastX, down.lastY] = [event.offsetX, event.offsetY];
+      down.lastX = event.offsetX;
+      down.lastY = event.offsetY;
       if (down.moved < ClickPx) return;
       const { camera } = diagram;
       diagram.isFollowing = false;

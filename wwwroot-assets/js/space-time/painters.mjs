@@ -122,7 +122,10 @@ export class CanvasPainter {
 
 function listOf(lists, style) {
   let list = lists.get(style);
-  if (list === undefined) lists.set(style, list = []);
+  if (list === undefined) {
+    list = [];
+    lists.set(style, list);
+  }
   return list;
 }
 

@@ -12,7 +12,10 @@ export function eventAt(trace, camera, cone, x, y) {
       if (cone !== null && !cone.has(event.id)) continue;
       const [ex, ey] = camera.at(event);
       const away = Math.hypot(ex - x, ey - y);
-      if (away < nearest || (away === nearest && best !== null && event.id > best.id)) [best, nearest] = [event, away];
+      if (away < nearest || (away === nearest && best !== null && event.id > best.id)) {
+        best = event;
+        nearest = away;
+      }
     }
   }
   return best ?? messageAt(trace, camera, cone, x, y);
@@ -26,13 +29,17 @@ function messageAt(trace, camera, cone, x, y) {
     if (sent === null || end === null || !camera.shows(sent.node) || !camera.shows(end.node)) continue;
     if (cone !== null && !cone.has(sent.id)) continue;
     const away = distance(camera.at(sent), camera.at(end), x, y);
-    if (away < nearest) [best, nearest] = [lost ?? sent, away];
+    if (away < nearest) {
+      best = lost ?? sent;
+      nearest = away;
+    }
   }
   return best;
 }
 
 function distance([x1, y1], [x2, y2], x, y) {
-  const [dx, dy] = [x2 - x1, y2 - y1];
+  const dx = x2 - x1;
+  const dy = y2 - y1;
   const share = Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / Math.max(1e-9, dx * dx + dy * dy)));
   return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
 }

@@ -55,8 +55,10 @@ function drawLifelines(painter, camera, scene) {
 }
 
 function drawSpan(painter, camera, scene, place, span) {
-  const [from, to] = [camera.along(span.from), camera.along(span.to)];
-  const style = span.life !== 'up' ? span.life : span.color > 0 ? `value${span.color}` : 'up';
+  const from = camera.along(span.from);
+  const to = camera.along(span.to);
+  const isColored = span.life === 'up' && span.color > 0;
+  const style = isColored ? `value${span.color}` : span.life;
   line(painter, camera, style, camera.point(from, place), camera.point(to, place));
   const belief = States[span.belief] ?? '';
   if (belief !== '' && span.life !== 'down') {
@@ -76,9 +78,11 @@ function drawMessages(painter, camera, scene) {
       if (end === null) drawFlying(painter, camera, scene, sent, from, style);
       else if (end.kind === Kind.Lost) drawLoss(painter, camera, sent, end, from);
       else drawArrival(painter, camera, end, from, style);
-      const middle = end === null ? null : between(from, end.kind === Kind.Lost ? lossPoint(camera, sent, end)
-        : camera.at(end), 0.5);
-      if (middle !== null && camera.isInside(middle)) letters.push([middle, Letters[sent.detail] ?? '']);
+      if (end !== null) {
+        const to = end.kind === Kind.Lost ? lossPoint(camera, sent, end) : camera.at(end);
+        const middle = between(from, to, 0.5);
+        if (camera.isInside(middle)) letters.push([middle, Letters[sent.detail] ?? '']);
+      }
     }
   }
   return letters;
@@ -91,7 +95,8 @@ function drawArrival(painter, camera, arrived, from, style) {
   line(painter, camera, style, from, to);
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
   if (camera.isDense || length < 12 || !camera.touches(...to, ...to)) return;
-  const [dx, dy] = [(to[0] - from[0]) / length * 6, (to[1] - from[1]) / length * 6];
+  const dx = (to[0] - from[0]) / length * 6;
+  const dy = (to[1] - from[1]) / length * 6;
   painter.shape(style,
     [to[0], to[1], to[0] - dx + dy / 2, to[1] - dy - dx / 2, to[0] - dx - dy / 2, to[1] - dy + dx / 2]);
 }
@@ -99,7 +104,8 @@ function drawArrival(painter, camera, arrived, from, style) {
 /** Returns the point between the lifelines at which a message was lost. */
 function lossPoint(camera, sent, lost) {
   const share = Math.min(1, Math.max(0, (lost.end - sent.at) / Math.max(1, sent.end - sent.at)));
-  const [from, to] = [camera.placeOf(sent.node), camera.placeOf(sent.other)];
+  const from = camera.placeOf(sent.node);
+  const to = camera.placeOf(sent.other);
   return camera.point(camera.along(Math.max(lost.end, sent.at)), from + (to - from) * share);
 }
 
@@ -111,7 +117,8 @@ function drawLoss(painter, camera, sent, lost, from) {
 
 // A message in flight is drawn up to its current position, and dashed to the position where it is due.
 function drawFlying(painter, camera, scene, sent, from, style) {
-  const [start, end] = [camera.placeOf(sent.node), camera.placeOf(sent.other)];
+  const start = camera.placeOf(sent.node);
+  const end = camera.placeOf(sent.other);
   const share = Math.min(1, Math.max(0, (scene.now - sent.at) / Math.max(1, sent.end - sent.at)));
   const here = camera.point(camera.along(Math.min(scene.now, sent.end)), start + (end - start) * share);
   line(painter, camera, style, from, here);

@@ -63,7 +63,8 @@ function slope(from, to, i) {
  * @param {number} value
  */
 export function firstAfter(sorted, value) {
-  let [low, high] = [0, sorted.length];
+  let low = 0;
+  let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (sorted[middle] <= value) low = middle + 1;

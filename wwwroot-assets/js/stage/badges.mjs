@@ -40,7 +40,8 @@ function drawIcon(ctx, palette, spot, color, icon) {
   ctx.lineWidth = 0.24;
   ctx.lineCap = 'round';
   ctx.lineJoin = 'round';
-  ctx.strokeStyle = ctx.fillStyle = palette.ink(color);
+  ctx.strokeStyle = palette.ink(color);
+  ctx.fillStyle = palette.ink(color);
   ctx.beginPath();
   icon(ctx);
   ctx.stroke();

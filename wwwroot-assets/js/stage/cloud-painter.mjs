@@ -127,7 +127,8 @@ export class CloudPainter {
 
 function drawSprite({ layout, camera, dpr, palette }, look, half) {
   const canvas = document.createElement('canvas');
-  canvas.width = canvas.height = 2 * half;
+  canvas.width = 2 * half;
+  canvas.height = 2 * half;
   const ctx = canvas.getContext('2d');
   const scale = camera.scale * dpr;
   ctx.setTransform(scale, 0, 0, scale, half, half);

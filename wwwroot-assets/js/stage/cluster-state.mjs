@@ -122,7 +122,9 @@ export class ClusterState {
     const believers = this.observers[index];
     if (believers === 0) return 1;
     let others = 0;
-    for (let k = 0; k < this.count; k++) others += k === index || this.badges[k] & Gone ? 0 : 1;
+    for (let k = 0; k < this.count; k++) {
+      if (k !== index && !(this.badges[k] & Gone)) others++;
+    }
     return Math.min(1, believers / Math.max(1, others));
   }
 
@@ -170,7 +172,8 @@ export class ClusterState {
   #applyNode(frame, k, wallMs) {
     const index = frame.nodeIndex[k];
     const [sent, rings, badges, observers] = frame.nodeState.subarray(k * 4, k * 4 + 4);
-    const [ring, belief] = [rings & 15, rings >> 4];
+    const ring = rings & 15;
+    const belief = rings >> 4;
     const fill = belief !== Ring.None && frame.nodes > MaxLabeled ? fillOfBelief(belief) : sent;
     if (fill === this.fill[index] && ring === this.ring[index] && badges === this.badges[index]
       && observers === this.observers[index] && belief === this.belief[index]) return;

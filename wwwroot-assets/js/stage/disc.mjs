@@ -77,11 +77,13 @@ function drawBody(ctx, palette, disc, fill) {
   const slot = fill & FillMask;
   const name = palette.fills[slot];
   circle(ctx, x, y, r - 0.75);
-  ctx.fillStyle = isSolid(slot) ? palette.css(solidOf(palette, disc, slot))
-    : slot === Fill.None ? palette.css('sunken') : `rgb(${palette.over(name, slot === Fill.Stale ? 0.3 : 0.1)})`;
+  if (isSolid(slot)) ctx.fillStyle = palette.css(solidOf(palette, disc, slot));
+  else if (slot === Fill.None) ctx.fillStyle = palette.css('sunken');
+  else ctx.fillStyle = `rgb(${palette.over(name, slot === Fill.Stale ? 0.3 : 0.1)})`;
   ctx.fill();
   ctx.lineWidth = r < 6 ? 1 : 1.5;
-  ctx.strokeStyle = isSolid(slot) ? ctx.fillStyle : palette.css(slot === Fill.Alive ? name : 'none');
+  if (isSolid(slot)) ctx.strokeStyle = ctx.fillStyle;
+  else ctx.strokeStyle = palette.css(slot === Fill.Alive ? name : 'none');
   ctx.stroke();
   if (fill & FillBit.Quiet) drawInnerRing(ctx, palette, disc, name);
   if (r >= MinRadiusWithText && disc.text !== '') return;
@@ -205,8 +207,9 @@ function drawTexts(ctx, palette, disc) {
   const { x, y, r, belief } = disc;
   const slot = disc.fill & FillMask;
   const hasWords = r >= MinRadiusWithWords;
-  ctx.fillStyle = isSolid(slot) ? palette.ink(solidOf(palette, disc, slot))
-    : palette.css(slot === Fill.Alive ? 'aliveWord' : slot === Fill.Stale ? 'text' : 'text2');
+  if (isSolid(slot)) ctx.fillStyle = palette.ink(solidOf(palette, disc, slot));
+  else if (slot === Fill.Alive) ctx.fillStyle = palette.css('aliveWord');
+  else ctx.fillStyle = palette.css(slot === Fill.Stale ? 'text' : 'text2');
   if (belief && hasWords) {
     const size = Math.max(9.5, r * 0.38);
     // A long name does not fit, and "dead" alone would read as the state of this node.

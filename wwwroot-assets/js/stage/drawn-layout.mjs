@@ -51,7 +51,8 @@ function nameSide({ x, y, r, width }, i) {
   const outward = x[i] < width / 2 ? -1 : 1;
   const sides = [[0, 1], [outward, 0], [0, -1], [-outward, 0]];
   const isFree = ([dx, dy]) => {
-    const [atX, atY] = [x[i] + dx * (r + NameAway), y[i] + dy * (r + NameAway)];
+    const atX = x[i] + dx * (r + NameAway);
+    const atY = y[i] + dy * (r + NameAway);
     return x.every((_, other) => other === i || Math.hypot(x[other] - atX, y[other] - atY) > r + NameAway / 4);
   };
   return sides.find(isFree) ?? sides[0];
@@ -67,8 +68,10 @@ function placeAll(n, { nodes, zones: areas }, zones) {
   const below = frameOf(points, areas);
   for (const [area, members] of missing) {
     const isFree = area !== null && !points.some((point, i) => i < nodes.length && isInside(point, area));
-    const place = area === null ? rowIn(below, members.length, 1.15)
-      : isFree ? gridIn(area, members.length) : rowIn(boxOf(area), members.length, 1 - Inset);
+    let place;
+    if (area === null) place = rowIn(below, members.length, 1.15);
+    else if (isFree) place = gridIn(area, members.length);
+    else place = rowIn(boxOf(area), members.length, 1 - Inset);
     members.forEach((index, k) => { points[index] = place(k); });
   }
   return points;

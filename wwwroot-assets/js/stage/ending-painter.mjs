@@ -41,7 +41,9 @@ const colorOf = (palette, flight) => palette.messageColors[flight.color] ?? 'tex
 function drawTrace(ctx, { layout, palette }, { flight, share, lasts }, { age, faint }) {
   const link = linkBetween(layout, flight.from, flight.to, Margin);
   ctx.globalAlpha *= 0.55 * faint * (1 - age / lasts);
-  ctx.strokeStyle = ctx.fillStyle = palette.css(colorOf(palette, flight));
+  const color = palette.css(colorOf(palette, flight));
+  ctx.strokeStyle = color;
+  ctx.fillStyle = color;
   const width = Math.max(1, Math.min(1.8, layout.r * 0.1));
   drawLink(ctx, link, { width, head: Math.min(7, layout.r * 0.5), until: share });
 }

@@ -50,7 +50,8 @@ export function drawFlights(ctx, picture, legend) {
     const board = picture.board?.copy();
     for (const mark of useful) if (mark.flight.isSlow) placeLabel(ctx, picture, mark, board);
   }
-  const withWays = marks.length <= maxLabeled(picture.layout) ? marks : marks.length <= MaxLettered ? useful : [];
+  const ofMany = marks.length <= MaxLettered ? useful : [];
+  const withWays = marks.length <= maxLabeled(picture.layout) ? marks : ofMany;
   for (const mark of withWays) drawWay(ctx, picture, mark);
   for (const mark of marks.filter(one => !one.box)) {
     const { flight } = mark;
@@ -116,8 +117,9 @@ function placeLabel(ctx, picture, mark, board) {
 }
 
 function brightness(picture, flight) {
+  if (picture.hoverFlight === flight.id) return 1;
   const dim = picture.isFlightBright(flight) ? 1 : 0.12;
-  return picture.hoverFlight === flight.id ? 1 : dim * (isRedundant(flight) ? 0.3 : 1);
+  return isRedundant(flight) ? dim * 0.3 : dim;
 }
 
 /** @param {CanvasRenderingContext2D} ctx @param {import('./picture.mjs').Picture} picture @param {FlightMark} mark */
@@ -125,9 +127,12 @@ function drawWay(ctx, picture, { flight, link, box }) {
   const { palette, layout } = picture;
   const isStrong = box || picture.hoverFlight === flight.id;
   ctx.globalAlpha = brightness(picture, flight) * (isStrong ? 0.9 : 0.3);
-  ctx.strokeStyle = ctx.fillStyle = palette.css(palette.messageColors[flight.color] ?? 'text2');
+  const color = palette.css(palette.messageColors[flight.color] ?? 'text2');
+  ctx.strokeStyle = color;
+  ctx.fillStyle = color;
   const head = Math.max(6, Math.min(10, layout.r * 0.28));
-  drawLink(ctx, link, isStrong ? { width: layout.r >= 24 ? 2 : 1.4, dash: [3, 5], head } : { width: 1 });
+  const width = layout.r >= 24 ? 2 : 1.4;
+  drawLink(ctx, link, isStrong ? { width, dash: [3, 5], head } : { width: 1 });
 }
 
 function drawSymbol(ctx, picture, { flight, x, y, ux, uy }, hasLetter) {
@@ -168,5 +173,6 @@ export function drawHovered(ctx, picture, marks) {
 function duration(ms) {
   if (ms < 0) return '0 ms';
   if (ms < 10) return `${ms.toFixed(1)} ms`;
-  return ms < 1000 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;
+  if (ms < 1000) return `${Math.round(ms)} ms`;
+  return `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;
 }

@@ -83,7 +83,8 @@ function drawZoneLinks(ctx, { layout, cluster, palette }) {
 
 /** Draws a line with its loss and latency. The text for a single direction stands near the sender. */
 function drawLink(ctx, palette, { from, to, isBothWays, text }, placeOf) {
-  const [start, end] = [placeOf(from), placeOf(to)];
+  const start = placeOf(from);
+  const end = placeOf(to);
   const share = isBothWays ? 0.5 : 0.32;
   ctx.beginPath();
   ctx.moveTo(start.x, start.y);
@@ -93,7 +94,8 @@ function drawLink(ctx, palette, { from, to, isBothWays, text }, placeOf) {
   ctx.strokeStyle = palette.css('text2', 0.5);
   ctx.stroke();
   ctx.setLineDash([]);
-  const [x, y] = [start.x + (end.x - start.x) * share, start.y + (end.y - start.y) * share];
+  const x = start.x + (end.x - start.x) * share;
+  const y = start.y + (end.y - start.y) * share;
   ctx.font = `500 11px ${palette.font}`;
   const width = ctx.measureText(text).width + 8;
   ctx.fillStyle = palette.css('canvas', 0.9);
@@ -119,7 +121,10 @@ function drawEdges(ctx, { layout, cluster, palette }) {
 function drawCuts(ctx, { layout, cluster, palette }) {
   for (const [from, to] of cluster.scene.cuts) {
     if (from >= layout.x.length || to >= layout.x.length) continue;
-    const [x1, y1, x2, y2] = [layout.x[from], layout.y[from], layout.x[to], layout.y[to]];
+    const x1 = layout.x[from];
+    const y1 = layout.y[from];
+    const x2 = layout.x[to];
+    const y2 = layout.y[to];
     ctx.beginPath();
     ctx.moveTo(x1, y1);
     ctx.lineTo(x2, y2);

@@ -108,7 +108,8 @@ export function recordTexts(contexts, draw) {
   const boxes = [];
   for (const ctx of contexts) {
     ctx.fillText = (text, x, y, maxWidth) => {
-      const [size, { a, d, e, f }] = [ctx.measureText(text), ctx.getTransform()];
+      const size = ctx.measureText(text);
+      const { a, d, e, f } = ctx.getTransform();
       const squeeze = Math.min(1, (maxWidth ?? Infinity) / size.width);
       boxes.push({
         text, left: (x - size.actualBoundingBoxLeft * squeeze) * a + e,

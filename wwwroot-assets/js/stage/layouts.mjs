@@ -56,7 +56,10 @@ function empty(name, n, size) {
 /** @returns {Layout} */
 function ring(n, size, order) {
   const layout = empty('ring', n, size);
-  const share = n <= 10 ? 0.25 : n <= 20 ? 0.37 : n <= 40 ? 0.39 : 0.42;
+  let share = 0.42;
+  if (n <= 10) share = 0.25;
+  else if (n <= 20) share = 0.37;
+  else if (n <= 40) share = 0.39;
   let r = Math.min(MaxRadius, size.height / 9);
 
   // The sizes of discs and ring depend on each other. The disc never grows beyond the room that the ring left for it.
@@ -82,7 +85,9 @@ function frame(n, size, r) {
   const more = size.surround ?? 0;
   const hasPills = n <= 20 && size.width >= MinWidthWithPills;
   const name = 16 + Math.min(16, r * 0.45) + more;
-  const side = hasPills ? (n > 10 ? 156 : Math.min(176, size.width * 0.18)) + 4 * more : n <= 10 ? 14 : name + 6;
+  const pill = n > 10 ? 156 : Math.min(176, size.width * 0.18);
+  const withoutPill = n <= 10 ? 14 : name + 6;
+  const side = hasPills ? pill + 4 * more : withoutPill;
   const top = name + (hasPills && size.height > 440 ? 30 : 2);
   const rx = Math.max(20, size.width / 2 - r - side);
   const ry = Math.max(20, size.height / 2 - r - top);
@@ -127,7 +132,8 @@ function squares(n, size, order) {
   const name = 12;
   const columns = Math.max(1, Math.round(Math.sqrt((n * size.width * 1.25) / size.height)));
   const rows = Math.max(1, Math.ceil(n / columns));
-  const [across, down] = [Math.max(4, size.width - 12) / columns, Math.max(4, size.height - 8) / rows];
+  const across = Math.max(4, size.width - 12) / columns;
+  const down = Math.max(4, size.height - 8) / rows;
   order.forEach((index, k) => {
     layout.x[index] = size.width / 2 + ((k % columns) - (columns - 1) / 2) * across;
     layout.y[index] = (size.height - name) / 2 + (Math.floor(k / columns) - (rows - 1) / 2) * down;

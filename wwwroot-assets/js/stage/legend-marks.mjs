@@ -76,9 +76,12 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
   const hasWords = isRing && layout.r >= MinRadiusWithWords;
   const timed = new Set(cluster.arcs.map(arc => arc.subject));
   for (let index = 0; index < cluster.count; index++) {
-    const [fill, ring, badges] = [cluster.fill[index], cluster.ring[index], cluster.badges[index]];
+    const fill = cluster.fill[index];
+    const ring = cluster.ring[index];
+    const badges = cluster.badges[index];
     const isBelief = cluster.belief[index] !== Ring.None && !(isRing && labels?.pills);
-    if (badges & (Badge.Down | Badge.Left)) marks.add(hasWords ? '' : badges & Badge.Left ? 'gone' : 'down');
+    const absence = badges & Badge.Left ? 'gone' : 'down';
+    if (badges & (Badge.Down | Badge.Left)) marks.add(hasWords ? '' : absence);
     else if (isBelief) marks.add(BeliefMarks[cluster.belief[index]]);
     else if (ring !== Ring.Unknown) marks.add(FillMarks[fill & FillMask]).add(fill & FillBit.Quiet ? 'silent' : '');
     if (ring === Ring.None && badges === 0) continue;

@@ -26,15 +26,22 @@ const MaxSparse = 6;
  * @returns {Link}
  */
 export function linkBetween(layout, from, to, margin) {
-  const [x1, y1, x2, y2] = [layout.x[from], layout.y[from], layout.x[to], layout.y[to]];
+  const x1 = layout.x[from];
+  const y1 = layout.y[from];
+  const x2 = layout.x[to];
+  const y2 = layout.y[to];
   const distance = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [leftX, leftY] = [(y2 - y1) / distance, (x1 - x2) / distance];
+  const leftX = (y2 - y1) / distance;
+  const leftY = (x1 - x2) / distance;
   const inward = leftX * (layout.width - x1 - x2) / 2 + leftY * (layout.height - y1 - y2) / 2;
   const bend = layout.name === 'cloud' ? 0 : bendOf(layout, distance, inward);
-  const [viaX, viaY] = [(x1 + x2) / 2 + leftX * bend, (y1 + y2) / 2 + leftY * bend];
+  const viaX = (x1 + x2) / 2 + leftX * bend;
+  const viaY = (y1 + y2) / 2 + leftY * bend;
   const trim = Math.min(0.85, (layout.r + margin) / Math.hypot(distance / 2, bend));
-  const [x, y] = [x1 + (viaX - x1) * trim, y1 + (viaY - y1) * trim];
-  const [endX, endY] = [x2 + (viaX - x2) * trim, y2 + (viaY - y2) * trim];
+  const x = x1 + (viaX - x1) * trim;
+  const y = y1 + (viaY - y1) * trim;
+  const endX = x2 + (viaX - x2) * trim;
+  const endY = y2 + (viaY - y2) * trim;
   return { x, y, viaX, viaY, endX, endY, length: Math.hypot(endX - x, endY - y) };
 }
 
@@ -49,8 +56,10 @@ function bendOf(layout, distance, inward) {
 
 /** @param {Link} link @param {number} share @returns {{ x: number, y: number, ux: number, uy: number }} */
 export function pointOn({ x, y, viaX, viaY, endX, endY }, share) {
-  const [ax, ay] = [x + (viaX - x) * share, y + (viaY - y) * share];
-  const [dx, dy] = [viaX + (endX - viaX) * share - ax, viaY + (endY - viaY) * share - ay];
+  const ax = x + (viaX - x) * share;
+  const ay = y + (viaY - y) * share;
+  const dx = viaX + (endX - viaX) * share - ax;
+  const dy = viaY + (endY - viaY) * share - ay;
   const length = Math.hypot(dx, dy) || 1;
   return { x: ax + dx * share, y: ay + dy * share, ux: dx / length, uy: dy / length };
 }
@@ -64,7 +73,8 @@ export function pointOn({ x, y, viaX, viaY, endX, endY }, share) {
  */
 export function drawLink(ctx, link, { width, head = 0, dash = [], until = 1 }) {
   const share = Math.max(0, until - (0.6 * head) / Math.max(head, link.length, 1));
-  const [end, tip] = [pointOn(link, share), pointOn(link, until)];
+  const end = pointOn(link, share);
+  const tip = pointOn(link, until);
   ctx.beginPath();
   ctx.moveTo(link.x, link.y);
   ctx.quadraticCurveTo(link.x + (link.viaX - link.x) * share, link.y + (link.viaY - link.y) * share, end.x, end.y);

@@ -60,7 +60,8 @@ export function labelOf({ scene, labels }, { kind, color, traits, member, from, 
   const shape = markOf(scene, kind);
   if (traits & Trait.NamesUpdate) {
     const update = `${nameOf(scene, member)}: ${scene.words[StateOfColor[color] ?? 0]}`;
-    return kind === Kind.Gossip ? update : `${kind === Kind.PingRequest ? 'ping request' : shape.name} + ${update}`;
+    if (kind === Kind.Gossip) return update;
+    return `${kind === Kind.PingRequest ? 'ping request' : shape.name} + ${update}`;
   }
   if (kind === Kind.PingRequest) return `ping ${nameOf(scene, member)} for me`;
   if (kind === Kind.SyncRequest && traits & Trait.Joins) return 'join';
@@ -71,7 +72,8 @@ export function labelOf({ scene, labels }, { kind, color, traits, member, from, 
   const values = scene.values.filter(value => value.slot === color);
   if (values.length === 1) return `${values[0].text} · gen ${scene.generation}`;
   const isInitial = color === Color.Neutral && labels[from]?.generation === 0;
-  return isInitial ? `${labels[from].text} · gen 0` : values.length > 1 ? `gen ${scene.generation}` : 'older value';
+  if (isInitial) return `${labels[from].text} · gen 0`;
+  return values.length > 1 ? `gen ${scene.generation}` : 'older value';
 }
 
 /** Width of the clear rim around a symbol, CSS px. */

@@ -6,7 +6,7 @@ export const Lasts = Object.freeze({
 });
 
 /** @param {number} p */
-export const clamp01 = p => (p < 0 ? 0 : p > 1 ? 1 : p);
+export const clamp01 = p => Math.min(1, Math.max(0, p));
 
 /** @param {number} p */
 export const easeOut = p => 1 - (1 - clamp01(p)) ** 3;

@@ -59,7 +59,8 @@ function placeNames(ctx, picture, board) {
   const names = [];
   for (const index of [...layout.x.keys()].sort((a, b) => rank(b) - rank(a) || a - b)) {
     const size = { width: ctx.measureText(nameOf(cluster.scene, index)).width, height };
-    const [lx, ly] = [layout.lx[index], layout.ly[index]];
+    const lx = layout.lx[index];
+    const ly = layout.ly[index];
     /** @type {[number, number]} */
     const upright = [0, ly < -0.05 ? -1 : 1];
     /** @type {[number, number][]} */
@@ -74,7 +75,8 @@ function placeNames(ctx, picture, board) {
 
 /** Returns the boxes outside the ring that a text of a node may have, the nearest first. */
 function outside(layout, index, size) {
-  const [lx, ly] = [layout.lx[index], layout.ly[index]];
+  const lx = layout.lx[index];
+  const ly = layout.ly[index];
   const side = [lx < -0.05 ? -1 : 1, 0];
   const upright = [0, Math.sign(ly) || 1];
   const around = directions => [0, 10, 18, 26, 34, 44].flatMap(more =>

@@ -81,7 +81,8 @@ export class Palette {
 
   /** Returns the variant of a named color that has the contrast for text. @param {string} name */
   wordOf(name) {
-    return `${name}Word` in this.colors ? `${name}Word` : name === 'left' ? 'text2' : name;
+    if (`${name}Word` in this.colors) return `${name}Word`;
+    return name === 'left' ? 'text2' : name;
   }
 
   /** Returns the text color with the best contrast on a named fill. @param {string} name */

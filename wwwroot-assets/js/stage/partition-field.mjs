@@ -68,7 +68,10 @@ function segments(field, columns, rows, box) {
   const found = [];
   const point = (a, b) => {
     const share = field[a] / (field[a] - field[b]);
-    const [ax, ay, bx, by] = [a % wide, Math.floor(a / wide), b % wide, Math.floor(b / wide)];
+    const ax = a % wide;
+    const ay = Math.floor(a / wide);
+    const bx = b % wide;
+    const by = Math.floor(b / wide);
     return { x: box.left + (ax + (bx - ax) * share) * Step, y: box.top + (ay + (by - ay) * share) * Step };
   };
   for (let row = 0; row < rows; row++) {
@@ -77,7 +80,8 @@ function segments(field, columns, rows, box) {
       const ring = [corner, corner + 1, corner + wide + 1, corner + wide];
       const crossings = [];
       for (let e = 0; e < 4; e++) {
-        const [a, b] = [ring[e], ring[(e + 1) % 4]];
+        const a = ring[e];
+        const b = ring[(e + 1) % 4];
         if ((field[a] > 0) !== (field[b] > 0)) crossings.push([Math.min(a, b), Math.max(a, b)]);
       }
       for (let e = 0; e + 1 < crossings.length; e += 2) {
@@ -120,7 +124,8 @@ function smooth(line) {
   let points = line;
   for (let round = 0; round < 2; round++) {
     points = points.map((point, i) => {
-      const [before, after] = [points[i - 1], points[i + 1]];
+      const before = points[i - 1];
+      const after = points[i + 1];
       return before && after
         ? { x: (before.x + 2 * point.x + after.x) / 4, y: (before.y + 2 * point.y + after.y) / 4 } : point;
     });
@@ -139,7 +144,8 @@ function smooth(line) {
 export function crossing(layout, side, from, to) {
   if (side[from] === side[to]) return null;
   const sign = side[from] ? 1 : -1;
-  let [low, high] = [0, 1];
+  let low = 0;
+  let high = 1;
   // The field is very strong at both ends, so bisection finds a crossing. If there are several, any of them is
   // suitable.
   for (let round = 0; round < 14; round++) {

@@ -93,7 +93,8 @@ export function stopShare(picture, flight, margin) {
     const share = crossing(layout, partition.side, flight.from, flight.to);
     if (share === null) continue;
     const link = linkBetween(layout, flight.from, flight.to, margin);
-    const [dx, dy] = [layout.x[flight.to] - layout.x[flight.from], layout.y[flight.to] - layout.y[flight.from]];
+    const dx = layout.x[flight.to] - layout.x[flight.from];
+    const dy = layout.y[flight.to] - layout.y[flight.from];
     const distance = Math.hypot(dx, dy);
     const along = (share * distance - (distance - link.length) / 2 - 8) / Math.max(1, link.length);
     return Math.min(1, Math.max(0.04, along));

@@ -140,8 +140,9 @@ export class Renderer {
       picture.partitions = [];
       return;
     }
-    const name = this.mode === 'cloud' ? 'cloud'
-      : this.#layoutName === 'auto' && isRing(cluster.scene) ? 'ring' : this.#layoutName;
+    let name = this.#layoutName;
+    if (this.mode === 'cloud') name = 'cloud';
+    else if (name === 'auto' && isRing(cluster.scene)) name = 'ring';
     const zones = cluster.scene.zones?.length === count ? cluster.scene.zones : null;
     const old = picture.layout;
     const room = { width: size.width, height: size.height, surround: picture.palette.surround };

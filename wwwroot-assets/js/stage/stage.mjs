@@ -149,7 +149,8 @@ class Stage {
 
   /** Draws the stage and returns all its texts with their edges in the window, CSS px. For tests. */
   textBoxes() {
-    const [origin, { dpr }] = [this.#root.getBoundingClientRect(), this.#picture];
+    const origin = this.#root.getBoundingClientRect();
+    const { dpr } = this.#picture;
     this.#renderer.invalidate();
     const boxes = recordTexts(Object.values(this.#surface.layers), () => this.#renderer.draw({ isMoving: false }));
     return boxes.map(box => ({

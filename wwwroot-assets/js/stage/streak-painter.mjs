@@ -52,7 +52,8 @@ function collect(picture, share) {
 
 function drawGroup(ctx, picture, group, { color, isDim, shape }) {
   const size = Math.max(2.6, Math.min(4.6, picture.layout.r * 0.62));
-  ctx.strokeStyle = ctx.fillStyle = color;
+  ctx.strokeStyle = color;
+  ctx.fillStyle = color;
   if (!picture.isReduced) {
     ctx.globalAlpha = isDim ? 0.07 : 0.32;
     ctx.lineWidth = 1.4;

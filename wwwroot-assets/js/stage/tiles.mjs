@@ -30,7 +30,8 @@ export class Tiles {
     this.palette = palette;
     this.cell = cell;
     const canvas = document.createElement('canvas');
-    canvas.width = canvas.height = cell;
+    canvas.width = cell;
+    canvas.height = cell;
     this.#ctx = canvas.getContext('2d', { willReadFrequently: true });
   }
 
@@ -75,7 +76,9 @@ export class Tiles {
 }
 
 function drawCell(ctx, palette, cell, { slot, ring, isOut, isPaused }) {
-  const gap = cell >= 5 ? Math.max(1, Math.round(cell * 0.1)) : cell >= 3 ? 1 : 0;
+  let gap = 0;
+  if (cell >= 5) gap = Math.max(1, Math.round(cell * 0.1));
+  else if (cell >= 3) gap = 1;
   const edge = cell - gap;
   if (ring === Ring.Unknown) {
     square(ctx, palette.css('left', 0.35), edge, Math.max(1, Math.round(edge * 0.25)));
@@ -93,7 +96,9 @@ function drawCell(ctx, palette, cell, { slot, ring, isOut, isPaused }) {
 }
 
 function alphaOf(slot, isOut) {
-  const alpha = slot === Fill.Stale ? 0.3 : slot === Fill.None ? 0.7 : 1;
+  let alpha = 1;
+  if (slot === Fill.Stale) alpha = 0.3;
+  else if (slot === Fill.None) alpha = 0.7;
   return isOut ? alpha * 0.4 : alpha;
 }
 
@@ -110,7 +115,9 @@ function square(ctx, color, edge, inner) {
 }
 
 function mark(ctx, palette, slot, edge) {
-  ctx.fillStyle = ctx.strokeStyle = palette.ink(palette.fills[slot]);
+  const ink = palette.ink(palette.fills[slot]);
+  ctx.fillStyle = ink;
+  ctx.strokeStyle = ink;
   ctx.globalAlpha *= 0.5;
   if (slot === Fill.B) slash(ctx, ctx.strokeStyle, edge);
   else ctx.fillRect(Math.floor(edge / 2) - 1, Math.floor(edge / 2) - 1, 2, 2);

@@ -29,15 +29,17 @@ export function treeOf(cluster) {
       if (label.toldBy >= 0) arrows.push({ from: label.toldBy, to, color: color ?? 'left', round: 0, isThin: true });
     } else if (label.informedBy >= 0 && slot >= Fill.A && slot <= Fill.C) {
       const round = member === null ? label.round : 0;
-      const text = round > 0 ? `round ${round}` : hasGenerations ? `${label.text} · gen ${generation}` : label.text;
+      const value = hasGenerations ? `${label.text} · gen ${generation}` : label.text;
+      const text = round > 0 ? `round ${round}` : value;
       arrows.push({ from: label.informedBy, to, color: 'abc'[slot - Fill.A], round, text });
     }
   });
   const latest = Math.max(0, ...arrows.map(arrow => arrow.round));
   const newest = arrows.filter(arrow => arrow.round === latest).length;
+  const alphaOf = round => (round === latest ? 0.85 : 0.45);
   return arrows.filter(arrow => arrow.from < cluster.count).map(arrow => ({
     ...arrow,
-    alpha: arrow.isThin ? 0.55 : arrow.round === latest ? 0.85 : 0.45,
+    alpha: arrow.isThin ? 0.55 : alphaOf(arrow.round),
     text: arrows.length <= MaxLabeled || member !== null || (arrow.round === latest && newest <= MaxLabeled / 2)
       ? arrow.text ?? '' : '',
   }));
@@ -64,7 +66,9 @@ export function drawTree(ctx, picture, board) {
   for (const { link, color, alpha, isDashed, isThin, to } of arrows.toReversed()) {
     // An opaque blend, because a translucent line would show through its arrowhead.
     ctx.globalAlpha = picture.isBright(to) ? 1 : 0.16;
-    ctx.strokeStyle = ctx.fillStyle = `rgb(${palette.over(color, alpha)})`;
+    const blend = `rgb(${palette.over(color, alpha)})`;
+    ctx.strokeStyle = blend;
+    ctx.fillStyle = blend;
     const light = { width: Math.max(1, width * 0.65), head: head * 0.8, dash: isDashed ? [7, 6] : [] };
     drawLink(ctx, link, isDashed || isThin ? light : { width, head });
   }

@@ -109,7 +109,8 @@ export class ClassScreen {
   }
 
   #show() {
-    const [page, own] = [this.#page, this.#own];
+    const page = this.#page;
+    const own = this.#own;
     const task = own.exercise?.task;
     const isAway = Boolean(own.run) && !own.exercise;
     const place = JSON.stringify([page.place, page.phase, page.question?.key, task?.question.key, isAway]);
@@ -188,11 +189,12 @@ export class ClassScreen {
     const { question, chart, facts, result, keyPoint } = this.#page;
     const { answers, verdict, exercise } = this.#own;
     const given = answers.findLast(Boolean);
+    const vote = answers.at(-1) ? "" : " in the first vote";
     const source = [isAway, chart, facts, result, keyPoint, chart && answers, verdict, exercise?.results];
     update(this.#parts.outcome, source, () => !isAway && [
       verdict && el(`p.callout.semibold.${verdict.mark}`, { role: "status", "data-testid": "verdict" }, verdict.text),
       chart && question.kind !== "curve" && el("p", { "data-testid": "given" },
-        given ? `Your answer${answers.at(-1) ? "" : " in the first vote"}: ${given.text}` : "You gave no answer."),
+        given ? `Your answer${vote}: ${given.text}` : "You gave no answer."),
       chart && answerChart(question, chart, answers),
       facts.map(({ label, text }) => el("p", {}, el("span.muted", {}, `${label}: `), el("b", {}, text))),
       verdict?.misconception && el("p.muted", {}, verdict.misconception),
