@@ -16,7 +16,7 @@ function resumeFocus() {
   const { tagName, textContent } = early;
   const testId = early.getAttribute("data-testid");
   if (!early.isConnected && document.activeElement === document.body) {
-    const isSame = (element) => element.textContent === textContent && element.dataset.testid === testId;
+    const isSame = (element) => element.textContent === textContent && element.getAttribute("data-testid") === testId;
     /** @type {NodeListOf<HTMLElement>} */
     const candidates = document.querySelectorAll(tagName);
     [...candidates].find(isSame)?.focus();
