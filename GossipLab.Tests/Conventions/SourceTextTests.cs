@@ -85,6 +85,14 @@ public sealed partial class SourceTextTests
         where element.Contains("@oninput=") && !element.Contains("type=\"range\"")
         select $"{path}: use @bind with @bind:event=\"oninput\"");
 
+    /// <summary>AppBarHelp.razor says why a page's own section loses clicks.</summary>
+    [Fact]
+    public void No_page_fills_a_section_itself() => Faults.AssertNone(
+        from path in Repository.FilesBelow("GossipLab.Web")
+        where path.EndsWith(".razor") && !path.EndsWith("/AppBarHelp.razor")
+        where Repository.Read(path).Contains("<SectionContent")
+        select $"{path}: use AppBarHelp");
+
     [Fact]
     public void A_page_that_later_tests_use_gets_no_lasting_changes()
     {
