@@ -91,6 +91,18 @@ public sealed record TuningSearch(
     /// <summary>The plan of the search.</summary>
     public TuningPlan Plan { get; } = Runner.Read(static ledger => ledger.Plan);
 
+    /// <summary>Returns whether this search answers a request.</summary>
+    /// <param name="plan">The plan of the request. Its lists follow from the configuration.</param>
+    /// <param name="configuration">The configuration of the request.</param>
+    public bool IsFor(TuningPlan plan, GossipConfiguration configuration)
+    {
+        ArgumentNullException.ThrowIfNull(plan);
+        ArgumentNullException.ThrowIfNull(configuration);
+        return configuration.Text == Configuration.Text && configuration.Pool == Configuration.Pool
+            && configuration.Chosen == Configuration.Chosen
+            && plan with { Changeable = Plan.Changeable, Profiles = Plan.Profiles } == Plan;
+    }
+
     /// <summary>Returns the change from the given configuration to other settings.</summary>
     /// <param name="options">The other settings.</param>
     public ConfigurationChange ChangeTo(MembershipOptions options)

@@ -18,4 +18,20 @@ internal static class DashboardPages
 }
 
 /// <summary>A page with the templates of its routes, such as "/watch/{Id}".</summary>
-internal sealed record DashboardPage(IReadOnlyList<string> Routes);
+internal sealed record DashboardPage(IReadOnlyList<string> Routes)
+{
+    /// <summary>An address for each route. A new route with a parameter needs a line here.</summary>
+    public IEnumerable<string> Examples => Routes.Select(route => route switch
+    {
+        "/build/{Name}" => "/build/echo",
+        "/learn/{Slug}" => "/learn/two-truths",
+        "/learn/{Slug}/{Step:int}" => "/learn/two-truths/2",
+        "/learn/{Slug}/sheet" => "/learn/two-truths/sheet",
+        "/story/{Slug}" => "/story/one-value",
+        "/story/{Slug}/{Step:int}" => "/story/one-value/5",
+        PageRoutes.WatchedLab => "/watch/closed",
+        PageRoutes.Embed or PageRoutes.Present => $"{route}?lesson=two-truths&step=1",
+        _ when route.Contains('{') => throw new NotSupportedException($"{route} has no example"),
+        _ => route,
+    });
+}

@@ -17,6 +17,9 @@ internal sealed class AssetBundles(IWebHostEnvironment environment)
     /// <summary>The names of the bundles.</summary>
     public const string Styles = "site.css", Shell = "shell.mjs", Stage = "stage.mjs";
 
+    /// <summary>The bundle that is a part of every page, and has no address.</summary>
+    public const string Clicks = "clicks.mjs";
+
     /// <summary>The bundles of the pages without Blazor: that of a student, and a recording in a file.</summary>
     public const string PlainStyles = "plain.css", Student = "student.mjs", Player = "player.mjs";
 
@@ -74,6 +77,7 @@ internal sealed class AssetBundles(IWebHostEnvironment environment)
             PlainStyles => $"{Sheet("tokens")}@media (prefers-color-scheme: dark) {{\n{Sheet("tokens-dark")}}}\n"
                 + string.Concat(PlainSheets.Select(Sheet)),
             Stage => new ModuleBundler(Read).Bundle(StageModule),
+            Clicks => new ModuleBundler(Read).Bundle("/js/shell/clicks.mjs"),
             Student => new ModuleBundler(Read).Bundle("/js/standalone/student.mjs"),
             Player => new ModuleBundler(Read).Bundle("/js/standalone/player.mjs"),
             _ => new ModuleBundler(Read).Bundle("/js/shell/shell.mjs"),

@@ -4,13 +4,13 @@ using GossipLab.Web.Resources;
 namespace GossipLab.Web.Shell;
 
 /// <summary>
-/// Sets the content security policy. A page may load resources only from this server. The import map is the only inline
-/// script and has a nonce; inline styles come from MudBlazor. Only the embed page may be framed by other sites, for use
-/// in slides: it plays a run of its own and has no other functions.
+/// Sets the content security policy. A page may load resources only from this server. The import map and the script for
+/// clicks are inline and have a nonce; inline styles come from MudBlazor. Only the embed page may be framed by other
+/// sites, for use in slides: it plays a run of its own and has no other functions.
 /// </summary>
 internal sealed class ContentSecurity
 {
-    /// <summary>The nonce that allows the import map of this response.</summary>
+    /// <summary>The nonce that allows the inline scripts of this response.</summary>
     public string Nonce { get; } = Convert.ToBase64String(RandomNumberGenerator.GetBytes(16));
 
     private string PolicyFor(bool isEmbed) => string.Join("; ",

@@ -22,11 +22,19 @@ public sealed partial class RealPage(
     private RealCluster? _cluster;
     private string? _error;
     private string? _attachError;
-    private bool _isBusy;
-    private bool _isLooking;
+    private FormState _state;
     private bool _isOpening;
     private ElementReference _heading;
     private CancellationTokenSource? _looking;
+
+    // A request of a form is meant for Ready. A second one can be on its way before the browser shows another state.
+    private enum FormState
+    {
+        Ready,
+        Starting,
+        Looking,
+        Replaced,
+    }
 
     /// <summary>The identifier of the cluster.</summary>
     [SupplyParameterFromQuery(Name = "c")]
@@ -44,9 +52,18 @@ public sealed partial class RealPage(
     protected override void OnParametersSet()
     {
         _cluster = clusters.Find(ClusterId);
-        if (_cluster is null && ClusterId is not null)
+        if (_cluster is not null)
+        {
+            _state = FormState.Replaced;
+        }
+        else if (ClusterId is not null)
         {
             _error = LaunchText.Gone;
+            _state = FormState.Ready;
+        }
+        else if (_state == FormState.Replaced)
+        {
+            _state = FormState.Ready;
         }
     }
 
@@ -69,8 +86,15 @@ public sealed partial class RealPage(
 
     private async Task AttachAsync(WatchRequest request)
     {
+        if (_state != FormState.Ready)
+        {
+            return;
+        }
+
         using var looking = new CancellationTokenSource();
-        (_isLooking, _attachError, _looking) = (true, null, looking);
+        _state = FormState.Looking;
+        _attachError = null;
+        _looking = looking;
         StateHasChanged();
         try
         {
@@ -79,14 +103,15 @@ public sealed partial class RealPage(
         catch (LabLimitException limit)
         {
             _attachError = limit.Message;
+            _state = FormState.Ready;
         }
         catch (OperationCanceledException)
         {
-            // The visitor canceled the search.
+            _state = FormState.Ready; // The visitor canceled the search.
         }
         finally
         {
-            (_isLooking, _looking) = (false, null);
+            _looking = null;
         }
     }
 
@@ -98,7 +123,13 @@ public sealed partial class RealPage(
 
     private async Task StartAsync(RealClusterOptions options)
     {
-        (_isBusy, _error) = (true, null);
+        if (_state != FormState.Ready)
+        {
+            return;
+        }
+
+        _state = FormState.Starting;
+        _error = null;
         StateHasChanged();
         try
         {
@@ -107,10 +138,7 @@ public sealed partial class RealPage(
         catch (LabLimitException limit)
         {
             _error = limit.Message;
-        }
-        finally
-        {
-            _isBusy = false;
+            _state = FormState.Ready;
         }
     }
 

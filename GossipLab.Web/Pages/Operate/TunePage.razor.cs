@@ -94,6 +94,12 @@ public sealed partial class TunePage : IDisposable
 
     private void Start((TuningPlan Plan, GossipConfiguration Configuration) wanted)
     {
+        // A second request can be on its way before the browser shows the search.
+        if (_watch.IsRunning && _search is not null && _search.IsFor(wanted.Plan, wanted.Configuration))
+        {
+            return;
+        }
+
         if (Service.Start(wanted.Plan, wanted.Configuration, Visitor.Id, out _problem) is { } search)
         {
             Show(search);

@@ -1,5 +1,6 @@
 // Plays a recording that is a part of its own HTML file. The frames are those that a server would send to the stage.
 import { savePicture } from "../lab/stage-picture.mjs";
+import "../shell/double-clicks.mjs";
 import { FrameKind } from "../stage/frame-format.mjs";
 import { button, el, formatTime, update } from "./dom.mjs";
 import { StageView } from "./stage-view.mjs";

@@ -1,4 +1,5 @@
 // The page of a student: the form to join a class, and then the class.
+import "../shell/double-clicks.mjs";
 import { ClassScreen } from "./class-screen.mjs";
 import { el } from "./dom.mjs";
 import { Membership } from "./membership.mjs";
