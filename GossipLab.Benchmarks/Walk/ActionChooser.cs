@@ -22,6 +22,9 @@ internal sealed class ActionChooser(int seed)
         "99999999999999999999", "informed > 3", "suspicion_time(-1) > 0",
     ];
 
+    // In milliseconds: before and after the page has answered the first click.
+    private static readonly string[] DoubleClickGaps = ["0", "80", "250"];
+
     private static readonly string[] Lessons = [.. new LessonCatalog().All
         .SelectMany(lesson => lesson.Steps.Select((_, index) => $"/learn/{lesson.Slug}/{index + 1}"))];
 
@@ -53,8 +56,9 @@ internal sealed class ActionChooser(int seed)
         return draw switch
         {
             < 3 => new(WalkActionKind.Reload),
-            < 5 => new(WalkActionKind.Back),
-            _ when draw < 25 || page.Controls.Count == 0 => new(WalkActionKind.Key, Text: Any(Keys)),
+            < 5 => new(WalkActionKind.EarlyClick) { Across = Share() },
+            < 7 => new(WalkActionKind.Back),
+            _ when draw < 27 || page.Controls.Count == 0 => new(WalkActionKind.Key, Text: Any(Keys)),
             _ => Use(ChooseControl(page.Controls, before)),
         };
     }
@@ -89,6 +93,7 @@ internal sealed class ActionChooser(int seed)
             Across = Share(),
             Down = Share(),
         },
+        _ when _random.Next(5) == 0 => new(WalkActionKind.DoubleClick, control.Name, Any(DoubleClickGaps)),
         _ => new(WalkActionKind.Click, control.Name),
     };
 

@@ -10,10 +10,13 @@ namespace GossipLab.Benchmarks.Walk;
 /// <param name="HasDraft">Whether settings were changed and not applied yet.</param>
 /// <param name="Settings">The values of the fields for settings, by test id.</param>
 /// <param name="Refusals">The warnings that have appeared since the last reading.</param>
+/// <param name="LostClick">The button of an early click that has not reached the interactive page; or null.</param>
+/// <param name="DoubledClick">The control at which the second click of a double click has counted; or null.</param>
 /// <param name="Controls">The controls that a visitor can use.</param>
 public sealed record PageReading(
     string Path, bool IsReady, bool HasCrashed, PageClock? Clock, string? TraceHash, string? WrongField, bool HasDraft,
-    IReadOnlyDictionary<string, string> Settings, IReadOnlyList<string> Refusals, IReadOnlyList<PageControl> Controls);
+    IReadOnlyDictionary<string, string> Settings, IReadOnlyList<string> Refusals, string? LostClick,
+    string? DoubledClick, IReadOnlyList<PageControl> Controls);
 
 /// <summary>The clock of a page.</summary>
 /// <param name="Ms">The virtual time, in milliseconds.</param>

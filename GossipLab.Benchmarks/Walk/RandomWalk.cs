@@ -7,6 +7,7 @@ namespace GossipLab.Benchmarks.Walk;
 /// A random walk through home, story, lab, lessons, design and compare in a real browser, with the clock running. It
 /// uses any visible control, and checks the rules of <see cref="WalkVisit"/> after each action. The seed decides all
 /// choices, but the time at which they happen varies, so a violation is reported with the actions that repeat it.
+/// Every second visit has 100 ms of latency.
 /// </summary>
 /// <param name="context">The browser profile.</param>
 /// <param name="dashboard">A dashboard that nobody else uses, so that its errors belong to this walk.</param>
@@ -15,6 +16,8 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
 {
     private const int ActionsPerVisit = 40;
     private const int ActionsPerReport = 400;
+
+    private static readonly TimeSpan Latency = TimeSpan.FromMilliseconds(100);
 
     // After the removal of other actions, many controls never appear.
     private static readonly TimeSpan ControlWait = TimeSpan.FromMilliseconds(500);
@@ -35,9 +38,12 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
         var chooser = new ActionChooser(seed);
         var done = 0;
         var violations = 0;
-        while (done < actionCount)
+        using var delayed = new DelayedNetwork(dashboard.Address, Latency);
+        for (var visits = 0; done < actionCount; visits++)
         {
-            var (actions, violation) = await VisitAsync(chooser, Math.Min(ActionsPerVisit, actionCount - done));
+            var network = visits % 2 == 0 ? null : delayed;
+            var count = Math.Min(ActionsPerVisit, actionCount - done);
+            var (actions, violation) = await VisitAsync(chooser, count, network);
             done += actions.Count;
             if (done % ActionsPerReport < actions.Count && done < actionCount)
             {
@@ -47,8 +53,10 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
             if (violation is not null)
             {
                 violations++;
-                await output.WriteLineAsync($"seed {seed}, action {done}: violated \"{violation.Rule}\": "
-                    + $"{violation.Problem}\n  {string.Join("\n  ", await ShortenAsync(actions, violation))}\n");
+                var shortened = await ShortenAsync(actions, violation, network);
+                var way = network is null ? "" : " with latency";
+                await output.WriteLineAsync($"seed {seed}, action {done}{way}: violated \"{violation.Rule}\": "
+                    + $"{violation.Problem}\n  {string.Join("\n  ", shortened)}\n");
             }
         }
 
@@ -57,9 +65,10 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
         return violations;
     }
 
-    private async Task<(List<WalkAction> Actions, PageError? Violation)> VisitAsync(ActionChooser chooser, int count)
+    private async Task<(List<WalkAction> Actions, PageError? Violation)> VisitAsync(
+        ActionChooser chooser, int count, DelayedNetwork? network)
     {
-        await using var visit = await WalkVisit.StartAsync(context, dashboard, patience);
+        await using var visit = await WalkVisit.StartAsync(context, dashboard, patience, network);
         var actions = new List<WalkAction>();
         while (actions.Count < count)
         {
@@ -86,7 +95,8 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
 
     // Removes ever smaller runs of actions while the same rule is violated: delta debugging (Zeller and Hildebrandt,
     // 2002). The first action opens the page and the last one shows the violation, so both stay.
-    private async Task<List<WalkAction>> ShortenAsync(List<WalkAction> actions, PageError violation)
+    private async Task<List<WalkAction>> ShortenAsync(
+        List<WalkAction> actions, PageError violation, DelayedNetwork? network)
     {
         var replays = 0;
         for (var length = actions.Count - 2; length > 0; length /= 2)
@@ -94,7 +104,7 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
             for (var start = 1; start + length < actions.Count && replays++ < MaxReplays;)
             {
                 List<WalkAction> shorter = [.. actions[..start], .. actions[(start + length)..]];
-                var isRepeated = (await ReplayAsync(shorter))?.Rule == violation.Rule;
+                var isRepeated = (await ReplayAsync(shorter, network))?.Rule == violation.Rule;
                 (actions, start) = isRepeated ? (shorter, start) : (actions, start + length);
             }
         }
@@ -102,9 +112,9 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
         return actions;
     }
 
-    private async Task<PageError?> ReplayAsync(IEnumerable<WalkAction> actions)
+    private async Task<PageError?> ReplayAsync(IEnumerable<WalkAction> actions, DelayedNetwork? network)
     {
-        await using var visit = await WalkVisit.StartAsync(context, dashboard, patience);
+        await using var visit = await WalkVisit.StartAsync(context, dashboard, patience, network);
         foreach (var action in actions)
         {
             if ((await visit.RepeatAsync(action, ControlWait)).Violation is { } violation)

@@ -18,6 +18,12 @@ public enum WalkActionKind
     /// <summary>Clicks a point of a control.</summary>
     Click,
 
+    /// <summary>Clicks a point of a control twice. The text is the time between the clicks in milliseconds.</summary>
+    DoubleClick,
+
+    /// <summary>Reloads the page, and clicks one of its buttons without waiting until it is interactive.</summary>
+    EarlyClick,
+
     /// <summary>Clicks a point of a control with the right button.</summary>
     RightClick,
 
@@ -37,7 +43,7 @@ public enum WalkActionKind
 /// <param name="Text">The address, the key or the typed text.</param>
 public sealed record WalkAction(WalkActionKind Kind, string Control = "", string Text = "")
 {
-    /// <summary>Position from the left edge of the control, or in its list of options; 0 to 1. Default 0.5.</summary>
+    /// <summary>Position from the left edge of the control, or in a list of choices; 0 to 1. Default 0.5.</summary>
     public double Across { get; init; } = 0.5;
 
     /// <summary>Position from the upper edge of the control; 0 to 1. Default 0.5.</summary>

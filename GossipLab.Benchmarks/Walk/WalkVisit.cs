@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json;
 using GossipLab.Benchmarks.Trust;
 using Microsoft.Playwright;
@@ -17,13 +18,15 @@ public sealed class WalkVisit : IAsyncDisposable
     private readonly ConcurrentQueue<string> _browserErrors = new();
     private readonly List<string> _refusals = [];
     private readonly DashboardProcess _dashboard;
+    private readonly Uri _address;
     private readonly IPage _page;
     private bool _followsKey;
 
-    private WalkVisit(IPage page, DashboardProcess dashboard, TimeSpan patience)
+    private WalkVisit(IPage page, DashboardProcess dashboard, Uri address, TimeSpan patience)
     {
         _page = page;
         _dashboard = dashboard;
+        _address = address;
         Patience = patience;
         page.PageError += (_, error) => _browserErrors.Enqueue(error);
         page.Console += (_, message) =>
@@ -46,16 +49,18 @@ public sealed class WalkVisit : IAsyncDisposable
     /// <param name="context">The browser profile. Its cache is kept; its stored data is removed.</param>
     /// <param name="dashboard">The dashboard.</param>
     /// <param name="patience">Maximum time until a page must show the effect of an action.</param>
+    /// <param name="network">A slow way to the dashboard. Default null: the direct one.</param>
     public static async Task<WalkVisit> StartAsync(
-        IBrowserContext context, DashboardProcess dashboard, TimeSpan patience)
+        IBrowserContext context, DashboardProcess dashboard, TimeSpan patience, DelayedNetwork? network = null)
     {
+        var address = network?.Address ?? dashboard.Address;
         var page = await context.NewPageAsync();
         await using var script = typeof(WalkVisit).Assembly.GetManifestResourceStream("page-reader.mjs")!; // Embedded.
         using var reader = new StreamReader(script);
         await page.AddInitScriptAsync(await reader.ReadToEndAsync());
-        await page.GotoAsync(new Uri(dashboard.Address, "/healthz").ToString());
+        await page.GotoAsync(new Uri(address, "/healthz").ToString());
         await page.EvaluateAsync("() => localStorage.clear()");
-        return new WalkVisit(page, dashboard, patience);
+        return new WalkVisit(page, dashboard, address, patience);
     }
 
     /// <summary>Carries out an action and checks the page.</summary>
@@ -71,11 +76,13 @@ public sealed class WalkVisit : IAsyncDisposable
             return (false, null);
         }
 
-        var violation = await CheckPageAsync() ?? await CheckClockAsync() ?? await CheckFieldsAsync(before, action);
+        var violation = await CheckPageAsync() ?? await CheckClicksAsync() ?? await CheckClockAsync()
+            ?? await CheckFieldsAsync(before, action);
 
         // Keys work in every state, so a refusal is their right answer. It can arrive after the next action.
+        // With latency, the page still offers actions of the state before.
         var isKey = action is { Kind: WalkActionKind.Key, Text: not "Enter" };
-        var refusal = isKey || _followsKey ? null : _refusals.FirstOrDefault();
+        var refusal = isKey || _followsKey || _address != _dashboard.Address ? null : _refusals.FirstOrDefault();
         _followsKey = isKey;
         _refusals.Clear();
         return (true, FindError() ?? violation
@@ -107,10 +114,13 @@ public sealed class WalkVisit : IAsyncDisposable
         switch (action.Kind)
         {
             case WalkActionKind.Open:
-                await _page.GotoAsync(new Uri(_dashboard.Address, action.Text).ToString());
+                await _page.GotoAsync(new Uri(_address, action.Text).ToString());
                 return true;
             case WalkActionKind.Reload:
                 await _page.ReloadAsync();
+                return true;
+            case WalkActionKind.EarlyClick:
+                await ClickEarlyAsync(action);
                 return true;
             case WalkActionKind.Back:
                 // The first two entries are the empty page that the visit begins with, and its first page.
@@ -122,6 +132,16 @@ public sealed class WalkVisit : IAsyncDisposable
                 return await PressAsync(action);
             default:
                 return await PointAsync(action);
+        }
+    }
+
+    // The page may become interactive at any moment of this.
+    private async Task ClickEarlyAsync(WalkAction action)
+    {
+        await _page.ReloadAsync(new() { WaitUntil = WaitUntilState.DOMContentLoaded });
+        if (await _page.EvaluateAsync<string?>("share => pageReader.buttonAt(share)", action.Across) is { } button)
+        {
+            await PointAsync(new(WalkActionKind.Click, button));
         }
     }
 
@@ -159,6 +179,15 @@ public sealed class WalkVisit : IAsyncDisposable
             return false;
         }
 
+        if (action.Kind == WalkActionKind.DoubleClick)
+        {
+            await _page.Mouse.ClickAsync(x, y);
+            await Task.Delay(int.Parse(action.Text, CultureInfo.InvariantCulture));
+            await _page.Mouse.DownAsync(new() { ClickCount = 2 });
+            await _page.Mouse.UpAsync(new() { ClickCount = 2 });
+            return true;
+        }
+
         if (action.Kind != WalkActionKind.Drag)
         {
             var button = action.Kind == WalkActionKind.Click ? MouseButton.Left : MouseButton.Right;
@@ -178,6 +207,22 @@ public sealed class WalkVisit : IAsyncDisposable
 
     private Task<PageError?> CheckPageAsync() =>
         ExpectAsync("a page opens", page => page.IsReady ? null : $"{page.Path} still shows a placeholder");
+
+    private async Task<PageError?> CheckClicksAsync()
+    {
+        if (Reading?.DoubledClick is { } control)
+        {
+            return new PageError("a double click counts once", $"its second click has reached {control}");
+        }
+
+        if (Reading?.LostClick is null)
+        {
+            return null;
+        }
+
+        return await ExpectAsync(
+            "an early click counts", page => page.LostClick is { } button ? $"the click on {button} is lost" : null);
+    }
 
     private Task<PageError?> CheckClockAsync()
     {

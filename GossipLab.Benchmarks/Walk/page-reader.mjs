@@ -93,6 +93,19 @@
     return messages.map((message) => message.textContent.trim());
   }
 
+  // The window sees every click. The document sees only those that the page's own script lets count.
+  let lostClick = null;
+  let doubledClick = null;
+  const isInteractive = () => document.querySelector("main[data-interactive]") !== null;
+  addEventListener("click", ({ target }) => {
+    const button = target.closest("button");
+    if (button && !isInteractive()) lostClick = labelOf(button);
+  }, true);
+  document.addEventListener("click", ({ target, detail }) => {
+    if (isInteractive()) lostClick = null;
+    if (detail === 2 && !target.closest("[data-repeats]")) doubledClick = labelOf(target.closest(controls) ?? target);
+  }, true);
+
   window.pageReader = {
     read: () => JSON.stringify({
       path: location.pathname,
@@ -105,6 +118,8 @@
       hasDraft: byId("parameter-apply") !== null,
       settings: readSettings(),
       refusals: takeRefusals(),
+      lostClick,
+      doubledClick,
       controls: [...usable()].map(([name, element]) => ({ name, kind: kindOf(element) })),
     }),
 
@@ -115,6 +130,12 @@
       const box = element?.getBoundingClientRect();
       const point = box && [box.left + across * box.width, box.top + down * box.height];
       return point && element.contains(document.elementFromPoint(...point)) ? point : null;
+    },
+
+    /** Returns the name of one of the buttons; null if there is none. */
+    buttonAt(share) {
+      const names = [...usable()].filter(([, element]) => element.matches("button")).map(([name]) => name);
+      return names[Math.floor(share * names.length)] ?? null;
     },
 
     focus(name) {

@@ -1,3 +1,4 @@
+using GossipLab.Benchmarks.Trust;
 using GossipLab.Benchmarks.Walk;
 using GossipLab.Tests.TestKit;
 using Microsoft.Playwright;
@@ -69,6 +70,55 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
         await visit.DoAsync(new(Open, Text: $"/lab?{query}"));
         await visit.DoAsync(new(Click, control));
         await context.Pages[0].EvaluateAsync($"lab = () => document.querySelector('[data-testid=lab]'); {script}");
+        visit.Patience = TimeSpan.FromSeconds(1);
+
+        var (_, violation) = await visit.DoAsync(new(Key, Text: "Escape"));
+
+        Assert.Contains(problem, violation?.Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_error_that_the_server_logs_is_reported()
+    {
+        using var server = await DashboardProcess.StartAsync(); // Its errors must not reach the other tests.
+        await using var context = await browser.NewProfileAsync();
+        await using var visit = await WalkVisit.StartAsync(context, server, Patience.Max);
+        await visit.DoAsync(new(Open, Text: "/glossary"));
+        await context.Pages[0].EvaluateAsync("() => { matchMedia = () => { throw new Error('no media'); }; }");
+
+        // The server's call into the browser fails. Its log can arrive after the page has shown the crash.
+        var (_, violation) = await visit.DoAsync(new(Click, "theme-toggle"));
+        for (var readings = 0; readings < 300 && violation?.Rule != "the server logs no error"; readings++)
+        {
+            (_, violation) = await visit.DoAsync(new(Key, Text: "Escape"));
+        }
+
+        Assert.Equal("the server logs no error", violation?.Rule);
+        Assert.Contains("no media", violation?.Problem, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("main.removeAttribute('data-interactive'); click(1); main.dataset.interactive = ''", "is lost")]
+    [InlineData("click(2)", "its second click has reached theme-toggle")]
+    public async Task A_click_that_does_not_count_once_is_reported(string script, string problem)
+    {
+        await using var context = await browser.NewProfileAsync();
+        await using var visit = await WalkVisit.StartAsync(context, await dashboard.Process, Patience.Max);
+        var page = context.Pages[0];
+        await page.AddInitScriptAsync("""
+            // Turns off the page's script for clicks. The script of the walk has run before.
+            const listen = addEventListener;
+            window.addEventListener = (type, ...rest) => type === "click" || listen(type, ...rest);
+            """);
+        await visit.DoAsync(new(Open, Text: "/glossary"));
+        await page.EvaluateAsync($$"""
+            () => {
+              const main = document.querySelector("main");
+              const button = document.querySelector("[data-testid=theme-toggle]");
+              const click = (detail) => button.dispatchEvent(new MouseEvent("click", { detail }));
+              {{script}};
+            }
+            """);
         visit.Patience = TimeSpan.FromSeconds(1);
 
         var (_, violation) = await visit.DoAsync(new(Key, Text: "Escape"));
