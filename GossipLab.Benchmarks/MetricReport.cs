@@ -80,7 +80,8 @@ public static class MetricReport
         var metrics = printed.RootElement.GetProperty("metrics");
         var lab = new LabRun(scenario);
         lab.RunWhile(Instant.Zero + lasts, () => true);
-        var view = new LabViewBuilder().Build(lab, new LabPlayer(lab, new LabStart()), new CaptionWriter(), 1, false);
+        var player = new LabPlayer(lab, lab.Options, new LabStart());
+        var view = new LabViewBuilder().Build(player, new CaptionWriter(), 1, false);
         var tune = Watch(scenario, lasts);
         return [.. Enum.GetValues<RunMetric>().Select(metric => new MetricRow(scenario.Name, metric,
         [

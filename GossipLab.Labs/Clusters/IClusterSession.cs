@@ -53,5 +53,5 @@ public interface IClusterSession
 
     /// <summary>Applies a command to the cluster.</summary>
     /// <returns>Null, or the reason why the command is not possible; nothing changed then.</returns>
-    ValueTask<string?> PostAsync(ClusterCommand command);
+    ValueTask<Refusal?> PostAsync(ClusterCommand command);
 }

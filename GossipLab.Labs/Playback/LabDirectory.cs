@@ -3,7 +3,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using GossipLab.Core.Hosting;
-using GossipLab.Core.Nodes;
 using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.UserNodes.Scripts;
@@ -47,19 +46,18 @@ public sealed class LabDirectory : IAsyncDisposable
     public int Count => _labs.Count;
 
     /// <summary>Opens a lab with a run.</summary>
-    /// <param name="scenario">The run.</param>
+    /// <param name="scene">The run, and the span of it that is shown.</param>
     /// <param name="start">The initial playback settings.</param>
     /// <param name="visitor">The visitor who opens the lab; null where it belongs to no visitor.</param>
     /// <exception cref="LabLimitException">
     /// The server has no room for the lab, or the visitor has too many; the message says what to do.
     /// </exception>
     /// <exception cref="ArgumentException">The scenario is invalid.</exception>
-    public Lab Open(Scenario scenario, LabStart start, Visitor? visitor = null) =>
-        Open(NewId(), scenario, start, visitor);
+    public Lab Open(Scene scene, LabStart start, Visitor? visitor = null) => Open(NewId(), scene, start, visitor);
 
     /// <summary>Opens a lab that stays open until <see cref="Close"/> is called for it.</summary>
     /// <exception cref="LabLimitException">The server has no room for the lab.</exception>
-    public Lab OpenKept(Scenario scenario, LabStart start) => Open(NewId(), scenario, start, null, isKept: true);
+    public Lab OpenKept(Scene scene, LabStart start) => Open(NewId(), scene, start, null, isKept: true);
 
     /// <summary>Closes a lab; has no effect if it is closed.</summary>
     public void Close(Lab lab)
@@ -89,12 +87,9 @@ public sealed class LabDirectory : IAsyncDisposable
     /// Returns a repeating run that is shared by all visitors without a lab of their own. Nobody can change it.
     /// </summary>
     /// <param name="scenario">The run.</param>
-    /// <param name="start">
-    /// Returns the initial playback settings, including the moment after which the run repeats. Called for the first
-    /// visitor only.
-    /// </param>
+    /// <param name="scene">Returns the span that is repeated, with its end. Called for the first visitor only.</param>
     /// <exception cref="LabLimitException">Too many shared runs are being watched.</exception>
-    public Lab Share(Scenario scenario, Func<LabStart> start)
+    public Lab Share(Scenario scenario, Func<Scene> scene)
     {
         var key = ScenarioJson.Write(scenario);
         lock (_opening)
@@ -116,7 +111,7 @@ public sealed class LabDirectory : IAsyncDisposable
                 Close(lab);
             }
 
-            var shared = new Lab(NewId(), scenario, start(), _host);
+            var shared = new Lab(NewId(), scene(), new LabStart { Repeats = true }, _host);
             return _shared[key] = _labs[shared.Id] = shared;
         }
     }
@@ -126,19 +121,6 @@ public sealed class LabDirectory : IAsyncDisposable
 
     /// <summary>Returns the lab with an id for watching only, or null.</summary>
     public Lab? FindWatched(string? watchId) => _labs.Values.FirstOrDefault(lab => lab.WatchId == watchId);
-
-    /// <summary>Checks that the server accepts a cluster of this size.</summary>
-    /// <exception cref="LabLimitException">The cluster is too large.</exception>
-    public static void Check(Scenario scenario, LabLimits limits)
-    {
-        var most = limits.MaxNodesOf(scenario);
-        if (scenario.Nodes > most)
-        {
-            var why = scenario.Node.MembershipKind == MembershipKind.Static ? "" : " with a failure detector";
-            throw new LabLimitException(
-                $"Labs on this server can have at most {most:N0} nodes{why}; {scenario.Nodes:N0} were requested.");
-        }
-    }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -152,10 +134,9 @@ public sealed class LabDirectory : IAsyncDisposable
         _labs.Clear();
     }
 
-    private Lab Open(string id, Scenario scenario, LabStart start, Visitor? visitor, bool isKept = false)
+    private Lab Open(string id, Scene scene, LabStart start, Visitor? visitor, bool isKept = false)
     {
-        Check(scenario, _limits);
-        if (_host.Memory.FindRefusal(scenario) is { } refusal)
+        if ((_limits.FindRefusal(scene.Scenario) ?? _host.Memory.FindRefusal(scene.Scenario)) is { } refusal)
         {
             throw new LabLimitException(refusal);
         }
@@ -169,7 +150,7 @@ public sealed class LabDirectory : IAsyncDisposable
 
         try
         {
-            var lab = new Lab(id, scenario, start, _host) { Owner = owner, IsKept = isKept };
+            var lab = new Lab(id, scene, start, _host) { Owner = owner, IsKept = isKept };
             var first = _labs.GetOrAdd(id, lab);
             if (first != lab)
             {

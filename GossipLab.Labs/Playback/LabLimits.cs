@@ -62,9 +62,25 @@ public sealed record LabLimits
     [Range(typeof(TimeSpan), "00:00:10", "7.00:00:00")]
     public TimeSpan EvictAfter { get; init; } = TimeSpan.FromMinutes(30);
 
+    /// <summary>
+    /// Time for which a step or a jump is computed at once. A longer one continues with the ticks of its lab, which
+    /// shows its progress. Default 100 ms. It changes no result.
+    /// </summary>
+    [Range(typeof(TimeSpan), "00:00:00", "00:00:10")]
+    public TimeSpan RequestBudget { get; init; } = TimeSpan.FromMilliseconds(100);
+
     /// <summary>Returns the maximum number of nodes of a lab with the membership protocol of a scenario.</summary>
     public int MaxNodesOf(Scenario scenario) => scenario.Node.MembershipKind == MembershipKind.Static
         ? MaxNodes : Math.Min(MaxNodes, MaxNodesWithTables);
+
+    /// <summary>Returns why a lab cannot have the nodes of a scenario; null if it can.</summary>
+    public string? FindRefusal(Scenario scenario)
+    {
+        var max = MaxNodesOf(scenario);
+        var why = scenario.Node.MembershipKind == MembershipKind.Static ? "" : " with a failure detector";
+        return scenario.Nodes <= max ? null
+            : $"Labs on this server can have at most {max:N0} nodes{why}; {scenario.Nodes:N0} were requested.";
+    }
 }
 
 /// <summary>The services and settings that the labs of a server share.</summary>
@@ -73,12 +89,6 @@ public sealed record LabLimits
 /// <param name="Logger">The logger for runs that failed.</param>
 public sealed record LabHost(LabLimits Limits, TimeProvider Time, ILogger Logger)
 {
-    /// <summary>
-    /// Maximum time that a step or a jump may block its visitor. A longer one continues in the background and shows its
-    /// progress. Default 100 ms.
-    /// </summary>
-    public TimeSpan MaxIntentTime { get; init; } = TimeSpan.FromMilliseconds(100);
-
     /// <summary>Runs the scripts of scenarios. Default none: their nodes stop at once.</summary>
     public UserNodes.Scripts.ScriptSandbox? Scripts { get; init; }
 

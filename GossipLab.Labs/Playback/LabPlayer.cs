@@ -1,60 +1,92 @@
-using GossipLab.Core.Dissemination;
-using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback.Frames;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Checkpoints;
+using static GossipLab.Labs.Playback.PlaybackState;
 
 namespace GossipLab.Labs.Playback;
 
 /// <summary>
-/// Advances the virtual time of a run: plays, steps and seeks, within a budget of wall-clock time per tick.
+/// Advances the virtual time of one run: plays, steps and jumps, within a budget per turn. It has no clock or thread.
+/// <see cref="PlaybackQueue"/> decides when a request reaches it.
 /// </summary>
 public sealed class LabPlayer
 {
-    private const int MaxStrides = 10_000;
+    private static readonly TimeSpan MaxTickLength = TimeSpan.FromMinutes(1);
 
-    private static readonly TimeSpan FarthestSeek = TimeSpan.FromHours(1);
+    private readonly StepLog _steps;
 
-    private readonly LabRun _run;
-    private readonly Stack<Stride> _strides = new();
-    private readonly Queue<(int Branch, Destination To)> _jumps = new();
-    private Stride? _stride;
-    private Func<bool>? _seeks;
-    private Instant _seekEnd;
-    private Instant _playEnd = Instant.Max;
+    // Whether time ran when the end of the branch was last left, so that it runs again after the return.
+    private bool _wasPlaying;
 
-    /// <summary>Creates a player for a run.</summary>
-    public LabPlayer(LabRun run, LabStart start)
+    /// <summary>Creates a run, and begins the jump to the start of its scene.</summary>
+    /// <exception cref="ArgumentException">The scenario is invalid.</exception>
+    public LabPlayer(Scene scene, LabStart start)
+        : this(new LabRun(scene.Scenario), scene, start)
     {
-        _run = run;
-        Pace = start.Pace;
-        IsPlaying = start.IsPlaying && !start.IsManual && (start.PauseAt is null || start.PlaysOn);
+    }
+
+    /// <summary>Begins the jump to the start of a scene, or to the position of a saved lab.</summary>
+    /// <param name="run">The run of the scene, at its start.</param>
+    /// <param name="scene">The span that is shown.</param>
+    /// <param name="start">The initial settings.</param>
+    public LabPlayer(LabRun run, Scene scene, LabStart start)
+    {
+        Run = run;
+        Scene = scene;
+        Pace = scene.Pace;
         IsManual = start.IsManual;
-        if (start.Subject is { } subject)
+        WaitsForStage = start.WaitsForStage && !start.Repeats; // A repeating run may have viewers.
+        _steps = new StepLog(run);
+        run.Cue = scene.Cue;
+        run.Lens = scene.Lens;
+        run.Selected = scene.Selected;
+        if (scene.Subject is { } subject)
         {
             run.Narrator.Choice = (subject, null);
         }
 
-        _playEnd = start.RepeatsAfter ?? start.PlaysTo ?? Instant.Max;
-        WaitsForStage = start.WaitsForStage && start.RepeatsAfter is null; // A repeating run may have viewers.
-        if (start.Saved?.Playback is { } saved)
+        var plays = start.IsPlaying;
+        if (start.Saved is { } saved)
         {
-            // A branch of a scenario opens when its parent passes the fork, and parents come first.
-            (IsPlaying, Pace) = (saved.IsPlaying && !IsManual, saved.Pace);
-            _jumps = new(saved.Edges.Index().Append((Index: saved.Branch, Item: saved.Position))
-                .Select(stop => (stop.Index, stop.Item.ToDestination())));
-            BeginNextJump();
+            plays = saved.Playback.IsPlaying;
+            Pace = saved.Playback.Pace;
+            Begin(saved.Playback.RestoreIn(run));
         }
-        else if (start.PauseAt is { } moment)
+        else if (scene.Start is { } moment)
         {
-            Seek(moment, () => !(run.Cluster.EventCount >= start.PauseAtEvent) || run.Cluster.NextDue < moment);
+            Begin(Jump.Beyond(run.History, moment, scene.StartEvent));
+        }
+
+        if (plays)
+        {
+            ChangeTo(PlayingUntil(scene.End));
         }
     }
 
-    /// <summary>Whether time runs.</summary>
-    public bool IsPlaying { get; set; }
+    /// <summary>Called when a jump has ended, or has replaced the cluster by that of another moment.</summary>
+    public Action? Arrived { get; set; }
+
+    /// <summary>The run.</summary>
+    public LabRun Run { get; }
+
+    /// <summary>The span of the run that is shown.</summary>
+    public Scene Scene { get; }
+
+    /// <summary>Whether time runs, or will run at the destination of the present jump.</summary>
+    public bool IsPlaying => State is Playing or Jumping { Then: Playing };
+
+    /// <summary>Whether a step, a run to a condition or a jump is in progress.</summary>
+    public bool IsMoving => State is Jumping or Stepping;
+
+    /// <summary>Whether a jump is in progress.</summary>
+    public bool IsJumping => State is Jumping;
+
+    /// <summary>Whether a jump replays the history. The cluster is then at a moment that nobody should see.</summary>
+    public bool IsReplaying => Run.History.IsTraveling;
+
+    /// <summary>Whether the run has arrived at the end of its scene, or is beyond it.</summary>
+    public bool HasEnded => !IsMoving && Run.Cluster.Now >= Scene.End;
 
     /// <summary>Whether time advances by steps only.</summary>
     public bool IsManual { get; }
@@ -65,289 +97,261 @@ public sealed class LabPlayer
     /// <summary>Whether the caption needs time. A watchable pace then slows down.</summary>
     public CaptionState Caption { get; set; }
 
-    /// <summary>Whether a step, a run to a condition or a jump is in progress.</summary>
-    public bool IsSeeking => _seeks is not null || IsTraveling;
-
-    /// <summary>Whether a jump is in progress; the cluster is then at an intermediate moment.</summary>
-    public bool IsTraveling => _run.History.IsTraveling;
-
-    /// <summary>
-    /// Whether time ran when the visitor last left the end of the branch, so that it runs again after the return.
-    /// </summary>
-    public bool WasPlaying { get; private set; }
-
     /// <summary>Seconds of virtual time per second of wall-clock time, averaged over the last ticks.</summary>
     public double CurrentSpeed { get; private set; }
 
     /// <summary>Whether the machine is too slow for the requested pace.</summary>
     public bool IsCpuLimited { get; private set; }
 
-    /// <summary>Whether the last tick was part of a step, a run to a condition or a jump.</summary>
-    public bool Jumped { get; private set; }
-
-    /// <summary>Whether time waits until a stage shows the lab. A stage reports that only once.</summary>
+    /// <summary>Whether time waits until a stage shows the lab, or a request starts it.</summary>
     public bool WaitsForStage { get; private set; }
+
+    internal PlaybackState State { get; private set; } = new Paused();
+
+    // The moment to which a request refers: during a jump, its destination.
+    private Instant Now => State is Jumping jumping ? jumping.Jump.At : Run.Cluster.Now;
+
+    private bool IsAtEdge => State is Jumping jumping ? jumping.Jump.IsToEdge : Run.History.IsAtEdge;
 
     /// <summary>Reports that a stage shows the run, so time no longer waits for one.</summary>
     public void StopWaitingForStage() => WaitsForStage = false;
 
-    /// <summary>Pauses the run, and cancels a step or a run to a condition at the moment it has reached.</summary>
-    public void Pause()
-    {
-        IsPlaying = false;
-        CancelSeek();
-    }
-
     /// <summary>Advances the run by one tick.</summary>
     /// <param name="wall">The wall-clock time since the last tick.</param>
-    /// <param name="budget">
-    /// Processor time that the tick may take. It limits how far the run gets, not what happens in it.
-    /// </param>
+    /// <param name="budget">The work that the tick may do.</param>
     /// <returns>The span of virtual time that passed.</returns>
-    public FrameSpan Advance(TimeSpan wall, TimeSpan budget)
+    public FrameSpan Advance(TimeSpan wall, WorkBudget budget)
     {
-        var from = _run.Cluster.Now;
-        Jumped = IsSeeking;
-        if (IsSeeking)
+        var from = Run.Cluster.Now;
+        var wasMoving = IsMoving;
+        if (wasMoving)
         {
-            ContinueSeek(budget);
+            Continue(budget);
         }
-        else if (IsPlaying && !WaitsForStage)
+        else if (State is Playing playing && !WaitsForStage)
         {
-            Play(wall, budget);
-            if (_run.Cluster.Now >= _playEnd)
+            PlayTick(wall, playing.Until, budget);
+            if (Run.Cluster.Now >= playing.Until || Run.Rules.ShouldPause)
             {
-                ResetPlayback();
-            }
-
-            if (_run.Rules.ShouldPause)
-            {
-                _run.Rules.ConfirmPause();
-                IsPlaying = false;
+                Run.Rules.ConfirmPause();
+                State = new Paused();
             }
         }
 
-        var to = _run.Cluster.Now;
-        var rate = wall > TimeSpan.Zero ? (to - from) / wall : 0;
+        var to = Run.Cluster.Now;
+        var rate = wall > TimeSpan.Zero && !wasMoving ? (to - from) / wall : 0;
         CurrentSpeed = IsPlaying ? CurrentSpeed * 0.8 + rate * 0.2 : 0;
-        return new FrameSpan(from, to, rate, IsPlaying && !IsSeeking, Jumped || !IsPlaying);
+        return new FrameSpan(from, to, rate, State is Playing, wasMoving || !IsPlaying);
     }
 
-    /// <summary>Starts a step. The step is complete when <see cref="IsSeeking"/> is false.</summary>
-    public void Step(StepKind kind, NodeId prober)
+    /// <summary>Continues a step or a jump until it has arrived or the budget is used up.</summary>
+    public void Continue(WorkBudget budget)
     {
-        ResetPlayback();
-        var history = _run.History;
-        _stride = new Stride(kind, history.Position, default);
-        switch (kind)
+        switch (State)
         {
-            case StepKind.Event:
-                var events = history.Cluster.EventCount;
-                SeekWhile(() => history.Cluster.EventCount == events);
+            case Jumping jumping:
+                ContinueJump(jumping, budget);
                 break;
-            case StepKind.Round:
-                Seek(Pacing.EndOfRound(history.Cluster.Now, Interval, InLockStep), static () => true);
-                break;
-            case StepKind.Period:
-                var probes = history.ProbesOf(prober);
-                Seek(LatestProbeOf(prober), () => history.ProbesOf(prober) == probes);
-                break;
-            default:
-                var changes = history.Changes;
-                SeekWhile(() => history.Changes == changes);
+            case Stepping stepping:
+                ContinueStep(stepping, budget);
                 break;
         }
     }
 
-    /// <summary>
-    /// Starts a step back. If a step forward of the same kind led to the present position, it returns to the start of
-    /// that step.
-    /// </summary>
-    public void StepBack(StepKind kind, NodeId prober)
+    /// <summary>Carries out a request at once. <see cref="PlaybackQueue"/> knows which ones have to wait.</summary>
+    internal void Apply(TimeRequest request)
     {
-        ResetPlayback();
-        var history = _run.History;
-        while (_strides.TryPop(out var stride))
+        if (request is not Play { WaitsForStage: true })
         {
-            if (stride.Kind == kind && stride.To == history.Position && stride.From <= history.Branch.Edge)
-            {
-                history.BeginTravel(history.Branch, Destination.To(stride.From));
-                return;
-            }
+            StopWaitingForStage();
         }
 
-        history.BeginTravel(history.Branch, kind switch
+        switch (request)
         {
-            StepKind.Event => Destination.To(history.EventBefore()),
-            StepKind.Round => Destination.To(Pacing.EndOfRoundBefore(history.Cluster.Now, Interval, InLockStep)),
-            StepKind.Period => Destination.To(history.ProbeBefore(prober)),
-            _ => Destination.To(history.ChangeBefore()),
-        });
+            case Play play:
+                ChangeTo(PlayingUntil(play.Until));
+                break;
+            case Pause:
+                ChangeTo(new Paused());
+                break;
+            case TogglePlay:
+                Toggle();
+                break;
+            case JumpTo jump:
+                JumpInBranch(jump);
+                break;
+            case JumpToLive:
+                ReturnToLive();
+                break;
+            case JumpToBranch { Id: var id } when Run.FindBranch(id) is { } branch:
+                Begin(branch, ClosestIn(branch));
+                break;
+            case StepForward step:
+                State = _steps.Forward(step.Kind);
+                break;
+            case StepBack step:
+                Begin(Run.History.Branch, _steps.Back(step.Kind));
+                break;
+            case RunUntil until:
+                State = _steps.Until(until.Condition);
+                break;
+            case RunUntilInformed:
+                State = _steps.UntilInformed();
+                break;
+            case Cancel:
+                Stop();
+                break;
+        }
     }
 
-    /// <summary>Starts a jump to another position. An earlier jump is canceled.</summary>
-    public void Travel(Branch branch, Destination to)
+    /// <summary>Begins a jump to a destination in any branch, and pauses there.</summary>
+    internal void Begin(Branch branch, Destination to)
     {
-        WasPlaying = IsPlaying || (WasPlaying && !_run.History.IsAtEdge);
-        ResetPlayback();
-        _run.History.BeginTravel(branch, to);
+        NoteDeparture();
+        Begin(Jump.Through(Run.History, to.At, () => Run.History.BeginTravel(branch, to)));
     }
 
-    /// <summary>Starts to run until all running nodes know the newest value.</summary>
-    public void RunUntilInformed()
-    {
-        ResetPlayback();
-        SeekWhile(() => !_run.IsConverged);
-    }
+    /// <summary>Continues a jump in the next turns, and pauses at its destination.</summary>
+    internal void Begin(Jump jump) => State = new Jumping(jump, new Paused());
 
-    /// <summary>Lets time run. A step is canceled. A jump ends first, because it passes arbitrary moments.</summary>
-    public void Play()
+    /// <summary>Pauses where the run is, also in the middle of a step or a jump.</summary>
+    internal void Stop()
     {
-        StopWaitingForStage();
-        (_seeks, _stride) = (null, null);
-        IsPlaying = !IsManual;
-    }
-
-    /// <summary>Plays as <see cref="Play()"/> does, but only up to a moment, and pauses there.</summary>
-    public void PlayTo(Instant end, Pace pace)
-    {
-        Play();
-        (Pace, _playEnd) = (pace, end);
-        IsPlaying = IsTraveling || _run.Cluster.Now < end;
-    }
-
-    /// <summary>
-    /// Starts to run until a condition holds. A condition that cannot be evaluated yet counts as false.
-    /// </summary>
-    public void RunUntil(Func<bool> holds)
-    {
-        ResetPlayback();
-        SeekWhile(() => !holds());
-    }
-
-    /// <summary>Cancels a step, a jump or a run to a condition at the moment it has reached.</summary>
-    public void CancelSeek()
-    {
-        _seeks = null;
-        _stride = null;
-        _jumps.Clear();
-        _run.History.EndTravel();
-    }
-
-    /// <summary>
-    /// Continues a step, a jump or a run to a condition until it is complete or the budget is used up.
-    /// </summary>
-    public void ContinueSeek(TimeSpan budget)
-    {
-        var clock = new TimeBudget(budget);
-        while (IsTraveling && _run.History.ContinueTravel(() => clock.HasTime))
+        var wasJumping = IsJumping;
+        State = new Paused();
+        Run.History.EndTravel();
+        Run.Rules.ConfirmPause();
+        if (wasJumping)
         {
-            _run.Rules.ConfirmPause(); // A violation on the way is no reason to pause later.
-            BeginNextJump();
+            Arrived?.Invoke();
+        }
+    }
+
+    private void ChangeTo(PlaybackState next) =>
+        State = State is Jumping jumping ? jumping with { Then = next } : next;
+
+    private PlaybackState PlayingUntil(Instant? until)
+    {
+        var sceneEnd = Scene.End > Now ? Scene.End : null;
+        var end = until ?? sceneEnd ?? Instant.Max;
+        return IsManual || end <= Now ? new Paused() : new Playing(end);
+    }
+
+    private void Toggle()
+    {
+        if (IsPlaying)
+        {
+            ChangeTo(new Paused());
+            return;
         }
 
-        var seeks = _seeks;
-        if (seeks is null || IsTraveling)
+        if (Now >= Scene.End)
+        {
+            JumpInBranch(new JumpTo(Scene.Start ?? Instant.Zero));
+        }
+
+        ChangeTo(PlayingUntil(Scene.End));
+    }
+
+    private void JumpInBranch(JumpTo request)
+    {
+        NoteDeparture();
+        var history = Run.History;
+        var limit = request.ExtendsBranch ? Instant.Max : Scene.End ?? Instant.Zero;
+        var at = request.At < limit ? request.At : limit;
+        Begin(at > history.Branch.Edge.At ? Jump.Beyond(history, at) : Jump.Within(history, request.At));
+    }
+
+    private void ReturnToLive()
+    {
+        NoteDeparture();
+        Begin(Jump.Within(Run.History, Instant.Max));
+        if (_wasPlaying)
+        {
+            ChangeTo(PlayingUntil(Scene.End));
+        }
+    }
+
+    private void NoteDeparture() => _wasPlaying = IsPlaying || (_wasPlaying && !IsAtEdge);
+
+    private Destination ClosestIn(Branch branch)
+    {
+        if (Now < BranchView.Of(branch).Edge)
+        {
+            return Destination.To(Now);
+        }
+
+        return branch.Edge.At >= branch.ForkedAt ? Destination.To(branch.Edge) : Destination.To(branch.ForkedAt);
+    }
+
+    private void ContinueJump(Jumping jumping, WorkBudget budget)
+    {
+        var wasReplaying = IsReplaying;
+        if (!jumping.Jump.Replay(budget))
         {
             return;
         }
 
-        if (_run.RunWhile(_seekEnd, () => seeks() && clock.HasTime) || !seeks() || _run.Rules.ShouldPause)
+        var hasArrived = jumping.Jump.Extend(budget);
+        if (hasArrived)
         {
-            _run.Rules.ConfirmPause();
-            _seeks = null;
-            StoreStep();
+            Run.Rules.ConfirmPause(); // A violation on the way is no reason to pause later.
+            State = jumping.Then;
+        }
+
+        if (hasArrived || wasReplaying)
+        {
+            Arrived?.Invoke();
         }
     }
 
-    private TimeSpan Interval => _run.Options.Node.Dissemination.Interval;
-
-    private bool InLockStep => _run.Options.Node.Dissemination.Phase == TickPhase.LockStep;
-
-    // Even the least healthy node starts its next probe within this time. If the node cannot probe, the step lasts one
-    // period.
-    private Instant LatestProbeOf(NodeId prober)
+    private void ContinueStep(Stepping step, WorkBudget budget)
     {
-        var (cluster, node) = (_run.Cluster, _run.Options.Node);
-        var canProbe = node.MembershipKind == MembershipKind.Swim && prober.Index < cluster.NodeCount
-            && cluster.Condition(prober) is { IsUp: true, IsPaused: false };
-        return cluster.Now + node.Membership.ProbeInterval * (canProbe ? node.Membership.HealthMaxMultiplier : 1);
-    }
-
-    private void BeginNextJump()
-    {
-        while (!IsTraveling && _jumps.TryDequeue(out var jump))
+        var isAtLimit = Run.RunWhile(step.Limit, () => step.GoesOn() && budget.TryTake());
+        if (isAtLimit || !step.GoesOn() || Run.Rules.ShouldPause)
         {
-            if (_run.History.Branches.FirstOrDefault(branch => branch.ScenarioNumber == jump.Branch) is { } branch)
-            {
-                _run.History.BeginTravel(branch, jump.To);
-            }
+            Run.Rules.ConfirmPause();
+            State = new Paused();
+            step.Arrived?.Invoke();
         }
     }
 
-    // Stores a completed step forward, so that a step back can return to its start.
-    private void StoreStep()
+    private void PlayTick(TimeSpan wall, Instant until, WorkBudget budget)
     {
-        if (_stride is { } stride && _strides.Count < MaxStrides)
-        {
-            _strides.Push(stride with { To = _run.History.Position });
-        }
-
-        _stride = null;
-    }
-
-    private void ResetPlayback()
-    {
-        StopWaitingForStage();
-        Pause();
-        _playEnd = Instant.Max;
-    }
-
-    private void SeekWhile(Func<bool> goesOn) => Seek(_run.Cluster.Now + FarthestSeek, goesOn);
-
-    private void Seek(Instant end, Func<bool> goesOn)
-    {
-        _seekEnd = end;
-        _seeks = goesOn;
-    }
-
-    private void Play(TimeSpan wall, TimeSpan budget)
-    {
-        var clock = new TimeBudget(budget);
         if (Pace.Kind == PaceKind.Max)
         {
-            var farthest = _run.Cluster.Now + FarthestSeek / 60;
-            _run.RunWhile(farthest < _playEnd ? farthest : _playEnd, () => clock.HasTime);
+            var farthest = Run.Cluster.Now + MaxTickLength;
+            Run.RunWhile(farthest < until ? farthest : until, budget.TryTake);
             IsCpuLimited = false;
             return;
         }
 
         var isWatchable = Pace.Kind == PaceKind.Watchable;
-        var speed = isWatchable ? Pacing.SpeedFor(ReadState(), _run.WatchedFlights()) : Pace.Speed;
-        var end = _run.Cluster.Now + Pacing.Advance(wall, speed);
-        end = end < _playEnd ? end : _playEnd;
+        var speed = isWatchable ? Pacing.SpeedFor(ReadState(until), Run.WatchedFlights()) : Pace.Speed;
+        var end = Run.Cluster.Now + Pacing.Advance(wall, speed);
 
         // The tick ends early when there is a reason to slow down, but not between two events of one moment.
-        var (hadWatched, notable) = (_run.SendCauses.HasWatched, _run.Narrator.Log.LastNotable);
-        bool IsCalm() => (hadWatched || !_run.SendCauses.HasWatched) && _run.Narrator.Log.LastNotable == notable;
-        var reached = _run.RunWhile(
-            end, () => clock.HasTime && (!isWatchable || IsCalm() || _run.Cluster.NextDue == _run.Cluster.Now));
-        IsCpuLimited = !reached && !clock.HasTime;
+        var hadWatched = Run.SendCauses.HasWatched;
+        var notable = Run.Narrator.Log.LastNotable;
+        bool IsCalm() => (hadWatched || !Run.SendCauses.HasWatched) && Run.Narrator.Log.LastNotable == notable;
+        var reached = Run.RunWhile(
+            end < until ? end : until,
+            () => budget.TryTake() && (!isWatchable || IsCalm() || Run.Cluster.NextDue == Run.Cluster.Now));
+        IsCpuLimited = !reached && budget.IsUsedUp;
     }
 
-    private PaceState ReadState()
+    private PaceState ReadState(Instant until)
     {
-        var (narrator, now) = (_run.Narrator, _run.Cluster.Now);
+        var narrator = Run.Narrator;
+        var now = Run.Cluster.Now;
         return new PaceState
         {
             Caption = Caption,
             IsOpen = narrator.IsOpen,
             HasTimer = narrator.HasTimer,
-            HasPlan = _playEnd < Instant.Max || (_run.History.Branch.Commands is [.., var last] && last.At > now),
-            IsLarge = _run.Cluster.NodeCount > FrameBuilder.MaxLabelled,
+            HasPlan = until < Instant.Max || (Run.History.Branch.Commands is [.., var last] && last.At > now),
+            IsLarge = Run.Cluster.NodeCount > FrameBuilder.MaxLabelled,
             Silence = now - narrator.Log.ChangedAt,
         };
     }
-
-    private readonly record struct Stride(StepKind Kind, RunPosition From, RunPosition To);
 }

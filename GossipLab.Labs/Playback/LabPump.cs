@@ -9,6 +9,9 @@ namespace GossipLab.Labs.Playback;
 /// </summary>
 public sealed partial class LabPump : IAsyncDisposable
 {
+    /// <summary>The message for a request after the loop has ended.</summary>
+    public const string ClosedText = "This lab is closed. Reload the page to start the run again.";
+
     // The resolution of timers: a shorter wait would return immediately.
     private static readonly TimeSpan TimerResolution = TimeSpan.FromMilliseconds(1);
 
@@ -40,6 +43,9 @@ public sealed partial class LabPump : IAsyncDisposable
         _bornAt = time.GetTimestamp();
         _loop = LoopAsync();
     }
+
+    /// <summary>Completes when the loop has ended, because the lab was closed or its run failed.</summary>
+    public Task Completion => _loop;
 
     /// <summary>Executes a function on the pump's thread and returns its result.</summary>
     /// <exception cref="LabLimitException">The lab was closed or its run failed; the message says so.</exception>
@@ -78,7 +84,7 @@ public sealed partial class LabPump : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private static LabLimitException Closed() => new("This lab is closed. Reload the page to start the run again.");
+    private static LabLimitException Closed() => new(ClosedText);
 
     private static void Answer<T>(Func<T> intent, TaskCompletionSource<T> answer)
     {

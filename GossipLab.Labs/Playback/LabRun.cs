@@ -138,6 +138,12 @@ public sealed class LabRun : IStageSource
     /// <inheritdoc/>
     public NodeId? Lens { get => FindNode(field); set; }
 
+    /// <summary>The node that is selected for the inspector; null also while it does not exist.</summary>
+    public NodeId? Selected { get => FindNode(field); set; }
+
+    /// <summary>The id of the selected message in flight.</summary>
+    public long? SelectedFlight { get; set; }
+
     /// <summary>The index of a node to highlight.</summary>
     public int? Cue { get; set; }
 
@@ -164,6 +170,9 @@ public sealed class LabRun : IStageSource
 
     /// <summary>Returns a node if it exists now, or else null. Going back in time removes added nodes.</summary>
     public NodeId? FindNode(NodeId? id) => id?.Index >= 0 && id?.Index < Cluster.NodeCount ? id : null;
+
+    /// <summary>Returns the open branch with an id, or null.</summary>
+    public Branch? FindBranch(int id) => History.Branches.FirstOrDefault(branch => branch.Id == id);
 
     /// <summary>Runs event by event up to a moment, while a condition holds.</summary>
     /// <returns>Whether the moment was reached.</returns>

@@ -52,6 +52,15 @@ public sealed record LabView : ClusterView
     /// <summary>The state of the lab.</summary>
     public LabStatus Status { get; init; }
 
+    /// <summary>Whether time runs, or will run as soon as a jump has arrived or somebody watches the lab.</summary>
+    public bool IsPlaying { get; init; }
+
+    /// <summary>The scene that the lab was last asked to show; the same object as in that request.</summary>
+    public Scene Scene { get; init; } = new(new Scenario());
+
+    /// <summary>Whether the lab has arrived at the end of <see cref="Scene"/>, or is beyond it.</summary>
+    public bool HasEnded { get; init; }
+
     /// <summary>Whether time advances by steps only.</summary>
     public bool IsManual { get; init; }
 
@@ -64,10 +73,8 @@ public sealed record LabView : ClusterView
     /// <summary>Whether the machine is too slow for the requested pace.</summary>
     public bool IsCpuLimited { get; init; }
 
-    /// <summary>
-    /// The message that explains why the run is paused for lack of memory, and what to do; null while it can continue.
-    /// </summary>
-    public string? MemoryError { get; init; }
+    /// <summary>Why the run cannot continue (no memory, or a closed lab), and what to do; null while it can.</summary>
+    public string? Problem { get; init; }
 
     /// <summary>The trace hash of the run so far.</summary>
     public string TraceHash { get; init; } = "";
@@ -270,4 +277,14 @@ public sealed record BranchView(int Id, string Name, int? Parent, Instant Forked
     public static BranchView Of(Branch branch) => new(
         branch.Id, branch.Name, branch.Parent?.Id, branch.ForkedAt,
         branch.Edge.At > branch.ForkedAt ? branch.Edge.At : branch.ForkedAt);
+}
+
+/// <summary>A branch and its parent, for a comparison.</summary>
+public sealed record BranchPair(BranchView Branch, Scenario Run, Scenario ParentRun, Instant ParentEdge)
+{
+    /// <summary>Returns a branch of a run with its parent; null for the first branch and for an unknown id.</summary>
+    public static BranchPair? Of(LabRun run, int id) => run.FindBranch(id) is { Parent: { } parent } branch
+        ? new BranchPair(BranchView.Of(branch), run.History.ScenarioOf(branch), run.History.ScenarioOf(parent),
+            BranchView.Of(parent).Edge)
+        : null;
 }

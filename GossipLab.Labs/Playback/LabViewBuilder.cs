@@ -18,18 +18,14 @@ public sealed class LabViewBuilder
     private const int MaxFlights = 40;
     private const int MaxCurvePoints = 400;
 
-    /// <summary>The node selected for the inspector.</summary>
-    public NodeId? Selected { get; set; }
-
-    /// <summary>The id of the selected message in flight.</summary>
-    public long? SelectedFlight { get; set; }
-
     /// <summary>The log. While time runs, it may be one view older than the other data.</summary>
     public LogCopy Log { get; } = new();
 
     /// <summary>Builds a view of the present state.</summary>
-    public LabView Build(LabRun run, LabPlayer player, CaptionWriter captionWriter, int epoch, bool isParked)
+    public LabView Build(LabPlayer player, CaptionWriter captionWriter, int epoch, bool isParked)
     {
+        var run = player.Run;
+
         // A long log is copied only if somebody reads it; most pages show something else while time runs.
         Log.Update(run.Log.Entries, run.Log.Forgotten, onlyIfRead: player.IsPlaying);
         var cluster = run.Cluster;
@@ -40,6 +36,9 @@ public sealed class LabViewBuilder
             Now = cluster.Now,
             Event = cluster.EventCount,
             Status = StatusOf(player, isParked),
+            IsPlaying = player.IsPlaying,
+            Scene = player.Scene,
+            HasEnded = player.HasEnded,
             IsManual = player.IsManual,
             Pace = player.Pace,
             CurrentSpeed = player.CurrentSpeed,
@@ -84,19 +83,19 @@ public sealed class LabViewBuilder
             InitialScenario = run.Options,
         });
         view = captionWriter.AddTo(view, run.Narrator, run.Narration.Moments);
-        return player.IsPlaying || player.IsSeeking ? view : AddFlights(cluster, view);
+        return player.IsPlaying || player.IsMoving ? view : AddFlights(cluster, view);
     }
 
-    private LabView AddSelection(LabRun run, LabView view)
+    private static LabView AddSelection(LabRun run, LabView view)
     {
-        var state = run.FindNode(Selected) is { } id ? run.Cluster.View(id) : null;
+        var state = run.Selected is { } id ? run.Cluster.View(id) : null;
         return view with
         {
             Selected = state is null ? null : NodeOf(run, state.Id),
             SelectedState = state,
             SelectedLog = state is null ? null : UserNode.Of(run.Cluster.Node(state.Id))?.ReadLog(),
             SelectedBeliefs = state is null ? [] : BeliefsOf(run, state),
-            SelectedFlight = SelectedFlight is { } flight ? FindFlight(run, flight) : null,
+            SelectedFlight = run.SelectedFlight is { } flight ? FindFlight(run, flight) : null,
         };
     }
 
@@ -107,10 +106,13 @@ public sealed class LabViewBuilder
         .Select(index => (NodeId?)new NodeId(index))
         .FirstOrDefault(id => id is { } node && cluster.Condition(node) is { IsUp: true, IsPaused: false });
 
-    private static LabStatus StatusOf(LabPlayer player, bool isParked) =>
-        isParked && player.IsPlaying ? LabStatus.Parked
-        : player.IsSeeking ? LabStatus.Seeking
-        : player.IsPlaying ? LabStatus.Live : LabStatus.Paused;
+    private static LabStatus StatusOf(LabPlayer player, bool isParked) => player switch
+    {
+        { IsPlaying: true } when isParked => LabStatus.Parked,
+        { IsMoving: true } => LabStatus.Seeking,
+        { IsPlaying: true } => LabStatus.Live,
+        _ => LabStatus.Paused,
+    };
 
     private static ClusterNode NodeOf(LabRun run, NodeId id)
     {

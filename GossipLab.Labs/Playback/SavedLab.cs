@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback.Rules;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Scenarios;
@@ -21,6 +22,18 @@ public sealed record SavedLab(Scenario Initial, Scenario Played, SavedPlayback P
         RespectNullableAnnotations = true,
         RespectRequiredConstructorParameters = true,
     };
+
+    /// <summary>Returns the state of a player that does not replay its history at present.</summary>
+    public static SavedLab Of(LabPlayer player)
+    {
+        var run = player.Run;
+        var history = run.History;
+        return new SavedLab(run.Options, history.ToScenario(), new SavedPlayback(
+            [.. history.Branches.Select(branch => SavedPosition.Of(branch.Edge))],
+            history.Branches.TakeWhile(branch => branch != history.Branch).Count(), SavedPosition.Of(history.Position),
+            player.IsPlaying, player.Pace, run.Selected?.Index, run.Lens?.Index, run.Rules.CustomConditions,
+            run.Rules.PausesOnViolation));
+    }
 
     /// <summary>Returns both scenarios as JSON; null if one is too large to be read again.</summary>
     public string? WriteRun()
@@ -91,6 +104,31 @@ public sealed record SavedPlayback(
         && Enum.IsDefined(Pace.Kind) && Pace.Speed is >= Pace.Slowest and <= Pace.Fastest
         && Selected is null or >= 0 && Lens is null or >= 0
         && Rules.Count <= RuleWatch.MaxCustom && Rules.All(rule => rule is not null);
+
+    /// <summary>Applies the settings to a new run, and begins the jump through its branches to the position.</summary>
+    internal Jump RestoreIn(LabRun run)
+    {
+        run.Selected = Selected is { } selected ? new NodeId(selected) : null;
+        run.Lens = Lens is { } lens ? new NodeId(lens) : null;
+        run.Rules.PausesOnViolation = PausesOnViolation;
+        foreach (var rule in Rules)
+        {
+            run.Rules.Add(rule);
+        }
+
+        // A branch of a scenario opens when its parent passes the fork, and parents come first.
+        var stops = Edges.Index().Append((Index: Branch, Item: Position));
+        return Jump.Through(
+            run.History, new Instant(Position.Microseconds), stops.Select(stop => ReplayTo(stop.Index, stop.Item)));
+
+        Action ReplayTo(int number, SavedPosition position) => () =>
+        {
+            if (run.History.Branches.FirstOrDefault(branch => branch.ScenarioNumber == number) is { } branch)
+            {
+                run.History.BeginTravel(branch, position.ToDestination());
+            }
+        };
+    }
 }
 
 /// <summary>A position in a branch, as plain numbers.</summary>

@@ -130,11 +130,17 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
     public IAsyncEnumerable<byte[]> FramesAsync(CancellationToken cancel) => _stage.WatchAsync(_pump.Wake, cancel);
 
     /// <inheritdoc/>
-    public async ValueTask<string?> PostAsync(ClusterCommand command)
+    public async ValueTask<Refusal?> PostAsync(ClusterCommand command)
     {
         var (error, life) = await _pump.AskAsync(() => Accept(command)).ConfigureAwait(false);
-        return error ?? (_reader is INodeFleet fleet
-            ? await ExecuteAsync(fleet, command, life).ConfigureAwait(false) : null);
+        if (error is not null)
+        {
+            return new Refusal(RefusalKind.Invalid, error);
+        }
+
+        var failure = _reader is INodeFleet fleet
+            ? await ExecuteAsync(fleet, command, life).ConfigureAwait(false) : null;
+        return failure is null ? null : new Refusal(RefusalKind.Failed, failure);
     }
 
     /// <summary>Returns the host and port of a node, also of a spare one; null if there is no such node.</summary>

@@ -2,8 +2,8 @@ using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Node.Settings;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons.Stories;
-using GossipLab.Teaching.Storytelling;
 
 namespace GossipLab.Operations.Storytelling;
 
@@ -13,40 +13,44 @@ namespace GossipLab.Operations.Storytelling;
 /// </summary>
 public static class TerminalLines
 {
-    private const int FirstPort = SimulatedStoryPlayer.FirstPort;
+    private const int FirstPort = SimulatedStory.FirstPort;
 
-    /// <summary>Returns the lines for the commands of the present step, and for its reads once it is done.</summary>
-    public static IReadOnlyList<TerminalLine> Of(StoryPlayer player)
+    /// <summary>Returns the lines for the commands of a step, and for its reads once it is done.</summary>
+    /// <param name="slide">A step of a story; one of a lesson has no lines.</param>
+    public static IReadOnlyList<TerminalLine> Of(Slide slide)
     {
-        ArgumentNullException.ThrowIfNull(player);
-        var settings = player.Story.Steps.Take(player.Index + 1).Last(step => step.NewCluster is not null).NewCluster!;
-        var added = player.Before.Beliefs.Nodes;
-        var starts = player.Step.NewCluster is { } cluster
+        if (slide is not { Story: { } action, Lesson.Story.Steps: var steps })
+        {
+            return [];
+        }
+
+        var settings = steps.Take(slide.Index + 1).Select(step => step.NewCluster).OfType<Scenario>().Last();
+        var starts = action.Step.NewCluster is { } cluster
             ? Enumerable.Range(0, cluster.Nodes).ToList()
-            : [.. player.Commands.OfType<AddNode>().Select(_ => added++)];
-        var lines = starts.Take(1).Select(index => Start(player, new NodeId(index), settings)).ToList();
+            : [.. Enumerable.Range(action.Before.Beliefs.Nodes, action.Commands.Count(one => one is AddNode))];
+        var lines = starts.Take(1).Select(index => Start(action, new NodeId(index), settings)).ToList();
         if (starts.Count > 1)
         {
             lines.Add(FormattableString.Invariant($"# and {starts.Count - 1} more, each with --join"));
         }
 
         // Sets at the same time are sent by background jobs of the shell.
-        var suffix = player.Commands.Count(command => command is SetValue) > 1 ? " &" : "";
-        lines.AddRange(player.Commands.Select(command => command is RestartNode restart
-            ? Start(player, restart.Node, settings) : LineOf(player, command, suffix)).OfType<string>());
+        var suffix = action.Commands.Count(command => command is SetValue) > 1 ? " &" : "";
+        lines.AddRange(action.Commands.Select(command => command is RestartNode restart
+            ? Start(action, restart.Node, settings) : LineOf(action, command, suffix)).OfType<string>());
         return
         [
             .. lines.Select(line => new TerminalLine(line, null)),
-            .. (player.Outcome?.Answers ?? []).Select(read => new TerminalLine(
-                $"curl {player.AccessTo(read.Node).Address}/get",
+            .. (action.Outcome?.Answers ?? []).Select(read => new TerminalLine(
+                $"curl {action.AccessTo(read.Node).Address}/get",
                 read.Value?.ToString(CultureInfo.InvariantCulture) ?? "no answer")),
         ];
     }
 
-    private static string? LineOf(StoryPlayer player, ClusterCommand command, string suffix)
+    private static string? LineOf(StoryAction action, ClusterCommand command, string suffix)
     {
         var node = CommandValidator.NodeOf(command);
-        var access = node.IsValid ? player.AccessTo(node) : new NodeAccess("");
+        var access = node.IsValid ? action.AccessTo(node) : new NodeAccess("");
         var token = access.TokenFile is { } file ? $"-H \"Authorization: Bearer $(cat {file})\" " : "";
         string Signal(string name) => access.ProcessId is { } id
             ? FormattableString.Invariant($"kill -{name} {id}") : $"pkill -{name} -f 'GossipLab.Node.*name {node} '";
@@ -61,15 +65,21 @@ public static class TerminalLines
         };
     }
 
-    private static string Start(StoryPlayer player, NodeId node, Scenario settings)
+    private static string Start(StoryAction action, NodeId node, Scenario settings)
     {
-        if (player is RealStoryPlayer)
+        if (action.AccessTo(node).IsManaged)
         {
-            return $"# GossipLab starts the process of {node}"; // With the secret of the cluster, on a free port.
+            return $"# GossipLab starts the process of {node}";
         }
 
-        var contact = node.Index > 0 ? 0 : player.Step.NewCluster is null ? 1 : (int?)null;
-        var (own, usual) = (settings.Node, new NodeSettings().Protocol);
+        int? contact = (node.Index, action.Step.NewCluster) switch
+        {
+            ( > 0, _) => 0,
+            (_, null) => 1,
+            _ => null,
+        };
+        var own = settings.Node;
+        var usual = new NodeSettings().Protocol;
         FormattableString?[] parts =
         [
             $"dotnet run --project GossipLab.Node -- --name {node} --port {FirstPort + node.Index}",

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using GossipLab.Core.Hosting;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
@@ -68,7 +69,7 @@ public sealed class ClassDirectory : IAsyncDisposable
     /// <param name="isFromNetwork">Whether the request came through the port for the local network.</param>
     /// <param name="live">The class; null if there is an error.</param>
     /// <returns>Null, or the error.</returns>
-    public string? TryCode(string? code, string address, bool isFromNetwork, out LiveClass? live)
+    public Refusal? TryCode(string? code, string address, bool isFromNetwork, out LiveClass? live)
     {
         live = null;
         lock (_lock)
@@ -82,7 +83,7 @@ public sealed class ClassDirectory : IAsyncDisposable
             var count = _wrongCodes.GetValueOrDefault(address);
             if (count >= Limits.MaxWrongCodes || _wrongCodes.Count >= MaxAddresses)
             {
-                return ClassText.TooManyWrongCodes;
+                return ClassRefusals.TooManyWrongCodes;
             }
 
             live = Find(code, isFromNetwork);
@@ -91,7 +92,7 @@ public sealed class ClassDirectory : IAsyncDisposable
                 _wrongCodes[address] = count + 1;
             }
 
-            return live is null ? ClassText.WrongCode : null;
+            return live is null ? ClassRefusals.WrongCode : null;
         }
     }
 
@@ -100,7 +101,7 @@ public sealed class ClassDirectory : IAsyncDisposable
     /// <param name="content">What the class will do.</param>
     /// <param name="lab">The lab to continue, for that kind of content.</param>
     /// <returns>Null, or the reason why nothing has changed.</returns>
-    public async Task<string?> StartAsync(Visitor teacher, ClassContent content, SavedLab? lab = null)
+    public async Task<Refusal?> StartAsync(Visitor teacher, ClassContent content, SavedLab? lab = null)
     {
         LiveClass? live;
         bool isNew;
@@ -110,15 +111,19 @@ public sealed class ClassDirectory : IAsyncDisposable
             isNew = live is null;
             if (!teacher.IsTeacher || (isNew && _classes.Count >= Limits.MaxCount))
             {
-                return teacher.IsTeacher ? ClassText.TooManyClasses(Limits.MaxCount) : ClassText.OnlyTeachers;
+                return teacher.IsTeacher ? ClassRefusals.TooManyClasses(Limits.MaxCount) : ClassRefusals.OnlyTeachers;
             }
 
             live ??= Add(teacher);
         }
 
-        var error = await live.ShowAsync(content, lab);
-        await (isNew && error is not null ? CloseAsync(live) : Task.CompletedTask);
-        return error;
+        var refusal = await live.ShowAsync(content, lab);
+        if (isNew && refusal is not null)
+        {
+            await CloseAsync(live);
+        }
+
+        return refusal;
     }
 
     /// <summary>Ends a class and deletes everything about it.</summary>

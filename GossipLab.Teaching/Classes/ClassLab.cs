@@ -1,6 +1,5 @@
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
-using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Teaching.Classes;
 
@@ -12,14 +11,14 @@ internal sealed class ClassLab
     private (int Epoch, long Event, long At, LabStatus Status, int Commands, int Branches)? _saved;
 
     /// <param name="labs">The labs of the server.</param>
-    /// <param name="scenario">The run.</param>
+    /// <param name="scene">The run.</param>
     /// <param name="start">The initial playback settings.</param>
     /// <param name="changed">Called when the view of the lab has changed.</param>
     /// <exception cref="LabLimitException">The server has no room for the lab.</exception>
-    public ClassLab(LabDirectory labs, Scenario scenario, LabStart start, Func<Task> changed)
+    public ClassLab(LabDirectory labs, Scene scene, LabStart start, Func<Task> changed)
     {
         _labs = labs;
-        Lab = labs.OpenKept(scenario, start);
+        Lab = labs.OpenKept(scene, start);
         _subscription = Lab.Subscribe(changed, new Visitor { IsConnected = false });
     }
 

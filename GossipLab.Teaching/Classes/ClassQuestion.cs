@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Questions;
 
@@ -37,6 +38,12 @@ public sealed record ClassQuestion(
 {
     private const double MaxNumber = 1e12;
 
+    /// <summary>The number of the vote on this question, from 1.</summary>
+    public int Round { get; init; } = 1;
+
+    /// <summary>Whether the first answer is graded and cannot be changed, so that a phone asks to confirm it.</summary>
+    public bool IsFinal { get; init; }
+
     // A number with a unit is a count or a duration.
     private double MinNumber => Unit.Length == 0 ? -MaxNumber : 0;
 
@@ -59,7 +66,19 @@ public sealed record ClassQuestion(
     }
 
     /// <summary>Returns why numbers are no answer to this question; null if they are one, or are empty.</summary>
-    public string? FindError(IReadOnlyList<double> values) => values.Count == 0 ? null : Kind switch
+    public Refusal? FindRefusal(IReadOnlyList<double> values) =>
+        values.Count > 0 && FindError(values) is { } error ? new Refusal(RefusalKind.Invalid, error) : null;
+
+    /// <summary>Returns a valid answer in words.</summary>
+    public string Format(IReadOnlyList<double> values) => values.Count == 0 ? LessonText.NoIdea : Kind switch
+    {
+        AnswerKind.Number => $"{Phrase.FormatNumber(values[0])} {(values[0] == 1 ? Unit.TrimEnd('s') : Unit)}".Trim(),
+        AnswerKind.Node => new NodeId((int)values[0]).ToString(),
+        AnswerKind.Curve => string.Join(" · ", values.Select(Phrase.FormatNumber)),
+        _ => string.Join(" → ", values.Select(option => Options[(int)option])),
+    };
+
+    private string? FindError(IReadOnlyList<double> values) => Kind switch
     {
         AnswerKind.Number => values is [var number and <= MaxNumber] && number >= MinNumber
             ? null : ClassText.NumberRange(MinNumber, MaxNumber),
@@ -69,15 +88,6 @@ public sealed record ClassQuestion(
             ? null : LessonText.AnswerWanted,
         _ => values.Count == Options.Count && values.All(height => height >= 0 && height <= Max)
             ? null : LessonText.CurveWanted,
-    };
-
-    /// <summary>Returns a valid answer in words.</summary>
-    public string Format(IReadOnlyList<double> values) => values.Count == 0 ? LessonText.NoIdea : Kind switch
-    {
-        AnswerKind.Number => $"{Phrase.FormatNumber(values[0])} {(values[0] == 1 ? Unit.TrimEnd('s') : Unit)}".Trim(),
-        AnswerKind.Node => new NodeId((int)values[0]).ToString(),
-        AnswerKind.Curve => string.Join(" · ", values.Select(Phrase.FormatNumber)),
-        _ => string.Join(" → ", values.Select(option => Options[(int)option])),
     };
 
     private static bool IsIndex(double number, double count) =>

@@ -16,12 +16,28 @@ public sealed record ClassRecording(string Key, RecordingPlan Plan)
     internal static ClassRecording? Of(SavedClass saved, LessonCatalog catalog)
     {
         bool IsOver(string key) => saved.Polls.GetValueOrDefault(key)?.Phase == ClassPhase.Result;
-        var lessons =
-            from lesson in saved.Earlier.Append(saved.Content).Select(one => catalog.Find(one.Slug)).OfType<Lesson>()
-            let steps = Enumerable.Range(0, lesson.Steps.Count).Where(
-                step => IsOver(ClassPoll.KeyOf(lesson, step)) || IsOver(ClassPoll.ExerciseKeyOf(lesson))).ToList()
-            where lesson.Story is not null || steps.Count > 0
-            select new ClassRecording($"{lesson.Slug} {string.Join(',', steps)}", RecordingPlan.Of(lesson, steps));
+        ClassRecording? RecordingOf(ClassContent content)
+        {
+            if (catalog.Find(content.Slug) is not { } lesson)
+            {
+                return null;
+            }
+
+            if (lesson.Story is not null)
+            {
+                return new($"{lesson.Slug} {content.Choices}", RecordingPlan.Of(lesson, content.Choices));
+            }
+
+            var steps = Enumerable.Range(0, lesson.Steps.Count)
+                .Where(step => IsOver(ClassPoll.KeyOf(lesson, step)) || IsOver(ClassPoll.ExerciseKeyOf(lesson)))
+                .ToList();
+            return steps.Count == 0
+                ? null : new($"{lesson.Slug} {string.Join(',', steps)}", RecordingPlan.Of(lesson, steps: steps));
+        }
+
+        // An activity that the class has returned to is also among the earlier ones, with its choices of that time.
+        var lessons = saved.Earlier.Where(one => !one.IsSameAs(saved.Content)).Append(saved.Content)
+            .Select(RecordingOf).OfType<ClassRecording>();
         List<ClassRecording> all =
         [
             .. lessons.DistinctBy(one => one.Key),

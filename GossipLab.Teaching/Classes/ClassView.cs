@@ -1,6 +1,6 @@
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
-using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Courses;
 
 namespace GossipLab.Teaching.Classes;
 
@@ -20,8 +20,8 @@ public sealed record ClassView(ClassPage Page)
     /// <summary>The titles of the steps; empty if the activity has none.</summary>
     public IReadOnlyList<string> Steps { get; init; } = [];
 
-    /// <summary>The label of the button that goes on within the step; null if there is nothing left to do.</summary>
-    public string? Action { get; init; }
+    /// <summary>The button that goes on within the step; null if there is nothing left to do.</summary>
+    public ClassAction? Action { get; init; }
 
     /// <summary>Whether the question can be asked a second time.</summary>
     public bool CanAskAgain { get; init; }
@@ -32,8 +32,8 @@ public sealed record ClassView(ClassPage Page)
     /// <summary>The lab on the projector; null if there is no stage.</summary>
     public Lab? Lab { get; init; }
 
-    /// <summary>The span of the run that belongs to the step; null if the run has no end.</summary>
-    public LessonScene? Scene { get; init; }
+    /// <summary>The step of the lesson or story on the projector; null for other activities.</summary>
+    public Slide? Slide { get; init; }
 
     /// <summary>Number of students who have answered the present question, or finished the exercise.</summary>
     public int Answered { get; init; }
@@ -59,6 +59,11 @@ public sealed record ClassView(ClassPage Page)
     /// <summary>A problem that the teacher should know of; null if there is none.</summary>
     public string? Problem { get; init; }
 }
+
+/// <summary>What the teacher's main button does.</summary>
+/// <param name="Id">Names the action and the state that it is meant for, so that it is carried out only once.</param>
+/// <param name="Label">The text of the button.</param>
+public sealed record ClassAction(string Id, string Label);
 
 /// <summary>A student as the teacher sees them.</summary>
 /// <param name="Number">The position in the order of joining, from 1.</param>
@@ -110,9 +115,6 @@ public sealed record ClassPage(ActivityKind Kind, string Place, string Title, st
     public IReadOnlyList<string> Names { get; init; } = [];
 }
 
-/// <summary>A text or number with its label.</summary>
-public sealed record LabeledText(string Label, string Text);
-
 /// <summary>The words around a stage.</summary>
 /// <param name="Id">Changes when the frames come from another lab.</param>
 /// <param name="Sentence">The sentence of the narrator.</param>
@@ -129,9 +131,6 @@ public sealed record StagePage(string Id, PlainSentence Sentence)
 
     internal static StagePage Of(Lab lab) => new(lab.WatchId, PlainSentence.Of(lab.View.Sentence));
 
-    internal static async Task<StagePage> OfAsync(LessonPlayer player) => Of(player.Lab) with
-    {
-        Counters = [.. (await player.ReadCountersAsync()).Select(one => new LabeledText(one.Label, one.Number))],
-        Note = player.HasScenes ? LessonText.PresenterNextRun(player.Attempt.SceneNames[player.SceneIndex]) : "",
-    };
+    internal static StagePage Of(Lab lab, Slide slide) =>
+        Of(lab) with { Counters = slide.Counters, Places = slide.Places, Note = slide.SceneLabel };
 }

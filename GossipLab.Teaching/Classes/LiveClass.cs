@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Classes.Activities;
@@ -42,7 +43,8 @@ public sealed class LiveClass : IAsyncDisposable
 
     internal LiveClass(SavedClass saved, ClassHost host)
     {
-        (_saved, _host) = (saved, host);
+        _saved = saved;
+        _host = host;
         _roster = new Roster(saved, host.Limits.MaxStudents);
         _runs = new StudentRuns(_roster, host, TouchAsync);
         _file = new ClassFile(host.Store, saved.Code, SerializeAsync, _refresh.Notify);
@@ -80,12 +82,12 @@ public sealed class LiveClass : IAsyncDisposable
     /// <summary>Begins another activity. The answers to earlier ones are kept.</summary>
     /// <param name="content">The activity.</param>
     /// <param name="lab">A lab to continue; null for the last one.</param>
-    public Task<string?> ShowAsync(ClassContent content, SavedLab? lab = null) => TeachAsync(async () =>
+    public Task<Refusal?> ShowAsync(ClassContent content, SavedLab? lab = null) => TeachAsync(async () =>
     {
-        await (_activity?.SaveAsync() ?? Task.CompletedTask);
-        if (lab is not null && lab.Write() is var text)
+        await SaveActivityAsync();
+        if (lab is not null)
         {
-            _saved.LabRun = text ?? throw new LabLimitException(ClassText.RunTooLarge);
+            _saved.LabRun = lab.Write() ?? throw new LabLimitException(ClassRefusals.RunTooLarge.Text);
         }
 
         var left = _activity is null ? null : _saved.Content;
@@ -103,35 +105,39 @@ public sealed class LiveClass : IAsyncDisposable
     });
 
     /// <summary>Goes to a step, from 0, and shows the teacher's run again.</summary>
-    public Task<string?> GoToAsync(int step) => LeadAsync(activity => activity.GoToAsync(step));
+    public Task<Refusal?> GoToAsync(int step) => LeadAsync(activity => activity.GoToAsync(step));
 
     /// <summary>Does what <see cref="ClassView.Action"/> says, unless the class has gone on in the meantime.</summary>
-    /// <param name="action">The label of the button that the teacher saw.</param>
-    public Task<string?> AdvanceAsync(string action) =>
-        LeadAsync(activity => action == _view?.Action ? activity.AdvanceAsync() : Task.CompletedTask);
+    /// <param name="actionId">The id of the action that the teacher saw.</param>
+    public Task<Refusal?> AdvanceAsync(string actionId) => LeadAsync(activity => activity.AdvanceAsync(actionId));
 
     /// <summary>Asks the question a second time, or starts a new cluster of the students.</summary>
-    public Task<string?> RepeatAsync() => LeadAsync(activity => activity.RepeatAsync());
-
-    /// <summary>Pauses the run of the step, or plays it.</summary>
-    public Task<string?> TogglePlayAsync() => LeadAsync(activity => activity.TogglePlayAsync());
+    public Task<Refusal?> RepeatAsync() => LeadAsync(activity => activity.RepeatAsync());
 
     /// <summary>Selects the node that the step of a story is about.</summary>
-    public Task<string?> ChooseAsync(NodeId node) => LeadAsync(activity => activity.ChooseAsync(node));
+    public Task<Refusal?> ChooseAsync(NodeId node) => LeadAsync(activity => activity.ChooseAsync(node));
 
     /// <summary>Changes the settings.</summary>
-    public Task<string?> ChangeAsync(Func<ClassSettings, ClassSettings> change) =>
-        TeachAsync(() => Task.FromResult(_saved.Settings = change(_saved.Settings)));
+    public Task<Refusal?> ChangeAsync(Func<ClassSettings, ClassSettings> change) => TeachAsync(() =>
+    {
+        _saved.Settings = change(_saved.Settings);
+        return Task.CompletedTask;
+    });
 
     /// <summary>Shows the branch of a student to everyone, or the teacher's run again for null.</summary>
-    public Task<string?> ProjectAsync(int? student) => TeachAsync(async () =>
+    public Task<Refusal?> ProjectAsync(int? student) => TeachAsync(() =>
     {
         _saved.Projected = student;
-        await (student is not null && _activity?.Lab is { } lab ? lab.PauseAsync() : default);
+        if (student is not null)
+        {
+            Pause(_activity?.Lab);
+        }
+
+        return Task.CompletedTask;
     });
 
     /// <summary>Removes a student and deletes their answers.</summary>
-    public Task<string?> RemoveAsync(int student) => TeachAsync(() =>
+    public Task<Refusal?> RemoveAsync(int student) => TeachAsync(() =>
     {
         if (_roster.Find(student) is { } seat)
         {
@@ -142,24 +148,47 @@ public sealed class LiveClass : IAsyncDisposable
     });
 
     /// <summary>Returns all answers as CSV.</summary>
-    public async Task<string> ToCsvAsync() => await InTurnAsync(() => Task.FromResult<string?>(_roster.ToCsv())) ?? "";
+    public async Task<string> ToCsvAsync() => await ReadAsync(_roster.ToCsv) ?? "";
 
     /// <summary>Adds a student, or does nothing if the token belongs to one.</summary>
     /// <param name="token">32 random hexadecimal digits, by which the student is recognized from now on.</param>
     /// <param name="nickname">The nickname; empty for none.</param>
-    public Task<string?> JoinAsync(string? token, string? nickname) =>
+    public Task<Refusal?> JoinAsync(string? token, string? nickname) =>
         CommitAsync(() => Task.FromResult(_roster.Add(token, nickname)));
 
     /// <summary>Carries out an action of the student with a token.</summary>
-    public Task<string?> ActAsync(string? token, StudentRequest request) =>
-        _roster.Find(token) is not { } seat ? Task.FromResult<string?>(ClassText.NotInClass)
-        : !seat.Admit(_host.Time) ? Task.FromResult<string?>(ClassText.TooFast)
-        : CommitAsync(async () =>
+    public async Task<Refusal?> ActAsync(string? token, StudentRequest request)
+    {
+        if (_roster.Find(token) is not { } seat)
         {
-            await (_activity is null ? PublishAsync(isForAll: true) : Task.CompletedTask);
+            return ClassRefusals.NotInClass;
+        }
+
+        if (!seat.Admit(_host.Time))
+        {
+            return ClassRefusals.TooFast;
+        }
+
+        // A jump in the run of one student must not hold up the class, so it happens between two turns.
+        var run = request.IsForOwnRun ? await ReadAsync(() => RunOf(seat)) : null;
+        if (run is not null && await run.ActAsync(request) is { } refusal)
+        {
+            return refusal;
+        }
+
+        return await CommitAsync(async () =>
+        {
+            if (_roster.Find(token) != seat)
+            {
+                return ClassRefusals.NotInClass;
+            }
+
             seat.IsStale = true;
-            return _roster.Find(token) == seat ? await ActAsync(seat, request) : ClassText.NotInClass;
+            var result = run is null ? await ActAsync(seat, request) : null;
+            await StudentRuns.SaveAsync(seat);
+            return result;
         });
+    }
 
     /// <summary>Returns the stream of a student, as <see cref="Seat"/> describes it; null for a wrong token.</summary>
     public IAsyncEnumerable<byte[]>? FollowAsync(string? token, CancellationToken cancel) =>
@@ -167,18 +196,13 @@ public sealed class LiveClass : IAsyncDisposable
 
     /// <summary>Returns what a student can take home: their branch, or what the class has finished.</summary>
     /// <returns>Null if there is nothing yet, and for a wrong token.</returns>
-    public async Task<ClassRecording?> FindRecordingAsync(string? token)
+    public Task<ClassRecording?> FindRecordingAsync(string? token) => ReadAsync(() => _roster.Find(token) switch
     {
-        ClassRecording? found = null;
-        await InTurnAsync(() =>
-        {
-            found = _roster.Find(token) is not { } seat || !seat.Admit(_host.Time) ? null
-                : seat.Student.IsAway ? ClassRecording.Of(seat.Student.Branch, ClassText.OwnBranch)
-                : ClassRecording.Of(_saved, _host.Lessons);
-            return Task.FromResult<string?>(null);
-        });
-        return found;
-    }
+        { } seat when !seat.Admit(_host.Time) => null,
+        { Student: { IsAway: true } student } => ClassRecording.Of(student.Branch, ClassText.OwnBranch),
+        not null => ClassRecording.Of(_saved, _host.Lessons),
+        _ => null,
+    });
 
     /// <summary>Closes the labs and ends all streams. The file stays.</summary>
     public async ValueTask DisposeAsync()
@@ -193,7 +217,7 @@ public sealed class LiveClass : IAsyncDisposable
                 seat.End();
             }
 
-            return Task.FromResult<string?>(null);
+            return Task.FromResult<Refusal?>(null);
         });
         await _file.StoreAsync(); // A write that has begun ends before the file can be deleted.
         _refreshing.Dispose();
@@ -207,28 +231,39 @@ public sealed class LiveClass : IAsyncDisposable
         await InTurnAsync(async () =>
         {
             hasChanged = await _runs.TickAsync(_saved.Projected);
-            hasChanged |= _activity is not null && await _activity.SaveAsync();
+            hasChanged |= await SaveActivityAsync();
             return null;
         });
-        await (hasChanged || _file.Error is not null ? _file.StoreAsync() : Task.CompletedTask);
+        if (hasChanged || _file.Error is not null)
+        {
+            await _file.StoreAsync();
+        }
     }
 
-    private Task<string?> LeadAsync(Func<ClassActivity, Task> act) => TeachAsync(() =>
+    // The class does not wait for a jump that the lab has to finish first.
+    private static void Pause(Lab? lab) => lab?.SendAsync(new Pause()).Observe();
+
+    private Task<Refusal?> LeadAsync(Func<ClassActivity, Task> act) => TeachAsync(async () =>
     {
         _saved.Projected = null;
-        return _activity is null ? Task.CompletedTask : act(_activity);
+        if (_activity is not null)
+        {
+            await act(_activity);
+        }
     });
 
     // The phones see a step of the teacher before it is written.
-    private Task<string?> TeachAsync(Func<Task> act) => CommitAsync(async () =>
+    private Task<Refusal?> TeachAsync(Func<Task> act) => CommitAsync(async () =>
     {
         await act();
         await PublishAsync(isForAll: true);
-        await (_activity?.SaveAsync() ?? Task.CompletedTask);
+        await SaveActivityAsync();
         return null;
     });
 
-    private async Task<string?> CommitAsync(Func<Task<string?>> change)
+    private async Task<bool> SaveActivityAsync() => _activity is not null && await _activity.SaveAsync();
+
+    private async Task<Refusal?> CommitAsync(Func<Task<Refusal?>> change)
     {
         var error = await InTurnAsync(change);
         if (error is null)
@@ -240,16 +275,16 @@ public sealed class LiveClass : IAsyncDisposable
         return error;
     }
 
-    private async Task<string?> InTurnAsync(Func<Task<string?>> act)
+    private async Task<Refusal?> InTurnAsync(Func<Task<Refusal?>> act)
     {
         await _turn.WaitAsync();
         try
         {
-            return IsClosed ? ClassText.NotInClass : await act();
+            return IsClosed ? ClassRefusals.NotInClass : await act();
         }
         catch (LabLimitException limit)
         {
-            return limit.Message;
+            return new Refusal(RefusalKind.Full, limit.Message);
         }
         finally
         {
@@ -257,20 +292,30 @@ public sealed class LiveClass : IAsyncDisposable
         }
     }
 
-    private async Task<byte[]?> SerializeAsync()
+    // Returns null if the class has ended.
+    private async Task<T?> ReadAsync<T>(Func<T?> read)
+        where T : class
     {
-        byte[]? content = null;
-        await InTurnAsync(() =>
+        await _turn.WaitAsync();
+        try
         {
-            content = ClassFile.Serialize(_saved);
-            return Task.FromResult<string?>(null);
-        });
-        return content;
+            return IsClosed ? null : read();
+        }
+        finally
+        {
+            _turn.Release();
+        }
     }
 
-    private async Task<string?> ActAsync(Seat seat, StudentRequest request)
+    private Task<byte[]?> SerializeAsync() => ReadAsync(() => ClassFile.Serialize(_saved));
+
+    private async Task<Refusal?> ActAsync(Seat seat, StudentRequest request)
     {
-        string? error = null;
+        if (_activity is null)
+        {
+            await PublishAsync(isForAll: true); // Opens the activity.
+        }
+
         switch (request.Action)
         {
             case StudentAction.Leave:
@@ -280,25 +325,22 @@ public sealed class LiveClass : IAsyncDisposable
                 return _roster.Name(seat.Student, request.Nickname);
             case StudentAction.Return:
                 seat.Student.IsAway = false;
-                await (seat.Run is { IsBranch: true } left ? left.Lab.Lab.PauseAsync() : default);
-                break;
+                Pause(seat.Run is { IsBranch: true } left ? left.Lab.Lab : null);
+                return null;
             case StudentAction.Branch when _view is { Page.CanBranch: true, Lab: { } lab }:
                 _runs.Branch(seat, lab.View);
-                break;
-            case not (StudentAction.Answer or StudentAction.Branch or StudentAction.Watch) when RunOf(seat) is { } run:
-                error = await run.ActAsync(request);
-                break;
+                return null;
             default:
-                error = _activity is null ? ClassText.NotNow : await _activity.ActAsync(seat, request);
-                break;
+                return _activity is null ? ClassRefusals.NotNow : await _activity.ActAsync(seat, request);
         }
-
-        await StudentRuns.SaveAsync(seat);
-        return error;
     }
 
-    private StudentRun? RunOf(Seat seat) =>
-        seat.Student.IsAway ? _runs.FindBranch(seat) : seat.Run is { IsBranch: false } run ? run : null;
+    private StudentRun? RunOf(Seat seat) => seat switch
+    {
+        { Student.IsAway: true } => _runs.FindBranch(seat),
+        { Run: { IsBranch: false } exercise } => exercise,
+        _ => null,
+    };
 
     private Task TouchAsync(Seat seat)
     {
@@ -315,20 +357,28 @@ public sealed class LiveClass : IAsyncDisposable
         try
         {
             await (next ?? throw new LabLimitException(ClassText.LessonGone)).OpenAsync();
-            (_activity, next, before, _problem) = (next, _activity, _saved.Content, null);
         }
-        finally
+        catch
         {
             next?.Dispose();
             _saved.Content = before;
+            throw;
         }
+
+        _activity?.Dispose();
+        _activity = next;
+        _problem = null;
     }
 
     private async Task<ClassView> DescribeAsync()
     {
         try
         {
-            await (_activity is null ? OpenAsync(_saved.Content) : Task.CompletedTask);
+            if (_activity is null)
+            {
+                await OpenAsync(_saved.Content);
+            }
+
             return await _activity!.DescribeAsync(); // It was opened.
         }
         catch (LabLimitException limit)
@@ -347,7 +397,7 @@ public sealed class LiveClass : IAsyncDisposable
         {
             var row = rows.First(row => row.Number == _saved.Projected);
             var page = view.Page with { Stage = StagePage.Of(branch) with { Note = ClassText.BranchOf(row.Name) } };
-            view = view with { Page = page, Lab = branch, Scene = null, Chosen = null, Projected = row };
+            view = view with { Page = page, Lab = branch, Slide = null, Chosen = null, Projected = row };
         }
 
         _view = view with
@@ -357,13 +407,17 @@ public sealed class LiveClass : IAsyncDisposable
             Settings = Settings,
             Students = rows,
             HasLabRun = _saved.LabRun is not null,
-            Problem = _problem ?? (_file.Error is { } error ? ClassText.NotStored(error) : null),
+            Problem = _problem ?? view.Problem ?? (_file.Error is { } error ? ClassText.NotStored(error) : null),
         };
         _teachers.Notify();
 
         var shared = JsonSerializer.SerializeToUtf8Bytes(view.Page, Json);
         var isNew = !shared.AsSpan().SequenceEqual(_shared);
-        _shared = isNew ? shared : _shared;
+        if (isNew)
+        {
+            _shared = shared; // Seats compare it by reference.
+        }
+
         var gap = TimeSpan.FromMilliseconds((int)(1000 * rows.Count(row => row.IsConnected) / FramesPerSecond));
         foreach (var seat in _roster.Seats.Where(seat => seat.IsConnected && (isNew || isForAll || seat.IsStale)))
         {

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using GossipLab.Labs.Clusters;
 
 namespace GossipLab.Teaching.Classes;
 
@@ -33,12 +34,12 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
 
     /// <summary>Adds a student. The browser chooses the token, so that it can repeat a request safely.</summary>
     /// <returns>Null, or the reason why the student cannot join.</returns>
-    public string? Add(string? token, string? nickname)
+    public Refusal? Add(string? token, string? nickname)
     {
         var name = Tidy(nickname);
         if (token?.Length != TokenLength || !token.All(char.IsAsciiHexDigit))
         {
-            return ClassText.BadToken;
+            return ClassRefusals.BadToken;
         }
 
         if (Find(token) is not null)
@@ -46,26 +47,41 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
             return null;
         }
 
-        var error = saved.Settings.IsLocked ? ClassText.Locked
-            : saved.Students.Count >= maxStudents ? ClassText.Full(maxStudents) : FindError(name);
-        if (error is null)
+        if (saved.Settings.IsLocked)
         {
-            var student = new Student(++saved.Joined, name, HashOf(token));
-            _seats[student.TokenHash] = new Seat(student);
-            saved.Students.Add(student);
+            return ClassRefusals.Locked;
         }
 
-        return error;
+        if (saved.Students.Count >= maxStudents)
+        {
+            return ClassRefusals.Full(maxStudents);
+        }
+
+        if (FindRefusal(name) is { } refusal)
+        {
+            return refusal;
+        }
+
+        saved.Joined++;
+        var student = new Student(saved.Joined, name, HashOf(token));
+        _seats[student.TokenHash] = new Seat(student);
+        saved.Students.Add(student);
+        return null;
     }
 
     /// <summary>Gives a nickname to a student who has none. One that the teacher has seen cannot change.</summary>
     /// <returns>Null, or the reason why the student cannot have it.</returns>
-    public string? Name(Student student, string? nickname)
+    public Refusal? Name(Student student, string? nickname)
     {
         var name = Tidy(nickname);
-        var error = student.Nickname.Length > 0 || saved.Settings.IsLocked ? ClassText.NotAllowed : FindError(name);
-        student.Nickname = error is null ? name : student.Nickname;
-        return error;
+        var isFixed = student.Nickname.Length > 0 || saved.Settings.IsLocked;
+        var refusal = isFixed ? ClassRefusals.NotAllowed : FindRefusal(name);
+        if (refusal is null)
+        {
+            student.Nickname = name;
+        }
+
+        return refusal;
     }
 
     /// <summary>Deletes a student with all their answers.</summary>
@@ -97,9 +113,17 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
     private static string Tidy(string? nickname) =>
         string.Join(' ', (nickname ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 
-    private string? FindError(string name) => !IsNickname(name) ? ClassText.BadNickname(MaxNickname)
-        : name.Length > 0 && saved.Students.Exists(
-            other => other.Nickname.Equals(name, StringComparison.OrdinalIgnoreCase)) ? ClassText.NicknameTaken : null;
+    private Refusal? FindRefusal(string name)
+    {
+        if (!IsNickname(name))
+        {
+            return ClassRefusals.BadNickname(MaxNickname);
+        }
+
+        var isTaken = name.Length > 0
+            && saved.Students.Any(other => other.Nickname.Equals(name, StringComparison.OrdinalIgnoreCase));
+        return isTaken ? ClassRefusals.NicknameTaken : null;
+    }
 
     // A spreadsheet would take a text that begins with one of these signs for a formula.
     private static string CellOf(object value)

@@ -106,8 +106,8 @@ public enum StudentAction
     /// <summary>Plays or pauses the student's own run.</summary>
     Play,
 
-    /// <summary>Goes to a moment of the student's own run.</summary>
-    Scrub,
+    /// <summary>Jumps to a moment of the student's own run.</summary>
+    Jump,
 
     /// <summary>Sets a value at a node.</summary>
     Set,
@@ -149,4 +149,8 @@ public sealed record StudentRequest(StudentAction Action)
 
     /// <summary>The nickname that the student chooses.</summary>
     public string? Nickname { get; init; }
+
+    /// <summary>Whether the action goes to the student's own run, if they have one.</summary>
+    internal bool IsForOwnRun => Action is StudentAction.Play or StudentAction.Jump or StudentAction.Set
+        or StudentAction.Crash or StudentAction.Pause or StudentAction.Resume or StudentAction.Restart;
 }

@@ -3,15 +3,17 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Courses;
 
 namespace GossipLab.Teaching.Classes;
 
 /// <summary>A run that one student controls: a branch of the teacher's run, or a run of an exercise.</summary>
 /// <param name="lab">The lab of the run.</param>
 /// <param name="exercise">The player of an exercise, whose run cannot be changed; null for a branch.</param>
-internal sealed class StudentRun(ClassLab lab, LessonPlayer? exercise = null)
+internal sealed class StudentRun(ClassLab lab, CoursePlayer? exercise = null)
 {
+    private const long MaxMs = 365 * TimeSpan.MillisecondsPerDay;
+
     public ClassLab Lab => lab;
 
     public bool IsBranch => exercise is null;
@@ -27,40 +29,43 @@ internal sealed class StudentRun(ClassLab lab, LessonPlayer? exercise = null)
         _ => null,
     };
 
+    /// <summary>Carries out an action on the run. It completes when the run has arrived.</summary>
     /// <returns>Null, or the reason why nothing has changed.</returns>
-    public async Task<string?> ActAsync(StudentRequest request)
+    public async Task<Refusal?> ActAsync(StudentRequest request)
     {
-        var (own, view) = (lab.Lab, lab.Lab.View);
-        switch (request.Action)
+        PlaybackRequest[] requests = request.Action switch
         {
-            case StudentAction.Play when exercise is not null:
-                await exercise.TogglePlayAsync();
-                return null;
-            case StudentAction.Play:
-                await (view.Status == LabStatus.Paused ? own.PlayAsync() : own.PauseAsync());
-                return null;
-            case StudentAction.Scrub:
-                var last = (long)Math.Ceiling(view.Timeline.Branch.Edge.Milliseconds);
-                await own.ScrubAsync(Instant.Zero + TimeSpan.FromMilliseconds(Math.Clamp(request.Number, 0, last)));
-                return null;
-            case var _ when IsBranch && CommandOf(request, new NodeId(request.Node)) is { } command:
-                var error = await own.PostAsync(command);
-                await (error is null ? own.PlayAsync() : default);
-                return error;
-            default:
-                return ClassText.NotNow;
-        }
+            StudentAction.Play => [new TogglePlay()],
+            StudentAction.Jump => [new JumpTo(Instant.FromMilliseconds(Math.Clamp(request.Number, 0, MaxMs)))],
+            _ when IsBranch && CommandOf(request, new NodeId(request.Node)) is { } command =>
+                [new PostCommand(command), new Play()],
+            _ => [],
+        };
+        return requests.Length == 0 ? ClassRefusals.NotNow : (await lab.Lab.SendAsync(requests)).Refusal;
     }
 
     public async Task<RunPage> DescribeAsync()
     {
-        var stage = exercise is null ? StagePage.Of(lab.Lab) : await StagePage.OfAsync(exercise);
+        var stage = StagePage.Of(lab.Lab);
+        if (exercise is not null)
+        {
+            await exercise.UpdateAsync();
+            stage = StagePage.Of(lab.Lab, exercise.Slide);
+        }
+
         var view = lab.Lab.View;
-        var states = view.NodeRows.Select(node => !node.IsUp ? 'd' : node.Process == ProcessState.Paused ? 'p' : 'r');
-        return new RunPage(stage, view.Status != LabStatus.Paused, exercise?.Scene.Start.Milliseconds ?? 0,
-            view.Now.Milliseconds, (exercise?.Scene.End ?? view.Timeline.Branch.Edge).Milliseconds, view.Nodes,
-            string.Concat(states));
+        var start = IsBranch ? null : view.Scene.Start;
+        var end = view.Scene.End ?? view.Timeline.Branch.Edge;
+        return new RunPage(stage, view.IsPlaying, start?.Milliseconds ?? 0, view.Now.Milliseconds, end.Milliseconds,
+            view.Nodes, string.Concat(view.NodeRows.Select(LetterOf)));
     }
 
     public void Close() => lab.Close();
+
+    private static char LetterOf(ClusterNode node) => node switch
+    {
+        { IsUp: false } => 'd',
+        { Process: ProcessState.Paused } => 'p',
+        _ => 'r',
+    };
 }

@@ -1,6 +1,5 @@
 using GossipLab.Labs.Playback;
-using GossipLab.Simulation.Scenarios;
-using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Courses;
 
 namespace GossipLab.Teaching.Classes;
 
@@ -19,19 +18,22 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, Func<Seat, Task
     /// <exception cref="LabLimitException">There is no room for another run.</exception>
     public void Branch(Seat seat, LabView from)
     {
-        var start = new LabStart { IsPlaying = false, PauseAt = from.Now, PauseAtEvent = from.Event };
-        Replace(seat, new StudentRun(Open(seat, from.Scenario with { Branches = [] }, start)));
+        var scene = new Scene(from.Scenario with { Branches = [] }) { Start = from.Now, StartEvent = from.Event };
+        Replace(seat, new StudentRun(Open(seat, scene)));
         seat.Student.IsAway = true;
     }
 
     /// <summary>Plays a run of an exercise for a student.</summary>
     /// <exception cref="LabLimitException">There is no room for another run.</exception>
-    public Task WatchAsync(Seat seat, LessonAttempt attempt, int scene)
+    public async Task WatchAsync(Seat seat, Course course, int step, int scene)
     {
-        var lab = Open(seat, attempt.Scenario, new LabStart { IsPlaying = false });
-        var player = new LessonPlayer(lab.Lab, attempt);
+        var lab = Open(seat, course.Lesson.Steps[step].Scenario);
+        var player = new CoursePlayer(course, lab.Lab, new CoursePosition(step));
         Replace(seat, new StudentRun(lab, player));
-        return player.ShowAsync(scene);
+        await Task.WhenAll(
+            player.Opened,
+            player.SendAsync(new CourseRequest.Answer(null)),
+            player.SendAsync(new CourseRequest.ChooseScene(scene)));
     }
 
     /// <summary>Returns the student's branch, opened again if necessary; null if there is none or no room.</summary>
@@ -85,13 +87,14 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, Func<Seat, Task
     public static void Replace(Seat seat, StudentRun? run)
     {
         seat.Run?.Close();
-        (seat.Run, seat.IsStale) = (run, true);
+        seat.Run = run;
+        seat.IsStale = true;
     }
 
-    private ClassLab Open(Seat seat, Scenario scenario, LabStart start)
+    private ClassLab Open(Seat seat, Scene scene)
     {
         CheckRoom(seat);
-        return new ClassLab(host.Labs, scenario, start, () => changed(seat));
+        return new ClassLab(host.Labs, scene, LabStart.Paused, () => changed(seat));
     }
 
     private void CheckRoom(Seat seat)

@@ -54,6 +54,15 @@ public sealed record Lesson
 
     /// <summary>Number of steps of the lesson or its story.</summary>
     public int StepCount => Story?.Steps.Count ?? Steps.Count;
+
+    /// <summary>The titles of the chapters of a story, or of the steps of a lesson.</summary>
+    public IReadOnlyList<string> Chapters => Story?.Chapters ?? [.. Steps.Select(step => step.Title)];
+
+    /// <summary>The run with which a lab for the lesson or story is opened.</summary>
+    public Scenario FirstScenario => Story?.Steps[0].NewCluster ?? Steps[0].Scenario;
+
+    /// <summary>Returns the index of the first step of one of the <see cref="Chapters"/>.</summary>
+    public int FirstStepOf(int chapter) => Story?.FirstStepOf(chapter) ?? chapter;
 }
 
 /// <summary>One step of a lesson.</summary>

@@ -7,19 +7,6 @@ using GossipLab.Teaching.Lessons.Questions;
 
 namespace GossipLab.Teaching.Lessons;
 
-/// <summary>The phases of a lesson step.</summary>
-public enum LessonPhase
-{
-    /// <summary>The learner answers the question.</summary>
-    Predict,
-
-    /// <summary>The run is playing.</summary>
-    Run,
-
-    /// <summary>The prediction and the result are shown side by side.</summary>
-    Compare,
-}
-
 /// <summary>One learner's work on one step: the prediction, the run, and its result.</summary>
 public sealed class LessonAttempt
 {
@@ -27,7 +14,7 @@ public sealed class LessonAttempt
     private const double SecondsPerScene = 3;
 
     private readonly Evaluator _evaluator = new();
-    private readonly LessonScene?[] _scenes;
+    private readonly Scene?[] _scenes;
 
     /// <summary>Creates the step before its question is answered.</summary>
     /// <param name="step">The step.</param>
@@ -40,7 +27,7 @@ public sealed class LessonAttempt
         var options = step.Question.Options;
         SceneNames = options.Any(option => option.Change is not null)
             ? [.. options.Select(option => option.Label ?? Start.FormatOrDash(option.Text))] : [""];
-        _scenes = new LessonScene?[SceneNames.Count];
+        _scenes = new Scene?[SceneNames.Count];
     }
 
     /// <summary>The step of the lesson.</summary>
@@ -51,9 +38,6 @@ public sealed class LessonAttempt
 
     /// <summary>The scenario of the run.</summary>
     public Scenario Scenario { get; }
-
-    /// <summary>The current phase of the step.</summary>
-    public LessonPhase Phase { get; private set; }
 
     /// <summary>The run at the moment where the step begins.</summary>
     public LessonRun Start { get; }
@@ -77,7 +61,7 @@ public sealed class LessonAttempt
     public IReadOnlyList<string> SceneNames { get; }
 
     /// <summary>The run of the step's own scenario, for a stage that shows only one.</summary>
-    public LessonScene OwnScene => field ??= SceneOf(Scenario, isOneOfSeveral: false);
+    public Scene OwnScene => field ??= SceneOf(Scenario, isOneOfSeveral: false);
 
     /// <summary>The introduction before the question.</summary>
     public string Text => Start.FormatOrDash(Step.Text);
@@ -115,19 +99,26 @@ public sealed class LessonAttempt
     /// <summary>
     /// The explanation of the misconception that leads to the prediction; null if there is none, and in a variation.
     /// </summary>
-    public string? Misconception
+    public string? Misconception => Prediction is { Values: [var given] } && Prediction != Answer
+        ? Misconceptions.FirstOrDefault(wrong => Math.Abs(wrong.Answer - given) < 1e-9).Text : null;
+
+    /// <summary>The expected wrong answers with their explanations; none before the run, and in a variation.</summary>
+    public IEnumerable<(double Answer, string Text)> Misconceptions
     {
         get
         {
-            if (Run is not { } run || Prediction is not { Values: [var given] } || Prediction == Answer
-                || Step.FindVariation(Scenario) is not null)
+            if (Run is not { } run || Step.FindVariation(Scenario) is not null)
             {
-                return null;
+                yield break;
             }
 
-            var model = Question.Misconceptions.FirstOrDefault(
-                model => run.Find(model.Expression) is { } number && Math.Abs(number - given) < 1e-9);
-            return model is null ? null : run.FormatOrDash(model.Text);
+            foreach (var misconception in Question.Misconceptions)
+            {
+                if (run.Find(misconception.Expression) is { } answer)
+                {
+                    yield return (answer, run.FormatOrDash(misconception.Text));
+                }
+            }
         }
     }
 
@@ -135,7 +126,7 @@ public sealed class LessonAttempt
 
     /// <summary>Returns a run that the stage shows. It is played outside of any lab at the first call.</summary>
     /// <param name="index">The index of the run in <see cref="SceneNames"/>.</param>
-    public LessonScene SceneAt(int index) => _scenes[index] ??= _scenes.Length == 1
+    public Scene SceneAt(int index) => _scenes[index] ??= _scenes.Length == 1
         ? OwnScene : SceneOf(Question.Options[index].Change?.ApplyTo(Scenario) ?? Scenario, isOneOfSeveral: true);
 
     /// <summary>Returns the text of an option.</summary>
@@ -155,20 +146,20 @@ public sealed class LessonAttempt
             _ => LessonText.OfOriginalRun(
                 LessonRun.Play(Step, Step.Scenario, _evaluator).FormatOrDash(Step.Explanation)),
         };
-        Phase = LessonPhase.Run;
     }
 
     /// <summary>Plays the step with other seeds, and updates <see cref="Band"/>.</summary>
     /// <param name="catalog">Stores the results, which all learners share.</param>
     /// <param name="watch">Watches the runs, and no longer those of the previous attempt.</param>
     /// <param name="changed">Called after every update and at the end.</param>
-    public void FollowBand(LessonCatalog catalog, JobWatch watch, Func<Task> changed)
+    public void FollowBand(LessonCatalog catalog, JobWatch watch, Action changed)
     {
         var series = catalog.RunsOf(Step, Scenario);
         watch.Start(series, () =>
         {
             Band = series.Summary ?? LessonBand.Empty;
-            return changed();
+            changed();
+            return Task.CompletedTask;
         });
     }
 
@@ -181,10 +172,7 @@ public sealed class LessonAttempt
         return other;
     }
 
-    /// <summary>Switches to the comparison after the run was shown.</summary>
-    public void Compare() => Phase = LessonPhase.Compare;
-
-    private LessonScene SceneOf(Scenario scenario, bool isOneOfSeveral)
+    private Scene SceneOf(Scenario scenario, bool isOneOfSeveral)
     {
         var isOwn = ReferenceEquals(scenario, Scenario);
         var start = (isOwn ? Start : LessonRun.AtStart(Step, scenario, _evaluator)).EndedAt;
@@ -193,14 +181,14 @@ public sealed class LessonAttempt
         // A few rounds are shown slowly enough to follow each message.
         var isShort = !isOneOfSeveral && end - start <= 4 * scenario.Node.Dissemination.Interval;
         var seconds = isOneOfSeveral ? SecondsPerScene : SecondsToWatch;
-        return new LessonScene(
-            scenario, start, end, isShort ? Pace.Watchable : Pace.At((end - start).TotalSeconds / seconds));
+        return new Scene(scenario)
+        {
+            Start = start > Instant.Zero ? start : null,
+            End = end,
+            Pace = isShort ? Pace.Watchable : Pace.At((end - start).TotalSeconds / seconds),
+            Subject = Step.View.Subject,
+            Lens = Step.View.Lens,
+            Selected = Step.View.Node,
+        };
     }
 }
-
-/// <summary>A run that the stage shows in a lesson step.</summary>
-/// <param name="Scenario">The run.</param>
-/// <param name="Start">The moment at which the step begins.</param>
-/// <param name="End">The moment at which the question is answered.</param>
-/// <param name="Pace">The playback speed: a long run takes 9 seconds, or 3 seconds if it is one of several.</param>
-public sealed record LessonScene(Scenario Scenario, Instant Start, Instant End, Pace Pace);

@@ -25,7 +25,10 @@ internal static class LessonText
     public const string ChooseNode = "Node";
     public const string Check = "Check";
     public const string NoIdea = "I don't know";
+    public const string Embed = "Open this step for embedding";
+    public const string PlayRun = "Play the run";
     public const string Skip = "Skip to end";
+    public const string NextStep = "Next step";
     public const string Next = "Next";
     public const string NextLesson = "Next lesson";
     public const string KeyPoint = "Key point:";
@@ -61,9 +64,6 @@ internal static class LessonText
     public const string PresenterWhy = "Reason";
     public const string PresenterThen = "Next";
     public const string PresenterOthers = "Other random runs:";
-    public const string PresenterRunIt = "Run";
-    public const string PresenterSkip = "Skip to end";
-    public const string PresenterNextStep = "Next step";
     public const string PresenterEnd = "End";
 
     public static string PresenterIfSomebodySays(string number) => $"If someone answers {number}";
@@ -118,7 +118,7 @@ internal static class LessonText
 
     public static string SeeInLab(string scenario) => $"In the lab: {scenario}";
 
-    public static string PresenterNextRun(string name) => $"Run: {name}";
+    public static string SceneLabel(string name) => $"Run: {name}";
 
     public static string SameIn(double percent) =>
         FormattableString.Invariant($"the same in {percent:0.#} % of runs");
@@ -210,6 +210,7 @@ internal static class LessonTestIds
     public const string Check = "lesson-check";
     public const string NoIdea = "lesson-no-idea";
     public const string Skip = "lesson-skip";
+    public const string Embed = "lesson-embed";
     public const string Next = "lesson-next";
     public const string All = "lesson-all";
     public const string Takeaway = "lesson-takeaway";

@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Frames;
@@ -42,7 +43,7 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
             {
                 // Half of the frames that fitted, because each of them will have more messages.
                 var wall = FrameInterval * (recorded.Frames.Count / 2);
-                var pace = new Pace(PaceKind.Fixed, (part.Scene.End - part.Scene.Start) / wall);
+                var pace = new Pace(PaceKind.Fixed, part.Scene.Length.GetValueOrDefault() / wall);
                 _bytes = before;
                 recorded = Record(part, pace, epoch: parts.Count + 1);
             }
@@ -59,19 +60,12 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
 
     private RecordedPart Record(RecordingPart part, Pace pace, int epoch)
     {
-        var (scenario, start, end, _) = part.Scene;
-        var run = new LabRun(scenario);
-        var player = new LabPlayer(run, new LabStart
+        var player = new LabPlayer(part.Scene with { Pace = pace }, new LabStart());
+        var run = player.Run;
+        var start = part.Scene.Start ?? Instant.Zero;
+        while (player.IsMoving && GoesOn(run))
         {
-            PauseAt = start,
-            PlaysOn = true,
-            PlaysTo = end,
-            Pace = pace,
-            Subject = part.Subject,
-        });
-        while (player.IsSeeking && GoesOn(run))
-        {
-            player.ContinueSeek(FrameBudget);
+            player.Continue(WorkBudget.Of(FrameBudget));
         }
 
         var (captions, builder, frames) = (new CaptionWriter(), new FrameBuilder(), new List<RecordedFrame>());
@@ -98,7 +92,7 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
             }
 
             player.Caption = captions.StateAt(run.Narrator, wall);
-            span = player.Advance(FrameInterval, FrameBudget);
+            span = player.Advance(FrameInterval, WorkBudget.Of(FrameBudget));
         }
 
         _events += run.Cluster.EventCount;

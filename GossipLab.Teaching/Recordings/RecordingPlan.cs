@@ -2,8 +2,8 @@ using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
-using GossipLab.Teaching.Lessons.Stories;
 
 namespace GossipLab.Teaching.Recordings;
 
@@ -31,45 +31,35 @@ public sealed record RecordingPlan(string Name, string Title, IEnumerable<Record
         var title = ScenarioLibrary.All.FirstOrDefault(entry => entry.Name == scenario.Name)?.Title ?? scenario.Name;
         var text = FormattableString.Invariant($"{Quantity.Of(scenario.Nodes, "node")}, seed {scenario.Seed}.");
         return new(scenario.Name, title,
-            [new RecordingPart(title, text, new LessonScene(scenario, Instant.Zero, end, Pace.Watchable))]);
+            [new RecordingPart(title, text, new Scene(scenario) { Start = Instant.Zero, End = end })]);
     }
 
-    /// <summary>Returns a story with its suggested nodes, or a lesson with its answers.</summary>
+    /// <summary>Returns a story, or a lesson with its answers. Each run of a step is a part.</summary>
     /// <param name="lesson">The lesson or story.</param>
-    /// <param name="steps">The indexes of the steps of a lesson to include; null for all.</param>
-    public static RecordingPlan Of(Lesson lesson, IReadOnlyCollection<int>? steps = null) => new(
-        lesson.Slug, lesson.Title, lesson.Story is { } story ? PartsOf(story)
-            : lesson.Steps.Where((_, index) => steps?.Contains(index) ?? true).Select(PartOf))
-    {
-        KeyPoint = steps is null || steps.Count == lesson.Steps.Count ? lesson.Takeaway : "",
-    };
-
-    private static IEnumerable<RecordingPart> PartsOf(Story story)
-    {
-        var (run, before) = (new StoryRun(), StoryState.Empty);
-        foreach (var step in story.Steps.Where(step => !step.IsOptional))
+    /// <param name="choices">The <see cref="Course.Choices"/> of a story's reader; empty for the suggested run.</param>
+    /// <param name="steps">The indexes of the steps to include; null for all.</param>
+    public static RecordingPlan Of(Lesson lesson, string choices = "", IReadOnlyCollection<int>? steps = null) =>
+        new(lesson.Slug, lesson.Title, SlidesOf(lesson, choices, steps).Select(RecordingPart.Of))
         {
-            var scene = run.Play(step, step.SuggestedNode);
-            var text = (step.SuggestedNode is { } node ? before with { Node = node } : before).Fill(step.Text);
-            before = scene.Outcome.State;
-            yield return new RecordingPart(
-                step.Title, text, new LessonScene(scene.Scenario, scene.Start, scene.End, Pace.Watchable))
-            {
-                Result = before.Fill(step.Result),
-                Places = step.Chapter == 0 ? story.Places : 0,
-            };
-        }
-    }
-
-    private static RecordingPart PartOf(LessonStep step)
-    {
-        var attempt = new LessonAttempt(step, step.Scenario);
-        attempt.Play(null);
-        return new RecordingPart(step.Title, $"{attempt.Text} {attempt.QuestionText}", attempt.OwnScene)
-        {
-            Result = $"{LessonText.ThisRun}: {attempt.AnswerText.TrimEnd('.')}. {attempt.Explanation}",
-            Subject = step.View.Subject,
+            KeyPoint = steps is null || steps.Count == lesson.StepCount ? lesson.Takeaway : "",
         };
+
+    // Presses "next" through each step, and returns the slide at the end of each scene.
+    private static IEnumerable<Slide> SlidesOf(Lesson lesson, string choices, IReadOnlyCollection<int>? steps)
+    {
+        var course = Course.Of(lesson);
+        var cursor = new CourseCursor(course);
+        course.Choices = choices;
+        foreach (var step in (steps ?? Enumerable.Range(0, lesson.StepCount)).Where(step => !course.IsLeftOut(step)))
+        {
+            cursor.Apply(new CourseRequest.GoTo(new CoursePosition(step)));
+            while (cursor.Describe().Next is { Kind: not SlideActionKind.NextStep } next)
+            {
+                cursor.Apply(new CourseRequest.Next(next.Id));
+                cursor.Note(cursor.Scene, hasEnded: true);
+                yield return cursor.Describe();
+            }
+        }
     }
 }
 
@@ -77,14 +67,24 @@ public sealed record RecordingPlan(string Name, string Title, IEnumerable<Record
 /// <param name="Title">The heading of the part.</param>
 /// <param name="Text">The text beside the stage.</param>
 /// <param name="Scene">The run, the span of it that is shown, and the pace.</param>
-public sealed record RecordingPart(string Title, string Text, LessonScene Scene)
+public sealed record RecordingPart(string Title, string Text, Scene Scene)
 {
     /// <summary>The text that appears at the end of the part; empty for none.</summary>
     public string Result { get; init; } = "";
 
-    /// <summary>What the stage is about; null if the subject follows the commands.</summary>
-    public StageSubject? Subject { get; init; }
-
     /// <summary>Number of places on the stage if nodes will be added; otherwise 0.</summary>
     public int Places { get; init; }
+
+    /// <summary>Returns the part for a slide at the end of its scene.</summary>
+    internal static RecordingPart Of(Slide slide)
+    {
+        var title = slide.SceneLabel.Length > 0 ? $"{slide.Title} · {slide.SceneLabel}" : slide.Title;
+        var answer = slide.Answer.Length > 0 ? $"{LessonText.ThisRun}: {slide.Answer.TrimEnd('.')}. " : "";
+        var scene = slide.Scene!; // A simulated step that has begun has a scene.
+        return new RecordingPart(title, $"{slide.Text} {slide.Question}".TrimEnd(), scene)
+        {
+            Result = answer + slide.Result,
+            Places = slide.Places,
+        };
+    }
 }

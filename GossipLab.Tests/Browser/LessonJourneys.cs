@@ -169,7 +169,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
         for (var step = 1; step <= steps; step++)
         {
             await Expect(visit.Find("lesson")).ToHaveAttributeAsync("data-step", $"{step}");
-            await Expect(visit.Find("lesson")).ToHaveAttributeAsync("data-phase", "predict");
+            await Expect(visit.Find("lesson")).ToHaveAttributeAsync("data-phase", "waiting");
             await Expect(visit.Page.Locator("#lesson-step")).ToBeFocusedAsync();
             await AnswerAsync(visit);
             await Expect(visit.Page.Locator("#lesson-skip:focus, #lesson-outcome:focus")).ToBeVisibleAsync();

@@ -18,16 +18,16 @@ public sealed class PresenterJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/present?lesson=two-truths&step=1");
         var board = visit.Find("present-board");
-        await Expect(board).ToHaveAttributeAsync("data-phase", "predict");
+        await Expect(board).ToHaveAttributeAsync("data-phase", "waiting");
         await Expect(visit.Find("present")).ToHaveAttributeAsync("data-ready", "");
         var notes = await visit.Page.RunAndWaitForPopupAsync(() => visit.Find("present-notes").ClickAsync());
         await Expect(notes.GetByTestId("speaker-notes")).ToContainTextAsync("2 values");
         await Expect(visit.Find("present-answer")).ToHaveCountAsync(0);
 
         await visit.Page.Keyboard.PressAsync("PageDown");
-        await Expect(board).ToHaveAttributeAsync("data-phase", "run");
+        await Expect(board).ToHaveAttributeAsync("data-phase", "running");
         await notes.Keyboard.PressAsync("PageDown");
-        await Expect(board).ToHaveAttributeAsync("data-phase", "compare");
+        await Expect(board).ToHaveAttributeAsync("data-phase", "done");
         await Expect(visit.Find("present-answer")).ToContainTextAsync("2 values");
         await visit.Page.Keyboard.PressAsync("PageDown");
         await Expect(board).ToHaveAttributeAsync("data-step", "2");
@@ -124,9 +124,9 @@ public sealed class PresenterJourneys(BrowserFixture browser)
         await visit.GoAsync("/present?lesson=refutation&step=4");
         await Expect(visit.Find("present")).ToHaveAttributeAsync("data-ready", "");
         await visit.Page.Keyboard.PressAsync("PageDown");
-        await Expect(visit.Find("present-board")).Not.ToHaveAttributeAsync("data-phase", "predict");
+        await Expect(visit.Find("present-board")).Not.ToHaveAttributeAsync("data-phase", "waiting");
         await visit.Page.Keyboard.PressAsync("PageDown");
-        await Expect(visit.Find("present-board")).ToHaveAttributeAsync("data-phase", "compare");
+        await Expect(visit.Find("present-board")).ToHaveAttributeAsync("data-phase", "done");
 
         foreach (var (width, height) in new[] { (1280, 720), (1440, 900) })
         {

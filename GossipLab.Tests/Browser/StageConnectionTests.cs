@@ -27,7 +27,7 @@ public sealed class StageConnectionTests(BrowserFixture browser)
     [Fact]
     public async Task A_run_is_drawn_until_all_nodes_are_informed()
     {
-        var lab = Labs.Open(Rumour(nodes: 8), new LabStart { Pace = Pace.At(10) });
+        var lab = Labs.Open(new Scene(Rumour(nodes: 8)) { Pace = Pace.At(10) }, new LabStart());
         await using var visit = await OpenAsync(lab.WatchId);
 
         await visit.Page.WaitForFunctionAsync("() => probe.stage.report().informed === 8");
@@ -44,7 +44,7 @@ public sealed class StageConnectionTests(BrowserFixture browser)
         await using var visit = await OpenAsync(lab.WatchId);
         await visit.Page.WaitForFunctionAsync("() => probe.connection.state() === 'live'");
 
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
         var now = lab.View.Now.Milliseconds;
         await visit.Page.WaitForFunctionAsync("now => probe.stage.report().playheadMs === now", now);
@@ -65,7 +65,7 @@ public sealed class StageConnectionTests(BrowserFixture browser)
     {
         var server = new LabServer();
         var labs = server.Services.GetRequiredService<LabDirectory>();
-        var lab = labs.Open(Rumour(nodes: 8), new LabStart { Pace = Pace.At(10) });
+        var lab = labs.Open(new Scene(Rumour(nodes: 8)) { Pace = Pace.At(10) }, new LabStart());
         await using var visit = await OpenAsync(lab.WatchId, server.Address);
         await visit.Page.WaitForFunctionAsync("() => probe.stage.report().informed === 8");
 

@@ -39,7 +39,8 @@ internal sealed class Layers
 
     public static Layers OfTeaching { get; } = new("GossipLab.Teaching",
         ["Lessons"],
-        ["Storytelling", "Recordings"],
+        ["Courses"],
+        ["Recordings"],
         ["Classes"]);
 
     public static Layers OfServices { get; } = new("GossipLab.Services",

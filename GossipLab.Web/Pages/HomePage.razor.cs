@@ -18,9 +18,8 @@ public sealed partial class HomePage(
     // A shared run starts again after this moment, when all nodes have the value.
     private static readonly Instant SharedEnd = Instant.FromMilliseconds(14_000);
 
+    private readonly PageLab _own = new(labs, visitor);
     private LabLink _link = null!; // Set before the first render.
-    private Lab? _lab;
-    private string? _problem;
     private string _labAddress = PageRoutes.Lab;
     private bool _waitsForPlay;
 
@@ -32,7 +31,6 @@ public sealed partial class HomePage(
             _link = _link with { Scenario = ScenarioLibrary.All[0].Scenario };
         }
 
-        // Prerendered components are discarded after the response, so they must not open a lab.
         _waitsForPlay = _link.IsStill || preferences.IsMotionReduced;
         if (!_waitsForPlay && RendererInfo.IsInteractive)
         {
@@ -42,27 +40,10 @@ public sealed partial class HomePage(
 
     private void Open()
     {
-        try
+        var scene = _link.Scene with { Cue = HomeRun.Suggested };
+        if (_own.OpenOrShare(scene, _link.Start, () => scene with { End = SharedEnd }) is { } lab)
         {
-            _lab = OpenLab(_link.Start with { Cue = HomeRun.Suggested });
-            _labAddress = LabLinkWriter.Open(_link, _lab.Id);
-        }
-        catch (LabLimitException limit)
-        {
-            _problem = limit.Message;
-        }
-    }
-
-    // On a full server all visitors see the same run.
-    private Lab OpenLab(LabStart start)
-    {
-        try
-        {
-            return labs.Open(_link.Scenario, start, visitor);
-        }
-        catch (LabLimitException)
-        {
-            return labs.Share(_link.Scenario, () => start with { RepeatsAfter = SharedEnd });
+            _labAddress = LabLinkWriter.Open(_link, lab.Id);
         }
     }
 }

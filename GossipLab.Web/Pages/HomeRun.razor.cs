@@ -42,7 +42,7 @@ public sealed partial class HomeRun(
     [Parameter]
     public bool IsStill { get; set; }
 
-    private bool IsLive => _tour is not null || _view.Status is LabStatus.Live or LabStatus.Parked;
+    private bool IsLive => _tour is not null || _view.IsPlaying;
 
     private long NextValue => _commands.ProposedValue();
 
@@ -93,9 +93,14 @@ public sealed partial class HomeRun(
 
     private async Task ToggleAsync()
     {
-        var wasLive = IsLive;
+        if (_tour is null)
+        {
+            await Lab.SendAsync(new TogglePlay());
+            return;
+        }
+
         await EndTourAsync();
-        await (wasLive ? Lab.PauseAsync() : Lab.PlayAsync());
+        await Lab.SendAsync(new Pause());
     }
 
     private async Task KillOrRestartAsync(NodeId node)
@@ -110,14 +115,14 @@ public sealed partial class HomeRun(
         await Lab.SelectAsync(null);
         await _commands.PostAsync(command);
         _death = null;
-        await Lab.PlayAsync();
+        await Lab.SendAsync(new Play());
     }
 
     private async Task SetValueAsync()
     {
         await EndTourAsync();
         await _commands.SetValueAsync();
-        await Lab.PlayAsync();
+        await Lab.SendAsync(new Play());
     }
 
     private async Task ToggleWhyAsync()
@@ -154,12 +159,10 @@ public sealed partial class HomeRun(
             return;
         }
 
-        (_tour, _words) = (null, null);
+        _tour = null;
+        _words = null;
         await tour.CancelAsync();
         tour.Dispose();
-        await Lab.SelectAsync(null);
-        await Lab.SetPaceAsync(_pace);
-        await Lab.GoLiveAsync();
-        await Lab.PlayAsync();
+        await Lab.SendAsync(new SetPace(_pace), new JumpToLive(), new SelectNode(null), new Play());
     }
 }

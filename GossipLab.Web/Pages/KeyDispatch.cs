@@ -54,8 +54,8 @@ internal static class KeyDispatch
         KeyAction.Fork => state.ForkAsync(),
         KeyAction.Compare => state.CompareAsync(),
         KeyAction.Why when WhyQuestion.Of(state.Lab.View, press.Node) is { } question => state.WhyAsync(question),
-        _ => DoToMessageAsync(state, press.Action) ?? GoBackAsync(state.Lab, press.Action)
-            ?? DoToTimeAsync(state.Lab, press.Action),
+        var action when RequestOf(action, state.Lab.View) is { } request => state.Lab.SendAsync(request),
+        _ => DoToMessageAsync(state, press.Action) ?? Task.CompletedTask,
     };
 
     private static Task<bool>? DoToMessageAsync(LabScreenState state, KeyAction act)
@@ -76,30 +76,24 @@ internal static class KeyDispatch
         return command is null ? null : state.Commands.PostAsync(command);
     }
 
-    private static Task? GoBackAsync(Lab lab, KeyAction act) => act switch
+    private static PlaybackRequest? RequestOf(KeyAction action, LabView view) => action switch
     {
-        KeyAction.BackEvent => lab.StepBackAsync(StepKind.Event).AsTask(),
-        KeyAction.BackRound => lab.StepBackAsync(StepKind.Round).AsTask(),
-        KeyAction.BackPeriod => lab.StepBackAsync(StepKind.Period).AsTask(),
-        KeyAction.BackBelief => lab.StepBackAsync(StepKind.Belief).AsTask(),
-        KeyAction.Live => lab.GoLiveAsync().AsTask(),
-        KeyAction.Start => lab.ScrubAsync(Instant.Zero).AsTask(),
-        KeyAction.Edge => lab.ScrubAsync(lab.View.Timeline.Branch.Edge).AsTask(),
+        KeyAction.Play => new TogglePlay(),
+        KeyAction.StepEvent => new StepForward(StepKind.Event),
+        KeyAction.StepRound => new StepForward(StepKind.Round),
+        KeyAction.StepPeriod => new StepForward(StepKind.Period),
+        KeyAction.StepBelief => new StepForward(StepKind.Belief),
+        KeyAction.BackEvent => new StepBack(StepKind.Event),
+        KeyAction.BackRound => new StepBack(StepKind.Round),
+        KeyAction.BackPeriod => new StepBack(StepKind.Period),
+        KeyAction.BackBelief => new StepBack(StepKind.Belief),
+        KeyAction.Live => new JumpToLive(),
+        KeyAction.Start => new JumpTo(Instant.Zero),
+        KeyAction.Edge => new JumpTo(Instant.Max),
+        KeyAction.Slower => new SetPace(SpeedScale.Slower(view.Pace, view.CurrentSpeed)),
+        KeyAction.Faster => new SetPace(SpeedScale.Faster(view.Pace, view.CurrentSpeed)),
+        KeyAction.Watchable => new SetPace(Pace.Watchable),
         _ => null,
-    };
-
-    private static Task DoToTimeAsync(Lab lab, KeyAction act) => act switch
-    {
-        KeyAction.Play => lab.View.IsManual ? Task.CompletedTask
-            : lab.View.Status == LabStatus.Live ? lab.PauseAsync().AsTask() : lab.PlayAsync().AsTask(),
-        KeyAction.StepEvent => lab.StepAsync(StepKind.Event).AsTask(),
-        KeyAction.StepRound => lab.StepAsync(StepKind.Round).AsTask(),
-        KeyAction.StepPeriod => lab.StepAsync(StepKind.Period).AsTask(),
-        KeyAction.StepBelief => lab.StepAsync(StepKind.Belief).AsTask(),
-        KeyAction.Slower => lab.SetPaceAsync(SpeedScale.Slower(lab.View.Pace, lab.View.CurrentSpeed)).AsTask(),
-        KeyAction.Faster => lab.SetPaceAsync(SpeedScale.Faster(lab.View.Pace, lab.View.CurrentSpeed)).AsTask(),
-        KeyAction.Watchable => lab.SetPaceAsync(Pace.Watchable).AsTask(),
-        _ => Task.CompletedTask,
     };
 
     private static Task LeaveAsync(ClusterScreenState state) =>

@@ -1,11 +1,10 @@
+using GossipLab.Labs.Visitors;
+
 namespace GossipLab.Web.Parts;
 
 /// <summary>Content that a presenter steps through: a story, a lesson, or a lab in its current state.</summary>
 public interface IPresentable
 {
-    /// <summary>Raised when the content on screen changes.</summary>
-    event EventHandler? Changed;
-
     /// <summary>The title of the content.</summary>
     string Title { get; }
 
@@ -14,6 +13,9 @@ public interface IPresentable
 
     /// <summary>A short label for the next step.</summary>
     string NextLabel { get; }
+
+    /// <summary>Names the next step, so that it is taken only once; empty if every press counts.</summary>
+    string NextId { get; }
 
     /// <summary>The speaker notes for the current position.</summary>
     IReadOnlyList<SpeakerNote> Notes { get; }
@@ -32,13 +34,17 @@ public interface IPresentable
     Task TogglePlayAsync();
 
     /// <summary>Goes to the next step.</summary>
-    Task NextAsync();
+    /// <param name="id">The <see cref="NextId"/> that the presenter saw.</param>
+    Task NextAsync(string id);
 
     /// <summary>Goes back one step.</summary>
     Task BackAsync();
 
     /// <summary>Updates the content after time has advanced in the lab.</summary>
-    void Update();
+    Task UpdateAsync();
+
+    /// <summary>Calls a page when the lab or the content has changed, until the result is disposed.</summary>
+    IDisposable Subscribe(Func<Task> changed, Visitor visitor);
 }
 
 /// <summary>A speaker note.</summary>

@@ -5,7 +5,7 @@ using static System.FormattableString;
 
 namespace GossipLab.Web.Parts;
 
-/// <summary>The play button and a slider with the named moments of a run.</summary>
+/// <summary>The play button and a slider with the named moments of a scene.</summary>
 public sealed partial class MomentBar
 {
     private const int Steps = 100;
@@ -17,25 +17,14 @@ public sealed partial class MomentBar
     [Parameter, EditorRequired]
     public LabView View { get; set; } = null!;
 
-    /// <summary>The left end of the bar. Default: the start of the run.</summary>
-    [Parameter]
-    public Instant Start { get; set; }
-
-    /// <summary>The right end of the bar, at which playing and scrubbing stop; null to follow the run.</summary>
-    [Parameter]
-    public Instant? End { get; set; }
-
-    /// <summary>Replaces what Play does. By default it plays to the end, or again from the start.</summary>
-    [Parameter]
-    public EventCallback PlayWanted { get; set; }
-
     /// <summary>The test id of the play button.</summary>
     [Parameter]
     public string PlayTestId { get; set; } = MomentTestIds.Play;
 
-    private bool IsLive => View.Status is LabStatus.Live or LabStatus.Parked;
+    // A scene without an end is the whole run.
+    private Instant Start => View.Scene is { End: not null, Start: { } start } ? start : Instant.Zero;
 
-    private Instant Last => End is { } end && end > Start ? end
+    private Instant Last => View.Scene.End is { } end && end > Start ? end
         : new[] { View.Timeline.Branch.Edge, View.Now, Start + MinLength }.Max();
 
     private IReadOnlyList<MomentPlace> Places { get; set; } = [];
@@ -57,32 +46,12 @@ public sealed partial class MomentBar
     private int StepOf(Instant at) => (int)Math.Round(Steps * ShareOf(at));
 
     // A step with a moment stops exactly at it.
-    private async Task ScrubAsync(int step)
+    private Task<PlaybackResult> JumpAsync(int step)
     {
         var moment = step is > 0 and < Steps ? Places.LastOrDefault(place => StepOf(place.Moment.At) == step) : null;
         var micros = (Last - Start).TotalMicroseconds * Math.Clamp(step, 0, Steps) / Steps;
-        await Lab.ScrubAsync(moment?.Moment.At ?? new Instant(Start.Microseconds + (long)Math.Round(micros)));
-    }
-
-    private async Task ToggleAsync()
-    {
-        if (IsLive)
-        {
-            await Lab.PauseAsync();
-        }
-        else if (PlayWanted.HasDelegate)
-        {
-            await PlayWanted.InvokeAsync();
-        }
-        else if (End is { } end)
-        {
-            await (View.Now >= end ? Lab.ScrubAsync(Start) : default);
-            await Lab.PlayToAsync(end, View.Pace);
-        }
-        else
-        {
-            await Lab.PlayAsync();
-        }
+        var at = moment?.Moment.At ?? new Instant(Start.Microseconds + (long)Math.Round(micros));
+        return Lab.SendAsync(new JumpTo(at));
     }
 }
 

@@ -84,11 +84,14 @@ internal static class PageRoutes
     /// <param name="run">The index of the run.</param>
     public static string TuneRun(string id, string point, string run) => $"{Tune}/{id}/run/{point}/{run}";
 
-    /// <summary>Returns the path that presents a step of a lesson to an audience.</summary>
+    /// <summary>Returns the path that shows a step of a lesson or story on another page than its own.</summary>
+    /// <param name="page"><see cref="Present"/> or <see cref="Embed"/>.</param>
     /// <param name="slug">The slug of the lesson.</param>
     /// <param name="index">The zero-based index of the step.</param>
-    public static string PresentLesson(string slug, int index) =>
-        FormattableString.Invariant($"{Present}?lesson={slug}&step={index + 1}");
+    /// <param name="choices">The nodes and optional steps that the reader chose; empty for the suggested ones.</param>
+    public static string LessonOn(string page, string slug, int index, string choices = "") =>
+        FormattableString.Invariant(
+            $"{page}?lesson={slug}&step={index + 1}{(choices is "" ? "" : $"&{ChoicesKey}={choices}")}");
 
     /// <summary>Returns the path that opens a built-in scenario in a lab.</summary>
     public static string Scenario(string name) => $"{Lab}?s={name}";

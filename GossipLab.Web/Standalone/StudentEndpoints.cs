@@ -1,4 +1,5 @@
 using System.Text.Json;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Classes;
 using GossipLab.Web.Resources;
@@ -61,7 +62,7 @@ internal static class StudentEndpoints
     {
         if (await ReadAsync(context.Request) is not { } post)
         {
-            return Reply(ClassText.BadRequest(MaxBodyBytes));
+            return Reply(ClassRefusals.BadRequest(MaxBodyBytes));
         }
 
         var address = VisitorId.AddressOf(context.Connection.RemoteIpAddress);
@@ -72,11 +73,16 @@ internal static class StudentEndpoints
     }
 
     // A wrong code and a wrong token get the same reply, so codes cannot be tried out here.
-    private static async Task<IResult> ActAsync(
-        HttpRequest request, ClassDirectory classes, StudentEntrance entrance) =>
-        Reply(await ReadAsync(request) is not { Request: { } action } post ? ClassText.BadRequest(MaxBodyBytes)
-            : classes.Find(post.Code, entrance.IsLocalNetwork) is not { } live ? ClassText.NotInClass
-            : await live.ActAsync(post.Token, action));
+    private static async Task<IResult> ActAsync(HttpRequest request, ClassDirectory classes, StudentEntrance entrance)
+    {
+        if (await ReadAsync(request) is not { Request: { } action } post)
+        {
+            return Reply(ClassRefusals.BadRequest(MaxBodyBytes));
+        }
+
+        var live = classes.Find(post.Code, entrance.IsLocalNetwork);
+        return Reply(live is null ? ClassRefusals.NotInClass : await live.ActAsync(post.Token, action));
+    }
 
     private static async Task<IResult> GetRecordingAsync(
         HttpRequest request, ClassDirectory classes, StudentEntrance entrance, RecordingFile files)
@@ -85,20 +91,21 @@ internal static class StudentEndpoints
             || classes.Find(post.Code, entrance.IsLocalNetwork) is not { } live
             || await live.FindRecordingAsync(token) is not var (key, plan))
         {
-            return Reply(ClassText.NothingToTake);
+            return Reply(ClassRefusals.NothingToTake);
         }
 
         var text = await files.ShareAsync(key, plan, request.HttpContext.RequestAborted);
         return Results.Json(new { name = RecordingFile.NameOf(plan), text });
     }
 
-    private static IResult Reply(string? error) => Results.Json(new { error }, statusCode: error switch
-    {
-        null => StatusCodes.Status200OK,
-        ClassText.TooManyWrongCodes or ClassText.TooFast => StatusCodes.Status429TooManyRequests,
-        ClassText.NotInClass or ClassText.NotAllowed => StatusCodes.Status403Forbidden,
-        _ => StatusCodes.Status400BadRequest,
-    });
+    private static IResult Reply(Refusal? refusal) =>
+        Results.Json(new { error = refusal?.Text }, statusCode: refusal?.Kind switch
+        {
+            null => StatusCodes.Status200OK,
+            RefusalKind.TooFast => StatusCodes.Status429TooManyRequests,
+            RefusalKind.Closed or RefusalKind.NotAllowed => StatusCodes.Status403Forbidden,
+            _ => StatusCodes.Status400BadRequest,
+        });
 
     private static async Task<StudentPost?> ReadAsync(HttpRequest request)
     {

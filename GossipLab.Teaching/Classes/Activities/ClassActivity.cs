@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
-using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Teaching.Classes.Activities;
@@ -39,7 +39,7 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
         {
             (ActivityKind.Nodes, _) => new NodeActivity(host),
             (ActivityKind.Lab, _) => new LabActivity(host),
-            (ActivityKind.Story, { Story: { } story }) => new StoryActivity(host, lesson, story),
+            (ActivityKind.Story, { Story: not null }) => new CourseActivity(host, lesson),
             (ActivityKind.Lesson, { Story: null }) => new PredictionActivity(host, lesson),
             (ActivityKind.Exercise, { Story: null }) => new ExerciseActivity(host, lesson),
             _ => null,
@@ -56,8 +56,9 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
     public virtual StudentPage PageOf(Seat seat) => new();
 
     /// <returns>Null, or the reason why nothing has changed.</returns>
-    public virtual Task<string?> ActAsync(Seat seat, StudentRequest request) =>
-        Task.FromResult<string?>(request.Action == StudentAction.Answer ? ClassText.TooLate : ClassText.NotNow);
+    public virtual Task<Refusal?> ActAsync(Seat seat, StudentRequest request) =>
+        Task.FromResult<Refusal?>(
+            request.Action == StudentAction.Answer ? ClassRefusals.TooLate : ClassRefusals.NotNow);
 
     /// <summary>Stores what has changed without a request.</summary>
     /// <returns>Whether anything had changed.</returns>
@@ -65,19 +66,18 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
 
     public virtual Task GoToAsync(int step) => Task.CompletedTask;
 
-    public virtual Task AdvanceAsync() => Task.CompletedTask;
+    /// <summary>Does what the button with an id says; nothing if the activity has gone on since it was shown.</summary>
+    public virtual Task AdvanceAsync(string actionId) => Task.CompletedTask;
 
     public virtual Task RepeatAsync() => Task.CompletedTask;
-
-    public virtual Task TogglePlayAsync() => Task.CompletedTask;
 
     public virtual Task ChooseAsync(NodeId node) => Task.CompletedTask;
 
     public virtual void Dispose() => Held?.Close();
 
     /// <summary>Opens the teacher's lab, in place of an earlier one.</summary>
-    protected Lab Begin(Scenario scenario, LabStart start) =>
-        Hold(new ClassLab(host.Server.Labs, scenario, start, NotifyAsync));
+    protected Lab Begin(Scene scene, LabStart start) =>
+        Hold(new ClassLab(host.Server.Labs, scene, start, NotifyAsync));
 
     /// <summary>Opens a saved lab as the teacher's; null if there is none.</summary>
     protected Lab? Restore(string? text) =>
@@ -88,9 +88,6 @@ internal abstract class ClassActivity(ActivityHost host) : IDisposable
         host.Changed();
         return Task.CompletedTask;
     }
-
-    protected static string PlaceIn(Lesson lesson, int index) =>
-        ClassText.Place(lesson.Title, index + 1, lesson.StepCount);
 
     private Lab Hold(ClassLab lab)
     {

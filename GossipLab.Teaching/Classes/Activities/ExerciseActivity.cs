@@ -1,6 +1,8 @@
 using GossipLab.Core.Hosting;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Teaching.Classes.Activities;
@@ -18,10 +20,17 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
 
     private bool IsOver => Saved.Polls.GetValueOrDefault(Key)?.Phase == ClassPhase.Result;
 
+    private ClassAction Action => IsOver ? new("reopen", ClassText.Reopen) : new("end", ClassText.EndExercise);
+
     public override Task OpenAsync() => Task.CompletedTask;
 
-    public override Task AdvanceAsync()
+    public override Task AdvanceAsync(string actionId)
     {
+        if (actionId != Action.Id)
+        {
+            return Task.CompletedTask;
+        }
+
         Saved.Polls[Key] = new ClassPoll(IsOver ? ClassPhase.Asking : ClassPhase.Result);
         foreach (var seat in Host.Roster.Seats)
         {
@@ -40,7 +49,7 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
         var answers = Saved.Students.SelectMany(AnswersOf).ToLookup(answer => answer.Step);
         return Task.FromResult(new ClassView(page)
         {
-            Action = IsOver ? ClassText.Reopen : ClassText.EndExercise,
+            Action = Action,
             Answered = answers[lesson.Steps.Count - 1].Count(),
             Exercise = [.. lesson.Steps.Select((step, index) => new ExerciseRow(step.Title, answers[index].Count(),
                 IsOver ? answers[index].Count(answer => answer.Mark is "right" or "close") : null,
@@ -60,9 +69,10 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
         return new StudentPage { Exercise = page };
     }
 
-    public override async Task<string?> ActAsync(Seat seat, StudentRequest request)
+    public override async Task<Refusal?> ActAsync(Seat seat, StudentRequest request)
     {
-        var (student, step) = (seat.Student, AnswersOf(seat.Student).Count());
+        var student = seat.Student;
+        var step = AnswersOf(student).Count();
         if (request.Action == StudentAction.Answer
             && Enumerable.Range(0, step).Any(done => ExerciseQuestion.KeyOf(lesson, done) == request.Question))
         {
@@ -81,12 +91,11 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
 
         if (request.Action != StudentAction.Watch)
         {
-            return ClassText.NotNow;
+            return ClassRefusals.NotNow;
         }
 
-        var attempt = ExerciseQuestion.AttemptOf(lesson, step, student.Number);
-        attempt.Play(null);
-        await Host.Runs.WatchAsync(seat, attempt, (int)Math.Clamp(request.Number, 0, attempt.SceneNames.Count - 1));
+        var course = Course.Of(lesson, new LessonOptions { Seed = ExerciseQuestion.SeedOf(student.Number) });
+        await Host.Runs.WatchAsync(seat, course, step, (int)Math.Clamp(request.Number, 0, int.MaxValue));
         return null;
     }
 
@@ -97,12 +106,12 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
         base.Dispose();
     }
 
-    private string? Answer(Seat seat, int step, ExerciseQuestion question, IReadOnlyList<double> values)
+    private Refusal? Answer(Seat seat, int step, ExerciseQuestion question, IReadOnlyList<double> values)
     {
         var asked = question.Task.Question;
-        if (asked.FindError(values) is { } error)
+        if (asked.FindRefusal(values) is { } refusal)
         {
-            return error;
+            return refusal;
         }
 
         var seed = ExerciseQuestion.SeedOf(seat.Student.Number);

@@ -25,8 +25,8 @@ public sealed record ExerciseQuestion(ExerciseTask Task, LessonAnswer? Answer, d
     public static ExerciseQuestion Of(Lesson lesson, int step, int student)
     {
         var attempt = AttemptOf(lesson, step, student);
-        var task = new ExerciseTask(
-            attempt.Step.Title, attempt.Text, ClassQuestion.Of(KeyOf(lesson, step), attempt), attempt.SceneNames);
+        var question = ClassQuestion.Of(KeyOf(lesson, step), attempt) with { IsFinal = true };
+        var task = new ExerciseTask(attempt.Step.Title, attempt.Text, question, attempt.SceneNames);
         var plot = attempt.Plot;
         attempt.Play(null);
         return new(task, attempt.Run is { IsReached: true } ? attempt.Answer : null, attempt.Tolerance, plot);
@@ -41,6 +41,6 @@ public sealed record ExerciseQuestion(ExerciseTask Task, LessonAnswer? Answer, d
     internal static string KeyOf(Lesson lesson, int step) =>
         FormattableString.Invariant($"{lesson.Slug}/{step + 1}/exercise");
 
-    internal static LessonAttempt AttemptOf(Lesson lesson, int step, int student) =>
+    private static LessonAttempt AttemptOf(Lesson lesson, int step, int student) =>
         new(lesson.Steps[step], lesson.Steps[step].Scenario with { Seed = SeedOf(student) });
 }

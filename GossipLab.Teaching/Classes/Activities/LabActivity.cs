@@ -9,7 +9,11 @@ internal sealed class LabActivity(ActivityHost host) : ClassActivity(host)
 {
     public override Task OpenAsync()
     {
-        _ = Restore(Saved.LabRun) ?? Begin(ScenarioLibrary.All[0].Scenario, new LabStart { IsPlaying = false });
+        if (Restore(Saved.LabRun) is null)
+        {
+            Begin(ScenarioLibrary.All[0].Scenario, LabStart.Paused);
+        }
+
         return Task.CompletedTask;
     }
 

@@ -1,4 +1,6 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Scenarios;
@@ -31,13 +33,19 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
 
     private bool IsAtPresent => Own.View is { Timeline.IsAtEdge: true, Status: not LabStatus.Seeking };
 
-    public override Task OpenAsync() => Restore(Saved.NodeRun) is null ? RepeatAsync() : Task.CompletedTask;
+    public override async Task OpenAsync()
+    {
+        if (Restore(Saved.NodeRun) is null)
+        {
+            await RepeatAsync();
+        }
+    }
 
     public override Task RepeatAsync()
     {
         _ = ScenarioJson.TryRead(Cluster, out var cluster, out _);
         var scenario = cluster! with { Nodes = Math.Max(MinNodes, Saved.Students.Count) }; // The text is valid.
-        Begin(scenario, new LabStart { Pace = Pace.At(1) });
+        Begin(new Scene(scenario) { Pace = Pace.At(1) }, new LabStart());
         Saved.NodeOwners.Clear();
         return Task.CompletedTask;
     }
@@ -68,12 +76,16 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
         Node = FindNode(seat) is not { } node ? null : node with
         {
             Actions = ActionsOf(node),
-            Note = !IsAtPresent ? ClassText.InThePast
-                : Own.View.Status == LabStatus.Paused ? ClassText.TimeStands : "",
+            Note = Own.View switch
+            {
+                _ when !IsAtPresent => ClassText.InThePast,
+                { IsPlaying: false } => ClassText.TimeStands,
+                _ => "",
+            },
         },
     };
 
-    public override async Task<string?> ActAsync(Seat seat, StudentRequest request)
+    public override async Task<Refusal?> ActAsync(Seat seat, StudentRequest request)
     {
         var node = new NodeId(Saved.NodeOwners.IndexOf(seat.Student.Number));
         if (node.Index < 0 || StudentRun.CommandOf(request, node) is not { } command)
@@ -82,17 +94,20 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
         }
 
         var time = Host.Server.Time;
-        var error = !IsAllowed(request.Action) ? ClassText.NotAllowed
-            : !IsAtPresent ? ClassText.InThePast
-            : seat.ActedAt is { } last && time.GetElapsedTime(last) < BetweenActions ? ClassText.TooFast
-            : await Own.PostAsync(command);
-        if (error is null)
+        var refusal = request.Action switch
+        {
+            var action when !IsAllowed(action) => ClassRefusals.NotAllowed,
+            _ when !IsAtPresent => ClassRefusals.InThePast,
+            _ when seat.ActedAt is { } last && time.GetElapsedTime(last) < BetweenActions => ClassRefusals.TooFast,
+            _ => await Own.PostAsync(command),
+        };
+        if (refusal is null)
         {
             seat.ActedAt = time.GetTimestamp();
             await SaveAsync();
         }
 
-        return error;
+        return refusal;
     }
 
     public override async Task<bool> SaveAsync()
@@ -156,8 +171,9 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
             owner => students.TryGetValue(owner, out var student) ? Host.Roster.NameOf(student) : "")];
         if (!names.SequenceEqual(_names) || _named != (Own, Own.View.Epoch))
         {
-            (_names, _named) = (names, (Own, Own.View.Epoch));
-            await Own.ShowNamesAsync(names);
+            _names = names;
+            _named = (Own, Own.View.Epoch);
+            Own.SendAsync(new ShowNames(names)).Observe(); // The class does not wait for a jump of the teacher.
         }
     }
 

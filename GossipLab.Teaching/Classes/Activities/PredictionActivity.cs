@@ -1,6 +1,7 @@
-using GossipLab.Labs.Playback;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Questions;
 using static System.FormattableString;
@@ -10,22 +11,20 @@ namespace GossipLab.Teaching.Classes.Activities;
 /// <summary>
 /// The class predicts the runs of a lesson: all answer, see the distribution, perhaps answer again, and watch the run.
 /// </summary>
-internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : ClassActivity(host)
+internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : CourseActivity(host, lesson)
 {
     private const int MaxRounds = 2;
 
     private readonly JobWatch _watch = new(host.Server.Scheduler, new VisitorId(host.Saved.Teacher), host.Server.Time);
     private readonly Dictionary<LessonAnswer, GivenVerdict> _verdicts = [];
     private readonly Dictionary<int, ClassQuestion> _questions = [];
-    private LessonPlayer _player = null!; // Set when the activity is opened.
     private AnswerTally? _tally;
-    private LessonBand? _judgedWith;
-    private string _text = "";
+    private (LessonAttempt Attempt, LessonBand Band)? _judged;
     private bool _hasChanged;
 
     private int Index => Saved.Content.Step;
 
-    private LessonAttempt Attempt => _player.Attempt;
+    private LessonAttempt Attempt => Player.Slide.Attempt!; // Every step of a lesson has one.
 
     private ClassPoll Poll
     {
@@ -33,43 +32,22 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
         set => Saved.Polls[KeyOf(Index)] = value;
     }
 
-    public override Task OpenAsync()
-    {
-        Begin(lesson.Steps[0].Scenario, new LabStart { IsPlaying = false });
-        return GoToAsync(Index);
-    }
+    // Before the run, the class has a step of its own: the answers are shown.
+    private ClassAction ShowAnswers => new(Invariant($"{KeyOf(Index, Poll.Round)}/answers"), ClassText.ShowAnswers);
 
-    // A step whose run was shown opens at its result.
-    public override async Task GoToAsync(int step)
+    public override Task AdvanceAsync(string actionId)
     {
-        Saved.Content = Saved.Content with { Step = Math.Clamp(step, 0, lesson.Steps.Count - 1) };
-        var attempt = new LessonAttempt(lesson.Steps[Index], lesson.Steps[Index].Scenario);
-        _player = new LessonPlayer(Own, attempt);
-        (_text, _questions[Index], _judgedWith) = (attempt.Text, ClassQuestion.Of("", attempt), null);
-        Poll = PollOf(Index); // From now on the question takes answers.
-        attempt.FollowBand(Host.Server.Lessons, _watch, NotifyAsync);
-        await _player.ShowAsync(0);
-        if (Poll.Phase >= ClassPhase.Running)
+        if (Poll.Phase != ClassPhase.Asking)
         {
-            await _player.RunAsync(null);
-            await _player.SkipAsync();
+            return base.AdvanceAsync(actionId);
         }
-    }
 
-    public override Task AdvanceAsync()
-    {
-        switch (Poll.Phase)
+        if (actionId == ShowAnswers.Id)
         {
-            case ClassPhase.Asking:
-                Poll = Poll with { Phase = ClassPhase.Answers };
-                return Task.CompletedTask;
-            case ClassPhase.Answers:
-                Poll = Poll with { Phase = ClassPhase.Running };
-                return _player.RunAsync(null);
-            default:
-                return _player is { IsAtEnd: true, HasNextScene: true }
-                    ? _player.ShowAsync(_player.SceneIndex + 1) : _player.SkipSceneAsync();
+            Poll = Poll with { Phase = ClassPhase.Answers };
         }
+
+        return Task.CompletedTask;
     }
 
     public override Task RepeatAsync()
@@ -82,13 +60,10 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
         return Task.CompletedTask;
     }
 
-    public override Task TogglePlayAsync() =>
-        Poll.Phase >= ClassPhase.Running ? _player.TogglePlayAsync() : Task.CompletedTask;
-
     // An answer from a phone that was offline counts for its own step and round, until the run has given it away.
-    public override Task<string?> ActAsync(Seat seat, StudentRequest request)
+    public override Task<Refusal?> ActAsync(Seat seat, StudentRequest request)
     {
-        var (step, round) = Enumerable.Range(0, lesson.Steps.Count)
+        var (step, round) = Enumerable.Range(0, Lesson.Steps.Count)
             .SelectMany(index => Enumerable.Range(1, MaxRounds), (index, number) => (Step: index, Round: number))
             .FirstOrDefault(one => KeyOf(one.Step, one.Round) == request.Question);
         if (request is not { Action: StudentAction.Answer, Values: { } values }
@@ -97,55 +72,46 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
             return base.ActAsync(seat, request);
         }
 
-        var earlier = seat.Student.Find(lesson.Slug, step, round);
+        var earlier = seat.Student.Find(Lesson.Slug, step, round);
         if (earlier?.Values.SequenceEqual(values) is true)
         {
-            return Task.FromResult<string?>(null);
+            return Task.FromResult<Refusal?>(null);
         }
 
         var question = QuestionOf(step);
         var isOpen = (poll.Phase, poll.Round) == (ClassPhase.Asking, round)
             || (earlier is null && poll.Phase < ClassPhase.Running);
-        var error = isOpen ? question.FindError(values) : ClassText.TooLate;
-        if (error is null)
+        var refusal = isOpen ? question.FindRefusal(values) : ClassRefusals.TooLate;
+        if (refusal is null)
         {
-            var seed = lesson.Steps[step].Scenario.Seed;
-            seat.Student.Keep(new StudentAnswer(lesson.Slug, step, round, seed, values, question.Format(values)));
+            var seed = Lesson.Steps[step].Scenario.Seed;
+            seat.Student.Keep(new StudentAnswer(Lesson.Slug, step, round, seed, values, question.Format(values)));
         }
 
-        return Task.FromResult(error);
+        return Task.FromResult(refusal);
     }
 
     public override async Task<ClassView> DescribeAsync()
     {
-        if (Poll.Phase == ClassPhase.Running && _player is { IsAtEnd: true, HasNextScene: false })
+        var view = await base.DescribeAsync();
+        if (Poll.Phase == ClassPhase.Running && view.Page.Phase == ClassPhase.Result)
         {
             Poll = Poll with { Phase = ClassPhase.Result };
             _hasChanged = true;
         }
 
         var (phase, round) = Poll;
-        var question = QuestionOf(Index) with { Key = KeyOf(Index, round) };
+        var question = QuestionOf(Index) with { Key = KeyOf(Index, round), Round = round };
         List<IReadOnlyList<IReadOnlyList<double>>> rounds =
             [.. Enumerable.Range(1, round).Select(number => AnswersOf(number).Select(one => one.Values).ToList())];
         _tally = phase == ClassPhase.Asking ? null : new AnswerTally(question, rounds);
         Judge();
         var isShown = _tally is not null;
-        return new ClassView(await DescribeAsync(question))
+        return view with
         {
-            Steps = [.. lesson.Steps.Select(step => step.Title)],
-            Action = phase switch
-            {
-                ClassPhase.Asking => ClassText.ShowAnswers,
-                ClassPhase.Answers => ClassText.Run,
-                ClassPhase.Running when _player is { IsAtEnd: true, HasNextScene: true } =>
-                    LessonText.PresenterNextRun(Attempt.SceneNames[_player.SceneIndex + 1]),
-                ClassPhase.Running => LessonText.Skip,
-                _ => null,
-            },
+            Page = AddQuestion(view.Page, question),
+            Action = phase == ClassPhase.Asking ? ShowAnswers : view.Action,
             CanAskAgain = phase == ClassPhase.Answers && round < MaxRounds,
-            Lab = Lab,
-            Scene = phase >= ClassPhase.Running ? _player.Scene : null,
             Answered = rounds[^1].Count,
             Curves = isShown && question.Kind == AnswerKind.Curve ? rounds : [],
             Votes = (isShown && question.Kind == AnswerKind.Node ? rounds[^1] : [])
@@ -155,7 +121,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
 
     public override StudentPage PageOf(Seat seat)
     {
-        var answers = Enumerable.Range(1, Poll.Round).Select(round => seat.Student.Find(lesson.Slug, Index, round))
+        var answers = Enumerable.Range(1, Poll.Round).Select(round => seat.Student.Find(Lesson.Slug, Index, round))
             .ToList();
         return new StudentPage
         {
@@ -174,23 +140,39 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
         base.Dispose();
     }
 
-    private async Task<ClassPage> DescribeAsync(ClassQuestion question)
+    protected override Course CreateCourse() =>
+        Course.Of(Lesson, new LessonOptions { OtherSeeds = (Host.Server.Lessons, _watch) });
+
+    // A step whose run was shown opens at its result.
+    protected override CoursePosition PositionOf(int step)
     {
-        var isOver = Poll.Phase == ClassPhase.Result;
+        var index = Math.Clamp(step, 0, Lesson.Steps.Count - 1);
+        return new CoursePosition(index) { HasBegun = PollOf(index).Phase >= ClassPhase.Running };
+    }
+
+    protected override void Keep()
+    {
+        base.Keep();
+        var poll = PollOf(Index);
+        var hasBegun = poll.Phase < ClassPhase.Running && Player.Slide.Position.HasBegun;
+        Poll = hasBegun ? poll with { Phase = ClassPhase.Running } : poll; // From now on the question takes answers.
+    }
+
+    private ClassPage AddQuestion(ClassPage page, ClassQuestion question)
+    {
+        var slide = Player.Slide;
+        var isOver = slide.Phase == SlidePhase.Done;
         var band = Attempt.Band;
-        return new ClassPage(ActivityKind.Lesson, PlaceIn(lesson, Index), Attempt.Step.Title, _text)
+        return page with
         {
             Phase = Poll.Phase,
             Question = question,
             Chart = _tally?.ToChart(isOver ? Attempt.Answer?.Values : null),
             Facts = !isOver || question.Kind == AnswerKind.Curve ? [] :
             [
-                new(LessonText.ThisRun, Attempt.AnswerText),
-                new(LessonText.OtherSeeds(band.Answers.Count, band.Planned), Attempt.BandText),
+                new(LessonText.ThisRun, slide.Answer),
+                new(LessonText.OtherSeeds(band.Answers.Count, band.Planned), slide.OtherAnswers),
             ],
-            Result = isOver ? Attempt.Explanation : "",
-            KeyPoint = isOver && Index + 1 == lesson.Steps.Count ? lesson.Takeaway : "",
-            Stage = await StagePage.OfAsync(_player),
             CanBranch = Poll.Phase >= ClassPhase.Running,
         };
     }
@@ -198,12 +180,13 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
     // A verdict depends on the runs with other seeds, which arrive over time.
     private void Judge()
     {
-        if (Attempt.Run is null || ReferenceEquals(_judgedWith, Attempt.Band))
+        if (Attempt.Run is null || (_judged?.Attempt == Attempt && ReferenceEquals(_judged?.Band, Attempt.Band)))
         {
             return;
         }
 
-        (_judgedWith, _hasChanged) = (Attempt.Band, true);
+        _judged = (Attempt, Attempt.Band);
+        _hasChanged = true;
         _verdicts.Clear();
         var expected = Attempt.AnswerText;
         foreach (var answer in Enumerable.Range(1, Poll.Round).SelectMany(AnswersOf))
@@ -226,21 +209,30 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cla
         {
             var own = Attempt.With(values.Count == 0 ? null : answer);
             var (mark, text) = own.Verdict;
-            _verdicts[answer] = verdict = new GivenVerdict(mark, text, own.Misconception);
+            verdict = new GivenVerdict(mark, text, own.Misconception);
+            _verdicts[answer] = verdict;
         }
 
         return verdict;
     }
 
     private IEnumerable<StudentAnswer> AnswersOf(int round) =>
-        Saved.Students.Select(student => student.Find(lesson.Slug, Index, round)).OfType<StudentAnswer>();
+        Saved.Students.Select(student => student.Find(Lesson.Slug, Index, round)).OfType<StudentAnswer>();
 
-    private ClassQuestion QuestionOf(int step) => _questions.TryGetValue(step, out var known) ? known
-        : _questions[step] = ClassQuestion.Of("", new LessonAttempt(lesson.Steps[step], lesson.Steps[step].Scenario));
+    private ClassQuestion QuestionOf(int step)
+    {
+        if (!_questions.TryGetValue(step, out var question))
+        {
+            question = ClassQuestion.Of("", new LessonAttempt(Lesson.Steps[step], Lesson.Steps[step].Scenario));
+            _questions[step] = question;
+        }
+
+        return question;
+    }
 
     private ClassPoll PollOf(int step) => Saved.Polls.GetValueOrDefault(KeyOf(step)) ?? new ClassPoll();
 
-    private string KeyOf(int step) => ClassPoll.KeyOf(lesson, step);
+    private string KeyOf(int step) => ClassPoll.KeyOf(Lesson, step);
 
     private string KeyOf(int step, int round) => Invariant($"{KeyOf(step)}/{round}");
 }

@@ -52,7 +52,7 @@ public sealed class AnswerTallyTests
     [InlineData(AnswerKind.Curve, 1.0, 2.0)]
     [InlineData(AnswerKind.Curve, 1.0, 2.0, 51.0)]
     public void Numbers_that_do_not_fit_the_question_are_refused(AnswerKind kind, params double[] values) =>
-        Assert.NotNull(Question(kind).FindError(values));
+        Assert.NotNull(Question(kind).FindRefusal(values));
 
     [Fact]
     public void Every_question_of_the_built_in_lessons_can_be_asked_on_a_phone() => Assert.Equal(

@@ -67,15 +67,15 @@ public sealed class BeANodeTests
     {
         await using var rig = new ClassRig();
         await StartAsync(rig, students: 4, NodePermissions.Set);
-        Assert.Equal(ClassText.NotAllowed, await rig.ActAsync(1, StudentAction.Crash));
-        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Branch));
+        Assert.Equal(ClassRefusals.NotAllowed, await rig.ActAsync(1, StudentAction.Crash));
+        Assert.Equal(ClassRefusals.NotNow, await rig.ActAsync(1, StudentAction.Branch));
         Assert.Null(await rig.ActAsync(1, StudentAction.Set));
         rig.Time.Ahead -= TimeSpan.FromMinutes(1);
-        Assert.Equal(ClassText.TooFast, await rig.ActAsync(1, StudentAction.Set));
+        Assert.Equal(ClassRefusals.TooFast, await rig.ActAsync(1, StudentAction.Set));
         rig.Time.Ahead += TimeSpan.FromMinutes(1);
 
-        await (await PlayToAsync(rig, 5)).ScrubAsync(Instant.Zero + TimeSpan.FromSeconds(1));
-        Assert.Equal(ClassText.InThePast, await rig.ActAsync(2, StudentAction.Set));
+        await (await PlayToAsync(rig, 5)).SendAsync(new JumpTo(Instant.Zero + TimeSpan.FromSeconds(1)));
+        Assert.Equal(ClassRefusals.InThePast, await rig.ActAsync(2, StudentAction.Set));
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class BeANodeTests
     {
         await rig.StartAsync(new ClassContent(ActivityKind.Lab), students);
         await rig.Live.ShowAsync(new ClassContent(ActivityKind.Nodes));
-        await (await rig.ViewAsync()).Lab!.PauseAsync(); // This activity has a lab.
+        await (await rig.ViewAsync()).Lab!.SendAsync(new Pause()); // This activity has a lab.
         await rig.Live.ChangeAsync(settings => settings with { Allowed = allowed });
     }
 
@@ -107,7 +107,7 @@ public sealed class BeANodeTests
         var (lab, end) = ((await rig.ViewAsync()).Lab!, Instant.Zero + TimeSpan.FromSeconds(seconds)); // As above.
         var reached = new TaskCompletionSource();
         using var subscription = lab.Subscribe(() => Task.FromResult(lab.View.Now >= end && reached.TrySetResult()));
-        await lab.PlayToAsync(end, Pace.Max);
+        await lab.SendAsync(new SetPace(Pace.Max), new Play(end));
         await reached.Task.WaitAsync(Patience.Max);
         await rig.Live.RefreshAsync();
         return lab;

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Services.Classes;
@@ -67,10 +68,10 @@ internal sealed class ClassRig : IAsyncDisposable
         Classes = Open(Folder);
     }
 
-    public Task<string?> ActAsync(int student, StudentAction action, long number = 0, int node = 0) =>
+    public Task<Refusal?> ActAsync(int student, StudentAction action, long number = 0, int node = 0) =>
         Live.ActAsync(TokenOf(student), new StudentRequest(action) { Number = number, Node = node });
 
-    public Task<string?> AnswerAsync(int student, string question, params double[] values) =>
+    public Task<Refusal?> AnswerAsync(int student, string question, params double[] values) =>
         Live.ActAsync(TokenOf(student), new(StudentAction.Answer) { Question = question, Values = values });
 
     public async Task<ClassView> ViewAsync()
@@ -79,13 +80,13 @@ internal sealed class ClassRig : IAsyncDisposable
         return Live.View!; // It was refreshed.
     }
 
-    public async Task AdvanceAsync() => Assert.Null(await Live.AdvanceAsync((await ViewAsync()).Action ?? ""));
+    public async Task AdvanceAsync() => Assert.Null(await Live.AdvanceAsync((await ViewAsync()).Action?.Id ?? ""));
 
     /// <summary>Plays the run of a question whose answers are shown to its end.</summary>
     public async Task RevealAsync()
     {
         await AdvanceAsync();
-        await Live.AdvanceAsync("Skip to end");
+        await AdvanceAsync();
         await SeeAsync(1, phone => $"{phone["class"]?["phase"]}" == "result");
     }
 

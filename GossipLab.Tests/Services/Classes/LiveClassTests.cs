@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Classes.Activities;
@@ -11,6 +12,22 @@ namespace GossipLab.Tests.Services.Classes;
 public sealed class LiveClassTests
 {
     private const string First = "two-truths/1/1", Second = "two-truths/1/2";
+
+    [Fact]
+    public async Task An_action_of_the_teacher_that_arrives_twice_is_carried_out_once()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        var phases = new List<ClassPhase>();
+
+        while ((await rig.ViewAsync()).Action is { } action)
+        {
+            await Task.WhenAll(rig.Live.AdvanceAsync(action.Id), rig.Live.AdvanceAsync(action.Id));
+            phases.Add((await rig.ViewAsync()).Page.Phase);
+        }
+
+        Assert.Equal([ClassPhase.Answers, ClassPhase.Running, ClassPhase.Result], phases);
+    }
 
     [Fact]
     public async Task The_class_sees_the_count_then_the_distribution_of_both_rounds_then_the_result()
@@ -46,12 +63,12 @@ public sealed class LiveClassTests
         await rig.AnswerAsync(1, First, 1);
         await rig.AdvanceAsync();
 
-        Assert.Equal(ClassText.TooLate, await rig.AnswerAsync(1, First, 2));
+        Assert.Equal(ClassRefusals.TooLate, await rig.AnswerAsync(1, First, 2));
         Assert.Null(await rig.AnswerAsync(2, First, 2));
         await rig.RevealAsync();
         Assert.Null(await rig.AnswerAsync(2, First, 2));
-        Assert.Equal(ClassText.TooLate, await rig.AnswerAsync(3, First, 2));
-        Assert.Equal(ClassText.TooLate, await rig.AnswerAsync(3, "two-truths/2/1", 0));
+        Assert.Equal(ClassRefusals.TooLate, await rig.AnswerAsync(3, First, 2));
+        Assert.Equal(ClassRefusals.TooLate, await rig.AnswerAsync(3, "two-truths/2/1", 0));
         Assert.Equal(2, (await rig.ViewAsync()).Answered);
     }
 
@@ -88,11 +105,11 @@ public sealed class LiveClassTests
     {
         await using var rig = new ClassRig(new() { MaxRuns = 1 });
         await rig.StartAsync(new ClassContent(ActivityKind.Lab), students: 2);
-        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Crash, node: 3));
+        Assert.Equal(ClassRefusals.NotNow, await rig.ActAsync(1, StudentAction.Crash, node: 3));
         Assert.Null(await rig.ActAsync(1, StudentAction.Branch));
         Assert.Null(await rig.ActAsync(1, StudentAction.Crash, node: 3));
-        Assert.Contains("n15", await rig.ActAsync(1, StudentAction.Crash, node: 99));
-        Assert.Equal(ClassText.TooManyRuns(1), await rig.ActAsync(2, StudentAction.Branch));
+        Assert.Contains("n15", (await rig.ActAsync(1, StudentAction.Crash, node: 99))?.Text);
+        Assert.Equal(ClassText.TooManyRuns(1), (await rig.ActAsync(2, StudentAction.Branch))?.Text);
         await rig.RestartAsync();
 
         await rig.SeeAsync(1, phone => $"{phone["own"]?["run"]?["states"]}".StartsWith("rrrd"));
@@ -109,7 +126,7 @@ public sealed class LiveClassTests
     {
         await using var rig = new ClassRig();
         await rig.StartAsync(ClassRig.Lesson(), students: 1);
-        Assert.Equal(ClassText.NotNow, await rig.ActAsync(1, StudentAction.Branch));
+        Assert.Equal(ClassRefusals.NotNow, await rig.ActAsync(1, StudentAction.Branch));
         Assert.Null(await rig.Live.FindRecordingAsync(ClassRig.TokenOf(1)));
 
         await rig.AdvanceAsync();
@@ -143,7 +160,7 @@ public sealed class LiveClassTests
         rig.Time.Ahead = TimeSpan.FromMinutes(-1); // However long the requests take, they are within one second.
         var errors = await Task.WhenAll(Enumerable.Range(1, 30).Select(value => rig.AnswerAsync(1, First, value)));
 
-        Assert.Equal(11, errors.Count(error => error == ClassText.TooFast));
+        Assert.Equal(11, errors.Count(error => error == ClassRefusals.TooFast));
         Assert.Null(await rig.AnswerAsync(2, First, 2));
     }
 
@@ -156,7 +173,7 @@ public sealed class LiveClassTests
         var keys = Enumerable.Range(0, 6).Select(step => ExerciseQuestion.Of(lesson, step, student: 2)).ToList();
         var watch = new StudentRequest(StudentAction.Watch) { Question = keys[0].Task.Question.Key };
         Assert.Null(await rig.Live.ActAsync(ClassRig.TokenOf(2), watch));
-        Assert.Equal(ClassText.NotNow, await rig.ActAsync(2, StudentAction.Crash));
+        Assert.Equal(ClassRefusals.NotNow, await rig.ActAsync(2, StudentAction.Crash));
         foreach (var key in keys)
         {
             Assert.Null(await rig.AnswerAsync(2, key.Task.Question.Key, [.. key.Answer?.Values ?? []]));
@@ -195,7 +212,7 @@ public sealed class LiveClassTests
         await using var rig = new ClassRig();
         await rig.StartAsync(ClassRig.Lesson(), students: 1);
 
-        Assert.StartsWith("The answer must be a number from 0 to", await rig.AnswerAsync(1, First, -400));
+        Assert.StartsWith("The answer must be a number from 0 to", (await rig.AnswerAsync(1, First, -400))?.Text);
     }
 
     [Fact]
@@ -204,12 +221,12 @@ public sealed class LiveClassTests
         await using var rig = new ClassRig();
         await rig.StartAsync(ClassRig.Lesson(), students: 1);
         await rig.Live.JoinAsync(ClassRig.TokenOf(2), "");
-        Task<string?> NameAsync(string nickname) =>
+        Task<Refusal?> NameAsync(string nickname) =>
             rig.Live.ActAsync(ClassRig.TokenOf(2), new(StudentAction.Name) { Nickname = nickname });
 
-        Assert.Equal(ClassText.NicknameTaken, await NameAsync("nick1"));
+        Assert.Equal(ClassRefusals.NicknameTaken, await NameAsync("nick1"));
         Assert.Null(await NameAsync(" Ada "));
-        Assert.Equal(ClassText.NotAllowed, await NameAsync("Bob"));
+        Assert.Equal(ClassRefusals.NotAllowed, await NameAsync("Bob"));
         await rig.RestartAsync();
 
         Assert.Equal(["nick1", "Ada"], (await rig.ViewAsync()).Students.Select(student => student.Name));
@@ -223,13 +240,14 @@ public sealed class LiveClassTests
 
         Assert.Null(rig.Classes.Find(TestVisitors.Teacher("other")));
         Assert.Null(rig.Classes.Find(TestVisitors.Student("teacher")));
-        Assert.Equal(ClassText.OnlyTeachers, await rig.Classes.StartAsync(TestVisitors.Student(), ClassRig.Lesson()));
         Assert.Equal(
-            ClassText.TooManyClasses(1),
+            ClassRefusals.OnlyTeachers, await rig.Classes.StartAsync(TestVisitors.Student(), ClassRig.Lesson()));
+        Assert.Equal(
+            ClassRefusals.TooManyClasses(1),
                 await rig.Classes.StartAsync(TestVisitors.Teacher("other"), ClassRig.Lesson()));
-        Assert.Equal(ClassText.NotInClass, await rig.AnswerAsync(2, First, 1));
+        Assert.Equal(ClassRefusals.NotInClass, await rig.AnswerAsync(2, First, 1));
         Assert.Null(rig.Live.FollowAsync(ClassRig.TokenOf(2), CancellationToken.None));
-        Assert.Equal(ClassText.NicknameTaken, await rig.Live.JoinAsync(ClassRig.TokenOf(2), " NICK1 "));
+        Assert.Equal(ClassRefusals.NicknameTaken, await rig.Live.JoinAsync(ClassRig.TokenOf(2), " NICK1 "));
         Assert.DoesNotContain(ClassRig.TokenOf(1), await ReadFileAsync(rig));
     }
 
@@ -239,9 +257,9 @@ public sealed class LiveClassTests
         await using var rig = new ClassRig(new() { MaxWrongCodes = 2 });
         await rig.StartAsync(ClassRig.Lesson(), students: 0);
         var typed = rig.Live.Code.ToLowerInvariant().Insert(3, " ");
-        string? Try(string code, string address = "a") => rig.Classes.TryCode(code, address, false, out _);
+        Refusal? Try(string code, string address = "a") => rig.Classes.TryCode(code, address, false, out _);
 
-        Assert.Equal([ClassText.WrongCode, ClassText.WrongCode, ClassText.TooManyWrongCodes, null],
+        Assert.Equal([ClassRefusals.WrongCode, ClassRefusals.WrongCode, ClassRefusals.TooManyWrongCodes, null],
             new[] { Try("AAAAAA"), Try(""), Try(typed), Try(typed, "b") });
         rig.Time.Ahead = TimeSpan.FromMinutes(1);
         Assert.Null(Try(typed));
@@ -252,19 +270,19 @@ public sealed class LiveClassTests
     {
         await using var rig = new ClassRig(new() { MaxStudents = 2 });
         await rig.StartAsync(ClassRig.Lesson(), students: 1);
-        Assert.Equal(ClassText.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), "a\u202Eb"));
-        Assert.Equal(ClassText.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), "student 1"));
-        Assert.Equal(ClassText.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), new string('a', 21)));
+        Assert.Equal(ClassRefusals.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), "a\u202Eb"));
+        Assert.Equal(ClassRefusals.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), "student 1"));
+        Assert.Equal(ClassRefusals.BadNickname(20), await rig.Live.JoinAsync(ClassRig.TokenOf(2), new string('a', 21)));
         await rig.Live.JoinAsync(ClassRig.TokenOf(2), "=1+\"2\"");
         await rig.AnswerAsync(2, First, 1);
-        Assert.Equal(ClassText.Full(2), await rig.Live.JoinAsync(ClassRig.TokenOf(3), ""));
+        Assert.Equal(ClassRefusals.Full(2), await rig.Live.JoinAsync(ClassRig.TokenOf(3), ""));
         Assert.Contains("2,\"'=1+\"\"2\"\"\",two-truths", await rig.Live.ToCsvAsync());
 
         await rig.Live.ChangeAsync(settings => settings with { HidesNicknames = true, IsLocked = true });
         await rig.Live.RemoveAsync(1);
 
         Assert.Equal(["Student 2"], (await rig.ViewAsync()).Students.Select(student => student.Name));
-        Assert.Equal(ClassText.Locked, await rig.Live.JoinAsync(ClassRig.TokenOf(1), "again"));
+        Assert.Equal(ClassRefusals.Locked, await rig.Live.JoinAsync(ClassRig.TokenOf(1), "again"));
         Assert.DoesNotContain("nick1", await ReadFileAsync(rig));
     }
 

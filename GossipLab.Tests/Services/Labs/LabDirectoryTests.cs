@@ -82,13 +82,13 @@ public sealed class LabDirectoryTests
     {
         await using var labs = LabRig.Directory(new LabLimits { MaxCount = 1 });
         using var watching = labs.Open(LabRig.Rumour(), LabRig.Manual).Subscribe(() => Task.CompletedTask);
-        var start = new LabStart { RepeatsAfter = new Instant(5_000_000) };
+        var scene = new Scene(LabRig.Rumour()) { End = new Instant(5_000_000) };
 
-        var shared = labs.Share(LabRig.Rumour(), () => start);
+        var shared = labs.Share(LabRig.Rumour(), () => scene);
 
         Assert.Same(shared, labs.Share(LabRig.Rumour(), () => throw new InvalidOperationException("it is there")));
         Assert.Same(shared, labs.Find(shared.Id));
-        Assert.Contains("nobody can change it", await shared.PostAsync(new KillNode(new NodeId(3))),
+        Assert.Contains("nobody can change it", (await shared.PostAsync(new KillNode(new NodeId(3))))?.Text,
             StringComparison.Ordinal);
         Assert.True(shared.View.NodeRows[3].IsUp);
     }

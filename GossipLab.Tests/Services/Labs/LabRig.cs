@@ -22,39 +22,17 @@ internal static class LabRig
         Commands = [new TimedCommand(new Instant(400_000), new SetValue(new NodeId(0), 7))],
     };
 
-    public static Lab Open(Scenario? scenario = null, LabStart? start = null, bool isSlow = false) => new(
-        "lab", scenario ?? Rumour(), start ?? Manual,
-        new LabHost(new LabLimits(), TimeProvider.System, NullLogger.Instance)
-        {
-            // A step is complete when it returns, even on a slow machine; in a slow lab it has only begun.
-            MaxIntentTime = TimeSpan.FromSeconds(isSlow ? 0 : 10),
-        });
+    /// <summary>Opens a lab with the smallest budget, so that steps and jumps continue in later turns.</summary>
+    public static Lab Open(Scene? scene = null, LabStart? start = null) => new(
+        "lab", scene ?? Rumour(), start ?? Manual,
+        new LabHost(new LabLimits { RequestBudget = TimeSpan.Zero }, TimeProvider.System, NullLogger.Instance));
 
     /// <summary>Opens a paused lab and waits until it has reached a moment.</summary>
-    public static async Task<Lab> OpenAtAsync(Scenario scenario, Instant at)
+    public static async Task<Lab> OpenAtAsync(Scenario scenario, Instant at, long? lastEvent = null)
     {
-        var lab = Open(scenario, Manual with { PauseAt = at });
-        await StandsAtAsync(lab, at);
+        var lab = Open(new Scene(scenario) { Start = at, StartEvent = lastEvent });
+        await lab.SendAsync();
         return lab;
-    }
-
-    /// <summary>Waits until a paused lab has reached a moment, even on a slow machine.</summary>
-    public static async Task StandsAtAsync(Lab lab, Instant at)
-    {
-        var arrived = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var subscription = lab.Subscribe(Look);
-        await Look();
-        await arrived.Task.WaitAsync(TestContext.Current.CancellationToken);
-
-        Task Look()
-        {
-            if (lab.View.Status == LabStatus.Paused && lab.View.Now == at)
-            {
-                arrived.TrySetResult();
-            }
-
-            return Task.CompletedTask;
-        }
     }
 
     public static LabDirectory Directory(LabLimits limits, TimeProvider? time = null) =>

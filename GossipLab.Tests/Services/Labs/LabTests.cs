@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
@@ -18,9 +19,9 @@ public sealed class LabTests
 
         for (var round = 0; round < 6; round++)
         {
-            await first.StepAsync(StepKind.Round);
-            await second.StepAsync(StepKind.Round);
-            await other.StepAsync(StepKind.Round);
+            await first.SendAsync(new StepForward(StepKind.Round));
+            await second.SendAsync(new StepForward(StepKind.Round));
+            await other.SendAsync(new StepForward(StepKind.Round));
             Assert.Equal(first.View.TraceHash, second.View.TraceHash);
             Assert.NotEqual(first.View.TraceHash, other.View.TraceHash);
         }
@@ -31,7 +32,7 @@ public sealed class LabTests
     {
         await using var lab = LabRig.Open();
 
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
         Assert.Equal(3, lab.View.Informed);
     }
@@ -41,10 +42,10 @@ public sealed class LabTests
     {
         await using var lab = LabRig.Open();
 
-        await lab.StepAsync(StepKind.Event);
+        await lab.SendAsync(new StepForward(StepKind.Event));
         Assert.Equal(2, lab.View.Event); // the command and the changed value
 
-        await lab.StepAsync(StepKind.Event);
+        await lab.SendAsync(new StepForward(StepKind.Event));
         Assert.Equal(4, lab.View.Event); // n0's tick sends two messages
     }
 
@@ -52,10 +53,10 @@ public sealed class LabTests
     public async Task A_belief_step_stops_when_the_next_node_learns_the_value()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Belief);
+        await lab.SendAsync(new StepForward(StepKind.Belief));
         Assert.Equal(1, lab.View.Informed);
 
-        await lab.StepAsync(StepKind.Belief);
+        await lab.SendAsync(new StepForward(StepKind.Belief));
 
         Assert.Equal(2, lab.View.Informed);
     }
@@ -81,7 +82,7 @@ public sealed class LabTests
 
         var error = await lab.PostAsync(new KillNode(new NodeId(5)));
 
-        Assert.Equal("n5 is not running", error);
+        Assert.Equal(new Refusal(RefusalKind.Invalid, "n5 is not running"), error);
         Assert.Equal(before.Event, lab.View.Event);
         Assert.Equal(before.Scenario.Commands.Count, lab.View.Scenario.Commands.Count);
     }
@@ -90,10 +91,10 @@ public sealed class LabTests
     public async Task A_saved_run_played_again_gives_the_same_hash()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         await lab.PostAsync(new KillNode(new NodeId(5)));
         await lab.PostAsync(new SetValue(new NodeId(3), 9));
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
         await using var again = await LabRig.OpenAtAsync(lab.CurrentScenario, lab.View.Now);
 
@@ -104,36 +105,24 @@ public sealed class LabTests
     [Fact]
     public async Task A_run_can_open_at_any_event_within_a_microsecond()
     {
-        await using var lab = LabRig.Open(start: LabRig.Manual with { PauseAt = new Instant(3_999_999) });
-        await lab.StepAsync(StepKind.Event);
-        await lab.StepAsync(StepKind.Event);
-        var start = LabRig.Manual with { PauseAt = lab.View.Now };
+        await using var lab = await LabRig.OpenAtAsync(LabRig.Rumour(), new Instant(3_999_999));
+        await lab.SendAsync(new StepForward(StepKind.Event));
+        await lab.SendAsync(new StepForward(StepKind.Event));
 
-        await using var exact = LabRig.Open(start: start with { PauseAtEvent = lab.View.Event });
-        await using var last = LabRig.Open(start: start);
+        await using var exact = await LabRig.OpenAtAsync(LabRig.Rumour(), lab.View.Now, lab.View.Event);
+        await using var last = await LabRig.OpenAtAsync(LabRig.Rumour(), lab.View.Now);
 
         Assert.Equal(lab.View.TraceHash, exact.View.TraceHash);
         Assert.True(last.View.Event > exact.View.Event, "Other nodes act in the same microsecond.");
         Assert.Equal(last.View.Now, exact.View.Now);
     }
 
-    [Fact(Timeout = 30_000)]
+    [Fact]
     public async Task Running_until_all_nodes_are_informed_stops_at_that_moment()
     {
         await using var lab = LabRig.Open();
-        var done = new TaskCompletionSource();
-        using var subscription = lab.Subscribe(() =>
-        {
-            if (lab.View is { IsConverged: true, Status: LabStatus.Paused })
-            {
-                done.TrySetResult();
-            }
 
-            return Task.CompletedTask;
-        });
-
-        await lab.RunUntilInformedAsync();
-        await done.Task.WaitAsync(TestContext.Current.CancellationToken);
+        await lab.SendAsync(new RunUntilInformed());
 
         Assert.Equal(16, lab.View.Informed);
         Assert.NotNull(lab.View.RoundsToInformed);
@@ -144,9 +133,9 @@ public sealed class LabTests
     public async Task A_new_run_in_a_lab_begins_at_zero_with_the_next_epoch()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
-        await lab.RestartAsync(LabRig.Rumour(nodes: 8), LabRig.Manual);
+        await lab.SendAsync(new ShowScene(LabRig.Rumour(nodes: 8)));
 
         Assert.Equal((2, 8, 0.0), (lab.View.Epoch, lab.View.Nodes, lab.View.Now.Seconds));
     }
@@ -155,10 +144,10 @@ public sealed class LabTests
     public async Task A_new_run_does_not_keep_the_caption_of_the_old_one()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         Assert.NotEqual("", lab.View.Caption);
 
-        await lab.RestartAsync(LabRig.Rumour(), LabRig.Manual);
+        await lab.SendAsync(new ShowScene(LabRig.Rumour()));
 
         Assert.Equal(("All 16 nodes have 42.", null), (lab.View.Caption, lab.View.Sentence.Node));
     }
@@ -168,9 +157,9 @@ public sealed class LabTests
     {
         await using var lab = LabRig.Open();
 
-        await Assert.ThrowsAsync<ArgumentException>(() =>
-            lab.RestartAsync(LabRig.Rumour(nodes: 0), LabRig.Manual).AsTask());
+        var result = await lab.SendAsync(new ShowScene(LabRig.Rumour(nodes: 0)));
 
+        Assert.Equal(RefusalKind.Invalid, result.Refusal?.Kind);
         Assert.Equal((1, 16), (lab.View.Epoch, lab.View.Nodes));
     }
 
@@ -180,9 +169,10 @@ public sealed class LabTests
         var lab = LabRig.Open();
         await lab.DisposeAsync();
 
-        var refused = await Assert.ThrowsAsync<LabLimitException>(() => lab.StepAsync(StepKind.Round).AsTask());
+        var result = await lab.SendAsync(new StepForward(StepKind.Round));
 
-        Assert.StartsWith("This lab is closed", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(RefusalKind.Closed, result.Refusal?.Kind);
+        Assert.StartsWith("This lab is closed", lab.View.Problem, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -190,7 +180,7 @@ public sealed class LabTests
     {
         await using var lab = LabRig.Open();
 
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
         Assert.StartsWith("3 of 16 nodes have 7. n0 told n", lab.View.Caption, StringComparison.Ordinal);
     }

@@ -24,13 +24,13 @@ public sealed class LabTimeTests
         var shown = new List<string> { Portrait(lab.View) };
         for (var step = 0; step < 8; step++)
         {
-            await lab.StepAsync(kind);
+            await lab.SendAsync(new StepForward(kind));
             shown.Add(Portrait(lab.View));
         }
 
         for (var step = 7; step >= 0; step--)
         {
-            await lab.StepBackAsync(kind);
+            await lab.SendAsync(new StepBack(kind));
             Assert.Equal(shown[step], Portrait(lab.View));
         }
     }
@@ -41,9 +41,9 @@ public sealed class LabTimeTests
         await using var lab = await LabRig.OpenAtAsync(Swim(), Late);
         var edge = Portrait(lab.View);
 
-        await lab.ScrubAsync(Early);
+        await lab.SendAsync(new JumpTo(Early));
         Assert.False(lab.View.Timeline.IsAtEdge);
-        await lab.GoLiveAsync();
+        await lab.SendAsync(new JumpToLive());
 
         Assert.True(lab.View.Timeline.IsAtEdge);
         Assert.Equal(edge, Portrait(lab.View));
@@ -55,10 +55,10 @@ public sealed class LabTimeTests
         await using var lab = await LabRig.OpenAtAsync(Swim(), Early);
         var planned = new TimedCommand(Late, new KillNode(new NodeId(2)));
 
-        var error = await lab.ContinueAsync("changed", [new AddNode(new NodeId(0))], [planned]);
-        await lab.StepAsync(StepKind.Period);
+        var result = await lab.SendAsync(new ForkWithCommands("changed", [new AddNode(new NodeId(0))], [planned]));
+        await lab.SendAsync(new StepForward(StepKind.Period));
 
-        Assert.Null(error);
+        Assert.True(result.IsDone);
         Assert.Equal(Swim().Nodes + 1, lab.View.Nodes);
         Assert.Equal(planned, lab.View.Scenario.Commands[^1]);
         Assert.Equal("changed", lab.View.Timeline.Branches[^1].Name);
@@ -70,7 +70,7 @@ public sealed class LabTimeTests
         await using var fresh = await LabRig.OpenAtAsync(Swim(), Early);
         await using var lab = await LabRig.OpenAtAsync(Swim(), Late);
 
-        await lab.ScrubAsync(Early);
+        await lab.SendAsync(new JumpTo(Early));
 
         Assert.Equal(Portrait(fresh.View), Portrait(lab.View));
     }
@@ -80,16 +80,15 @@ public sealed class LabTimeTests
     {
         await using var lab = await LabRig.OpenAtAsync(Swim(), Late);
         var edge = Portrait(lab.View);
-        await lab.ScrubAsync(Early);
+        await lab.SendAsync(new JumpTo(Early));
 
         Assert.Null(await lab.PostAsync(new KillNode(new NodeId(3))));
 
         Assert.Equal("kill n3 at 5 s", lab.View.Timeline.Branch.Name);
         Assert.Equal(2, lab.View.Timeline.Branches.Count);
         Assert.Equal(10, lab.View.Running);
-        await lab.GoToBranchAsync(0);
-        await lab.GoLiveAsync();
-        await LabRig.StandsAtAsync(lab, Late);
+        await lab.SendAsync(new JumpToBranch(0));
+        await lab.SendAsync(new JumpToLive());
         Assert.Equal(edge, Portrait(lab.View));
     }
 
@@ -97,13 +96,13 @@ public sealed class LabTimeTests
     public async Task The_current_branch_can_be_renamed_and_deleted()
     {
         await using var lab = await LabRig.OpenAtAsync(Swim(), Early);
-        Assert.Null(await lab.ForkAsync());
+        Assert.True((await lab.SendAsync(new Fork())).IsDone);
         var id = lab.View.Timeline.Branch.Id;
 
-        Assert.NotNull(await lab.RenameBranchAsync(id, " "));
-        Assert.Null(await lab.RenameBranchAsync(id, "what if"));
+        Assert.NotNull((await lab.SendAsync(new RenameBranch(id, " "))).Refusal);
+        Assert.True((await lab.SendAsync(new RenameBranch(id, "what if"))).IsDone);
         Assert.Equal("what if", lab.View.Timeline.Branch.Name);
-        await lab.DeleteBranchAsync(id);
+        await lab.SendAsync(new DeleteBranch(id));
 
         Assert.Equal("main", Assert.Single(lab.View.Timeline.Branches).Name);
     }
@@ -113,23 +112,24 @@ public sealed class LabTimeTests
     {
         await using var lab = await LabRig.OpenAtAsync(Swim(), Late);
 
-        var first = lab.ScrubAsync(Early).AsTask();
-        var second = lab.ScrubAsync(Instant.FromMilliseconds(2_000)).AsTask();
+        var first = lab.SendAsync(new JumpTo(Early));
+        var second = lab.SendAsync(new JumpTo(Instant.FromMilliseconds(2_000)));
         await Task.WhenAll(first, second);
 
-        await LabRig.StandsAtAsync(lab, Instant.FromMilliseconds(2_000));
+        Assert.Equal(Instant.FromMilliseconds(2_000), lab.View.Now);
     }
 
     [Fact]
     public async Task The_number_of_branches_is_limited()
     {
         await using var lab = await LabRig.OpenAtAsync(Swim(), Early);
-        while (await lab.ForkAsync() is null)
+        while (await lab.SendAsync(new Fork()) is { IsDone: true })
         {
         }
 
         Assert.False(lab.View.Timeline.CanFork);
-        Assert.Contains("at most 32 branches", await lab.ForkAsync(), StringComparison.Ordinal);
+        var refusal = (await lab.SendAsync(new Fork())).Refusal;
+        Assert.Contains("at most 32 branches", refusal?.Text, StringComparison.Ordinal);
     }
 
     private static Scenario Swim() => new()
@@ -145,7 +145,6 @@ public sealed class LabTimeTests
         ],
     };
 
-    // A long jump is done in parts; the view shows when it is complete.
     private static string Portrait(LabView view) => string.Join('\n',
     [
         $"{view.Now} {view.Event} {view.TraceHash} {view.Informed} {view.Running} {view.Beliefs}",

@@ -19,12 +19,12 @@ public sealed class LessonPaceTests
         {
             Commands = [new TimedCommand(new Instant(1), new SetValue(new NodeId(0), 7))],
         });
-        var player = new LabPlayer(run, new LabStart { IsPlaying = false });
+        var player = new LabPlayer(run, new Scene(run.Options) { Pace = pace }, LabStart.Paused);
 
-        player.PlayTo(new Instant(1_500_000), pace);
+        player.Apply(new Play(new Instant(1_500_000)));
         for (var tick = 0; tick < 10_000 && player.IsPlaying; tick++)
         {
-            player.Advance(DrawingRate.MinFrameInterval, TimeSpan.FromMilliseconds(24));
+            player.Advance(DrawingRate.MinFrameInterval, WorkBudget.Of(TimeSpan.FromMilliseconds(24)));
         }
 
         Assert.Equal((false, 1.5), (player.IsPlaying, run.Cluster.Now.Seconds));
@@ -34,16 +34,16 @@ public sealed class LessonPaceTests
     public void A_run_can_play_on_from_the_moment_it_opens_at()
     {
         var run = new LabRun(ClusterRig.Calm(16));
-        var start = new LabStart { PauseAt = new Instant(2_000_000), PlaysOn = true, Pace = Pace.At(1) };
-        var player = new LabPlayer(run, start);
+        var scene = new Scene(run.Options) { Start = new Instant(2_000_000), Pace = Pace.At(1) };
+        var player = new LabPlayer(run, scene, new LabStart());
         var second = TimeSpan.FromSeconds(1);
 
-        while (player.IsSeeking)
+        while (player.IsMoving)
         {
-            player.Advance(second, second);
+            player.Advance(second, WorkBudget.Of(second));
         }
 
-        player.Advance(second, second);
+        player.Advance(second, WorkBudget.Of(second));
 
         Assert.Equal(3, run.Cluster.Now.Seconds);
     }
@@ -52,13 +52,14 @@ public sealed class LessonPaceTests
     public void Time_starts_when_a_stage_shows_the_run()
     {
         var run = new LabRun(ClusterRig.Calm(16));
-        var player = new LabPlayer(run, new LabStart { WaitsForStage = true, Pace = Pace.At(1) });
+        var scene = new Scene(run.Options) { Pace = Pace.At(1) };
+        var player = new LabPlayer(run, scene, new LabStart { WaitsForStage = true });
         var second = TimeSpan.FromSeconds(1);
 
-        player.Advance(second, second);
+        player.Advance(second, WorkBudget.Of(second));
         var before = run.Cluster.Now;
         player.StopWaitingForStage();
-        player.Advance(second, second);
+        player.Advance(second, WorkBudget.Of(second));
 
         Assert.Equal((Instant.Zero, Instant.Zero + second), (before, run.Cluster.Now));
     }

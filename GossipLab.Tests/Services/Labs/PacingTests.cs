@@ -1,7 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Narration;
-using GossipLab.Simulation.Checkpoints;
 
 namespace GossipLab.Tests.Services.Labs;
 
@@ -29,11 +28,11 @@ public sealed class PacingTests
     public void A_lab_in_which_nothing_has_happened_waits_at_normal_speed()
     {
         var run = new LabRun(new() { Node = GossipLab.Core.Nodes.GossipNodeOptions.Swim });
-        var player = new LabPlayer(run, new LabStart());
+        var player = new LabPlayer(run, run.Options, new LabStart());
 
         for (var tick = 0; tick < 100; tick++)
         {
-            player.Advance(Ms(50), TimeSpan.FromMinutes(1));
+            player.Advance(Ms(50), WorkBudget.Of(TimeSpan.FromMinutes(1)));
         }
 
         Assert.Equal(5, run.Cluster.Now.Seconds);
@@ -45,13 +44,12 @@ public sealed class PacingTests
     public void Play_during_a_jump_begins_at_its_destination(bool hasEnd)
     {
         var run = new LabRun(LabRig.Rumour());
-        var player = new LabPlayer(run, new LabStart { PauseAt = Instant.FromMilliseconds(60_000) });
-        player.ContinueSeek(TimeSpan.FromMinutes(1));
-        player.Travel(run.History.Branch, Destination.To(Instant.FromMilliseconds(41_234)));
-        Action play = hasEnd ? () => player.PlayTo(Instant.FromMilliseconds(50_000), Pace.At(1)) : player.Play;
+        var player = new LabPlayer(run, new Scene(run.Options) { Start = new(60_000_000) }, LabStart.Paused);
+        player.Continue(WorkBudget.OfEvents(long.MaxValue));
+        player.Apply(new JumpTo(Instant.FromMilliseconds(41_234)));
 
-        play();
-        player.Advance(Ms(50), TimeSpan.FromMinutes(1));
+        player.Apply(new Play(hasEnd ? Instant.FromMilliseconds(50_000) : null));
+        player.Advance(Ms(50), WorkBudget.Of(TimeSpan.FromMinutes(1)));
 
         Assert.Equal((41_234, true), (run.Cluster.Now.Milliseconds, player.IsPlaying));
     }

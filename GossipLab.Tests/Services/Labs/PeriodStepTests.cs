@@ -54,11 +54,11 @@ public sealed class PeriodStepTests
 
     private static void Step(LabRun run)
     {
-        var player = new LabPlayer(run, new LabStart { IsPlaying = false });
-        player.Step(StepKind.Period, N3);
-        for (var tick = 0; tick < 1_000 && player.IsSeeking; tick++)
+        var player = new LabPlayer(run, new Scene(run.Options) { Selected = N3 }, LabStart.Paused);
+        player.Apply(new StepForward(StepKind.Period));
+        for (var tick = 0; tick < 1_000 && player.IsMoving; tick++)
         {
-            player.Advance(DrawingRate.MinFrameInterval, TimeSpan.FromMilliseconds(24));
+            player.Advance(DrawingRate.MinFrameInterval, WorkBudget.Of(TimeSpan.FromMilliseconds(24)));
         }
     }
 }

@@ -21,6 +21,7 @@ public sealed class SavedLabTests
             var saved = SavedLab.Read(await TextOfAsync(lab));
 
             await using var restored = LabRig.Open(saved!.Initial, LabRig.Manual with { Saved = saved });
+            await restored.SendAsync();
 
             Assert.Equal($"seed {seed}: {StateOf(lab.View)}", $"seed {seed}: {StateOf(restored.View)}");
         }
@@ -30,12 +31,12 @@ public sealed class SavedLabTests
     public async Task Going_back_to_before_the_selected_node_was_added_shows_no_selection()
     {
         await using var lab = LabRig.Open(Hello);
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         await lab.PostAsync(new AddNode(new NodeId(0)));
         await lab.SelectAsync(new NodeId(16));
         await lab.SetLensAsync(new NodeId(16));
 
-        await lab.ScrubAsync(Instant.Zero);
+        await lab.SendAsync(new JumpTo(Instant.Zero));
 
         Assert.Equal((null, null), (lab.View.Selected, lab.View.Lens));
     }
@@ -90,18 +91,19 @@ public sealed class SavedLabTests
         {
             var node = new NodeId(random.Next(lab.View.Nodes));
             var branch = lab.View.Timeline.Branches[random.Next(lab.View.Timeline.Branches.Count)];
-            await (random.Next(12) switch
+            Task done = random.Next(12) switch
             {
-                < 3 => lab.StepAsync((StepKind)random.Next(4)).AsTask(),
-                < 5 => lab.StepBackAsync((StepKind)random.Next(4)).AsTask(),
+                < 3 => lab.SendAsync(new StepForward((StepKind)random.Next(4))),
+                < 5 => lab.SendAsync(new StepBack((StepKind)random.Next(4))),
                 5 => lab.PostAsync(new KillNode(node)).AsTask(),
                 6 => lab.PostAsync(new AddNode(node)).AsTask(),
-                7 => lab.ForkAsync().AsTask(),
-                8 => lab.GoToBranchAsync(branch.Id).AsTask(),
-                9 => lab.DeleteBranchAsync(branch.Id).AsTask(),
-                10 => lab.SetPaceAsync(Pace.At(1 + action)).AsTask(),
+                7 => lab.SendAsync(new Fork()),
+                8 => lab.SendAsync(new JumpToBranch(branch.Id)),
+                9 => lab.SendAsync(new DeleteBranch(branch.Id)),
+                10 => lab.SendAsync(new SetPace(Pace.At(1 + action))),
                 _ => lab.SelectAsync(node).AsTask(),
-            });
+            };
+            await done;
         }
     }
 

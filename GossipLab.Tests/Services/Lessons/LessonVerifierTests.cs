@@ -65,7 +65,8 @@ public sealed class LessonVerifierTests
         var step = new LessonCatalog().Find("rumour")!.Steps[1];
         var play = new LessonAttempt(step, step.Scenario);
 
-        await using var lab = await LabRig.OpenAtAsync(play.Scenario, play.OwnScene.Start);
+        await using var lab = LabRig.Open(play.OwnScene);
+        await lab.SendAsync();
 
         Assert.StartsWith("Now 3 nodes know the value", play.Text, StringComparison.Ordinal);
         Assert.Equal(3, lab.View.Informed);

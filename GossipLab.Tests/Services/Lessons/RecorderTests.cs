@@ -38,7 +38,11 @@ public sealed class RecorderTests
 
     private static RecordingPlan Plan(int seconds) => new("run", "Run",
     [
-        new RecordingPart("", "", new LessonScene(ScenarioLibrary.All[0].Scenario, Instant.Zero,
-            Instant.Zero + TimeSpan.FromSeconds(seconds), Pace.At(0.1))) { Subject = StageSubject.Value },
+        new RecordingPart("", "", new Scene(ScenarioLibrary.All[0].Scenario)
+        {
+            End = Instant.Zero + TimeSpan.FromSeconds(seconds),
+            Pace = Pace.At(0.1),
+            Subject = StageSubject.Value,
+        }),
     ]);
 }

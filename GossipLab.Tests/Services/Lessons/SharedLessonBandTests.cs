@@ -36,8 +36,6 @@ public sealed class SharedLessonBandTests : IDisposable
             {
                 isComplete.TrySetResult();
             }
-
-            return Task.CompletedTask;
         });
         await isComplete.Task.WaitAsync(TestContext.Current.CancellationToken);
         return bands;

@@ -46,9 +46,9 @@ public sealed class AttachTests : IAsyncDisposable
         var nodes = await StartAsync(2);
         var cluster = await _rig.AttachAsync(nodes[0].Host.Options.Address);
 
-        Assert.Contains("only be watched", await cluster.PostAsync(new SetValue(new NodeId(0), 9)));
-        Assert.Contains("only be watched", await cluster.PostAsync(new KillNode(new NodeId(0))));
-        Assert.Contains("only be watched", await cluster.PostAsync(new HealNetwork()));
+        Assert.Contains("only be watched", (await cluster.PostAsync(new SetValue(new NodeId(0), 9)))?.Text);
+        Assert.Contains("only be watched", (await cluster.PostAsync(new KillNode(new NodeId(0))))?.Text);
+        Assert.Contains("only be watched", (await cluster.PostAsync(new HealNetwork()))?.Text);
 
         await _rig.Clusters.StopAsync(cluster.Id);
         Assert.All(nodes, node => Assert.Equal(42, node.Host.Value?.Value));

@@ -38,7 +38,7 @@ public sealed class OtherProgramTests : MudContext
         Assert.Equal((ObservedBelief.Alive, ObservedBelief.Dead), (beliefs.Belief(0, 1), beliefs.Belief(0, 2)));
         Assert.Equal(ObservedBelief.Unknown, beliefs.Belief(1, 2));
         Assert.Equal(ProcessState.Unknown, cluster.View.NodeRows[1].Process);
-        Assert.Contains("only be watched", await cluster.PostAsync(new KillNode(new NodeId(1))));
+        Assert.Contains("only be watched", (await cluster.PostAsync(new KillNode(new NodeId(1))))?.Text);
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class BandChipTests : MudContext
         Kept(isOn: true);
         using var service = new BandService(Server.Runs, new() { Runs = 20 });
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
         var curve = Show(lab, service);
 
@@ -46,7 +46,7 @@ public sealed class BandChipTests : MudContext
         await using var lab = LabRig.Open();
         while (lab.View.InformedAt is null)
         {
-            await lab.StepAsync(StepKind.Round);
+            await lab.SendAsync(new StepForward(StepKind.Round));
         }
 
         var curve = Show(lab, service);
@@ -64,7 +64,7 @@ public sealed class BandChipTests : MudContext
         var module = Kept(isOn: false);
         using var service = new BandService(Server.Runs, new() { Runs = 20 });
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         var curve = Show(lab, service);
 
         Assert.Equal("false", Find(curve, "curve-band-toggle").GetAttribute("aria-pressed"));

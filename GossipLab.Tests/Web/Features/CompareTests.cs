@@ -104,19 +104,12 @@ public sealed class CompareTests : MudContext
     public async Task Two_labs_show_the_same_time()
     {
         var pair = ComparePair.Find("push-pull") with { Until = Instant.FromMilliseconds(3_000) };
-        var start = new LabStart { IsPlaying = false, PauseAt = pair.Until };
-        await using var first = LabRig.Open(pair.First.Scenario, start);
-        await using var second = LabRig.Open(pair.Second.Scenario, start);
+        await using var first = LabRig.Open(new Scene(pair.First.Scenario) { End = pair.Until }, LabStart.Paused);
+        await using var second = LabRig.Open(new Scene(pair.Second.Scenario) { End = pair.Until }, LabStart.Paused);
         using var duo = new LabGroup([first, second], pair.Until);
-        while (!duo.IsReady)
-        {
-            await first.PauseAsync();
-            await first.ScrubAsync(pair.Until);
-            await second.ScrubAsync(pair.Until);
-            await duo.UpdateAsync();
-        }
+        Assert.Null(await duo.PrepareAsync());
 
-        await duo.GoAsync(Instant.FromMilliseconds(2_050));
+        await duo.JumpAsync(Instant.FromMilliseconds(2_050));
 
         Assert.Equal(Instant.FromMilliseconds(2_050), first.View.Now);
         Assert.Equal(first.View.Now, second.View.Now);
@@ -126,17 +119,13 @@ public sealed class CompareTests : MudContext
     public async Task Labs_play_only_when_all_have_arrived_at_the_start_of_the_comparison()
     {
         var (from, until) = (Instant.FromMilliseconds(100_000), Instant.FromMilliseconds(200_000));
-        await using var quick = LabRig.Open(LabRig.Rumour(), LabGroup.StartOf(until));
-        await using var slow = LabRig.Open(LabRig.Rumour(nodes: 300), LabGroup.StartOf(until), isSlow: true);
+        await using var quick = LabRig.Open(new Scene(LabRig.Rumour()) { End = until }, LabStart.Paused);
+        await using var slow = LabRig.Open(new Scene(LabRig.Rumour(nodes: 300)) { End = until }, LabStart.Paused);
         using var group = new LabGroup([quick, slow], until) { From = from, PlaysAtOnce = true };
-        await Task.WhenAll(LabRig.StandsAtAsync(quick, until), LabRig.StandsAtAsync(slow, until));
 
-        while (slow.View.Status != LabStatus.Live)
-        {
-            await group.UpdateAsync();
-            await slow.ReadAsync(run => run.Cluster.Now); // Waits for the next turn of the lab.
-        }
+        await group.PrepareAsync();
 
+        Assert.All(group.Labs, lab => Assert.Equal(LabStatus.Live, lab.View.Status));
         Assert.All(group.Labs, lab => Assert.InRange(lab.View.Now.Seconds, from.Seconds, from.Seconds + 50));
     }
 

@@ -16,7 +16,7 @@ public sealed class ForecastChipTests : MudContext
     public async Task The_forecast_is_shown_until_all_nodes_are_informed()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         var expected = Forecaster.Of(lab.View.Scenario, lab.View.Now, new(), () => false)!;
 
         var chip = Render<ForecastChip>(parameters => parameters.Add(one => one.View, lab.View));
@@ -37,7 +37,7 @@ public sealed class ForecastChipTests : MudContext
     public async Task An_action_of_the_visitor_replaces_the_forecast()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         var chip = Render<ForecastChip>(parameters => parameters.Add(one => one.View, lab.View));
         chip.WaitForElement("[data-testid=forecast]", Patience.Max);
 

@@ -43,7 +43,7 @@ public sealed class InspectorTests : MudContext
     public async Task A_value_is_shown_with_its_source_and_time()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Belief);
+        await lab.SendAsync(new StepForward(StepKind.Belief));
         await lab.SelectAsync(new NodeId(0));
 
         var text = Find(RenderInspector(lab.View), "node-store").TextContent;

@@ -82,7 +82,7 @@ public sealed class LabLinkTests
     {
         var link = Read("/lab?s=hello&t=4200");
 
-        Assert.Equal(Instant.FromMilliseconds(4_200), link.Start.PauseAt);
+        Assert.Equal(Instant.FromMilliseconds(4_200), link.Scene.Start);
         Assert.False(link.Start.IsPlaying);
     }
 
@@ -126,7 +126,7 @@ public sealed class LabLinkTests
         var path = LabLinkWriter.Share(shared);
 
         Assert.Equal("/lab?s=hello&seed=7&t=2000&play=1", path);
-        Assert.True(Read(path!).Start is { IsPlaying: true, PlaysOn: true }); // Not null: compared above.
+        Assert.True(Read(path!) is { Start.IsPlaying: true, Scene.Start.Seconds: 2 }); // Not null: compared above.
     }
 
     [Fact]

@@ -66,7 +66,7 @@ public sealed class MatrixPanelTests : MudContext
     public async Task The_matrix_can_show_values()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Belief);
+        await lab.SendAsync(new StepForward(StepKind.Belief));
         var panel = RenderMatrix(lab);
 
         await panel.InvokeAsync(() => Find(panel, "matrix-data").ClickAsync(new()));

@@ -17,7 +17,7 @@ public sealed class PanelTests : MudContext
     public async Task The_list_of_nodes_describes_the_stage()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         await lab.PostAsync(new KillNode(new NodeId(5)));
 
         var list = Render<NodeList>(parameters => parameters.Add(one => one.View, lab.View));
@@ -68,7 +68,7 @@ public sealed class PanelTests : MudContext
     public async Task A_log_filter_without_matches_shows_the_total_and_can_be_cleared()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         var log = Render<LogPanel>(parameters => parameters.Add(one => one.Source, lab));
 
         await log.InvokeAsync(() => Find(log, "log-text").InputAsync(new() { Value = "no such words" }));

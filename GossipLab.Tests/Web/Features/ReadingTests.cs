@@ -26,7 +26,7 @@ public sealed class ReadingTests : MudContext
     public async Task The_caption_is_shown_and_read_aloud()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Belief);
+        await lab.SendAsync(new StepForward(StepKind.Belief));
 
         var line = Render<CaptionLine>(parameters => parameters.Add(one => one.View, lab.View));
 
@@ -55,7 +55,7 @@ public sealed class ReadingTests : MudContext
     public async Task The_curve_can_be_read_as_a_table()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         var curve = Render<CurvePanel>(parameters => parameters.Add(one => one.View, lab.View));
 
         await curve.InvokeAsync(() => Find(curve, "curve-table-toggle").ClickAsync(new()));
@@ -69,7 +69,7 @@ public sealed class ReadingTests : MudContext
     public async Task The_drawn_curve_has_a_description()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Belief);
+        await lab.SendAsync(new StepForward(StepKind.Belief));
 
         var curve = Render<CurvePanel>(parameters => parameters.Add(one => one.View, lab.View));
 
@@ -80,7 +80,7 @@ public sealed class ReadingTests : MudContext
     public async Task Traffic_is_listed_by_kind_of_message()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
         var traffic = Render<TrafficPanel>(parameters => parameters.Add(one => one.View, lab.View));
 

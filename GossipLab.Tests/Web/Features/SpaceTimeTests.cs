@@ -43,12 +43,12 @@ public sealed class SpaceTimeTests : MudContext
         run.Follow(lab.View, static () => true);
 
         var before = run.Recorder.Events.Count;
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         run.Follow(lab.View, static () => true);
         Assert.Equal(1, run.RestartCount);
         Assert.True(run.Recorder.Events.Count > before);
 
-        await lab.StepBackAsync(StepKind.Round);
+        await lab.SendAsync(new StepBack(StepKind.Round));
         run.Follow(lab.View, static () => true);
         Assert.Equal(2, run.RestartCount);
         Assert.All(run.Recorder.Events, one => Assert.True(one.Entry.Stamp.At <= lab.View.Now));

@@ -81,7 +81,7 @@ public sealed class StatusNoteTests
         await using var lab = LabRig.Open(scenario);
         for (var round = 0; round < rounds; round++)
         {
-            await lab.StepAsync(StepKind.Round);
+            await lab.SendAsync(new StepForward(StepKind.Round));
         }
 
         return lab.View;

@@ -17,8 +17,9 @@ public sealed class UnlistedNodesTests : MudContext
     {
         var run = new LabRun(Cases.Find("split-for-ever"));
         run.RunWhile(Instant.FromMilliseconds(200_000), () => true);
-        var view = new LabViewBuilder { Selected = new NodeId(0) }
-            .Build(run, new LabPlayer(run, new LabStart()), new CaptionWriter(), epoch: 1, isParked: false);
+        var scene = new Scene(run.Options) { Selected = new NodeId(0) };
+        var view = new LabViewBuilder()
+            .Build(new LabPlayer(run, scene, new LabStart()), new CaptionWriter(), epoch: 1, isParked: false);
         CauseQuestion? asked = null;
 
         var inspector = Render<NodeInspector>(parameters => parameters

@@ -22,7 +22,7 @@ public sealed class VisitorActionTests : MudContext
         await using var lab = LabRig.Open(LabRig.Rumour(nodes: 200));
         while (lab.View.InFlight.Count < 40 || lab.View.Counters.InFlight <= 40)
         {
-            await lab.StepAsync(StepKind.Event);
+            await lab.SendAsync(new StepForward(StepKind.Event));
         }
 
         var panel = Render<MessagesPanel>(parameters => parameters
@@ -35,10 +35,10 @@ public sealed class VisitorActionTests : MudContext
     public async Task A_selected_message_can_be_dropped()
     {
         await using var lab = LabRig.Open();
-        await lab.StepAsync(StepKind.Event);
-        await lab.StepAsync(StepKind.Event);
+        await lab.SendAsync(new StepForward(StepKind.Event));
+        await lab.SendAsync(new StepForward(StepKind.Event));
         var flight = lab.View.InFlight[0].Flight.Id;
-        await lab.SelectFlightAsync(flight);
+        await lab.SendAsync(new SelectFlight(flight));
         var panel = Render<MessagesPanel>(parameters => parameters
             .Add(one => one.Lab, lab).Add(one => one.View, lab.View).Add(one => one.Commands, CommandsOf(lab)));
 
@@ -54,11 +54,11 @@ public sealed class VisitorActionTests : MudContext
         await using var lab = LabRig.Open();
         while (!lab.View.InFlight.Any(one => one.Message.CarriesValue))
         {
-            await lab.StepAsync(StepKind.Event);
+            await lab.SendAsync(new StepForward(StepKind.Event));
         }
 
         var flight = lab.View.InFlight.First(one => one.Message.CarriesValue).Flight;
-        await lab.SelectFlightAsync(flight.Id);
+        await lab.SendAsync(new SelectFlight(flight.Id));
         var panel = Render<MessagesPanel>(parameters => parameters
             .Add(one => one.Lab, lab).Add(one => one.View, lab.View).Add(one => one.Commands, CommandsOf(lab)));
 
@@ -75,16 +75,16 @@ public sealed class VisitorActionTests : MudContext
         await using var lab = await LabRig.OpenAtAsync(
             ScenarioLibrary.Find("crash-detection")!.Scenario, // A library scenario.
             Instant.FromMilliseconds(6_000));
-        await lab.StepAsync(StepKind.Round);
-        await lab.ScrubAsync(Instant.FromMilliseconds(5_000));
+        await lab.SendAsync(new StepForward(StepKind.Round));
+        await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(5_000)));
         while (lab.View.InFlight.Count == 0)
         {
-            await lab.StepAsync(StepKind.Event);
+            await lab.SendAsync(new StepForward(StepKind.Event));
         }
 
         foreach (var one in lab.View.InFlight)
         {
-            await lab.SelectFlightAsync(one.Flight.Id);
+            await lab.SendAsync(new SelectFlight(one.Flight.Id));
             Assert.NotNull(lab.View.SelectedFlight?.Sent);
         }
 

@@ -79,9 +79,9 @@ public sealed class WhyTests : IDisposable
         var run = await AnswerAsync(WhyDead);
         var flip = run.Results.First(result => result is { Flips: true, Change.FitsBranch: true });
 
-        Assert.Null(await lab.BranchAsync(0, flip.Change, Asked));
+        Assert.True((await lab.SendAsync(new ForkWithChange(0, flip.Change, Asked))).IsDone);
 
-        await LabRig.StandsAtAsync(lab, Asked);
+        Assert.Equal(Asked, lab.View.Now);
         Assert.Equal(flip.Change.Text, lab.View.Timeline.Branch.Name);
         Assert.Equal(flip.Change.ApplyTo(Stall).Commands, lab.View.Scenario.Commands);
         Assert.Equal(2, lab.View.Timeline.Branches.Count);
@@ -94,7 +94,7 @@ public sealed class WhyTests : IDisposable
         await using var lab = await LabRig.OpenAtAsync(Stall, Asked);
         var change = new RunChange("if") { Node = Stall.Node };
 
-        Assert.NotNull(await lab.BranchAsync(0, change, Asked));
+        Assert.NotNull(await lab.SendAsync(new ForkWithChange(0, change, Asked)));
     }
 
     [Fact]

@@ -38,7 +38,7 @@ public sealed class LabPageTests : MudContext
     }
 
     [Fact]
-    public async Task A_second_restart_begins_only_when_the_address_names_the_first()
+    public async Task After_two_restarts_that_overlap_the_address_names_the_run_on_the_stage()
     {
         _navigation.NavigateTo("/lab?s=hello");
         var browser = JSInterop.SetupModule("./js/lab/navigation.mjs").Setup<bool?>("navigateFrom", _ => true);
@@ -48,17 +48,18 @@ public sealed class LabPageTests : MudContext
             lab, link, Services.GetRequiredService<IDialogService>(), Services.GetRequiredService<ISnackbar>(),
             _navigation) { Band = null!, Js = JSInterop.JSRuntime }; // A restart does not use the band.
 
-        var both = Task.WhenAll(state.RestartAsync(LabRig.Rumour(seed: 1)), state.RestartAsync(LabRig.Rumour(seed: 2)));
-        var seed = 0UL;
-        while (seed == 0 && !both.IsCompleted)
+        var both = Renderer.Dispatcher.InvokeAsync(
+            () => Task.WhenAll(state.RestartAsync(LabRig.Rumour(seed: 1)), state.RestartAsync(LabRig.Rumour(seed: 2))));
+        while (browser.Invocations.Count < 2 && !both.IsCompleted)
         {
-            seed = await lab.ReadAsync(run => browser.Invocations.Count == 0 ? 0 : run.Options.Seed);
+            await lab.SendAsync();
         }
 
         browser.SetResult(false);
         await both;
 
-        Assert.Equal((1UL, 2UL), (seed, LabLinkReader.Read(new Uri(_navigation.Uri)).Scenario.Seed));
+        var named = LabLinkReader.Read(new Uri(_navigation.Uri)).Scenario;
+        Assert.Equal((2UL, 2UL), (lab.View.Scenario.Seed, named.Seed));
     }
 
     [Fact]

@@ -32,7 +32,7 @@ public sealed class LabScreenTests : MudContext
     public async Task The_root_element_describes_the_run_and_its_state()
     {
         await using var lab = LabRig.Open(Link.Scenario);
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
         var root = Find(RenderScreen(lab), "lab");
 
@@ -51,7 +51,7 @@ public sealed class LabScreenTests : MudContext
         await using var lab = LabRig.Open(Link.Scenario);
         var screen = RenderScreen(lab);
 
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
 
         screen.WaitForAssertion(() => Assert.Equal("3", Find(screen, "lab").GetAttribute("data-informed")));
     }
@@ -119,7 +119,7 @@ public sealed class LabScreenTests : MudContext
     {
         await using var lab = LabRig.Open(Link.Scenario);
         var (state, screen, messages) = (VisitOf(lab), RenderScreen(lab), Render<MudSnackbarProvider>());
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         await state.Commands.PostAsync(new KillNode(new NodeId(3)));
         var before = lab.View.Now;
         await state.ReplayAsync(lab.View.InitialScenario with { Seed = 8 });
@@ -148,7 +148,7 @@ public sealed class LabScreenTests : MudContext
     public async Task The_timeline_of_a_paused_run_has_times_and_does_not_say_live()
     {
         await using var lab = LabRig.Open(Link.Scenario);
-        await lab.StepAsync(StepKind.Round);
+        await lab.SendAsync(new StepForward(StepKind.Round));
         var screen = RenderScreen(lab);
 
         await screen.InvokeAsync(() => Find(screen, "toggle-timeline").ClickAsync(new()));

@@ -109,7 +109,7 @@ public sealed class ClusterSummaryTests
         await using var lab = LabRig.Open(scenario);
         while (lab.View.Now < Instant.FromMilliseconds(seconds * 1_000))
         {
-            await lab.StepAsync(StepKind.Round);
+            await lab.SendAsync(new StepForward(StepKind.Round));
         }
 
         return ClusterSummary.Of(lab.View).Line;

@@ -1,6 +1,7 @@
 using Bunit;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
@@ -17,10 +18,10 @@ public sealed class MomentBarTests : MudContext
     [Fact]
     public async Task The_slider_stops_exactly_at_a_moment_and_not_after_the_end()
     {
-        await using var lab = await LabRig.OpenAtAsync(Crash, Instant.FromMilliseconds(20_000));
+        await using var lab = LabRig.Open(new Scene(Crash) { End = Instant.FromMilliseconds(7_000) });
+        await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(20_000)) { ExtendsBranch = true });
         var bar = Render<MomentBar>(parameters => parameters
-            .Add(one => one.Lab, lab).Add(one => one.View, lab.View)
-            .Add(one => one.End, Instant.FromMilliseconds(7_000)));
+            .Add(one => one.Lab, lab).Add(one => one.View, lab.View));
 
         await bar.InvokeAsync(() => Find(bar, "moment-slider").InputAsync(new() { Value = "43" }));
         var atKill = lab.View;

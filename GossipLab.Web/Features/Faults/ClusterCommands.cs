@@ -90,12 +90,12 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <returns>Whether the command was accepted.</returns>
     public async Task<bool> PostAsync(ClusterCommand command)
     {
-        if (await session.PostAsync(command) is not { } error)
+        if (await session.PostAsync(command) is not { } refusal)
         {
             return true;
         }
 
-        await WarnAsync(error);
+        await WarnAsync(refusal.Text);
         return false;
     }
 

@@ -16,7 +16,7 @@ internal sealed class CauseTour(Lab lab, VisitorRuns runs, TimeProvider time)
     /// <summary>Time for which each cause is shown.</summary>
     public static readonly TimeSpan StepTime = TimeSpan.FromSeconds(4);
 
-    private static readonly TimeSpan TravelTime = TimeSpan.FromSeconds(0.6);
+    private static readonly TimeSpan MoveTime = TimeSpan.FromSeconds(0.6);
 
     /// <summary>Returns the first cause of each kind that happened at a node, oldest first.</summary>
     public static IReadOnlyList<CauseNode> StepsOf(CauseGraph graph) =>
@@ -33,7 +33,7 @@ internal sealed class CauseTour(Lab lab, VisitorRuns runs, TimeProvider time)
     /// <exception cref="OperationCanceledException">The tour was ended.</exception>
     public async Task PlayAsync(DeathBelief belief, Action<string> say, CancellationToken cancel)
     {
-        await lab.PauseAsync();
+        await lab.SendAsync(new Pause());
         say(HomeText.Searching);
         var inquiry = new Inquiry(lab.View.Scenario, CauseQuestion.OfBelief(belief.Observer, belief.Member), belief.At);
         await runs.PlayAsync(inquiry.Play, static () => { }, cancel);
@@ -41,9 +41,17 @@ internal sealed class CauseTour(Lab lab, VisitorRuns runs, TimeProvider time)
         foreach (var (index, step) in steps.Index())
         {
             var gap = step.At - lab.View.Now;
-            await (index > 0 && gap > TimeSpan.Zero
-                ? lab.PlayToAsync(step.At, Pace.At(gap / TravelTime)) : lab.ScrubAsync(step.At));
-            await lab.SelectAsync(step.Node.IsValid ? step.Node : null);
+            var select = new SelectNode(step.Node.IsValid ? step.Node : null);
+            if (index > 0 && gap > TimeSpan.Zero)
+            {
+                await lab.SendAsync(new SetPace(Pace.At(gap / MoveTime)), new Play(step.At), select);
+            }
+            else
+            {
+                await lab.SendAsync(new JumpTo(step.At), select);
+            }
+
+            cancel.ThrowIfCancellationRequested();
             say(HomeText.Cause(index + 1, steps.Count, Shorten(step.Text)));
             await Task.Delay(StepTime, time, cancel);
         }

@@ -1,5 +1,6 @@
+using GossipLab.Labs.Playback;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
-using GossipLab.Teaching.Lessons.Questions;
 using GossipLab.Web.Parts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -17,25 +18,19 @@ public sealed partial class LessonPanel(IJSRuntime js)
 
     private DynamicComponent? _field;
     private string? _error;
-    private (LessonAttempt?, LessonPhase) _shown;
+    private (LessonAttempt? Attempt, SlidePhase Phase) _shown;
 
+    /// <summary>A step of a lesson.</summary>
     [Parameter, EditorRequired]
-    public Lesson Lesson { get; set; } = null!;
+    public Slide Slide { get; set; } = null!;
 
-    /// <summary>Index of the step, from 0.</summary>
+    /// <summary>The lab on the stage, in which a node can be selected as an answer.</summary>
     [Parameter, EditorRequired]
-    public int Index { get; set; }
-
-    [Parameter, EditorRequired]
-    public LessonPlayer Player { get; set; } = null!;
+    public Lab Lab { get; set; } = null!;
 
     /// <summary>The next lesson; null if this is the last one.</summary>
     [Parameter]
     public Lesson? Following { get; set; }
-
-    /// <summary>The index of the variation that is shown; null for the step's own run.</summary>
-    [Parameter]
-    public int? Tried { get; set; }
 
     /// <summary>A picture of the run that is shown once the question is answered.</summary>
     [Parameter]
@@ -45,36 +40,32 @@ public sealed partial class LessonPanel(IJSRuntime js)
     [Parameter]
     public RenderFragment? WhileRunning { get; set; }
 
-    /// <summary>Raised with the learner's answer, or with null for "I don't know".</summary>
+    /// <summary>Raised with what the learner asks of the player.</summary>
     [Parameter]
-    public EventCallback<LessonAnswer?> Answered { get; set; }
+    public EventCallback<CourseRequest> Requested { get; set; }
 
-    [Parameter]
-    public EventCallback SkipWanted { get; set; }
-
-    /// <summary>Raised with the index of a variation, or with null for the step's own run.</summary>
-    [Parameter]
-    public EventCallback<int?> TryWanted { get; set; }
-
-    private LessonAttempt Attempt => Player.Attempt;
-
-    private string Title =>
-        Tried is { } index ? $"{Attempt.Step.Title}: {Attempt.Step.Variations[index].Text}" : Attempt.Step.Title;
+    private LessonAttempt Attempt => Slide.Attempt!; // Every step of a lesson has one.
 
     private Dictionary<string, object> FieldParameters =>
-        new() { [nameof(AnswerField.Attempt)] = Attempt, [nameof(AnswerField.Lab)] = Player.Lab };
+        new() { [nameof(AnswerField.Attempt)] = Attempt, [nameof(AnswerField.Lab)] = Lab };
 
-    protected override void OnParametersSet() => _error = _shown.Item1 == Attempt ? _error : null;
+    protected override void OnParametersSet()
+    {
+        if (_shown.Attempt != Attempt)
+        {
+            _error = null;
+        }
+    }
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (_shown != (Attempt, Attempt.Phase))
+        if (_shown != (Attempt, Slide.Phase))
         {
-            _shown = (Attempt, Attempt.Phase);
-            await js.MoveFocusAsync(Attempt.Phase switch
+            _shown = (Attempt, Slide.Phase);
+            await js.MoveFocusAsync(Slide.Phase switch
             {
-                LessonPhase.Predict => HeadingId,
-                LessonPhase.Run => LessonActions.SkipId,
+                SlidePhase.Waiting => HeadingId,
+                SlidePhase.Running => LessonActions.SkipId,
                 _ => LessonOutcome.Id,
             });
         }
@@ -84,14 +75,13 @@ public sealed partial class LessonPanel(IJSRuntime js)
     {
         if (_field?.Instance is AnswerField { Answer: { } answer })
         {
-            return AnswerAsync(answer);
+            return Requested.InvokeAsync(new CourseRequest.Answer(answer));
         }
 
         _error = Attempt.Question.MissingAnswerText;
         return Task.CompletedTask;
     }
 
-    // A second click can arrive before the buttons have been replaced.
-    private Task AnswerAsync(LessonAnswer? answer) =>
-        Attempt.Phase == LessonPhase.Predict ? Answered.InvokeAsync(answer) : Task.CompletedTask;
+    private Task TryAsync(int? variation) =>
+        Requested.InvokeAsync(new CourseRequest.GoTo(new CoursePosition(Slide.Index) { Variation = variation }));
 }

@@ -1,3 +1,4 @@
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Web.Resources;
 
@@ -21,6 +22,15 @@ public sealed class LessonPath(IReadOnlyDictionary<string, int[]> done)
         ArgumentNullException.ThrowIfNull(lesson);
         return lesson.Story is null ? PageRoutes.Step(lesson.Slug, index) : PageRoutes.StoryStep(lesson.Slug, index);
     }
+
+    /// <summary>Returns the address of a step of the lesson or story of a slide, with the reader's choices.</summary>
+    public static string AddressOf(Slide slide, int index) => slide.Story is null
+        ? PageRoutes.Step(slide.Lesson.Slug, index)
+        : PageRoutes.StoryStep(slide.Lesson.Slug, index, slide.Position.Choices ?? "");
+
+    /// <summary>Returns the address of a slide on the presenter's page or on the embedded one.</summary>
+    public static string On(string page, Slide slide) =>
+        PageRoutes.LessonOn(page, slide.Lesson.Slug, slide.Index, slide.Position.Choices ?? "");
 
     /// <summary>Returns the number of answered steps of a lesson.</summary>
     public int CountOf(Lesson lesson)

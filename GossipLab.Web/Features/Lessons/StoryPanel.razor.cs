@@ -1,6 +1,7 @@
 using GossipLab.Operations.Storytelling;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
-using GossipLab.Teaching.Storytelling;
+using GossipLab.Teaching.Lessons.Stories;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
@@ -14,19 +15,19 @@ public sealed partial class StoryPanel(IJSRuntime js)
     private const string HeadingId = "story-step";
     private const string StateId = "story-state";
 
-    private (int Index, StoryPhase Phase)? _shown;
+    private (int Index, SlidePhase Phase)? _shown;
 
+    /// <summary>A step of a story.</summary>
     [Parameter, EditorRequired]
-    public Lesson Lesson { get; set; } = null!;
+    public Slide Slide { get; set; } = null!;
 
-    [Parameter, EditorRequired]
-    public StoryPlayer Player { get; set; } = null!;
-
+    /// <summary>The processes on which the story runs; null if it is simulated.</summary>
     [Parameter]
-    public EventCallback ActionPressed { get; set; }
+    public RealStory? Real { get; set; }
 
+    /// <summary>Raised with what the reader asks of the player.</summary>
     [Parameter]
-    public EventCallback SkipPressed { get; set; }
+    public EventCallback<CourseRequest> Requested { get; set; }
 
     /// <summary>Raised when the reader wants new processes that go through the story up to this step.</summary>
     [Parameter]
@@ -44,29 +45,25 @@ public sealed partial class StoryPanel(IJSRuntime js)
     [Parameter]
     public RenderFragment? ChildContent { get; set; }
 
-    private RealStoryPlayer? Real => Player as RealStoryPlayer;
+    private Story Story => Slide.Lesson.Story!; // The screen shows this panel only for a story.
 
-    private bool IsLast => Player.Index + 1 == Lesson.StepCount;
+    private string NextAddress => Slide.IsLast ? PageRoutes.Learn : LessonPath.AddressOf(Slide, Slide.Index + 1);
 
-    private string NextAddress =>
-        IsLast ? PageRoutes.Learn : PageRoutes.StoryStep(Lesson.Slug, Player.Index + 1, Player.Choices);
-
-    private string Place => LessonText.Stories.Place(Player.Step.Chapter + 1,
-        Player.Index - Player.Story.FirstStepOf(Player.Step.Chapter) + 1,
-        Player.Story.Steps.Count(step => step.Chapter == Player.Step.Chapter));
+    private string Place => LessonText.Stories.Place(Slide.Chapter + 1,
+        Slide.Index - Story.FirstStepOf(Slide.Chapter) + 1, Story.Steps.Count(step => step.Chapter == Slide.Chapter));
 
     // The button of a step disappears when it is pressed, so the focus moves to the result.
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
         var before = _shown;
-        _shown = (Player.Index, Player.Phase);
+        _shown = (Slide.Index, Slide.Phase);
         if (before != _shown)
         {
-            await js.MoveFocusAsync(before?.Index == Player.Index ? StateId : HeadingId);
+            await js.MoveFocusAsync(before?.Index == Slide.Index ? StateId : HeadingId);
         }
     }
 
-    private static string Progress(RealStoryPlayer player) => LessonText.Stories.Preparing(
-        Math.Min(player.PlayedCount + 1, player.Index), player.Index,
-        player.Story.Steps[Math.Min(player.PlayedCount, player.Index)].Title);
+    private string Progress(RealStory real) => LessonText.Stories.Preparing(
+        Math.Min(real.PlayedCount + 1, Slide.Index), Slide.Index,
+        Story.Steps[Math.Min(real.PlayedCount, Slide.Index)].Title);
 }

@@ -1,4 +1,3 @@
-using GossipLab.Core.Hosting;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Web.Parts;
@@ -14,10 +13,8 @@ namespace GossipLab.Web.Features.Presenter;
 /// <param name="time">The clock that measures the duration of the presentation.</param>
 public sealed class Presentation(Lab lab, IPresentable talk, TimeProvider time)
 {
+    private readonly ViewSubscribers _subscribers = new();
     private long _began = time.GetTimestamp();
-
-    /// <summary>Raised when the timer is restarted or the screen is blanked or shown.</summary>
-    public event EventHandler? Changed;
 
     /// <summary>The lab.</summary>
     public Lab Lab => lab;
@@ -35,13 +32,14 @@ public sealed class Presentation(Lab lab, IPresentable talk, TimeProvider time)
     public TimeSpan Elapsed => time.GetElapsedTime(StartedAt);
 
     /// <summary>Calls back when the lab, the content or the screen changes, until the result is disposed.</summary>
-    public IDisposable Subscribe(Func<Task> changed, Visitor visitor) => new Subscription(this, changed, visitor);
+    public IDisposable Subscribe(Func<Task> changed, Visitor visitor) =>
+        new CompositeSubscription(talk.Subscribe(changed, visitor), _subscribers.Add(changed, visitor));
 
     /// <summary>Restarts the timer.</summary>
     public void RestartClock()
     {
         Interlocked.Exchange(ref _began, time.GetTimestamp());
-        Changed?.Invoke(this, EventArgs.Empty);
+        _subscribers.Notify();
     }
 
     /// <summary>Carries out the action of a remote's key. While the screen is black, any key shows it again.</summary>
@@ -50,40 +48,17 @@ public sealed class Presentation(Lab lab, IPresentable talk, TimeProvider time)
         if (act == RemoteAction.Black || IsBlack)
         {
             IsBlack = !IsBlack;
-            Changed?.Invoke(this, EventArgs.Empty);
+            _subscribers.Notify();
             return Task.CompletedTask;
         }
 
         return act switch
         {
-            RemoteAction.Next => talk.NextAsync(),
+            RemoteAction.Next => talk.NextAsync(talk.NextId),
             RemoteAction.Back => talk.BackAsync(),
             RemoteAction.Start => talk.GoToAsync(0),
             _ => talk.TogglePlayAsync(),
         };
-    }
-
-    private sealed class Subscription : IDisposable
-    {
-        private readonly Presentation _presentation;
-        private readonly EventHandler _changed;
-        private readonly IDisposable _toLab;
-
-        public Subscription(Presentation presentation, Func<Task> changed, Visitor visitor)
-        {
-            _presentation = presentation;
-            _changed = (_, _) => changed().Observe();
-            presentation.Changed += _changed;
-            presentation.Talk.Changed += _changed;
-            _toLab = presentation.Lab.Subscribe(changed, visitor);
-        }
-
-        public void Dispose()
-        {
-            _toLab.Dispose();
-            _presentation.Changed -= _changed;
-            _presentation.Talk.Changed -= _changed;
-        }
     }
 }
 

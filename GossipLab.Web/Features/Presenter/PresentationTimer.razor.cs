@@ -1,4 +1,4 @@
-using GossipLab.Core.Hosting;
+using GossipLab.Labs.Visitors;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -6,10 +6,11 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Features.Presenter;
 
 /// <summary>The duration of a presentation. The browser counts; each window starts from the server's time.</summary>
-public sealed partial class PresentationTimer(IJSRuntime js) : IAsyncDisposable
+public sealed partial class PresentationTimer(IJSRuntime js, Visitor visitor) : IAsyncDisposable
 {
     private ElementReference _clock;
     private readonly BrowserObject _count = new("./js/lab/talk-clock.mjs");
+    private IDisposable? _subscription;
     private long? _counted;
 
     [Parameter, EditorRequired]
@@ -17,11 +18,12 @@ public sealed partial class PresentationTimer(IJSRuntime js) : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        Presentation.Changed -= Refresh;
+        _subscription?.Dispose();
         await _count.DisposeAsync();
     }
 
-    protected override void OnInitialized() => Presentation.Changed += Refresh;
+    protected override void OnInitialized() =>
+        _subscription = Presentation.Subscribe(() => InvokeAsync(StateHasChanged), visitor);
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
@@ -31,6 +33,4 @@ public sealed partial class PresentationTimer(IJSRuntime js) : IAsyncDisposable
             await _count.CreateAsync(js, "count", _clock, Presentation.Elapsed.TotalMilliseconds);
         }
     }
-
-    private void Refresh(object? sender, EventArgs change) => InvokeAsync(StateHasChanged).Observe();
 }

@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
@@ -13,8 +14,7 @@ public sealed class PresentedLab(Lab lab) : IPresentable
     private const int MaxAhead = 4;
     private const int MaxChapters = 9;
 
-    /// <inheritdoc/>
-    public event EventHandler? Changed;
+    private readonly ViewSubscribers _subscribers = new();
 
     /// <summary>The step of one key press.</summary>
     public StepKind Stride { get; private set; } = StepKind.Round;
@@ -32,6 +32,9 @@ public sealed class PresentedLab(Lab lab) : IPresentable
         StepKind.Belief => UiText.Playback.Belief,
         _ => UiText.Playback.Round,
     });
+
+    /// <inheritdoc/>
+    public string NextId => "";
 
     /// <inheritdoc/>
     public IReadOnlyList<SpeakerNote> Notes
@@ -65,39 +68,29 @@ public sealed class PresentedLab(Lab lab) : IPresentable
         .Where(timed => timed.At > Instant.Zero).DistinctBy(timed => timed.At).Take(MaxChapters - 1);
 
     /// <inheritdoc/>
-    public async Task GoToAsync(int chapter)
-    {
-        var at = Commands.Take(chapter).LastOrDefault()?.At ?? Instant.Zero;
-        if (at <= lab.View.Timeline.Branch.Edge)
-        {
-            await lab.ScrubAsync(at);
-        }
-        else
-        {
-            _ = await lab.RunUntilAsync(FormattableString.Invariant($"now >= {at.Seconds:0.######}"));
-        }
-    }
+    public Task GoToAsync(int chapter) =>
+        lab.SendAsync(new JumpTo(Commands.Take(chapter).LastOrDefault()?.At ?? Instant.Zero) { ExtendsBranch = true });
 
     /// <inheritdoc/>
-    public Task TogglePlayAsync() =>
-        lab.View.Status is LabStatus.Live or LabStatus.Parked ? lab.PauseAsync().AsTask() : lab.PlayAsync().AsTask();
+    public Task TogglePlayAsync() => lab.SendAsync(new TogglePlay());
 
     /// <summary>Sets the step of one key press.</summary>
     public void SetStride(StepKind stride)
     {
         Stride = stride;
-        Changed?.Invoke(this, EventArgs.Empty);
+        _subscribers.Notify();
     }
 
     /// <inheritdoc/>
-    public Task NextAsync() => lab.StepAsync(Stride).AsTask();
+    public Task NextAsync(string id) => lab.SendAsync(new StepForward(Stride));
 
     /// <inheritdoc/>
-    public Task BackAsync() => lab.StepBackAsync(Stride).AsTask();
+    public Task BackAsync() => lab.SendAsync(new StepBack(Stride));
 
     /// <inheritdoc/>
-    public void Update()
-    {
-        // Nothing to do: the page shows the lab's view directly.
-    }
+    public Task UpdateAsync() => Task.CompletedTask; // The page shows the lab's view directly.
+
+    /// <inheritdoc/>
+    public IDisposable Subscribe(Func<Task> changed, Visitor visitor) =>
+        new CompositeSubscription(lab.Subscribe(changed, visitor), _subscribers.Add(changed, visitor));
 }

@@ -44,7 +44,11 @@ public sealed partial class RulesPanel
     private async Task RunUntilAsync()
     {
         _untilTried = _until;
-        _untilError = await Lab.RunUntilAsync(_until);
+        _untilError = Expression.Parse(_until, ExpressionType.Truth, out var condition);
+        if (condition is not null)
+        {
+            await Lab.SendAsync(new RunUntil(condition));
+        }
     }
 
     private async Task AddAsync()
@@ -59,5 +63,5 @@ public sealed partial class RulesPanel
 
     private async Task RemoveAsync(string name) => await Lab.RemoveRuleAsync(name);
 
-    private async Task GoAsync(RuleBreak place) => await Lab.ScrubAsync(place.At);
+    private async Task GoAsync(RuleBreak place) => await Lab.SendAsync(new JumpTo(place.At));
 }

@@ -1,5 +1,4 @@
 using GossipLab.Labs.Playback;
-using GossipLab.Labs.Visitors;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -32,21 +31,12 @@ public sealed partial class LabBackup(IJSRuntime js) : IAsyncDisposable
     [Parameter, EditorRequired]
     public LabView View { get; set; } = null!;
 
-    /// <summary>
-    /// Returns the lab that a link names: from the server, or else from this browser's copy. Null if neither has it.
-    /// </summary>
-    /// <exception cref="LabLimitException">The server has no room for the lab.</exception>
-    public static async Task<Lab?> FindAsync(IJSRuntime js, LabDirectory labs, Visitor visitor, LabLink link)
+    /// <summary>Returns this browser's copy of the lab with an id; null if it has none that can be read.</summary>
+    public static async Task<SavedLab?> ReadAsync(IJSRuntime js, string? id)
     {
-        var (id, known) = (link.LabId, labs.Find(link.LabId));
-        if (known is not null || !LabDirectory.IsId(id))
-        {
-            return known;
-        }
-
-        var text = await js.ReadTextAsync(Module, SavedLab.MaxBytes, BrowserKeys.Labs, id);
-        return text is not null && SavedLab.Read(text) is { } saved
-            ? labs.Restore(id, saved, link.IsManual, visitor) : null;
+        var text = LabDirectory.IsId(id)
+            ? await js.ReadTextAsync(Module, SavedLab.MaxBytes, BrowserKeys.Labs, id) : null;
+        return text is null ? null : SavedLab.Read(text);
     }
 
     /// <summary>Handles the report whether the browser has stored the last copy.</summary>

@@ -49,15 +49,21 @@ public sealed record LabLink
     /// <summary>The errors of the link: sentences with the allowed range and the value used instead.</summary>
     public IReadOnlyList<string> Errors { get; init; } = [];
 
-    /// <summary>The start options of a lab for this link.</summary>
+    /// <summary>What a lab for this link shows.</summary>
+    public Scene Scene => new(Scenario)
+    {
+        Start = StandAt,
+        StartEvent = StandAtEvent,
+        Pace = Speed is { } speed ? Pace.At(speed) : Pace.Watchable,
+        Lens = Lens,
+        Selected = Selected,
+    };
+
+    /// <summary>How a lab for this link begins.</summary>
     public LabStart Start => new()
     {
         IsPlaying = Plays && !IsManual && (StandAt is null || PlaysOn),
-        PlaysOn = PlaysOn,
         IsManual = IsManual,
         WaitsForStage = true,
-        PauseAt = StandAt,
-        PauseAtEvent = StandAtEvent,
-        Pace = Speed is { } speed ? Pace.At(speed) : Pace.Watchable,
     };
 }

@@ -13,9 +13,13 @@ internal static class StatusNote
     /// <summary>Returns the reason as a sentence, or null if there is none.</summary>
     public static string? Of(LabView view)
     {
-        return view.MemoryError is { } full ? full
-            : view.Newest == Generation.Zero ? OfUnset(view)
-            : view is { Values.Count: 1, Subject.Member: null } && view.Informed < view.Running ? OfHidden(view) : null;
+        return view switch
+        {
+            { Problem: { } problem } => problem,
+            { IsWritten: false } => OfUnset(view),
+            { Values.Count: 1, Subject.Member: null } when view.Informed < view.Running => OfHidden(view),
+            _ => null,
+        };
     }
 
     private static string? OfUnset(LabView view)

@@ -92,9 +92,10 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 
     private async Task RenameAsync()
     {
-        if (_name is { } name && await Lab.RenameBranchAsync(Timeline.Branch.Id, name.Trim()) is { } error)
+        if (_name is { } name
+            && await Lab.SendAsync(new RenameBranch(Timeline.Branch.Id, name.Trim())) is { Refusal: { } refusal })
         {
-            _difference = UiSentence.Of(error);
+            _difference = UiSentence.Of(refusal.Text);
             return;
         }
 

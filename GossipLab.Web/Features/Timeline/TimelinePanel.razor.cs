@@ -47,7 +47,7 @@ public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
     /// <summary>Called by the browser when the pointer moves the displayed moment.</summary>
     [JSInvokable]
     public Task Scrubbed(double microseconds) =>
-        Lab.ScrubAsync(new Instant((long)Math.Clamp(microseconds, 0, _plot.End.Microseconds))).AsTask();
+        Lab.SendAsync(new JumpTo(new Instant((long)Math.Clamp(microseconds, 0, _plot.End.Microseconds))));
 
     /// <summary>Called by the browser when a key on the track moves the displayed moment.</summary>
     /// <param name="share">The distance as a share of the whole timeline; negative to go back.</param>
@@ -56,13 +56,13 @@ public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
     {
         var span = TimeSpan.FromMicroseconds(_plot.End.Microseconds * Math.Clamp(share, -1, 1));
         var wanted = View.Now.Microseconds + span.Ticks / TimeSpan.TicksPerMicrosecond;
-        return Lab.ScrubAsync(new Instant(Math.Max(0, wanted))).AsTask();
+        return Lab.SendAsync(new JumpTo(new Instant(Math.Max(0, wanted))));
     }
 
     /// <summary>Called by the browser to go one event forward or back.</summary>
     [JSInvokable]
     public Task Stepped(bool isBack) =>
-        isBack ? Lab.StepBackAsync(StepKind.Event).AsTask() : Lab.StepAsync(StepKind.Event).AsTask();
+        Lab.SendAsync(isBack ? new StepBack(StepKind.Event) : new StepForward(StepKind.Event));
 
     public ValueTask DisposeAsync() => _hand.DisposeAsync();
 

@@ -77,9 +77,10 @@ public sealed partial class WhyDialog(VisitorRuns runs) : IDisposable
 
     private async Task BranchAsync(RunChange change)
     {
-        if (await Lab.BranchAsync(_run.Moment.Branch, change, _run.Moment.At) is { } error)
+        var fork = new ForkWithChange(_run.Moment.Branch, change, _run.Moment.At);
+        if (await Lab.SendAsync(fork) is { Refusal: { } refusal })
         {
-            _error = UiSentence.Of(error);
+            _error = UiSentence.Of(refusal.Text);
             return;
         }
 

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Detectors;
+using GossipLab.Core.Hosting;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
@@ -20,7 +21,7 @@ public sealed partial class CompareDetectors(
 {
     private static readonly TimeSpan Lead = TimeSpan.FromSeconds(1);
 
-    private readonly List<Lab> _labs = [];
+    private readonly List<PageLab> _labs = [];
     private DetectorChoice _choice = DetectorChoice.Default;
     private IReadOnlyList<(ComparedDetector Detector, string Outcome)> _shown = [];
     private LabGroup? _group;
@@ -64,7 +65,8 @@ public sealed partial class CompareDetectors(
 
     private async Task ChooseAsync(DetectorChoice choice)
     {
-        (_choice, _errors) = (choice with { }, ""); // A new object, so that a refused click is undone on the screen.
+        _choice = choice with { }; // A new object, so that a refused click is undone on the screen.
+        _errors = "";
         await ShowAsync();
         if (!_isOpening && !_isDisposed)
         {
@@ -80,19 +82,14 @@ public sealed partial class CompareDetectors(
             return;
         }
 
-        (_isOpening, _problem) = (true, null);
+        _isOpening = true;
         try
         {
             for (DetectorChoice? opened = null; opened != _choice && !_isDisposed;)
             {
                 opened = _choice;
-                await OpenAsync(opened);
+                _problem = await OpenAsync(opened);
             }
-        }
-        catch (LabLimitException limit)
-        {
-            _problem = limit.Message;
-            _labs.Clear();
         }
         finally
         {
@@ -100,30 +97,35 @@ public sealed partial class CompareDetectors(
         }
     }
 
-    private async Task OpenAsync(DetectorChoice choice)
+    // Returns null, or why the server has no room for the runs.
+    private async Task<string?> OpenAsync(DetectorChoice choice)
     {
         // The same for every choice, so that the run of a cluster does not depend on the others.
         var warmUp = ComparedDetector.All.Max(detector => choice.TrialOf(detector).WarmUp);
         var trials = choice.Detectors.Select(detector => choice.TrialOf(detector) with { WarmUp = warmUp }).ToArray();
         var outcomes = await runs.AnswerAsync(_ => Array.ConvertAll(trials, trial => trial.Run()));
-        var (until, speed) = (outcomes.Max(outcome => outcome.End), _group?.Speed ?? 1);
-        var start = LabGroup.StartOf(until) with { Subject = StageSubject.Of(trials[0].Victim) };
+        var until = outcomes.Max(outcome => outcome.End);
+        var speed = _group?.Speed ?? 1;
         _group?.Dispose();
-        _labs.RemoveAll(lab => labs.Find(lab.Id) is null);
+        var shown = new List<Lab>();
         foreach (var (place, trial) in trials.Index())
         {
-            if (place < _labs.Count)
+            if (place == _labs.Count)
             {
-                await _labs[place].RestartAsync(trial.Scenario, start);
+                _labs.Add(new PageLab(labs, visitor));
             }
-            else
+
+            var scene = new Scene(trial.Scenario) { End = until, Subject = StageSubject.Of(trials[0].Victim) };
+            if (await _labs[place].ShowAsync(scene, LabStart.Paused) is not { } lab)
             {
-                _labs.Add(labs.Open(trial.Scenario, start, visitor));
+                return _labs[place].Problem;
             }
+
+            shown.Add(lab);
         }
 
         _shown = [.. choice.Detectors.Zip(outcomes.Zip(trials, DetectorText.Outcome))];
-        _group = new LabGroup([.. _labs.Take(trials.Length)], until)
+        _group = new LabGroup(shown, until)
         {
             From = trials[0].FaultAt - Lead,
             PlaysAtOnce = !Preferences.IsMotionReduced,
@@ -131,20 +133,18 @@ public sealed partial class CompareDetectors(
         await _group.SetSpeedAsync(speed);
         if (!_isDisposed)
         {
-            _group.Watch(() => InvokeAsync(RefreshAsync), visitor);
-            await RefreshAsync();
+            _group.Watch(() => InvokeAsync(StateHasChanged), visitor);
+            PrepareAsync(_group).Observe();
         }
+
+        return null;
     }
 
-    private async Task RefreshAsync()
+    private async Task PrepareAsync(LabGroup group)
     {
-        try
+        if (await group.PrepareAsync() is { } refusal && group == _group)
         {
-            await (_group?.UpdateAsync() ?? Task.CompletedTask);
-        }
-        catch (LabLimitException limit)
-        {
-            _problem = limit.Message; // One of the labs was closed in the meantime.
+            _problem = refusal.Text;
         }
 
         StateHasChanged();

@@ -1,6 +1,8 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Compare;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
@@ -62,52 +64,42 @@ public sealed partial class ComparePage(
         Close();
         _closing.Dispose();
         _closing = new CancellationTokenSource();
-        (_pair, _problem, _seed) = (pair, null, pair.First.Scenario.Seed);
+        _pair = pair;
+        _seed = pair.First.Scenario.Seed;
         _showsDetectors = false;
-        try
+        var own = new PageLab(labs, visitor);
+        Lab? Open(Scenario scenario) => own.Open(new Scene(scenario) { End = pair.Until }, LabStart.Paused);
+        if (Open(pair.First.Scenario) is not { } first || Open(pair.Second.Scenario) is not { } second)
         {
-            var start = LabGroup.StartOf(pair.Until);
-            var first = labs.Open(pair.First.Scenario, start, visitor);
-            _duo = new LabGroup([first, labs.Open(pair.Second.Scenario, start, visitor)], pair.Until)
-            {
-                PlaysAtOnce = !preferences.IsMotionReduced,
-            };
-        }
-        catch (LabLimitException limit)
-        {
-            _problem = limit.Message;
+            _problem = own.Problem;
             return;
         }
 
-        _duo.Watch(() => InvokeAsync(RefreshAsync), visitor);
-        await RefreshAsync();
+        _problem = null;
+        _duo = new LabGroup([first, second], pair.Until) { PlaysAtOnce = !preferences.IsMotionReduced };
+        _duo.Watch(() => InvokeAsync(StateHasChanged), visitor);
+        PrepareAsync(_duo).Observe();
         _comparison = new Comparison(pair);
         _comparison = await runs.AnswerAsync(_comparison.Measure, _closing.Token);
     }
 
-    private async Task RefreshAsync()
+    private async Task PrepareAsync(LabGroup duo)
     {
-        if (_duo is not { } duo)
+        if (await duo.PrepareAsync() is { } refusal && duo == _duo)
         {
-            return;
-        }
-
-        try
-        {
-            await duo.UpdateAsync();
-        }
-        catch (LabLimitException limit)
-        {
-            _problem = limit.Message; // One of the labs was closed in the meantime.
+            _problem = refusal.Text;
         }
 
         StateHasChanged();
     }
 
-    private Task ChooseAsync(string key)
+    private async Task ChooseAsync(string key)
     {
         navigation.NavigateTo($"{PageRoutes.Compare}?pair={key}", replace: true);
-        return Key == "custom" && key != DetectorChoice.PairKey ? OpenAsync(ComparePair.Find(key)) : Task.CompletedTask;
+        if (Key == "custom" && key != DetectorChoice.PairKey)
+        {
+            await OpenAsync(ComparePair.Find(key));
+        }
     }
 
     private Task OtherSeedAsync() => OpenAsync(_pair.WithSeed(_seed + 1));
@@ -116,6 +108,7 @@ public sealed partial class ComparePage(
     {
         _duo?.Dispose();
         _closing.Cancel();
-        (_duo, _comparison) = (null, null);
+        _duo = null;
+        _comparison = null;
     }
 }

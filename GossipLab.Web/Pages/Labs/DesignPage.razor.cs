@@ -86,16 +86,14 @@ public sealed partial class DesignPage(
         if (_editor.Problems.Count == 0)
         {
             var link = new LabLink { Scenario = _editor.ScenarioWithLayout };
-            try
+            var own = new PageLab(labs, visitor);
+            if (own.Open(link) is { } lab)
             {
-                var lab = labs.Open(link.Scenario, link.Start, visitor);
                 navigation.NavigateTo(LabLinkWriter.Open(link, lab.Id));
                 return;
             }
-            catch (LabLimitException limit)
-            {
-                _refusal = limit.Message;
-            }
+
+            _refusal = own.Problem;
         }
 
         await ShowProblemsAsync();
@@ -107,7 +105,8 @@ public sealed partial class DesignPage(
         if (_editor.Problems.Count == 0 && labs.Find(_labId) is { } lab)
         {
             var changes = TopologyBranch.Find(lab.View.InitialScenario, _editor.Scenario, out _refusal);
-            _refusal ??= await lab.ContinueAsync(DesignText.ContinueName, changes, _editor.Scenario.Commands);
+            var fork = new ForkWithCommands(DesignText.ContinueName, changes, _editor.Scenario.Commands);
+            _refusal ??= (await lab.SendAsync(fork)).Refusal?.Text;
             if (_refusal is null)
             {
                 navigation.NavigateTo(LabLinkWriter.Open(new LabLink { Scenario = lab.View.InitialScenario }, lab.Id));

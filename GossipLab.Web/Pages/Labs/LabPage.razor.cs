@@ -19,9 +19,8 @@ namespace GossipLab.Web.Pages.Labs;
 public sealed partial class LabPage(
     LabDirectory labs, Visitor visitor, NavigationManager navigation, ISnackbar snackbar, IJSRuntime js) : IDisposable
 {
+    private readonly PageLab _own = new(labs, visitor);
     private LabLink _link = null!; // Set before the first render.
-    private Lab? _lab;
-    private string? _problem;
 
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
@@ -39,7 +38,11 @@ public sealed partial class LabPage(
     {
         try
         {
-            await (navigation.CurrentPath() == PageRoutes.Lab ? FollowAddressAsync() : Task.CompletedTask);
+            if (navigation.CurrentPath() == PageRoutes.Lab)
+            {
+                await FollowAddressAsync();
+            }
+
             StateHasChanged();
         }
         catch (Exception error) when (error is InvalidOperationException or ArgumentException or JSException)
@@ -57,38 +60,22 @@ public sealed partial class LabPage(
             Scenario = address.Query.Length > 1 ? link.Scenario : ScenarioLibrary.All[0].Scenario,
             Plays = link.Plays && !Preferences.IsMotionReduced,
         };
-        if (_lab is not null && link.LabId == _lab.Id)
+        if (_own.Lab is { } shown && link.LabId == shown.Id)
         {
             return;
         }
 
-        (_link, _lab, _problem) = (link, labs.Find(link.LabId), null);
-
-        // Prerendered components are discarded after the response, so they must not open a lab.
-        if (_lab is null && RendererInfo.IsInteractive)
+        _link = link;
+        if (_own.Find(link.LabId) is null && RendererInfo.IsInteractive)
         {
-            try
-            {
-                await OpenAsync(link);
-            }
-            catch (LabLimitException limit)
-            {
-                _problem = limit.Message;
-            }
+            await OpenAsync(link);
         }
     }
 
     private async Task OpenAsync(LabLink link)
     {
         var address = navigation.Uri;
-        var restored = await LabBackup.FindAsync(js, labs, visitor, link);
-        if (navigation.Uri != address)
-        {
-            return; // The visitor has followed a link in the meantime.
-        }
-
-        var lab = _lab = restored ?? labs.Open(link.Scenario, link.Start, visitor);
-        if (restored is not null)
+        if (await _own.RestoreAsync(link, js, () => navigation.Uri == address) is not { } lab || lab.Id == link.LabId)
         {
             return;
         }
@@ -99,7 +86,5 @@ public sealed partial class LabPage(
         }
 
         navigation.NavigateFromAsync(js, PageRoutes.Lab, LabLinkWriter.Open(link, lab.Id), replace: true).Observe();
-        await lab.SelectAsync(link.Selected);
-        await lab.SetLensAsync(link.Lens);
     }
 }

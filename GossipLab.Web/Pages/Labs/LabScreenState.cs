@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Rules;
@@ -21,7 +22,6 @@ public sealed class LabScreenState(
     : ClusterScreenState(lab, LayoutOf(link), dialogs, snackbar)
 {
     private readonly string _page = navigation.CurrentPath();
-    private Task _lastRestart = Task.CompletedTask;
     private Scenario? _presented;
     private string _presentAddress = "";
 
@@ -60,9 +60,9 @@ public sealed class LabScreenState(
     /// <summary>Opens a branch at the current simulated time.</summary>
     public async Task ForkAsync()
     {
-        if (await lab.ForkAsync() is { } error)
+        if (await lab.SendAsync(new Fork()) is { Refusal: { } refusal })
         {
-            Snackbar.Add(UiSentence.Of(error), Severity.Warning);
+            Snackbar.Add(UiSentence.Of(refusal.Text), Severity.Warning);
         }
     }
 
@@ -81,17 +81,12 @@ public sealed class LabScreenState(
     }
 
     /// <inheritdoc/>
-    public override async Task UnselectAsync()
-    {
-        await lab.SelectFlightAsync(null);
-        await base.UnselectAsync();
-    }
+    public override Task UnselectAsync() => lab.SendAsync(new SelectFlight(null), new SelectNode(null));
 
     /// <summary>Pauses the run, selects a message and shows the messages panel.</summary>
     public override async Task SelectMessageAsync(long flight)
     {
-        await lab.PauseAsync();
-        await lab.SelectFlightAsync(flight);
+        await lab.SendAsync(new Pause(), new SelectFlight(flight));
         Show(Layout.Showing(RightTab.Messages));
     }
 
@@ -100,21 +95,16 @@ public sealed class LabScreenState(
     /// <param name="speed">
     /// The speed in simulated seconds per second; null for a speed at which single messages are visible.
     /// </param>
-    public Task RestartAsync(Scenario scenario, double? speed = null) => InTurnAsync(async () =>
+    public async Task RestartAsync(Scenario scenario, double? speed = null)
     {
-        var next = link with
+        var before = lab.View;
+        var whole = lab.ToScenarioAsync().AsTask(); // The lab answers this before it replaces the run.
+        var next = link with { Scenario = scenario, Speed = speed, Plays = before.IsPlaying || link.Plays };
+        if (await ShowAsync(next, standAt: null))
         {
-            Scenario = scenario,
-            Speed = speed,
-            StandAt = null,
-            Plays = lab.View.Status == LabStatus.Live || link.Plays,
-        };
-        var (before, whole) = (lab.View, await lab.ToScenarioAsync());
-        if (await OpenAsync(next))
-        {
-            OfferUndo(before, whole);
+            OfferUndo(before, await whole);
         }
-    });
+    }
 
     /// <summary>Restarts the run with other settings or another seed, at the same speed.</summary>
     public Task ReplayAsync(Scenario scenario) => RestartAsync(
@@ -149,7 +139,7 @@ public sealed class LabScreenState(
     /// <summary>Answers a question about the current simulated time. Pauses the run first.</summary>
     public async Task WhyAsync(CauseQuestion question)
     {
-        await lab.PauseAsync();
+        await lab.SendAsync(new Pause());
         await WhyDialog.ShowAsync(Dialogs, lab, question, (scenario, at) => LabLinkWriter.Share(scenario, at));
     }
 
@@ -164,8 +154,10 @@ public sealed class LabScreenState(
     /// <summary>Goes to the violation of a rule and explains the event that caused it.</summary>
     public async Task WhyBrokenAsync(RuleBreak broken)
     {
-        await lab.ScrubAsync(broken.At);
-        await WhyAsync(CauseQuestion.OfChange(broken.Event));
+        if ((await lab.SendAsync(new JumpTo(broken.At))).IsDone)
+        {
+            await WhyAsync(CauseQuestion.OfChange(broken.Event));
+        }
     }
 
     // A scenario that sets no value is about failures, so the curve would be empty.
@@ -181,39 +173,26 @@ public sealed class LabScreenState(
         {
             Snackbar.Add(ScenarioText.ActionsRemoved, Severity.Info, options =>
             {
-                (options.Action, options.VisibleStateDuration) = (ScenarioText.Undo, 15_000);
-                options.OnClick = _ =>
-                    InTurnAsync(() => OpenAsync(link with { Scenario = whole, StandAt = before.Now, PlaysOn = false }));
+                options.Action = ScenarioText.Undo;
+                options.VisibleStateDuration = 15_000;
+                options.OnClick = _ => ShowAsync(link with { Scenario = whole }, before.Now);
             });
         }
     }
 
-    // A restart has several waits. Two that overlap could leave the run of one with the address of the other.
-    private Task InTurnAsync(Func<Task> restart)
+    // The address is written from the view, so it names the run on the stage in whatever order restarts complete.
+    private async Task<bool> ShowAsync(LabLink next, Instant? standAt)
     {
-        return _lastRestart = AfterAsync(_lastRestart);
-
-        async Task AfterAsync(Task earlier)
+        next = next with { StandAt = standAt, StandAtEvent = null, PlaysOn = false, Lens = null, Selected = null };
+        var result = await lab.SendAsync(new ShowScene(next.Scene, next.Start.IsPlaying));
+        if (result.Refusal is { } refusal)
         {
-            await Task.WhenAny(earlier); // Its caller gets its error.
-            await restart();
-        }
-    }
-
-    private async Task<bool> OpenAsync(LabLink next)
-    {
-        try
-        {
-            await lab.RestartAsync(next.Scenario, next.Start);
-        }
-        catch (LabLimitException limit)
-        {
-            Snackbar.Add(limit.Message, Severity.Warning);
+            Snackbar.Add(UiSentence.Of(refusal.Text), Severity.Warning);
             return false;
         }
 
-        await UnselectAsync();
-        await navigation.NavigateFromAsync(Js, _page, LabLinkWriter.Open(next, lab.Id), replace: true);
+        var address = LabLinkWriter.Open(next with { Scenario = lab.View.Scene.Scenario }, lab.Id);
+        await navigation.NavigateFromAsync(Js, _page, address, replace: true);
         return true;
     }
 }

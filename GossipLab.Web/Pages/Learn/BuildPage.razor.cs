@@ -40,7 +40,7 @@ public sealed partial class BuildPage(
     private string? _problem;
     private bool _isEdited;
     private Lab? _lab;
-    private Lab? _hiddenLab;
+    private PageLab? _own; // One lab serves all runs of the page.
     private LabLink _link = null!; // Set with the lab.
     private MudMenu? _menu;
     private ElementReference _outcome;
@@ -109,7 +109,8 @@ public sealed partial class BuildPage(
     {
         if (challenge != _challenge)
         {
-            (_challenge, _hiddenLab, _lab) = (challenge, _lab ?? _hiddenLab, null);
+            _challenge = challenge;
+            _lab = null;
             (_report, _failure, _problem) = (null, null, null);
             await StopAsync();
         }
@@ -141,7 +142,7 @@ public sealed partial class BuildPage(
         _opened = null;
         if (report.FailsAtStart)
         {
-            (_hiddenLab, _lab) = (_lab ?? _hiddenLab, null);
+            _lab = null;
             await js.CallModuleAsync(CodeEditor.Module, "reveal", _outcome);
         }
         else
@@ -221,16 +222,11 @@ public sealed partial class BuildPage(
     {
         var isStill = Preferences.IsMotionReduced;
         _link = new LabLink { Scenario = run.Scenario, StandAt = run.PauseAt, Plays = !isStill, Tab = "" };
-        try
+        _own ??= new PageLab(labs, Visitor);
+        _lab = await _own.ShowAsync(_link.Scene, _link.Start);
+        if (_own.Problem is { } problem)
         {
-            // One lab serves all runs of the page, unless the server has closed it meanwhile.
-            var lab = labs.Find((_lab ?? _hiddenLab)?.Id);
-            await (lab?.RestartAsync(run.Scenario, _link.Start) ?? default);
-            _lab = lab ?? labs.Open(run.Scenario, _link.Start, Visitor);
-        }
-        catch (LabLimitException limit)
-        {
-            (_lab, _problem) = (null, limit.Message);
+            _problem = problem;
         }
 
         StateHasChanged();

@@ -1,5 +1,6 @@
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Scenarios;
@@ -10,78 +11,64 @@ using Microsoft.AspNetCore.WebUtilities;
 namespace GossipLab.Web.Pages.Learn;
 
 /// <summary>
-/// A run embedded in the slides of another site: the stage, a caption, play and reset. It is paused at first unless its
-/// address says otherwise, because a slide is shown only when the speaker reaches it. A lesson step stops where its
-/// question is answered; playing again continues the run.
+/// A run, or a step of a lesson or story, embedded in the slides of another site: the stage, a caption, play and reset.
+/// It is paused at first unless its address says otherwise, because a slide is shown only when the speaker reaches it.
 /// </summary>
 public sealed partial class EmbedPage(
-    LabDirectory labs, Visitor visitor, LessonCatalog catalog, NavigationManager navigation) : IDisposable
+    LabDirectory labs, Visitor visitor, LessonCatalog catalog, NavigationManager navigation, TimeProvider time)
+    : IDisposable
 {
+    private readonly PageLab _own = new(labs, visitor);
     private LabLink _link = null!; // Set before the first render.
-    private LessonAttempt? _play;
-    private string? _labId;
+    private LessonLink? _lesson;
+    private CoursePlayer? _player;
     private IDisposable? _subscription;
-    private string _fullAddress = PageRoutes.Lab;
-    private string? _problem;
 
-    // Owned by the directory, so it is not disposed here.
-    private Lab? Shown => labs.Find(_labId);
-
-    private bool IsLive => Shown?.View.Status is LabStatus.Live or LabStatus.Parked;
+    private string FullAddress => _player?.Slide is { } slide
+        ? LessonPath.AddressOf(slide, slide.Index) : LabLinkWriter.Share(_link) ?? PageRoutes.Lab;
 
     public void Dispose() => _subscription?.Dispose();
 
-    protected override void OnInitialized()
+    protected override async Task OnInitializedAsync()
     {
         var address = new Uri(navigation.Uri);
-        var lesson = LessonLink.Read(address, catalog);
         var plays = QueryHelpers.ParseQuery(address.Query).TryGetValue(LinkKeys.Play, out var play) && play == "1";
+        _lesson = LessonLink.Read(address, catalog);
         _link = LabLinkReader.Read(address) with { Plays = plays };
-        if (lesson is { Lesson.Story: null })
-        {
-            _play = new LessonAttempt(lesson.Step, lesson.Step.Scenario);
-            _link = _link with { Scenario = _play.Scenario, StandAt = plays ? null : lesson.BeginsAt };
-        }
-
-        _fullAddress = lesson is null ? LabLinkWriter.Share(_link) ?? PageRoutes.Lab
-            : LessonPath.AddressOf(lesson.Lesson, lesson.Index);
-        if (RendererInfo.IsInteractive)
-        {
-            Open();
-        }
-    }
-
-    private void Open()
-    {
-        try
-        {
-            var lab = labs.Open(_link.Scenario, _link.Start, visitor);
-            _labId = lab.Id;
-            _subscription = lab.Subscribe(() => InvokeAsync(StateHasChanged), visitor);
-        }
-        catch (LabLimitException limit)
-        {
-            _problem = limit.Message;
-        }
-    }
-
-    private async Task ToggleAsync()
-    {
-        if (Shown is not { } lab)
+        if (!RendererInfo.IsInteractive)
         {
             return;
         }
 
-        await (IsLive ? lab.PauseAsync()
-            : _play?.OwnScene is { } scene && lab.View.Now < scene.End ? lab.PlayToAsync(scene.End, scene.Pace)
-            : lab.PlayAsync());
-    }
-
-    private async Task ResetAsync()
-    {
-        if (Shown is { } lab)
+        if (_lesson is null)
         {
-            await lab.RestartAsync(_link.Scenario, _link.Start with { IsPlaying = false });
+            _subscription = _own.Open(_link)?.Subscribe(() => InvokeAsync(StateHasChanged), visitor);
+        }
+        else if (_own.Open(_lesson.Lesson.FirstScenario, _link.Start with { IsPlaying = false }) is { } lab)
+        {
+            var player = new CoursePlayer(Course.Of(_lesson.Lesson), lab, _lesson.Position with { Waits = !plays })
+            {
+                SceneClock = time,
+            };
+            _player = player;
+            _subscription = player.Subscribe(() => InvokeAsync(() => RefreshAsync(player)), visitor);
+            if (plays)
+            {
+                await player.SendAsync(new CourseRequest.Answer(null));
+            }
         }
     }
+
+    private async Task RefreshAsync(CoursePlayer player)
+    {
+        await player.UpdateAsync();
+        StateHasChanged();
+    }
+
+    private Task ToggleAsync(Lab lab) =>
+        _player?.SendAsync(new CourseRequest.Toggle()) ?? lab.SendAsync(new TogglePlay());
+
+    private Task ResetAsync(Lab lab) => _player is { } player && _lesson is { } lesson
+        ? player.SendAsync(new CourseRequest.GoTo(lesson.Position with { Waits = true }))
+        : lab.SendAsync(new ShowScene(_link.Scene));
 }

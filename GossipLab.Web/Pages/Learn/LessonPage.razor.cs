@@ -11,8 +11,7 @@ namespace GossipLab.Web.Pages.Learn;
 public sealed partial class LessonPage
 {
     private Lesson? _lesson;
-    private Lab? _lab;
-    private string? _problem;
+    private PageLab? _own;
     private string? _read;
     private HashSet<int> _done = [];
     private int _index;
@@ -74,9 +73,7 @@ public sealed partial class LessonPage
         }
 
         _index = Math.Clamp((Step ?? 1) - 1, 0, _lesson.StepCount - 1);
-
-        // Prerendered components are discarded after the response, so they must not open a lab.
-        if (RendererInfo.IsInteractive && (_lab is null or { IsShared: true } || before != _lesson))
+        if (RendererInfo.IsInteractive && (_own?.Lab is null or { IsShared: true } || before != _lesson))
         {
             Open(_lesson);
         }
@@ -93,32 +90,17 @@ public sealed partial class LessonPage
         FindLesson();
     }
 
+    // On a full server all learners of a step share one run. It ends where the question is answered, and repeats.
     private void Open(Lesson lesson)
     {
-        try
+        _own = new PageLab(Labs, Visitor);
+        if (lesson.Steps.ElementAtOrDefault(_index) is { } step)
         {
-            _lab = OpenLab(new LessonLink(lesson, _index));
+            _own.OpenOrShare(step.Scenario, LabStart.Paused, () => new LessonAttempt(step, step.Scenario).OwnScene);
         }
-        catch (LabLimitException limit)
+        else
         {
-            (_lab, _problem) = (null, limit.Message);
-        }
-    }
-
-    // On a full server all learners of a step share one run. It ends where the question is answered, and repeats.
-    private Lab OpenLab(LessonLink link)
-    {
-        try
-        {
-            return Labs.Open(link.Scenario, new LabStart { IsPlaying = false }, Visitor);
-        }
-        catch (LabLimitException) when (link.Lesson.Story is null)
-        {
-            return Labs.Share(link.Scenario, () =>
-            {
-                var scene = new LessonAttempt(link.Step, link.Scenario).OwnScene;
-                return new LabStart { Pace = scene.Pace, RepeatsAfter = scene.End };
-            });
+            _own.Open(lesson.FirstScenario, LabStart.Paused);
         }
     }
 

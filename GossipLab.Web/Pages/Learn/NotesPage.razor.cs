@@ -25,12 +25,12 @@ public sealed partial class NotesPage(
             return;
         }
 
-        _subscription = presentation.Subscribe(RefreshAsync, visitor);
+        _subscription = presentation.Subscribe(() => InvokeAsync(() => RefreshAsync(presentation)), visitor);
     }
 
-    private Task RefreshAsync() => InvokeAsync(() =>
+    private async Task RefreshAsync(Presentation presentation)
     {
-        _presentation?.Talk.Update();
+        await presentation.Talk.UpdateAsync();
         StateHasChanged();
-    });
+    }
 }

@@ -4,6 +4,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Operations.RealClusters;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Web.Features.Launch;
 using GossipLab.Web.Features.Lessons;
@@ -58,13 +59,18 @@ public sealed partial class PresentPage : IDisposable
     private string NotesAddress => QueryHelpers.AddQueryString(
         PageRoutes.Notes, LinkKeys.Lab, _presentation?.Lab.Id ?? "");
 
-    // Leads to the step that is shown now, not to the first one.
-    private string LeaveAddress => _presentation?.Talk switch
+    private CoursePlayer? Player => (_presentation?.Talk as PresentedCourse)?.Player;
+
+    private string Kind => Player?.Slide switch
     {
-        PresentedLesson talk => PageRoutes.Step(talk.Slug, talk.Slide.Index),
-        PresentedStory talk => PageRoutes.StoryStep(talk.Slug, talk.Player.Index),
-        _ => LabLinkWriter.Open(_link, _presentation?.Lab.Id ?? ""),
+        null => "lab",
+        { Story: null } => "lesson",
+        _ => "story",
     };
+
+    // Leads to the step that is shown now, not to the first one.
+    private string LeaveAddress => Player?.Slide is { } slide
+        ? LessonPath.AddressOf(slide, slide.Index) : LabLinkWriter.Open(_link, _presentation?.Lab.Id ?? "");
 
     private RealCluster? Cluster =>
         Clusters.Find(ClusterId) is { } found && found.CanBeControlledBy(Visitor) ? found : null;
@@ -83,59 +89,59 @@ public sealed partial class PresentPage : IDisposable
         var address = new Uri(Navigation.Uri);
         _link = LabLinkReader.Read(address);
         var lesson = LessonLink.Read(address, Catalog);
-        _link = _link with { Scenario = lesson?.Scenario ?? _link.Scenario, Plays = false };
+        _link = _link with { Scenario = lesson?.Lesson.FirstScenario ?? _link.Scenario, Plays = false };
         if (RendererInfo.IsInteractive)
         {
             await OpenAsync(lesson);
         }
     }
 
-    private static string KindOf(IPresentable talk) =>
-        talk switch { PresentedLesson => "lesson", PresentedStory => "story", _ => "lab" };
-
     private async Task OpenAsync(LessonLink? lesson)
     {
         var address = Navigation.Uri;
-        try
+        var own = new PageLab(Labs, Visitor);
+        if (await own.RestoreAsync(_link, Js, () => Navigation.Uri == address) is not { } lab)
         {
-            var found = await LabBackup.FindAsync(Js, Labs, Visitor, _link);
-            if (Navigation.Uri != address)
-            {
-                return; // The visitor has followed a link in the meantime.
-            }
-
-            var lab = found ?? Labs.Open(_link.Scenario, _link.Start, Visitor);
-            var isNew = Presentations.Find(lab) is null; // A restored lesson begins with its question, too.
-            _presentation = Presentations.Begin(lab, () => lesson is null ? new PresentedLab(lab)
-                : lesson.Lesson.Story is null ? new PresentedLesson(lesson.Lesson, lab, Catalog, Watch, lesson.Index)
-                : new PresentedStory(lesson.Lesson, lab));
-            if (isNew && lesson is not null)
-            {
-                await (_presentation.Talk is PresentedStory story
-                    ? story.Player.GoToAsync(lesson.Index) : _presentation.Talk.GoToAsync(lesson.Index));
-            }
-        }
-        catch (LabLimitException limit)
-        {
-            _problem = limit.Message;
+            _problem = own.Problem;
             return;
         }
 
-        _subscription = _presentation.Subscribe(RefreshAsync, Visitor);
-        UpdateAddress(_presentation);
+        var presentation = Presentations.Begin(lab, () => TalkOf(lesson, lab));
+        _presentation = presentation;
+        _subscription = presentation.Subscribe(() => InvokeAsync(() => RefreshAsync(presentation)), Visitor);
+        await RefreshAsync(presentation);
     }
 
-    // The address names the step that is shown, so that it is shown again after a restart of the server.
-    private void UpdateAddress(Presentation presentation)
+    private IPresentable TalkOf(LessonLink? link, Lab lab)
     {
-        var id = presentation.Lab.Id;
-        var step = presentation.Talk switch
+        if (link is null)
         {
-            PresentedLesson talk => PageRoutes.PresentLesson(talk.Slug, talk.Slide.Index),
-            PresentedStory talk => PageRoutes.PresentLesson(talk.Slug, talk.Player.Index),
-            _ => null,
-        };
-        var address = step is not null ? QueryHelpers.AddQueryString(step, LinkKeys.Lab, id)
+            return new PresentedLab(lab);
+        }
+
+        var course = Course.Of(link.Lesson, new LessonOptions { OtherSeeds = (Catalog, Watch) });
+        return new PresentedCourse(new CoursePlayer(course, lab, link.Position));
+    }
+
+    private async Task SelectAsync(Presentation presentation, NodeId node)
+    {
+        if (Player is { } player)
+        {
+            await player.SendAsync(new CourseRequest.Choose(node));
+        }
+
+        await presentation.Lab.SelectAsync(node);
+    }
+
+    private async Task RefreshAsync(Presentation presentation)
+    {
+        await presentation.Talk.UpdateAsync();
+        StateHasChanged();
+
+        // The address names the step that is shown, so that it is shown again after a restart of the server.
+        var id = presentation.Lab.Id;
+        var address = Player?.Slide is { } slide
+            ? QueryHelpers.AddQueryString(LessonPath.On(PageRoutes.Present, slide), LinkKeys.Lab, id)
             : _address ?? LabLinkWriter.Open(_link, id, PageRoutes.Present);
         if (address != _address)
         {
@@ -143,21 +149,4 @@ public sealed partial class PresentPage : IDisposable
             Navigation.NavigateFromAsync(Js, PageRoutes.Present, address, replace: true).Observe();
         }
     }
-
-    private Task SelectAsync(NodeId node)
-    {
-        (_presentation?.Talk as PresentedStory)?.Player.Choose(node);
-        return _presentation?.Lab.SelectAsync(node).AsTask() ?? Task.CompletedTask;
-    }
-
-    private Task RefreshAsync() => InvokeAsync(() =>
-    {
-        if (_presentation is { } presentation)
-        {
-            presentation.Talk.Update();
-            UpdateAddress(presentation);
-        }
-
-        StateHasChanged();
-    });
 }

@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
@@ -115,8 +116,9 @@ public sealed partial class TeachScreen(
 
     // A run without steps stays the run of the class, so that the students follow what is done in the lab.
     private static string LabAddress(ClassView view, Lab lab) =>
-        IsFree(view) ? $"{PageRoutes.Lab}?{LinkKeys.Lab}={lab.Id}"
-        : LabLinkWriter.Share(view.Scene?.Scenario ?? lab.View.InitialScenario, view.Scene?.Start) ?? PageRoutes.Lab;
+        view.Slide?.Scene is { } scene
+            ? LabLinkWriter.Share(scene.Scenario, scene.Start) ?? PageRoutes.Lab
+            : $"{PageRoutes.Lab}?{LinkKeys.Lab}={lab.Id}";
 
     // A class without students opens with its code.
     private void TakeView()
@@ -137,10 +139,10 @@ public sealed partial class TeachScreen(
         await Task.Delay(BetweenRenders, time);
     }
 
-    private async Task LeadAsync(Task<string?> command)
+    private async Task LeadAsync(Task<Refusal?> command)
     {
         _board = Board.Run;
-        _error = await command;
+        _error = (await command)?.Text;
         _view = Live.View;
         StateHasChanged();
     }
@@ -179,8 +181,8 @@ public sealed partial class TeachScreen(
 
     private Lesson? LessonOf(ClassView view) => catalog.Find(view.Content.Slug);
 
-    private RecordingPlan PlanOf(ClassView view, Lab lab) =>
-        !IsFree(view) && LessonOf(view) is { } lesson ? RecordingPlan.Of(lesson) : RecordingPlan.Of(lab.View);
+    private static RecordingPlan PlanOf(ClassView view, Lab lab) =>
+        view.Slide is { } slide ? RecordingPlan.Of(slide.Lesson, view.Content.Choices) : RecordingPlan.Of(lab.View);
 
     // The stage marks a node again only if it gets another list.
     private IReadOnlyList<NodeId>? MarkOf(int? chosen) => _marked = chosen is not { } index ? null
@@ -191,7 +193,7 @@ public sealed partial class TeachScreen(
 
     private async Task OpenNetworkAsync()
     {
-        _error = await Live.ChangeAsync(settings => settings with { IsOnNetwork = true });
+        _error = (await Live.ChangeAsync(settings => settings with { IsOnNetwork = true }))?.Text;
         await Network.UpdateAsync();
     }
 

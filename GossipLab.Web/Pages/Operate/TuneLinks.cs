@@ -35,16 +35,11 @@ internal static class TuneLinks
             return Results.Redirect(link);
         }
 
-        try
-        {
-            // The scenario is too long for a link, so the lab is opened here and addressed by its identifier.
-            var lab = labs.Open(scenario, new LabStart { PauseAt = Instant.Zero + standAt }, visitor);
-            return Results.Redirect(string.Create(CultureInfo.InvariantCulture, $"{PageRoutes.Lab}?lab={lab.Id}"));
-        }
-        catch (LabLimitException limit)
-        {
-            return Results.Text(limit.Message, statusCode: StatusCodes.Status503ServiceUnavailable);
-        }
+        // The scenario is too long for a link, so the lab is opened here and addressed by its identifier.
+        var own = new PageLab(labs, visitor);
+        return own.Open(new Scene(scenario) { Start = Instant.Zero + standAt }, LabStart.Paused) is { } lab
+            ? Results.Redirect(string.Create(CultureInfo.InvariantCulture, $"{PageRoutes.Lab}?lab={lab.Id}"))
+            : Results.Text(own.Problem, statusCode: StatusCodes.Status503ServiceUnavailable);
     }
 
     /// <summary>Returns the results of a search as a CSV file.</summary>

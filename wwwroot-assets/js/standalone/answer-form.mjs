@@ -51,7 +51,7 @@ export class AnswerForm {
     // The next question of an exercise can give this one away, so its answer is final, and is confirmed first.
     let checked = null;
     const send = (values) => {
-      const isOpen = question.key.endsWith("/exercise") && checked !== `${values}`;
+      const isOpen = question.isFinal && checked !== `${values}`;
       checked = `${values}`;
       alert.textContent = !values ? `${field.missing}, or choose "I don't know".`
         : isOpen ? `${describe(question, values)} cannot be changed later. Press the button again to confirm.` : "";
@@ -62,7 +62,7 @@ export class AnswerForm {
       send(field.read());
     };
     return el("form.stack", { submit, "data-question": question.key },
-      question.key.endsWith("/2") && el("p.callout", {}, "Second vote: answer again, the same or differently."),
+      question.round > 1 && el("p.callout", {}, "Second vote: answer again, the same or differently."),
       el("fieldset", {}, el("legend", {}, question.text), field.element), alert,
       el("div.row", {}, el("button.main", {}, "Send answer"), button("I don't know", () => send([]))));
   }

@@ -64,7 +64,7 @@ export class RunControls {
     while (this.#wantedMs !== null) {
       const number = this.#wantedMs;
       this.#wantedMs = null;
-      await this.#act({ action: "scrub", number });
+      await this.#act({ action: "jump", number });
       await new Promise((resolve) => setTimeout(resolve, BetweenScrubsMs));
     }
     this.#isScrubbing = false;

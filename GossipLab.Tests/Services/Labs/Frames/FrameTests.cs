@@ -84,7 +84,7 @@ public sealed class FrameTests
         using var patience = new CancellationTokenSource(Patience.Max);
         await using var frames = lab.FramesAsync(patience.Token).GetAsyncEnumerator(patience.Token);
 
-        await lab.PlayToAsync(new Instant(6_000_000), Pace.At(20));
+        await lab.SendAsync(new SetPace(Pace.At(20)), new Play(new Instant(6_000_000)));
         var (isPlaying, to) = (true, 0.0);
         while ((isPlaying || to < 6_000) && await frames.MoveNextAsync())
         {

@@ -176,7 +176,7 @@ public sealed class NarratorTests
     private static (List<(TimeSpan At, string Text)> Said, LabRun Run) Play(Scenario scenario, int seconds, Pace pace)
     {
         var (run, writer) = (new LabRun(scenario), new CaptionWriter());
-        var player = new LabPlayer(run, new LabStart { Pace = pace });
+        var player = new LabPlayer(run, new Scene(scenario) { Pace = pace }, new LabStart());
         var said = new List<(TimeSpan, string)>();
         for (var wall = TimeSpan.Zero; run.Cluster.Now < At(seconds) || player.Caption != CaptionState.Idle;
             wall += Tick)
@@ -188,8 +188,8 @@ public sealed class NarratorTests
             }
 
             player.Caption = writer.StateAt(run.Narrator, wall);
-            player.IsPlaying = run.Cluster.Now < At(seconds);
-            player.Advance(Tick, TimeSpan.FromMinutes(1));
+            player.Apply(run.Cluster.Now < At(seconds) ? new Play() : new Pause());
+            player.Advance(Tick, WorkBudget.Of(TimeSpan.FromMinutes(1)));
         }
 
         return (said, run);

@@ -4,10 +4,11 @@ using GossipLab.Operations.Storytelling;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Stories;
-using GossipLab.Teaching.Storytelling;
+using GossipLab.Teaching.Courses;
 using GossipLab.Tests.Services.Labs;
+using static GossipLab.Teaching.Courses.CourseRequest;
 
-namespace GossipLab.Tests.Services.Storytelling;
+namespace GossipLab.Tests.Services.Courses;
 
 /// <summary>The story of the one-value database on simulated nodes.</summary>
 public sealed class SimulatedStoryTests
@@ -16,22 +17,23 @@ public sealed class SimulatedStoryTests
     private const int MoreNodesStep = 6;
     private const int KillStep = 7;
 
-    private static readonly Story Story = new LessonCatalog().Stories[0].Story!;
+    private static readonly Lesson Lesson = new LessonCatalog().Stories[0];
+    private static readonly Story Story = Lesson.Story!;
 
     [Fact]
     public async Task Every_step_shows_its_terminal_lines_and_its_measured_result()
     {
         await using var lab = LabRig.Open();
-        await using var player = new SimulatedStoryPlayer(Story, lab);
+        var player = Open(lab);
         var told = new List<string>();
 
         foreach (var index in Enumerable.Range(0, Story.Steps.Count).Where(index => !Story.Steps[index].IsOptional))
         {
             await FinishAsync(player, index);
-            var lines = TerminalLines.Of(player).ToLookup(line => line.Output is not null);
+            var lines = TerminalLines.Of(player.Slide).ToLookup(line => line.Output is not null);
             var reads = lines[true].Any() ? $" ({string.Join(", ", lines[true].Select(line => line.Output))})" : "";
             told.AddRange(lines[false].Select(line => $"$ {line.Command}"));
-            told.Add(player.Outcome!.State.Fill(player.Step.Result) + reads);
+            told.Add(player.Slide.Result + reads);
         }
 
         Assert.Equal("""
@@ -68,15 +70,15 @@ public sealed class SimulatedStoryTests
     public async Task The_reader_selects_the_node_and_later_steps_are_about_it()
     {
         await using var lab = LabRig.Open();
-        await using var player = new SimulatedStoryPlayer(Story, lab);
-        await player.GoToAsync(KillStep);
+        var player = Open(lab);
+        await player.SendAsync(new GoTo(new(KillStep)));
 
-        player.Choose(new NodeId(99));
-        Assert.Equal("Kill n3", player.Before.Fill(player.Step.Button!));
-        player.Choose(new NodeId(0));
-        await player.GoToAsync(KillStep + 2);
+        await player.SendAsync(new Choose(new NodeId(99)));
+        Assert.Equal("Kill n3", player.Slide.Next?.Label);
+        await player.SendAsync(new Choose(new NodeId(0)));
+        await player.SendAsync(new GoTo(new(KillStep + 2)));
 
-        Assert.Equal([new RestartNode(new NodeId(0), KeepDisk: false)], player.Commands);
+        Assert.Equal([new RestartNode(new NodeId(0), KeepDisk: false)], player.Slide.Story?.Commands);
         Assert.False(lab.View.NodeRows[0].IsUp);
     }
 
@@ -84,13 +86,13 @@ public sealed class SimulatedStoryTests
     public async Task An_optional_step_is_part_of_the_run_only_after_its_button()
     {
         await using var lab = LabRig.Open();
-        await using var player = new SimulatedStoryPlayer(Story, lab);
+        var player = Open(lab);
 
         await FinishAsync(player, MoreNodesStep);
-        await player.GoToAsync(KillStep);
+        await player.SendAsync(new GoTo(new(KillStep)));
         Assert.Equal(8, lab.View.Nodes);
-        await player.GoToAsync(MoreNodesStep);
-        await player.GoToAsync(KillStep);
+        await player.SendAsync(new GoTo(new(MoreNodesStep)));
+        await player.SendAsync(new GoTo(new(KillStep)));
 
         Assert.Equal(4, lab.View.Nodes);
     }
@@ -101,11 +103,11 @@ public sealed class SimulatedStoryTests
     public async Task An_address_keeps_the_choices_of_the_reader(string given, string kept, int nodes)
     {
         await using var lab = LabRig.Open();
-        await using var player = new SimulatedStoryPlayer(Story, lab) { Choices = given };
+        var player = Open(lab, given);
 
-        await player.GoToAsync(KillStep + 2);
+        await player.SendAsync(new GoTo(new(KillStep + 2)));
 
-        Assert.Equal((kept, nodes), (player.Choices, lab.View.Nodes));
+        Assert.Equal((kept, nodes), (player.Slide.Position.Choices, lab.View.Nodes));
         Assert.Equal(kept[^2..], lab.View.NodeRows.Single(node => !node.IsUp).Id.ToString());
     }
 
@@ -113,23 +115,24 @@ public sealed class SimulatedStoryTests
     public async Task A_node_that_the_cluster_does_not_have_fails_the_step_in_words()
     {
         await using var lab = LabRig.Open();
-        await using var player = new SimulatedStoryPlayer(Story, lab) { Choices = "8n9" };
+        var player = Open(lab, "8n9");
 
-        await player.GoToAsync(KillStep);
-        await player.ActAsync();
+        await player.SendAsync(new GoTo(new(KillStep)));
+        await player.SendAsync(new Answer(null));
+        await player.SendAsync(new Skip());
 
-        Assert.Equal(StoryPhase.Failed, player.Phase);
-        Assert.Contains("n9", player.Outcome!.Problem, StringComparison.Ordinal);
+        Assert.Equal(SlidePhase.Failed, player.Slide.Phase);
+        Assert.Contains("n9", player.Slide.Result, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task A_second_press_of_a_button_does_nothing()
     {
         await using var lab = LabRig.Open();
-        await using var player = new SimulatedStoryPlayer(Story, lab);
+        var player = Open(lab);
 
         await FinishAsync(player, SetStep);
-        await player.ActAsync();
+        await player.SendAsync(new Answer(null));
 
         Assert.Single(lab.View.Scenario.Commands, timed => timed.Command is SetValue);
     }
@@ -139,8 +142,8 @@ public sealed class SimulatedStoryTests
     {
         await using var walked = LabRig.Open();
         await using var jumped = LabRig.Open();
-        await using var walker = new SimulatedStoryPlayer(Story, walked);
-        await using var jumper = new SimulatedStoryPlayer(Story, jumped);
+        var walker = Open(walked);
+        var jumper = Open(jumped);
 
         foreach (var index in Enumerable.Range(0, KillStep + 2).Where(index => index != MoreNodesStep))
         {
@@ -152,12 +155,14 @@ public sealed class SimulatedStoryTests
         Assert.Equal(walked.View.TraceHash, jumped.View.TraceHash);
     }
 
-    private static async Task FinishAsync(SimulatedStoryPlayer player, int index)
+    private static CoursePlayer Open(Lab lab, string choices = "") =>
+        new(Course.Of(Lesson), lab, new CoursePosition(0) { Choices = choices });
+
+    private static async Task FinishAsync(CoursePlayer player, int index)
     {
-        await player.GoToAsync(index);
-        await player.ActAsync();
-        await player.SkipAsync();
-        await LabRig.StandsAtAsync(player.Lab, player.Scene!.End);
-        Assert.Equal((StoryPhase.Done, LabStatus.Paused), (player.Phase, player.Lab.View.Status));
+        await player.SendAsync(new GoTo(new(index)));
+        await player.SendAsync(new Answer(null));
+        await player.SendAsync(new Skip());
+        Assert.Equal((SlidePhase.Done, LabStatus.Paused), (player.Slide.Phase, player.Lab.View.Status));
     }
 }

@@ -5,16 +5,18 @@ using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Operations.RealClusters;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Courses;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 using GossipLab.Teaching.Lessons.Stories;
-using GossipLab.Teaching.Storytelling;
 
 namespace GossipLab.Operations.Storytelling;
 
 /// <summary>
-/// Plays a story on real processes. They cannot wait for the reader or go back in time, so one loop carries out the
-/// steps in order and records their results, and steps without a button follow their predecessor at once.
+/// The steps of a story on real processes. They cannot wait for the reader or go back in time, so one loop carries out
+/// the steps in order and records their results, and steps without a button follow their predecessor at once.
 /// </summary>
-public sealed class RealStoryPlayer : StoryPlayer
+public sealed class RealStory : StoryCourse, IAsyncDisposable
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(50);
 
@@ -37,21 +39,23 @@ public sealed class RealStoryPlayer : StoryPlayer
     private IDisposable? _subscription;
     private StoryState _state = StoryState.Empty;
 
-    /// <summary>Creates a player. No process starts before a step needs it.</summary>
-    /// <param name="story">The story.</param>
+    /// <summary>Creates the course. No process starts before a step needs it.</summary>
+    /// <param name="lesson">A lesson with a story.</param>
     /// <param name="clusters">Starts and stops the processes.</param>
     /// <param name="visitor">The reader.</param>
     /// <param name="time">The wall clock.</param>
-    public RealStoryPlayer(Story story, RealClusterDirectory clusters, Visitor visitor, TimeProvider time)
-        : base(story)
+    public RealStory(Lesson lesson, RealClusterDirectory clusters, Visitor visitor, TimeProvider time)
+        : base(lesson)
     {
-        (_clusters, _visitor, _time) = (clusters, visitor, time);
-        _outcomes = new StoryOutcome?[story.Steps.Count];
+        _clusters = clusters;
+        _visitor = visitor;
+        _time = time;
+        _outcomes = new StoryOutcome?[Story.Steps.Count];
         _loop = Task.Run(RunAsync);
     }
 
     /// <summary>The processes; null before the first one has started.</summary>
-    public RealCluster? Cluster => _cluster;
+    public override RealCluster? Cluster => _cluster;
 
     /// <summary>Whether the processes go on after the story is closed, because another page shows them.</summary>
     public bool KeepsCluster { get; set; }
@@ -63,46 +67,19 @@ public sealed class RealStoryPlayer : StoryPlayer
     public bool IsAhead => Story.Steps.Take(_played).Skip(Index + 1)
         .Any(step => step.Button is not null && !step.IsOptional);
 
-    /// <inheritdoc/>
-    public override IClusterSession? Session => _cluster;
+    /// <summary>Whether the reader went past an optional step, which the processes then left out.</summary>
+    public bool WasSkipped => Index < _played && IsLeftOut(Index);
 
     /// <inheritdoc/>
-    public override StoryPhase Phase =>
-        Outcome is { } outcome ? outcome.Problem is null ? StoryPhase.Done : StoryPhase.Failed
-        : _played < Index ? StoryPhase.Preparing
-        : _wanted > Index || Step.Button is null ? StoryPhase.Running : StoryPhase.Waiting;
-
-    /// <inheritdoc/>
-    public override StoryOutcome? Outcome => _outcomes[Index]
+    protected override StoryOutcome? Outcome => _outcomes[Index]
         ?? _outcomes.Take(Index).FirstOrDefault(outcome => outcome?.Problem is not null);
 
     /// <inheritdoc/>
     protected override StoryState StateBefore =>
         _outcomes.Take(Index).LastOrDefault(outcome => outcome is not null)?.State ?? StoryState.Empty;
 
-    /// <inheritdoc/>
-    public override NodeAccess AccessTo(NodeId node) => new(_cluster?.AddressOf(node) ?? "",
-        _cluster?.View.NodeRows.ElementAtOrDefault(node.Index)?.ProcessId, _cluster?.TokenFile);
-
-    /// <summary>Returns whether the reader went past an optional step, which the processes then left out.</summary>
-    public bool WasSkipped => Index < _played && !IsTaken(Index);
-
-    /// <inheritdoc/>
-    protected override Task ShowAsync()
-    {
-        if (_played <= Index && _wanted <= Index)
-        {
-            Reset(Index);
-        }
-
-        return WantAsync(Step.Button is null ? Index + 1 : Index);
-    }
-
-    /// <inheritdoc/>
-    protected override Task StartAsync() => WantAsync(Index + 1);
-
-    /// <inheritdoc/>
-    protected override async Task CloseAsync()
+    /// <summary>Stops the processes, unless <see cref="KeepsCluster"/> is set.</summary>
+    public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync().ConfigureAwait(false);
         await _loop.ConfigureAwait(false);
@@ -115,6 +92,45 @@ public sealed class RealStoryPlayer : StoryPlayer
         _stop.Dispose();
     }
 
+    /// <inheritdoc/>
+    protected internal override SlidePhase PhaseOf(SlidePhase shown) => Outcome switch
+    {
+        { Problem: null } => SlidePhase.Done,
+        not null => SlidePhase.Failed,
+        _ when _played < Index => SlidePhase.Preparing,
+        _ when _wanted > Index || Step.Button is null => SlidePhase.Running,
+        _ => SlidePhase.Waiting,
+    };
+
+    /// <inheritdoc/>
+    protected override NodeAccess AccessTo(NodeId node)
+    {
+        var processId = _cluster?.View.NodeRows.ElementAtOrDefault(node.Index)?.ProcessId;
+        return new NodeAccess(_cluster?.AddressOf(node) ?? "", processId, _cluster?.TokenFile) { IsManaged = true };
+    }
+
+    /// <inheritdoc/>
+    protected internal override void Open(int index, int? variation)
+    {
+        base.Open(index, variation);
+        if (_played <= index && _wanted <= index)
+        {
+            LeaveOut();
+        }
+
+        Want(index);
+    }
+
+    /// <inheritdoc/>
+    protected internal override void Begin(LessonAnswer? prediction)
+    {
+        base.Begin(prediction);
+        Want(Index + 1);
+    }
+
+    /// <inheritdoc/>
+    protected internal override Scene? SceneAt(int index) => null;
+
     // Returns whether the reports of the nodes show that a command was carried out.
     private static bool HasTakenEffect(ClusterCommand command, StoryState before, StoryState now) => command switch
     {
@@ -124,11 +140,16 @@ public sealed class RealStoryPlayer : StoryPlayer
         _ => true,
     };
 
-    private Task WantAsync(int count)
+    private void Want(int count)
     {
         _wanted = Math.Max(_wanted, count);
         _ = _wishes.Writer.TryWrite(true);
-        return NotifyAsync();
+    }
+
+    private Task NotifyAsync()
+    {
+        Subscribers.Notify();
+        return Task.CompletedTask;
     }
 
     private async Task RunAsync()
@@ -143,10 +164,10 @@ public sealed class RealStoryPlayer : StoryPlayer
                     continue;
                 }
 
-                _outcomes[_played] = IsTaken(_played)
-                    ? await PlayAsync(_played).ConfigureAwait(false) : new StoryOutcome(_state, null);
+                _outcomes[_played] = IsLeftOut(_played)
+                    ? new StoryOutcome(_state, null) : await PlayAsync(_played).ConfigureAwait(false);
                 _played++;
-                await NotifyAsync().ConfigureAwait(false);
+                Subscribers.Notify();
             }
         }
         catch (OperationCanceledException) when (_stop.IsCancellationRequested)
@@ -200,7 +221,8 @@ public sealed class RealStoryPlayer : StoryPlayer
             FanOut = scenario.Node.Dissemination.FanOut,
             TieBreak = scenario.Node.Value.TieBreak,
         }, _visitor).ConfigureAwait(false);
-        (_cluster, _state) = (cluster, StoryState.Empty);
+        _cluster = cluster;
+        _state = StoryState.Empty;
         _stopped.Clear();
         _subscription = cluster.Subscribe(NotifyAsync, _visitor);
         return await WaitAsync(StoryGoal.Joined).ConfigureAwait(false);
@@ -210,13 +232,14 @@ public sealed class RealStoryPlayer : StoryPlayer
     private async Task<string?> PostAsync(StoryStep step)
     {
         await ObserveAsync().ConfigureAwait(false);
-        var (before, cluster) = (_state, _cluster!); // The first step starts a cluster.
+        var before = _state;
+        var cluster = _cluster!; // The first step starts a cluster.
         var commands = step.Commands.Select(given => given.For(before.Node)).ToList();
         var errors = await Task.WhenAll(commands.Select(command => cluster.PostAsync(command).AsTask()))
             .ConfigureAwait(false);
-        if (Array.Find(errors, error => error is not null) is { } error)
+        if (Array.Find(errors, error => error is not null) is { } refusal)
         {
-            return error;
+            return refusal.Text;
         }
 
         _stopped.UnionWith(commands.Where(one => one is KillNode or LeaveNode).Select(CommandValidator.NodeOf));

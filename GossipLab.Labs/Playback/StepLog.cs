@@ -1,0 +1,113 @@
+using GossipLab.Core.Dissemination;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Expressions;
+using GossipLab.Simulation.Checkpoints;
+using static GossipLab.Labs.Playback.PlaybackState;
+
+namespace GossipLab.Labs.Playback;
+
+/// <summary>Says where the steps of a run end, and remembers them, so that a step back undoes a step forward.</summary>
+/// <param name="run">The run.</param>
+internal sealed class StepLog(LabRun run)
+{
+    private const int MaxSteps = 10_000;
+
+    private static readonly TimeSpan MaxStepLength = TimeSpan.FromHours(1);
+
+    private readonly Stack<CompletedStep> _steps = new();
+
+    private RunHistory History => run.History;
+
+    private Instant Latest => run.Cluster.Now + MaxStepLength;
+
+    private NodeId Prober => run.Selected ?? new NodeId(0);
+
+    private TimeSpan Interval => run.Options.Node.Dissemination.Interval;
+
+    private bool InLockStep => run.Options.Node.Dissemination.Phase == TickPhase.LockStep;
+
+    /// <summary>Returns the step forward from the present position.</summary>
+    public Stepping Forward(StepKind kind)
+    {
+        var from = History.Position;
+        var events = run.Cluster.EventCount;
+        var prober = Prober;
+        var probes = History.ProbesOf(prober);
+        var changes = History.Changes;
+        return kind switch
+        {
+            StepKind.Event => new(Latest, () => run.Cluster.EventCount == events, Remember),
+            StepKind.Round => new(Pacing.EndOfRound(from.At, Interval, InLockStep), static () => true, Remember),
+            StepKind.Period => new(LatestProbeOf(prober), () => History.ProbesOf(prober) == probes, Remember),
+            _ => new(Latest, () => History.Changes == changes, Remember),
+        };
+
+        void Remember()
+        {
+            if (_steps.Count < MaxSteps)
+            {
+                _steps.Push(new CompletedStep(kind, from, History.Position));
+            }
+        }
+    }
+
+    /// <summary>
+    /// Returns the destination of a step back. If a step forward of the same kind led to the present position, that is
+    /// the start of that step.
+    /// </summary>
+    public Destination Back(StepKind kind)
+    {
+        while (_steps.TryPop(out var step))
+        {
+            if (step.Kind == kind && step.To == History.Position && step.From <= History.Branch.Edge)
+            {
+                return Destination.To(step.From);
+            }
+        }
+
+        return kind switch
+        {
+            StepKind.Event => Destination.To(History.EventBefore()),
+            StepKind.Round => Destination.To(Pacing.EndOfRoundBefore(run.Cluster.Now, Interval, InLockStep)),
+            StepKind.Period => Destination.To(History.ProbeBefore(Prober)),
+            _ => Destination.To(History.ChangeBefore()),
+        };
+    }
+
+    /// <summary>Returns the run until all running nodes know the newest value.</summary>
+    public Stepping UntilInformed() => new(Latest, () => !run.IsConverged, null);
+
+    /// <summary>Returns the run until a condition holds.</summary>
+    public Stepping Until(Expression condition)
+    {
+        var evaluator = new Evaluator();
+        return new(Latest, () => !Holds(evaluator, condition), null);
+    }
+
+    private bool Holds(Evaluator evaluator, Expression condition)
+    {
+        try
+        {
+            return evaluator.IsTrue(condition, run.Observations);
+        }
+        catch (ExpressionException)
+        {
+            // A condition that cannot be evaluated yet counts as false.
+            return false;
+        }
+    }
+
+    // Even the least healthy node starts its next probe within this time. If the node cannot probe, the step lasts one
+    // period.
+    private Instant LatestProbeOf(NodeId prober)
+    {
+        var node = run.Options.Node;
+        var canProbe = node.MembershipKind == MembershipKind.Swim
+            && run.Cluster.Condition(prober) is { IsUp: true, IsPaused: false };
+        return run.Cluster.Now + node.Membership.ProbeInterval * (canProbe ? node.Membership.HealthMaxMultiplier : 1);
+    }
+
+    private readonly record struct CompletedStep(StepKind Kind, RunPosition From, RunPosition To);
+}

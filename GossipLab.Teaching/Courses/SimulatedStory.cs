@@ -1,0 +1,65 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Playback;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
+using GossipLab.Teaching.Lessons.Stories;
+
+namespace GossipLab.Teaching.Courses;
+
+/// <summary>
+/// The steps of a story on simulated nodes. Each step is simulated in advance, so the stage stops exactly at its goal,
+/// and the reader can go to any step at once.
+/// </summary>
+/// <param name="lesson">A lesson with a story.</param>
+internal sealed class SimulatedStory(Lesson lesson) : StoryCourse(lesson)
+{
+    /// <summary>The port of n0 in a terminal; each further node has the next one.</summary>
+    public const int FirstPort = 8080;
+
+    private StoryScene? _before;
+    private StoryScene? _own;
+
+    protected internal override Scene? Previous => SceneOf(_before);
+
+    protected override StoryState StateBefore => _before?.Outcome.State ?? StoryState.Empty;
+
+    protected override StoryOutcome? Outcome => _own?.Outcome;
+
+    protected internal override void Open(int index, int? variation)
+    {
+        base.Open(index, variation);
+        LeaveOut();
+        _before = Simulate(index);
+        _own = null;
+    }
+
+    protected internal override void Begin(LessonAnswer? prediction)
+    {
+        base.Begin(prediction);
+        _own = Simulate(Index + 1);
+    }
+
+    protected internal override Scene? SceneAt(int index) => SceneOf(_own);
+
+    protected internal override SlidePhase PhaseOf(SlidePhase shown) =>
+        shown == SlidePhase.Done && Outcome?.Problem is not null ? SlidePhase.Failed : shown;
+
+    protected override NodeAccess AccessTo(NodeId node) =>
+        new(FormattableString.Invariant($"127.0.0.1:{FirstPort + node.Index}"));
+
+    private static Scene? SceneOf(StoryScene? step) =>
+        step is null ? null : new Scene(step.Scenario) { Start = step.Start, End = step.End };
+
+    // Returns the last of the first steps; null if there are none.
+    private StoryScene? Simulate(int count)
+    {
+        var run = new StoryRun();
+        StoryScene? last = null;
+        foreach (var index in Enumerable.Range(0, count).Where(index => !IsLeftOut(index)))
+        {
+            last = run.Play(Story.Steps[index], ChosenAt(index));
+        }
+
+        return last;
+    }
+}
