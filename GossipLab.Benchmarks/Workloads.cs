@@ -115,7 +115,7 @@ internal static class Workloads
     {
         var history = PlayedLab.Value.History;
         var to = new Instant(new Rng((ulong)seed).Below(history.Branch.Edge.At.Microseconds));
-        history.Travel(history.Branch, Destination.To(to));
+        history.JumpTo(history.Branch, Destination.To(to));
         return history.Cluster.Counters.Sent;
     }
 }

@@ -42,7 +42,8 @@ internal static class WalkBenchmark
         var violations = await Task.WhenAll(seeds.Select(async seed =>
         {
             // A lab that a visit has left at its maximum speed would occupy a processor for 30 s.
-            using var dashboard = await DashboardProcess.StartProgramAsync(program, "--labs-park-after=00:00:03");
+            using var dashboard = await DashboardProcess.StartProgramAsync(program,
+                "--labs-park-after=00:00:03", "--labs-request-budget=00:00:00");
             var (width, height) = seed % 3 == 0 ? (390, 844) : (1440, 900);
             await using var context = await browser.NewContextAsync(
                 new() { ViewportSize = new() { Width = width, Height = height } });

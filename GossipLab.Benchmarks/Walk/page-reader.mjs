@@ -50,7 +50,7 @@
     const run = document.querySelector("[data-t][data-status]");
     if (!run) return null;
     const play = byId("play");
-    const says = run.dataset.status === "seeking" ? "busy" : play ? saysOf(play)
+    const says = run.dataset.status === "moving" ? "busy" : play ? saysOf(play)
       : run.dataset.status === "paused" ? "paused" : "playing";
     return { ms: Number(run.dataset.t), says };
   }

@@ -42,13 +42,13 @@ internal readonly struct BranchEditor(LabPlayer player)
 
         run.Cue = null;
         player.Begin(Jump.Through(
-            history, at, () => history.BeginTravel(branch, Destination.To(change.From - Tick)), ForkAndGoOn));
+            history, at, () => history.BeginJump(branch, Destination.To(change.From - Tick)), ForkAndGoOn));
         return null;
 
         void ForkAndGoOn()
         {
             run.Fork(change.Text, change.ApplyTo(history.ScenarioOf(branch)).Commands);
-            history.BeginTravel(history.Branch, Destination.To(at));
+            history.BeginJump(history.Branch, Destination.To(at));
         }
     }
 

@@ -37,7 +37,7 @@ internal sealed class Jump
         var edge = history.Branch.Edge;
         var isToEdge = at >= edge.At;
         var to = isToEdge ? Destination.To(edge) : Destination.To(at);
-        return new Jump(history, to.At, [() => history.BeginTravel(history.Branch, to)])
+        return new Jump(history, to.At, [() => history.BeginJump(history.Branch, to)])
         {
             IsReplaceable = true,
             IsToEdge = isToEdge,
@@ -51,8 +51,8 @@ internal sealed class Jump
     public static Jump Beyond(RunHistory history, Instant at, long? lastEvent = null)
     {
         var edge = Destination.To(history.Branch.Edge);
-        Action[] replays = history.IsAtEdge && !history.IsTraveling
-            ? [] : [() => history.BeginTravel(history.Branch, edge)];
+        Action[] replays = history.IsAtEdge && !history.IsJumping
+            ? [] : [() => history.BeginJump(history.Branch, edge)];
         return new Jump(history, at, replays, IsAhead) { IsToEdge = true };
 
         bool IsAhead(Instant next) => next < at || (next == at && !(history.Cluster.EventCount >= lastEvent));
@@ -68,12 +68,12 @@ internal sealed class Jump
     /// <summary>Continues the first part, and returns whether it is complete.</summary>
     public bool Replay(WorkBudget budget)
     {
-        while (_history.IsTraveling && _history.ContinueTravel(budget.TryTake))
+        while (_history.IsJumping && _history.ContinueJump(budget.TryTake))
         {
             BeginNextReplay();
         }
 
-        return !_history.IsTraveling;
+        return !_history.IsJumping;
     }
 
     /// <summary>Continues the second part, and returns whether the run has arrived.</summary>
@@ -107,7 +107,7 @@ internal sealed class Jump
         while (_replays.TryDequeue(out var begin))
         {
             begin();
-            if (_history.IsTraveling)
+            if (_history.IsJumping)
             {
                 return;
             }

@@ -233,7 +233,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     // The cluster is at an intermediate moment. The view keeps the old state and shows the progress.
     private LabView ProgressView() => _view with
     {
-        Status = LabStatus.Seeking,
+        Status = LabStatus.Moving,
         IsPlaying = Player.IsPlaying,
         Pace = Player.Pace,
         HasEnded = false,

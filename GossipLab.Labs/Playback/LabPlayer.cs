@@ -83,7 +83,7 @@ public sealed class LabPlayer
     public bool IsJumping => State is Jumping;
 
     /// <summary>Whether a jump replays the history. The cluster is then at a moment that nobody should see.</summary>
-    public bool IsReplaying => Run.History.IsTraveling;
+    public bool IsReplaying => Run.History.IsJumping;
 
     /// <summary>Whether the run has arrived at the end of its scene, or is beyond it.</summary>
     public bool HasEnded => !IsMoving && Run.Cluster.Now >= Scene.End;
@@ -208,7 +208,7 @@ public sealed class LabPlayer
     internal void Begin(Branch branch, Destination to)
     {
         NoteDeparture();
-        Begin(Jump.Through(Run.History, to.At, () => Run.History.BeginTravel(branch, to)));
+        Begin(Jump.Through(Run.History, to.At, () => Run.History.BeginJump(branch, to)));
     }
 
     /// <summary>Continues a jump in the next turns, and pauses at its destination.</summary>
@@ -219,7 +219,7 @@ public sealed class LabPlayer
     {
         var wasJumping = IsJumping;
         State = new Paused();
-        Run.History.EndTravel();
+        Run.History.EndJump();
         Run.Rules.ConfirmPause();
         if (wasJumping)
         {

@@ -24,7 +24,7 @@ public enum LabStatus
     Parked,
 
     /// <summary>A long step, a run to a condition or a jump is in progress.</summary>
-    Seeking,
+    Moving,
 }
 
 /// <summary>The data that the panels show of a lab at one moment; immutable.</summary>
@@ -265,7 +265,7 @@ public sealed record TimelineView
             SegmentDuration = timeline.SegmentDuration,
             IsAtEdge = history.IsAtEdge,
             CanFork = history.CanFork,
-            Progress = history.IsTraveling ? history.Progress : null,
+            Progress = history.IsJumping ? history.Progress : null,
         };
     }
 }

@@ -109,7 +109,7 @@ public sealed class LabViewBuilder
     private static LabStatus StatusOf(LabPlayer player, bool isParked) => player switch
     {
         { IsPlaying: true } when isParked => LabStatus.Parked,
-        { IsMoving: true } => LabStatus.Seeking,
+        { IsMoving: true } => LabStatus.Moving,
         { IsPlaying: true } => LabStatus.Live,
         _ => LabStatus.Paused,
     };

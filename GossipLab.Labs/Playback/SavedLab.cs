@@ -125,7 +125,7 @@ public sealed record SavedPlayback(
         {
             if (run.History.Branches.FirstOrDefault(branch => branch.ScenarioNumber == number) is { } branch)
             {
-                run.History.BeginTravel(branch, position.ToDestination());
+                run.History.BeginJump(branch, position.ToDestination());
             }
         };
     }

@@ -33,7 +33,7 @@ public sealed partial class RunHistory
             throw new InvalidOperationException($"a run has at most {MaxBranches} branches; delete one first");
         }
 
-        EndTravel();
+        EndJump();
         SaveEdge();
         var done = Cluster.Commands.DoneCount;
         var branch = new Branch(++_lastBranch, name, Branch, Cluster.Now)

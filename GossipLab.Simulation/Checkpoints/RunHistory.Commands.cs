@@ -16,7 +16,7 @@ public sealed partial class RunHistory
     /// <returns>The command with its time.</returns>
     public TimedCommand Post(ClusterCommand command, string name)
     {
-        EndTravel();
+        EndJump();
         if (!CanExtendBranch)
         {
             Fork(name);

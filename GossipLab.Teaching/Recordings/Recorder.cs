@@ -133,7 +133,7 @@ public sealed record RecordedMoment(int Frame, string Label);
 /// <summary>One moment of a recording, in the frame format of the stage.</summary>
 /// <param name="Ms">The virtual time.</param>
 /// <param name="Delta">The changes since the previous frame, for playing.</param>
-/// <param name="Snapshot">The whole state, for scrubbing.</param>
+/// <param name="Snapshot">The whole state, for a jump.</param>
 public sealed record RecordedFrame(double Ms, ReadOnlyMemory<byte> Delta, ReadOnlyMemory<byte> Snapshot)
 {
     /// <summary>The scene as JSON; null if it has not changed.</summary>

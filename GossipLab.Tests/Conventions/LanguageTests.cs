@@ -120,12 +120,12 @@ public sealed partial class LanguageTests
     private static partial Regex Words();
 
     [GeneratedRegex("^(Desk|Dice|Tape|Heeds?|Withhold|Withheld|Seldom|Shadow|Stranger|Hearsay|Lane|News|Floor"
-        + "|Colour|Neighbour)s?$", RegexOptions.IgnoreCase)]
+        + "|Colour|Neighbour|Travel(ing)?|Scrub(bed|bing)?|Seeking)s?$", RegexOptions.IgnoreCase)]
     private static partial Regex RetiredNames();
 
     // Without "floor" and "shadow", which are names in Math and in the canvas API.
     [GeneratedRegex("^((re)?colour(ed)?|neighbour|centre|rumour|grey|lane|hand|pen|cargo|wish|seldom|desk|dice|tape"
-        + "|stranger|hearsay|news)s?$", RegexOptions.IgnoreCase)]
+        + "|stranger|hearsay|news|scrub(bed|bing)?)s?$", RegexOptions.IgnoreCase)]
     private static partial Regex RetiredInScripts();
 
     // Data attributes, and the two places where "hand" and "pen" have their usual meaning.

@@ -89,7 +89,7 @@ public sealed class ScriptTests
         history.RunUntil(end);
         var bytes = code.Bytes;
 
-        history.Travel(history.Branch, Destination.To(Instant.FromMilliseconds(3_000)));
+        history.JumpTo(history.Branch, Destination.To(Instant.FromMilliseconds(3_000)));
         Assert.Equal(bytes, code.Bytes);
         history.Post(new SetValue(new NodeId(1), 7), "set");
         history.Post(new KillNode(new NodeId(2)), "");

@@ -53,7 +53,7 @@ internal static class UiText
         public const string Table = "Table";
         public const string Time = "Time";
         public const string Close = "Close";
-        public const string GoToEvent = "Go to event";
+        public const string JumpToEvent = "Jump to event";
         public const string Track = "Displayed moment";
         public const string Nothing = "nothing";
 

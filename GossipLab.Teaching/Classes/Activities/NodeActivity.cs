@@ -31,7 +31,7 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
     private List<string> _names = [];
     private (Lab?, int Epoch) _named; // The run that shows the names.
 
-    private bool IsAtPresent => Own.View is { Timeline.IsAtEdge: true, Status: not LabStatus.Seeking };
+    private bool IsAtPresent => Own.View is { Timeline.IsAtEdge: true, Status: not LabStatus.Moving };
 
     public override async Task OpenAsync()
     {

@@ -90,7 +90,7 @@ public sealed class TwoPhaseWriteTests
         var end = RandomScenarios.FaultsEndOf(number);
         history.RunUntil(end);
 
-        history.Travel(history.Branches[0], Destination.To(end - TimeSpan.FromSeconds(11)));
+        history.JumpTo(history.Branches[0], Destination.To(end - TimeSpan.FromSeconds(11)));
         history.RunUntil(end);
 
         Assert.Equal(new ClusterRig(scenario).RunUntil(end.Microseconds / 1e6).Hash, hash.ToString());

@@ -70,7 +70,7 @@ public sealed class DisagreementTests
     {
         if (moment < history.Cluster.Now)
         {
-            history.Travel(history.Branch, Destination.To(moment));
+            history.JumpTo(history.Branch, Destination.To(moment));
             return;
         }
 

@@ -7,7 +7,7 @@ using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Services.Labs;
 
-/// <summary>Travel in time: a lab shows exactly the same at a moment as it did before.</summary>
+/// <summary>Jumps in time: a lab shows exactly the same at a moment as it did before.</summary>
 public sealed class LabTimeTests
 {
     private static readonly Instant Late = Instant.FromMilliseconds(12_000);

@@ -35,7 +35,7 @@ public sealed class SendCausesTests
         var values = run.Cluster.InFlight().Count(pair => pair.Message.CarriesValue);
 
         run.RunWhile(new Instant(9_400_000), static () => true);
-        run.History.Travel(run.History.Branch, Destination.To(back));
+        run.History.JumpTo(run.History.Branch, Destination.To(back));
 
         Assert.Equal(watched, run.WatchedFlights().Order());
         Assert.Equal(values, watched.Length);

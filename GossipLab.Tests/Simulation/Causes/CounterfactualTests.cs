@@ -80,7 +80,7 @@ public sealed class CounterfactualTests
         var history = new RunHistory(Stall, []);
         history.RunUntil(Asked);
 
-        history.Travel(history.Branch, Destination.To(flip.Change.From - TimeSpan.FromMicroseconds(1)));
+        history.JumpTo(history.Branch, Destination.To(flip.Change.From - TimeSpan.FromMicroseconds(1)));
         var branch = history.Fork("what if", flip.Change.ApplyTo(Stall).Commands);
         history.RunUntil(Asked);
 

@@ -21,7 +21,7 @@ public sealed class KeptBranchTests
         again.RunUntil(Instant.FromMilliseconds(20_000));
 
         Assert.Equal(["main", "kill n1", "kill n3"], again.Branches.Select(branch => branch.Name));
-        again.Travel(again.Branches[1], Destination.To(Instant.FromMilliseconds(20_000)));
+        again.JumpTo(again.Branches[1], Destination.To(Instant.FromMilliseconds(20_000)));
         Assert.Equal(["main", "kill n1", "kill n3", "kill n2 too"], again.Branches.Select(branch => branch.Name));
         Assert.Equal(again.Branches[1], again.Branches[3].Parent);
         foreach (var branch in first.Branches)
@@ -43,7 +43,7 @@ public sealed class KeptBranchTests
         var kept = again.ToScenario();
         var third = new RunHistory(Reread(kept), []);
         third.RunUntil(Instant.FromMilliseconds(20_000));
-        third.Travel(third.Branches[1], Destination.To(Instant.FromMilliseconds(20_000)));
+        third.JumpTo(third.Branches[1], Destination.To(Instant.FromMilliseconds(20_000)));
 
         Assert.Equal(4, third.Branches.Count);
     }
@@ -119,7 +119,7 @@ public sealed class KeptBranchTests
 
     private static void Branch(RunHistory history, Branch from, long at, string name, int victim)
     {
-        history.Travel(from, Destination.To(Instant.FromMilliseconds(at)));
+        history.JumpTo(from, Destination.To(Instant.FromMilliseconds(at)));
         history.Post(new KillNode(new NodeId(victim)), name);
     }
 

@@ -35,7 +35,7 @@ public sealed class RunHistoryTests
 
         foreach (var expected in visited)
         {
-            history.Travel(history.Branch, Destination.To(expected.At));
+            history.JumpTo(history.Branch, Destination.To(expected.At));
             Assert.Equal(expected, history.Position);
         }
     }
@@ -91,7 +91,7 @@ public sealed class RunHistoryTests
         history.RunUntil(Later);
         var before = (history.Position, hash.Value, history.Cluster.Scenario.Commands.Count);
 
-        history.Travel(history.Branch, Destination.To(Instant.FromMilliseconds(4_000)));
+        history.JumpTo(history.Branch, Destination.To(Instant.FromMilliseconds(4_000)));
         history.Post(new KillNode(new NodeId(3)), "kill n3");
         history.RunUntil(Later);
         var branch = history.Branch;
@@ -100,7 +100,7 @@ public sealed class RunHistoryTests
         Assert.Equal(Instant.FromMilliseconds(4_000), branch.ForkedAt);
         Assert.NotEqual(before.Value, hash.Value);
 
-        history.Travel(history.Branches[0], Destination.To(history.Branches[0].Edge));
+        history.JumpTo(history.Branches[0], Destination.To(history.Branches[0].Edge));
         Assert.Equal(before, (history.Position, hash.Value, history.Cluster.Scenario.Commands.Count));
     }
 
@@ -155,8 +155,8 @@ public sealed class RunHistoryTests
         history.Delete(first);
 
         Assert.Equal((0, Instant.FromMilliseconds(3_000)), (second.Parent?.Id, second.ForkedAt));
-        history.Travel(history.Branches[0], Destination.To(Instant.FromMilliseconds(1_000)));
-        history.Travel(second, Destination.To(edge));
+        history.JumpTo(history.Branches[0], Destination.To(Instant.FromMilliseconds(1_000)));
+        history.JumpTo(second, Destination.To(edge));
         Assert.Equal(value, hash.Value);
     }
 
@@ -197,12 +197,12 @@ public sealed class RunHistoryTests
         var hash = new TraceHash();
         var history = Open(hash);
         history.RunUntil(Later);
-        history.BeginTravel(history.Branch, Destination.To(Instant.FromMilliseconds(9_000)));
+        history.BeginJump(history.Branch, Destination.To(Instant.FromMilliseconds(9_000)));
         var asked = 0;
-        Assert.False(history.ContinueTravel(() => ++asked < 50));
-        Assert.True(history is { IsTraveling: true, Progress: < 1 });
+        Assert.False(history.ContinueJump(() => ++asked < 50));
+        Assert.True(history is { IsJumping: true, Progress: < 1 });
 
-        history.EndTravel();
+        history.EndJump();
 
         var fresh = new TraceHash();
         var cluster = new SimulatedCluster(Scenario, fresh);
@@ -236,7 +236,7 @@ public sealed class RunHistoryTests
     {
         for (var place = places.Count - 2; place >= 0; place--)
         {
-            history.Travel(history.Branch, Destination.To(before()));
+            history.JumpTo(history.Branch, Destination.To(before()));
             Assert.Equal(places[place], history.Position);
         }
     }

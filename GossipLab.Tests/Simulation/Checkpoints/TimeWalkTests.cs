@@ -50,12 +50,12 @@ public sealed class TimeWalkTests
             case 0 or 1: history.RunUntil(history.Cluster.Now + TimeSpan.FromMilliseconds(rng.Below(9_000))); break;
             case 2: history.Step(); break;
             case 3:
-                history.Travel(branch, Destination.To(new Instant(rng.Below(branch.Edge.At.Microseconds + 1))));
+                history.JumpTo(branch, Destination.To(new Instant(rng.Below(branch.Edge.At.Microseconds + 1))));
                 break;
-            case 4: history.Travel(branch, Destination.ToEvent(rng.Below((int)history.Cluster.EventCount + 1))); break;
-            case 5: history.Travel(history.Branch, Destination.To(history.EventBefore())); break;
-            case 6: history.Travel(history.Branch, Destination.To(history.ChangeBefore())); break;
-            case 7: history.Travel(branch, Destination.To(branch.Edge)); break;
+            case 4: history.JumpTo(branch, Destination.ToEvent(rng.Below((int)history.Cluster.EventCount + 1))); break;
+            case 5: history.JumpTo(history.Branch, Destination.To(history.EventBefore())); break;
+            case 6: history.JumpTo(history.Branch, Destination.To(history.ChangeBefore())); break;
+            case 7: history.JumpTo(branch, Destination.To(branch.Edge)); break;
             default: Act(history, ref rng); break;
         }
     }

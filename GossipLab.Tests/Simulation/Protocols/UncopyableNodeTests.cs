@@ -50,7 +50,7 @@ public sealed class UncopyableNodeTests
         var (events, state) = (hash.ToString(), ClusterStateText.Of(history.Cluster));
         history.RunUntil(At(80));
 
-        history.Travel(history.Branch, Destination.To(At(40)));
+        history.JumpTo(history.Branch, Destination.To(At(40)));
 
         Assert.Equal((events, state), (hash.ToString(), ClusterStateText.Of(history.Cluster)));
         Assert.Equal(0, history.CheckpointCount);

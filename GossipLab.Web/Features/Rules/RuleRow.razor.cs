@@ -15,7 +15,7 @@ public sealed partial class RuleRow
     public Instant Now { get; set; }
 
     [Parameter]
-    public EventCallback<RuleBreak> GoWanted { get; set; }
+    public EventCallback<RuleBreak> JumpWanted { get; set; }
 
     [Parameter]
     public EventCallback<RuleBreak> WhyWanted { get; set; }

@@ -63,5 +63,5 @@ public sealed partial class RulesPanel
 
     private async Task RemoveAsync(string name) => await Lab.RemoveRuleAsync(name);
 
-    private async Task GoAsync(RuleBreak place) => await Lab.SendAsync(new JumpTo(place.At));
+    private async Task JumpAsync(RuleBreak place) => await Lab.SendAsync(new JumpTo(place.At));
 }

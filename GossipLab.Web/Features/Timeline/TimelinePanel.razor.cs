@@ -46,7 +46,7 @@ public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
 
     /// <summary>Called by the browser when the pointer moves the displayed moment.</summary>
     [JSInvokable]
-    public Task Scrubbed(double microseconds) =>
+    public Task Dragged(double microseconds) =>
         Lab.SendAsync(new JumpTo(new Instant((long)Math.Clamp(microseconds, 0, _plot.End.Microseconds))));
 
     /// <summary>Called by the browser when a key on the track moves the displayed moment.</summary>

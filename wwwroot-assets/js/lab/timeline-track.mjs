@@ -17,7 +17,7 @@ export function stepOf(event) {
 
 /**
  * @param {HTMLElement} track  its data-end attribute is the end of the timeline in microseconds
- * @param {object} component   implements Scrubbed(microseconds), Nudged(share), Stepped(isBack)
+ * @param {object} component   implements Dragged(microseconds), Nudged(share), Stepped(isBack)
  */
 export function create(track, component) {
   /** @type {HTMLElement} */
@@ -50,7 +50,7 @@ export function create(track, component) {
     const box = track.getBoundingClientRect();
     const share = Math.min(1, Math.max(0, (event.clientX - box.left) / box.width));
     head.style.left = `${share * 100}%`;
-    send("Scrubbed", share * end);
+    send("Dragged", share * end);
   }
 
   function onDown(event) {

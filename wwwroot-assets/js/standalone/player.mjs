@@ -21,7 +21,7 @@ class Player {
   #time = el("span.clock", { "data-testid": "time" });
   #spoken = el("p.spoken", { "aria-live": "polite" });
   #play = button("Play", () => (this.#timer ? this.#pause() : this.#start()), ".main");
-  #slider = el("input.grow", { type: "range", "aria-label": "Time", input: () => this.#scrub(this.#slider.value) });
+  #slider = el("input.grow", { type: "range", "aria-label": "Time", input: () => this.#jump(this.#slider.value) });
 
   constructor(recording) {
     this.#recording = recording;
@@ -55,24 +55,24 @@ class Player {
       !part.isComplete && el("p.callout.warning", {}, "The run is too large for a file, so the recording ends early."),
     ]);
     update(this.#moments, partIndex, () => part.moments.filter((moment) => moment.frame >= 0)
-      .map((moment) => button(moment.label, () => this.#scrub(moment.frame), ".pill")));
+      .map((moment) => button(moment.label, () => this.#jump(moment.frame), ".pill")));
     update(this.#steps, [partIndex > 0, partIndex + 1 < parts.length], () => [
       partIndex > 0 && button("Back", () => this.#open(this.#partIndex - 1)),
       el("span.grow"),
       partIndex + 1 < parts.length && button("Next", () => this.#open(this.#partIndex + 1, true), ".main"),
     ]);
-    this.#scrub(0);
+    this.#jump(0);
     if (plays && !matchMedia("(prefers-reduced-motion: reduce)").matches) this.#start();
   }
 
   #start() {
-    if (this.#index + 1 === this.#part.frames.length) this.#scrub(0);
+    if (this.#index + 1 === this.#part.frames.length) this.#jump(0);
     this.#play.textContent = "Pause";
     this.#timer = setInterval(() => this.#advance(), this.#recording.frameMs);
   }
 
   #pause() {
-    this.#scrub(this.#index);
+    this.#jump(this.#index);
   }
 
   #advance() {
@@ -84,7 +84,7 @@ class Player {
     this.#push(this.#frame.scene, this.#frame.delta);
   }
 
-  #scrub(index) {
+  #jump(index) {
     clearInterval(this.#timer);
     this.#timer = 0;
     this.#play.textContent = "Play";

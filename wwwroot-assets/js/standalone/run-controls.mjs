@@ -8,7 +8,7 @@ const Actions = { r: ["set", "pause", "crash"], p: ["resume", "crash"], d: ["res
 const AllActions = ["set", "pause", "resume", "crash", "restart"];
 
 /** The server takes 20 requests of a student per second. */
-const BetweenScrubsMs = 80;
+const BetweenJumpsMs = 80;
 
 export class RunControls {
   #act;
@@ -16,9 +16,9 @@ export class RunControls {
   #run;
   #selected = null;
   #wantedMs = null;
-  #isScrubbing = false;
+  #isJumping = false;
   #play = button("Play", () => this.#act({ action: "play" }), ".main");
-  #slider = el("input.grow", { type: "range", step: "any", "aria-label": "Time", input: () => this.#scrub() });
+  #slider = el("input.grow", { type: "range", step: "any", "aria-label": "Time", input: () => this.#jump() });
   #clock = el("span.clock", { "data-testid": "time" });
   #list = el("div.inline-row");
   #buttons = el("div.row");
@@ -39,7 +39,7 @@ export class RunControls {
     this.#play.textContent = run.isPlaying ? "Pause" : "Play";
     this.#clock.textContent = formatTime(run.nowMs);
     this.#slider.setAttribute("aria-valuetext", formatTime(run.nowMs));
-    if (!this.#isScrubbing) Object.assign(this.#slider, { min: run.startMs, max: run.endMs, value: run.nowMs });
+    if (!this.#isJumping) Object.assign(this.#slider, { min: run.startMs, max: run.endMs, value: run.nowMs });
     update(this.#list, run.nodes, () => [
       nodeList(run.nodes, ({ target }) => this.#onSelect(target.value === "" ? null : Number(target.value))),
       el("span.note", {}, "or tap a node on the stage"),
@@ -57,16 +57,16 @@ export class RunControls {
   }
 
   /** One request at a time; the last position always follows. */
-  async #scrub() {
+  async #jump() {
     this.#wantedMs = Math.ceil(this.#slider.valueAsNumber);
-    if (this.#isScrubbing) return;
-    this.#isScrubbing = true;
+    if (this.#isJumping) return;
+    this.#isJumping = true;
     while (this.#wantedMs !== null) {
       const number = this.#wantedMs;
       this.#wantedMs = null;
       await this.#act({ action: "jump", number });
-      await new Promise((resolve) => setTimeout(resolve, BetweenScrubsMs));
+      await new Promise((resolve) => setTimeout(resolve, BetweenJumpsMs));
     }
-    this.#isScrubbing = false;
+    this.#isJumping = false;
   }
 }

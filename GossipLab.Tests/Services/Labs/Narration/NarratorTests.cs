@@ -82,7 +82,7 @@ public sealed class NarratorTests
         var then = (run.Narrator.Describe().Sentence.Text, run.Narrator.RunningRule?.Name, run.MarkOf(N(9)));
         run.RunWhile(At(200), () => true);
 
-        run.History.Travel(run.History.Branch, Destination.To(At(6)));
+        run.History.JumpTo(run.History.Branch, Destination.To(At(6)));
 
         Assert.Equal(then, (run.Narrator.Describe().Sentence.Text, run.Narrator.RunningRule?.Name, run.MarkOf(N(9))));
         Assert.Equal("all know", run.Narration.Moments[^1].Label);

@@ -34,7 +34,7 @@ public sealed class RuleWatchTests
         var run = Run(3_000_000);
         run.RunWhile(Seconds(10), static () => true);
 
-        Travel(run, 1);
+        JumpTo(run, 1);
 
         Assert.Equal(3, Rule(run, Tie).Violation?.At.Seconds);
         Assert.Null(run.Rules.BrokenAt(Tie));
@@ -45,7 +45,7 @@ public sealed class RuleWatchTests
     {
         var run = Run(3_000_000);
         run.RunWhile(Seconds(10), static () => true);
-        Travel(run, 1);
+        JumpTo(run, 1);
 
         run.RunWhile(run.Post(new KillNode(new NodeId(8))), static () => true);
         run.RunWhile(Seconds(10), static () => true);
@@ -58,7 +58,7 @@ public sealed class RuleWatchTests
     {
         var run = Run(3_000_000);
         run.RunWhile(Seconds(10), static () => true);
-        Travel(run, 5);
+        JumpTo(run, 5);
 
         run.RunWhile(run.Post(new KillNode(new NodeId(8))), static () => true);
 
@@ -66,7 +66,7 @@ public sealed class RuleWatchTests
     }
 
     [Fact]
-    public void All_invariants_hold_while_a_run_travels_in_time()
+    public void All_invariants_hold_while_a_run_jumps_in_time()
     {
         var run = new LabRun(ClusterRig.Swim(16) with
         {
@@ -78,7 +78,7 @@ public sealed class RuleWatchTests
         });
         foreach (var second in (ReadOnlySpan<double>)[50, 20, 45, 0, 31, 60, 3, 60])
         {
-            Travel(run, second);
+            JumpTo(run, second);
             run.RunWhile(run.Cluster.Now + TimeSpan.FromSeconds(5), static () => true);
         }
 
@@ -148,7 +148,7 @@ public sealed class RuleWatchTests
         });
 
         run.RunWhile(Seconds(1), static () => true);
-        Travel(run, 0.5);
+        JumpTo(run, 0.5);
 
         Assert.All(run.Rules.View(), rule => Assert.Null(rule.Violation));
     }
@@ -157,10 +157,10 @@ public sealed class RuleWatchTests
 
     private static Instant Seconds(double seconds) => Instant.FromMilliseconds(seconds * 1000);
 
-    private static void Travel(LabRun run, double seconds)
+    private static void JumpTo(LabRun run, double seconds)
     {
-        run.History.BeginTravel(run.History.Branch, Destination.To(Seconds(seconds)));
-        run.History.ContinueTravel(static () => true);
+        run.History.BeginJump(run.History.Branch, Destination.To(Seconds(seconds)));
+        run.History.ContinueJump(static () => true);
     }
 
     private static LabRun Run(long secondSet)

@@ -15,7 +15,7 @@ public sealed partial class RunHistory
     private long? _restoredAt;
 
     /// <summary>Whether a jump is in progress. The cluster is then at an intermediate position.</summary>
-    public bool IsTraveling => _to is not null;
+    public bool IsJumping => _to is not null;
 
     /// <summary>Progress of the jump, 0 to 1, in the unit of its destination (steps, events or time).</summary>
     public double Progress => _to switch
@@ -29,18 +29,18 @@ public sealed partial class RunHistory
     /// <summary>Jumps to a destination and returns after reaching it.</summary>
     /// <param name="branch">The branch to go to.</param>
     /// <param name="to">The destination; if it is beyond the end of the branch, the branch is extended.</param>
-    public void Travel(Branch branch, Destination to)
+    public void JumpTo(Branch branch, Destination to)
     {
-        BeginTravel(branch, to);
-        ContinueTravel(static () => true);
+        BeginJump(branch, to);
+        ContinueJump(static () => true);
     }
 
     /// <summary>
-    /// Starts a jump to a destination; <see cref="ContinueTravel"/> continues it. An earlier jump is canceled.
+    /// Starts a jump to a destination; <see cref="ContinueJump"/> continues it. An earlier jump is canceled.
     /// </summary>
     /// <param name="branch">The branch to go to.</param>
     /// <param name="to">The destination; if it is beyond the end of the branch, the branch is extended.</param>
-    public void BeginTravel(Branch branch, Destination to)
+    public void BeginJump(Branch branch, Destination to)
     {
         ArgumentNullException.ThrowIfNull(branch);
         CheckOwn(branch);
@@ -77,7 +77,7 @@ public sealed partial class RunHistory
     /// <summary>Continues the current jump.</summary>
     /// <param name="goesOn">Called before each step; the method returns when it returns false.</param>
     /// <returns>Whether the jump is finished: the destination is reached or no event is left.</returns>
-    public bool ContinueTravel(Func<bool> goesOn)
+    public bool ContinueJump(Func<bool> goesOn)
     {
         ArgumentNullException.ThrowIfNull(goesOn);
         if (_to is not { } to)
@@ -103,7 +103,7 @@ public sealed partial class RunHistory
             Cluster.Commands.Replace(Branch.Commands);
             _from = Position;
             _fromEvent = Cluster.EventCount;
-            return ContinueTravel(goesOn);
+            return ContinueJump(goesOn);
         }
 
         if (to.At < Instant.Max)
@@ -111,12 +111,12 @@ public sealed partial class RunHistory
             AdvanceTo(to.At);
         }
 
-        EndTravel();
+        EndJump();
         return true;
     }
 
     /// <summary>Ends a jump at its current position, which is a valid position of the branch.</summary>
-    public void EndTravel()
+    public void EndJump()
     {
         _to = null;
         _restoredAt = null;
