@@ -104,10 +104,10 @@ internal static class WatchCommand
     private static async Task<int> RunAsync(
         ClusterPoller poller, IWatchWriter writer, string[] addresses, bool isOnce, CancellationToken interrupt)
     {
-        if (await poller.FindMembersAsync(addresses, interrupt) is { } problem)
+        if (await poller.FindMembersAsync(addresses, interrupt) is { } refusal)
         {
             return interrupt.IsCancellationRequested
-                ? ExitCode.Interrupted : throw new FormatException(problem);
+                ? ExitCode.Interrupted : throw new FormatException(refusal.Text);
         }
 
         ClusterVerdict? shown = null;

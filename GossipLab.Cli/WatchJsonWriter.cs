@@ -80,7 +80,7 @@ internal sealed class WatchJsonWriter(TextWriter output, TimeProvider time) : IW
         if (update.Problem is not null || update.IsFirst)
         {
             var address = cluster.Member(update.Member).Address;
-            Write(new { type = "answer", at = time.GetUtcNow(), observer, address, problem = update.Problem });
+            Write(new { type = "answer", at = time.GetUtcNow(), observer, address, problem = update.Problem?.Text });
         }
     }
 

@@ -57,7 +57,7 @@ internal sealed class WatchTextWriter(TextWriter output, TimeProvider time) : IW
             Note($"{observer} is now {role}");
         }
 
-        if (update.Problem is { } problem)
+        if (update.Problem?.Text is { } problem)
         {
             Note($"{observer} does not answer: {problem}");
         }

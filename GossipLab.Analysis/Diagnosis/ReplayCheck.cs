@@ -82,7 +82,7 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     }
 
     private IEnumerable<string> Differences =>
-        Figures.Where(figure => !figure.IsMatch).Select(figure => figure.Aspect).Distinct();
+        Figures.Where(figure => !figure.IsMatch).Select(figure => figure.AspectName).Distinct();
 
     /// <summary>Simulates the first cause of a diagnosis and its rivals.</summary>
     /// <param name="diagnosis">The diagnosis.</param>
@@ -114,9 +114,9 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
             Rivals = rivals,
             IsStated = cause.IsStated,
             IsRefuted = !cause.IsStated && !check.IsMatch
-                && (check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayFigure.Direction })
+                && (check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayAspect.Direction })
                     || (isWhole && Array.Exists(rivals, rival => rival.IsMatch)
-                        && check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayFigure.Rate }))),
+                        && check.Figures.Any(figure => figure is { IsMatch: false, Aspect: ReplayAspect.Rate }))),
         };
     }
 

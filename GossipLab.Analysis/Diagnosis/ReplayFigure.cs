@@ -2,15 +2,26 @@ using System.Globalization;
 
 namespace GossipLab.Analysis.Diagnosis;
 
+/// <summary>What a figure describes.</summary>
+public enum ReplayAspect
+{
+    /// <summary>How often problems occur.</summary>
+    Rate,
+
+    /// <summary>How the problems are spread over time.</summary>
+    Rhythm,
+
+    /// <summary>Which member accuses which other one.</summary>
+    Direction,
+}
+
 /// <summary>A figure of the logs and of their replay.</summary>
-/// <param name="Aspect">What the figure describes: "rate", "rhythm" or "who accuses whom".</param>
+/// <param name="Aspect">What the figure describes.</param>
 /// <param name="Name">Name of the figure, with its unit.</param>
 /// <param name="Logged">The value in the logs.</param>
 /// <param name="Simulated">The mean value in the simulated runs.</param>
-public sealed record ReplayFigure(string Aspect, string Name, double Logged, double Simulated)
+public sealed record ReplayFigure(ReplayAspect Aspect, string Name, double Logged, double Simulated)
 {
-    internal const string Rate = "rate", Direction = "who accuses whom";
-    private const string Rhythm = "rhythm";
     private const double MaxPoints = 35;
     private const double ProblemsByChance = 3;
     private const int ProbesPerPeriod = 5;
@@ -21,8 +32,16 @@ public sealed record ReplayFigure(string Aspect, string Name, double Logged, dou
     /// </summary>
     public bool IsMatch => Difference <= 1;
 
+    internal string AspectName => Aspect switch
+    {
+        ReplayAspect.Rate => "rate",
+        ReplayAspect.Rhythm => "rhythm",
+        _ => "who accuses whom",
+    };
+
     // In units of the tolerance.
-    internal double Difference => Math.Abs(Aspect == Rate ? Math.Log2((Logged + Chance) / (Simulated + Chance))
+    internal double Difference => Math.Abs(Aspect == ReplayAspect.Rate
+        ? Math.Log2((Logged + Chance) / (Simulated + Chance))
         : (Logged - Simulated) / Math.Max(MaxPoints, Chance));
 
     // What chance alone can change, in the unit of the figure.
@@ -51,13 +70,13 @@ public sealed record ReplayFigure(string Aspect, string Name, double Logged, dou
 
         if (kind != LogEventKind.Suspicion)
         {
-            yield return Of(Rate, kind == LogEventKind.FailedPing ? "Pings without an answer (per minute)"
+            yield return Of(ReplayAspect.Rate, kind == LogEventKind.FailedPing ? "Pings without an answer (per minute)"
                 : "Answers over TCP only (per minute)", kind, PerMinute);
         }
 
         if (hasSuspicions)
         {
-            yield return Of(Rate, "Suspicions (per minute)", LogEventKind.Suspicion, PerMinute);
+            yield return Of(ReplayAspect.Rate, "Suspicions (per minute)", LogEventKind.Suspicion, PerMinute);
         }
 
         if (kind == LogEventKind.Suspicion && !hasSuspicions)
@@ -67,7 +86,7 @@ public sealed record ReplayFigure(string Aspect, string Name, double Logged, dou
 
         var period = ProbesPerPeriod * log.Program.Options.ProbeInterval;
         var periods = Math.Ceiling(duration / period);
-        yield return Of(Rhythm,
+        yield return Of(ReplayAspect.Rhythm,
             string.Create(CultureInfo.InvariantCulture, $"Periods of {period.TotalSeconds} s with problems (%)"), kind,
             all => 100 * all.DistinctBy(one => (int)Math.Min(one.At / period, periods - 1)).Count() / periods);
 
@@ -85,13 +104,15 @@ public sealed record ReplayFigure(string Aspect, string Name, double Logged, dou
         double PerMinute(List<LogEvent> all) => all.Count / duration.TotalMinutes;
 
         ReplayFigure Share(string name, Func<List<LogEvent>, int> count) =>
-            Of(Direction, name, kind, all => all.Count == 0 ? 0 : 100.0 * count(all) / all.Count);
+            Of(ReplayAspect.Direction, name, kind, all => all.Count == 0 ? 0 : 100.0 * count(all) / all.Count);
 
-        ReplayFigure Of(string aspect, string name, LogEventKind which, Func<List<LogEvent>, double> measure) => new(
+        ReplayFigure Of(
+            ReplayAspect aspect, string name, LogEventKind which, Func<List<LogEvent>, double> measure) => new(
             aspect, name, measure(logged.FindAll(one => one.Kind == which)),
             runs.Average(run => measure(run.FindAll(one => one.Kind == which))))
         {
-            Chance = aspect == Rate ? ProblemsByChance / duration.TotalMinutes : 100 / Math.Sqrt(Count(which)),
+            Chance = aspect == ReplayAspect.Rate
+                ? ProblemsByChance / duration.TotalMinutes : 100 / Math.Sqrt(Count(which)),
         };
     }
 

@@ -21,7 +21,7 @@ public enum RefusalKind
     /// <summary>The lab, cluster or class is closed, or the sender no longer belongs to it.</summary>
     Closed,
 
-    /// <summary>A real node did not carry out the request.</summary>
+    /// <summary>A real node or the disk did not carry out the request.</summary>
     Failed,
 }
 

@@ -138,9 +138,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
             return new Refusal(RefusalKind.Invalid, error);
         }
 
-        var failure = _reader is INodeFleet fleet
-            ? await ExecuteAsync(fleet, command, life).ConfigureAwait(false) : null;
-        return failure is null ? null : new Refusal(RefusalKind.Failed, failure);
+        return _reader is INodeFleet fleet ? await ExecuteAsync(fleet, command, life).ConfigureAwait(false) : null;
     }
 
     /// <summary>Returns the host and port of a node, also of a spare one; null if there is no such node.</summary>
@@ -225,7 +223,7 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
         return (null, CommandValidator.NodeOf(command) is { IsValid: true } id ? _observed.Node(id).Starts : 0);
     }
 
-    private async Task<string?> ExecuteAsync(INodeFleet fleet, ClusterCommand command, int life)
+    private async Task<Refusal?> ExecuteAsync(INodeFleet fleet, ClusterCommand command, int life)
     {
         switch (command)
         {
@@ -238,11 +236,17 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
                 fleet.Start(restart.Node, life, restart.KeepDisk);
                 return null;
             case PauseNode pause:
-                return fleet.Pause(pause.Node) ?? await NoteAsync(pause.Node, life, ProcessState.Paused)
-                    .ConfigureAwait(false);
+                if (fleet.Pause(pause.Node) is { } refusal)
+                {
+                    return refusal;
+                }
+
+                await NoteAsync(pause.Node, life, ProcessState.Paused).ConfigureAwait(false);
+                return null;
             case ResumeNode resume:
                 fleet.Resume(resume.Node);
-                return await NoteAsync(resume.Node, life, ProcessState.Running).ConfigureAwait(false);
+                await NoteAsync(resume.Node, life, ProcessState.Running).ConfigureAwait(false);
+                return null;
             case AddNode:
                 return null;
             case LeaveNode leave:
@@ -253,17 +257,13 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
         }
     }
 
-    private async Task<string?> NoteAsync(NodeId id, int life, ProcessState state)
+    private ValueTask NoteAsync(NodeId id, int life, ProcessState state) => DoAsync(() =>
     {
-        await DoAsync(() =>
+        if (_observed.Node(id) is { IsUp: true } node && node.Starts == life)
         {
-            if (_observed.Node(id) is { IsUp: true } node && node.Starts == life)
-            {
-                _observed.SetProcessState(id, state);
-            }
-        }).ConfigureAwait(false);
-        return null;
-    }
+            _observed.SetProcessState(id, state);
+        }
+    });
 
     private NodeId? Known(NodeId? id) => id is { } node && node.Index >= 0 && node.Index < View.Nodes ? id : null;
 

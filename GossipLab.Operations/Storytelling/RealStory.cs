@@ -181,10 +181,11 @@ public sealed class RealStory : StoryCourse, IAsyncDisposable
         var step = Story.Steps[index];
         try
         {
-            var problem = step.NewCluster is null ? null : await OpenAsync(index).ConfigureAwait(false);
+            var refusal = step.NewCluster is null ? null : await OpenAsync(index).ConfigureAwait(false);
             _state = _state with { Node = ChosenAt(index) ?? _state.Node };
-            problem ??= await PostAsync(step).ConfigureAwait(false)
+            refusal ??= await PostAsync(step).ConfigureAwait(false)
                 ?? await WaitAsync(step.Goal).ConfigureAwait(false);
+            var problem = refusal?.Text;
             if (problem is null && step.Hold > TimeSpan.Zero && index >= Index)
             {
                 await Task.Delay(step.Hold, _time, _stop.Token).ConfigureAwait(false);
@@ -198,13 +199,13 @@ public sealed class RealStory : StoryCourse, IAsyncDisposable
                 Answers = await Task.WhenAll(nodes.Select(ReadAsync)).ConfigureAwait(false),
             };
         }
-        catch (LabLimitException refusal)
+        catch (LabLimitException limit)
         {
-            return new StoryOutcome(_state, refusal.Message); // The server is full, or the cluster was stopped.
+            return new StoryOutcome(_state, limit.Message); // The server is full, or the cluster was stopped.
         }
     }
 
-    private async Task<string?> OpenAsync(int index)
+    private async Task<Refusal?> OpenAsync(int index)
     {
         var scenario = Story.Steps[index].NewCluster!; // Checked by the caller.
         _subscription?.Dispose();
@@ -229,7 +230,7 @@ public sealed class RealStory : StoryCourse, IAsyncDisposable
     }
 
     // The requests of all commands are on their way at the same time.
-    private async Task<string?> PostAsync(StoryStep step)
+    private async Task<Refusal?> PostAsync(StoryStep step)
     {
         await ObserveAsync().ConfigureAwait(false);
         var before = _state;
@@ -239,7 +240,7 @@ public sealed class RealStory : StoryCourse, IAsyncDisposable
             .ConfigureAwait(false);
         if (Array.Find(errors, error => error is not null) is { } refusal)
         {
-            return refusal.Text;
+            return refusal;
         }
 
         _stopped.UnionWith(commands.Where(one => one is KillNode or LeaveNode).Select(CommandValidator.NodeOf));
@@ -253,7 +254,7 @@ public sealed class RealStory : StoryCourse, IAsyncDisposable
             .ConfigureAwait(false);
     }
 
-    private async Task<string?> WaitAsync(StoryGoal goal, Func<StoryState, bool>? also = null)
+    private async Task<Refusal?> WaitAsync(StoryGoal goal, Func<StoryState, bool>? also = null)
     {
         var start = _time.GetTimestamp();
         await ObserveAsync().ConfigureAwait(false);
@@ -261,13 +262,13 @@ public sealed class RealStory : StoryCourse, IAsyncDisposable
         {
             if (FindEnded() is { } ended)
             {
-                return $"the process of {ended} ended without a command of the story";
+                return new Refusal(RefusalKind.Failed, $"the process of {ended} ended without a command of the story");
             }
 
             // Nodes that agree will not split without another command.
             if (_time.GetElapsedTime(start) > MaxWait || (goal == StoryGoal.Split && _state.Has(StoryGoal.Informed)))
             {
-                return StoryOutcome.DescribeMissedGoal(goal, _state);
+                return new Refusal(RefusalKind.Failed, StoryOutcome.DescribeMissedGoal(goal, _state));
             }
 
             await Task.Delay(LookEvery, _time, _stop.Token).ConfigureAwait(false);

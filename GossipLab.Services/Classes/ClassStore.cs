@@ -1,3 +1,4 @@
+using GossipLab.Labs.Clusters;
 using GossipLab.Teaching.Classes;
 
 namespace GossipLab.Services.Classes;
@@ -31,7 +32,7 @@ public sealed class ClassStore(string folder) : IClassStore
     }
 
     /// <inheritdoc/>
-    public Task<string?> WriteAsync(string code, byte[] content) => Task.Run(() => Write(code, content));
+    public Task<Refusal?> WriteAsync(string code, byte[] content) => Task.Run(() => Write(code, content));
 
     /// <inheritdoc/>
     public void Delete(string code) => _ = FindError(() =>
@@ -41,7 +42,7 @@ public sealed class ClassStore(string folder) : IClassStore
     });
 
     // Replaces the file of a class in one step, after its content has reached the disk.
-    private string? Write(string code, byte[] content) => FindError(() =>
+    private Refusal? Write(string code, byte[] content) => FindError(() =>
     {
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
         if (!OperatingSystem.IsWindows())
@@ -59,7 +60,7 @@ public sealed class ClassStore(string folder) : IClassStore
         File.Move(DraftOf(code), PathOf(code), overwrite: true);
     });
 
-    private static string? FindError(Action useDisk)
+    private static Refusal? FindError(Action useDisk)
     {
         try
         {
@@ -68,7 +69,7 @@ public sealed class ClassStore(string folder) : IClassStore
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return error.Message;
+            return new Refusal(RefusalKind.Failed, error.Message);
         }
     }
 

@@ -67,7 +67,7 @@ internal sealed class ClassFile(IClassStore store, string code, Func<Task<byte[]
                 return;
             }
 
-            var error = await store.WriteAsync(code, content);
+            var error = (await store.WriteAsync(code, content))?.Text;
             if (error != Error)
             {
                 Error = error;

@@ -1,3 +1,5 @@
+using GossipLab.Labs.Clusters;
+
 namespace GossipLab.Teaching.Classes;
 
 /// <summary>The place where the host keeps classes, so that they survive its restart.</summary>
@@ -8,7 +10,7 @@ public interface IClassStore
 
     /// <summary>Replaces a class in one step, and completes when it would survive a crash.</summary>
     /// <returns>Null, or the reason why it could not be written.</returns>
-    Task<string?> WriteAsync(string code, byte[] content);
+    Task<Refusal?> WriteAsync(string code, byte[] content);
 
     /// <summary>Removes a class.</summary>
     void Delete(string code);

@@ -70,7 +70,7 @@ public sealed class JoinCommandTests : IDisposable
         Assert.Equal($"gossiplab: The join was refused: {address} answers, but does not list \"guest\" as a member. "
             + reason, lines[^1]);
         Assert.Equal(ExitCode.InvalidInput, code);
-        Assert.EndsWith(reason, await ofPage, StringComparison.Ordinal);
+        Assert.EndsWith(reason, (await ofPage)?.Text, StringComparison.Ordinal);
         Assert.Null(member.Status);
         Assert.Equal(MembershipPreset.Wan, cluster.Options.Membership);
     }

@@ -1,3 +1,4 @@
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Web.Features.Scenarios;
@@ -17,7 +18,10 @@ internal sealed class PageLab(LabDirectory labs, Visitor visitor)
     public Lab? Lab { get; private set; }
 
     /// <summary>Why there is no lab, and what to do; null if nothing was refused.</summary>
-    public string? Problem { get; private set; }
+    public Refusal? Refusal { get; private set; }
+
+    /// <summary>The text of the refusal; null if nothing was refused.</summary>
+    public string? Problem => Refusal?.Text;
 
     /// <summary>Takes the lab with an id, if the server has it.</summary>
     public Lab? Find(string? id) => Take(() => labs.Find(id));
@@ -49,7 +53,7 @@ internal sealed class PageLab(LabDirectory labs, Visitor visitor)
         }
 
         Lab = null;
-        Problem = refusal.Text;
+        Refusal = refusal;
         return null;
     }
 
@@ -77,14 +81,14 @@ internal sealed class PageLab(LabDirectory labs, Visitor visitor)
     private Lab? Take(Func<Lab?> open)
     {
         Lab = null;
-        Problem = null;
+        Refusal = null;
         try
         {
             Lab = open();
         }
         catch (LabLimitException limit)
         {
-            Problem = limit.Message;
+            Refusal = new Refusal(RefusalKind.Full, limit.Message);
         }
 
         return Lab;

@@ -1,3 +1,4 @@
+using GossipLab.Labs.Clusters;
 using GossipLab.Membership;
 using GossipLab.Operations.RealClusters.Nodes;
 using Microsoft.Extensions.Options;
@@ -20,7 +21,7 @@ internal sealed partial class AbandonedMembers(RealClusterLimits limits, ILogger
     /// <param name="options">The settings of the abandoned member.</param>
     /// <param name="stop">Ends the attempt.</param>
     /// <returns>Null, or the reason why it was not possible.</returns>
-    public static async Task<string?> LeaveAsync(GossipMembershipOptions options, CancellationToken stop)
+    public static async Task<Refusal?> LeaveAsync(GossipMembershipOptions options, CancellationToken stop)
     {
         await using var member = new GossipMembership(options);
         try
@@ -32,7 +33,7 @@ internal sealed partial class AbandonedMembers(RealClusterLimits limits, ILogger
         }
         catch (Exception failed) when (failed is TimeoutException or InvalidOperationException)
         {
-            return member.JoinProblem ?? failed.Message;
+            return new Refusal(RefusalKind.Failed, member.JoinProblem ?? failed.Message);
         }
         catch (IOException) when (options.Port != 0)
         {
@@ -72,7 +73,7 @@ internal sealed partial class AbandonedMembers(RealClusterLimits limits, ILogger
         try
         {
             problem = isEncrypted ? "the cluster is encrypted, and its key is not stored"
-                : await LeaveAsync(options, stop);
+                : (await LeaveAsync(options, stop))?.Text;
         }
         catch (Exception invalid) when (invalid is not OperationCanceledException)
         {

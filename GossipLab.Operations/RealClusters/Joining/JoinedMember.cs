@@ -3,6 +3,7 @@ using System.Text;
 using System.Threading.Channels;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Membership;
 using GossipLab.Node.Running;
 using GossipLab.Operations.RealClusters.Polling;
@@ -51,7 +52,7 @@ public sealed class JoinedMember(
 
     /// <summary>Joins the cluster.</summary>
     /// <returns>Null, or the reason why the cluster did not accept GossipLab.</returns>
-    public async Task<string?> JoinAsync()
+    public async Task<Refusal?> JoinAsync()
     {
         await _gate.WaitAsync();
         try
@@ -81,11 +82,11 @@ public sealed class JoinedMember(
     /// <summary>Sends a value to all members, as an event named <see cref="SerfValue.Name"/>.</summary>
     /// <param name="value">The value.</param>
     /// <returns>Null, or the reason why the value was not sent.</returns>
-    public async Task<string?> SetValueAsync(long value)
+    public async Task<Refusal?> SetValueAsync(long value)
     {
         if (_status is null || _member is not { } member)
         {
-            return "GossipLab is no member of the cluster.";
+            return new Refusal(RefusalKind.NotNow, "GossipLab is no member of the cluster.");
         }
 
         try
@@ -97,11 +98,12 @@ public sealed class JoinedMember(
         }
         catch (OperationCanceledException) when (_member is not null)
         {
-            return "The value was not sent: no other member answers.";
+            return new Refusal(RefusalKind.Failed, "The value was not sent: no other member answers.");
         }
         catch (Exception refused) when (refused is InvalidOperationException or OperationCanceledException)
         {
-            return $"The value was not sent: {refused.Message}"; // The member may be leaving.
+            // The member may be leaving.
+            return new Refusal(RefusalKind.NotNow, $"The value was not sent: {refused.Message}");
         }
     }
 
@@ -112,12 +114,12 @@ public sealed class JoinedMember(
         await LeaveAsync();
     }
 
-    private async Task<string?> StartAsync()
+    private async Task<Refusal?> StartAsync()
     {
         var (options, hidden) = find();
         if (options is null)
         {
-            return hidden;
+            return new Refusal(RefusalKind.NotAllowed, hidden!); // There is a reason if there are no settings.
         }
 
         options.Name = name;
@@ -129,7 +131,7 @@ public sealed class JoinedMember(
         }
         catch (OptionsValidationException invalid)
         {
-            return string.Join(' ', invalid.Failures);
+            return new Refusal(RefusalKind.Invalid, string.Join(' ', invalid.Failures));
         }
 
         try
@@ -148,7 +150,7 @@ public sealed class JoinedMember(
         {
             var problem = member.JoinProblem ?? (refused is TimeoutException ? "No member answered." : refused.Message);
             await EndAsync();
-            return problem;
+            return new Refusal(RefusalKind.Failed, problem);
         }
     }
 

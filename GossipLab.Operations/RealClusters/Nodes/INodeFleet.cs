@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters.Watching;
 
 namespace GossipLab.Operations.RealClusters.Nodes;
@@ -24,7 +25,7 @@ internal interface INodeFleet : IClusterReader
 
     /// <summary>Pauses a node.</summary>
     /// <returns>Null, or the reason why the node cannot be paused.</returns>
-    string? Pause(NodeId id);
+    Refusal? Pause(NodeId id);
 
     /// <summary>Resumes a paused node.</summary>
     void Resume(NodeId id);
@@ -34,11 +35,11 @@ internal interface INodeFleet : IClusterReader
 
     /// <summary>Sets the value of a node.</summary>
     /// <returns>Null, or the reason why the value was not set.</returns>
-    Task<string?> SetValueAsync(NodeId id, long value);
+    Task<Refusal?> SetValueAsync(NodeId id, long value);
 
     /// <summary>Applies the injected network faults to all nodes.</summary>
     /// <returns>Null, or the error of the first node that could not be configured.</returns>
-    Task<string?> ApplyNetworkFaultsAsync(NetworkFaults faults);
+    Task<Refusal?> ApplyNetworkFaultsAsync(NetworkFaults faults);
 }
 
 /// <summary>The settings for starting the nodes of one cluster.</summary>

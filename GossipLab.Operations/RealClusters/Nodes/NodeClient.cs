@@ -5,6 +5,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Node.Api;
 using GossipLab.Node.Json;
 using GossipLab.Node.Security;
@@ -16,8 +17,9 @@ namespace GossipLab.Operations.RealClusters.Nodes;
 internal sealed class NodeClient : IDisposable
 {
     private const int MaxEventBytes = 1_000_000;
-    private const string BrokenStream = "the event stream was interrupted";
 
+    private static readonly ReachProblem BrokenStream = ReachProblem.Other("the event stream was interrupted");
+    private static readonly ReachProblem EndedStream = ReachProblem.Other("the event stream ended");
     private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan ListenTimeout = TimeSpan.FromSeconds(10);
 
@@ -46,7 +48,7 @@ internal sealed class NodeClient : IDisposable
 
     /// <summary>Sets the value of a node.</summary>
     /// <returns>Null, or the reason why the value was not set.</returns>
-    public Task<string?> SetValueAsync(NodeEndpoint node, long value, CancellationToken cancel) =>
+    public Task<Refusal?> SetValueAsync(NodeEndpoint node, long value, CancellationToken cancel) =>
         PutAsync(node, "/v1/value", Bytes(new SetRequest(value), NodeJson.Default.SetRequest), cancel);
 
     /// <summary>Reads the value of a node by the route of the article.</summary>
@@ -68,7 +70,7 @@ internal sealed class NodeClient : IDisposable
 
     /// <summary>Configures the faults that a node injects into its own messages.</summary>
     /// <returns>Null, or the reason why the faults were not configured.</returns>
-    public Task<string?> SetFaultsAsync(NodeEndpoint node, FaultSettings faults, CancellationToken cancel) =>
+    public Task<Refusal?> SetFaultsAsync(NodeEndpoint node, FaultSettings faults, CancellationToken cancel) =>
         PutAsync(node, "/v1/faults", Bytes(faults, NodeJson.Default.FaultSettings), cancel);
 
     /// <summary>
@@ -93,7 +95,7 @@ internal sealed class NodeClient : IDisposable
                     pause = _reach.FirstPause;
                 }
 
-                await say(new StreamLost(node.Id, node.Life, why ?? "the event stream ended")).ConfigureAwait(false);
+                await say(new StreamLost(node.Id, node.Life, why ?? EndedStream)).ConfigureAwait(false);
                 await Task.Delay(pause, _reach.Time, cancel).ConfigureAwait(false);
                 pause = 2 * pause < _reach.MaxPause ? 2 * pause : _reach.MaxPause;
             }
@@ -108,7 +110,7 @@ internal sealed class NodeClient : IDisposable
     public void Dispose() => _client.Dispose();
 
     // Returns null if the stream was opened and then ended; otherwise the reason for the failure.
-    private async Task<string?> ListenOnceAsync(
+    private async Task<ReachProblem?> ListenOnceAsync(
         NodeEndpoint node, Func<NodeObservation, ValueTask> say, CancellationToken cancel)
     {
         try
@@ -116,7 +118,7 @@ internal sealed class NodeClient : IDisposable
             using var answer = await OpenEventsAsync(node, cancel).ConfigureAwait(false);
             if (!answer.IsSuccessStatusCode)
             {
-                return ReachText.Of(answer);
+                return ReachProblem.Other(ReachText.Of(answer));
             }
 
             using var stream = new BoundedStream(
@@ -146,11 +148,11 @@ internal sealed class NodeClient : IDisposable
         }
         catch (HttpRequestException fault)
         {
-            return ReachText.Of(fault);
+            return ReachProblem.Other(ReachText.Of(fault));
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return ReachText.TimedOut;
+            return ReachProblem.TimedOut;
         }
         catch (Exception fault) when (fault is IOException or JsonException)
         {
@@ -195,7 +197,7 @@ internal sealed class NodeClient : IDisposable
             }
 
             return node.Name is { } name && name != state.Name
-                ? new StreamLost(node.Id, node.Life, "another node answers at this address")
+                ? new StreamLost(node.Id, node.Life, ReachProblem.Other("another node answers at this address"))
                 : new StateStated(node.Id, node.Life, _reports.ReportOf(state));
         }
 
@@ -211,7 +213,7 @@ internal sealed class NodeClient : IDisposable
 
     private static byte[] Bytes<T>(T word, JsonTypeInfo<T> type) => JsonSerializer.SerializeToUtf8Bytes(word, type);
 
-    private async Task<string?> PutAsync(NodeEndpoint node, string path, byte[] body, CancellationToken cancel)
+    private async Task<Refusal?> PutAsync(NodeEndpoint node, string path, byte[] body, CancellationToken cancel)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         patience.CancelAfter(RequestTimeout);
@@ -220,22 +222,27 @@ internal sealed class NodeClient : IDisposable
             using var answer = await _signed.SendAsync(
                 new SignedRequest(HttpMethod.Put, node.Of(path), body), HttpCompletionOption.ResponseContentRead,
                 patience.Token).ConfigureAwait(false);
-            return answer.StatusCode switch
+            if (answer.StatusCode is HttpStatusCode.OK or HttpStatusCode.NoContent)
             {
-                HttpStatusCode.OK or HttpStatusCode.NoContent => null,
+                return null;
+            }
+
+            return new Refusal(RefusalKind.Failed, answer.StatusCode switch
+            {
                 HttpStatusCode.InsufficientStorage => $"{node.Id} did not store the value: its disk is full or failing",
                 HttpStatusCode.ServiceUnavailable => $"{node.Id} has not received the cluster's value yet",
                 HttpStatusCode.Conflict => $"{node.Id} rejects the value: its generation would be out of range",
                 var status => $"{node.Id} replies with HTTP status {(int)status}",
-            };
+            });
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
-            return $"{node.Id} does not reply within {RequestTimeout.TotalSeconds:0} s";
+            return new Refusal(
+                RefusalKind.Failed, $"{node.Id} does not reply within {RequestTimeout.TotalSeconds:0} s");
         }
         catch (HttpRequestException fault)
         {
-            return $"{node.Id} cannot be reached: {fault.Message}";
+            return new Refusal(RefusalKind.Failed, $"{node.Id} cannot be reached: {fault.Message}");
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Threading.Channels;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Node.Settings;
 using GossipLab.Operations.RealClusters.Watching;
 
@@ -91,7 +92,8 @@ internal sealed class NodeFleet : INodeFleet
 
     /// <summary>Pauses a node.</summary>
     /// <returns>Null, or the reason why the node cannot be paused.</returns>
-    public string? Pause(NodeId id) => _slots[id.Index].Runner?.Pause();
+    public Refusal? Pause(NodeId id) =>
+        _slots[id.Index].Runner?.Pause() is { } reason ? new Refusal(RefusalKind.Failed, reason) : null;
 
     /// <summary>Resumes a paused node.</summary>
     public void Resume(NodeId id) => _slots[id.Index].Runner?.Resume();
@@ -105,14 +107,14 @@ internal sealed class NodeFleet : INodeFleet
 
     /// <summary>Sets the value of a node.</summary>
     /// <returns>Null, or the reason why the value was not set.</returns>
-    public Task<string?> SetValueAsync(NodeId id, long value) =>
+    public Task<Refusal?> SetValueAsync(NodeId id, long value) =>
         _client.SetValueAsync(EndpointOf(id), value, _stop.Token);
 
     /// <summary>
     /// Applies the injected network faults to all running nodes. Nodes that start later get them at their start.
     /// </summary>
     /// <returns>Null, or the error of the first node that could not be configured.</returns>
-    public async Task<string?> ApplyNetworkFaultsAsync(NetworkFaults faults)
+    public async Task<Refusal?> ApplyNetworkFaultsAsync(NetworkFaults faults)
     {
         _faults = faults;
         var answers = await Task.WhenAll(_slots.Where(slot => slot.Runner is { Ended.IsCompleted: false })
@@ -244,10 +246,10 @@ internal sealed class NodeFleet : INodeFleet
         }
     }
 
-    private async Task<string?> SendFaultsAsync(NodeId id) => _faults.IsEmpty && _slots[id.Index].HadNoFaults
+    private async Task<Refusal?> SendFaultsAsync(NodeId id) => _faults.IsEmpty && _slots[id.Index].HadNoFaults
         ? null : await SendChangedFaultsAsync(id).ConfigureAwait(false);
 
-    private async Task<string?> SendChangedFaultsAsync(NodeId id)
+    private async Task<Refusal?> SendChangedFaultsAsync(NodeId id)
     {
         var faults = _faults;
         _slots[id.Index].HadNoFaults = faults.IsEmpty;

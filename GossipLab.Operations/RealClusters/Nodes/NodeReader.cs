@@ -38,7 +38,8 @@ internal sealed class NodeReader : IClusterReader
         _listening = Task.WhenAll(_members.Select((member, index) => listened.Contains(member)
             ? _client.ListenAsync(
                 new NodeEndpoint(new NodeId(index), Life: 0, member.Address, member.Name), ObserveAsync, _stop.Token)
-            : ObserveAsync(new StreamLost(new NodeId(index), Life: 0, "another member has the same address"))
+            : ObserveAsync(new StreamLost(
+                new NodeId(index), Life: 0, ReachProblem.Other("another member has the same address")))
                 .AsTask()));
     }
 

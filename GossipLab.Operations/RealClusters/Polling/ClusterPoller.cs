@@ -71,11 +71,11 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     /// <param name="contacts">The host and port of any member, or of all members.</param>
     /// <param name="cancel">Cancels the question.</param>
     /// <returns>Null, or the reason why a contact did not answer, after its address.</returns>
-    public async Task<string?> FindMembersAsync(IReadOnlyList<string> contacts, CancellationToken cancel)
+    public async Task<Refusal?> FindMembersAsync(IReadOnlyList<string> contacts, CancellationToken cancel)
     {
-        if (await FindMembersAsync(contacts[0], cancel) is { } problem)
+        if (await FindMembersAsync(contacts[0], cancel) is { } refusal)
         {
-            return $"{contacts[0]}: {problem}";
+            return refusal with { Text = $"{contacts[0]}: {refusal.Text}" };
         }
 
         foreach (var contact in contacts.Count > 1 ? contacts : [])
@@ -88,7 +88,8 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
 
             if (Cluster.Find(answer.Self) is not { } member)
             {
-                return $"{contact}: {answer.Problem ?? "the member does not tell its name"}";
+                var reason = answer.Problem?.Text ?? "the member does not tell its name";
+                return new Refusal(RefusalKind.Failed, $"{contact}: {reason}");
             }
 
             Cluster.FixAddress(member, contact);
@@ -97,24 +98,25 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
         return null;
     }
 
-    private async Task<string?> FindMembersAsync(string contact, CancellationToken cancel)
+    private async Task<Refusal?> FindMembersAsync(string contact, CancellationToken cancel)
     {
         var answer = await AskPatientlyAsync(contact, cancel);
         Program = answer.Program;
         Preset = answer.Preset;
-        if (answer.Problem is null)
+        if (answer.Problem is { } problem)
         {
-            _listed = answer.Members;
-            Add(answer.Members);
+            return new Refusal(RefusalKind.Failed, problem.Text);
         }
 
-        return answer.Problem ?? (answer.Members.Count switch
+        _listed = answer.Members;
+        Add(answer.Members);
+        return answer.Members.Count switch
         {
-            0 => "the member lists nobody",
-            > PolledCluster.MaxMembers => FormattableString.Invariant(
-                $"the cluster has {answer.Members.Count:N0} members, more than {PolledCluster.MaxMembers:N0}"),
+            0 => new Refusal(RefusalKind.Failed, "the member lists nobody"),
+            > PolledCluster.MaxMembers => new Refusal(RefusalKind.Full, FormattableString.Invariant(
+                $"the cluster has {answer.Members.Count:N0} members, more than {PolledCluster.MaxMembers:N0}")),
             _ => null,
-        });
+        };
     }
 
     /// <summary>Asks the members until canceled, and returns each answer.</summary>
@@ -159,7 +161,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     private async Task<PollAnswer> AskPatientlyAsync(string contact, CancellationToken cancel)
     {
         var answer = await query.AskAsync(contact, cancel);
-        for (var attempt = 1; attempt < FirstAttempts && answer.Problem == ReachText.TimedOut; attempt++)
+        for (var attempt = 1; attempt < FirstAttempts && answer.Problem?.Kind == ReachProblemKind.TimedOut; attempt++)
         {
             answer = await query.AskAsync(contact, cancel);
         }
@@ -242,7 +244,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
         var observer = Cluster.Find(answer.Self) ?? asked;
         if (observer != asked)
         {
-            return Fail(asked, $"{answer.Self} has its address") with { Found = found };
+            return Fail(asked, ReachProblem.Other($"{answer.Self} has its address")) with { Found = found };
         }
 
         var isFirst = _moved.Remove(observer) || !Cluster.IsCurrent(observer);
@@ -284,10 +286,10 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
         return notes;
     }
 
-    private PollUpdate Fail(int member, string problem)
+    private PollUpdate Fail(int member, ReachProblem problem)
     {
-        var isNew = Cluster.ProblemOf(member) != problem;
-        Cluster.OnFailed(member, problem);
+        var isNew = Cluster.ProblemOf(member) != problem.Text;
+        Cluster.OnFailed(member, problem.Text);
         _schedule.OnFailed(member, Now);
         return new PollUpdate(member, []) { Problem = isNew ? problem : null };
     }
@@ -320,5 +322,5 @@ internal sealed record PollUpdate(int Member, IReadOnlyList<BeliefChange> Change
     public uint? NewIncarnation { get; init; }
 
     /// <summary>The reason why the question failed, if the previous one did not fail for the same reason.</summary>
-    public string? Problem { get; init; }
+    public ReachProblem? Problem { get; init; }
 }

@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Node.Settings;
+using GossipLab.Operations.RealClusters.Nodes;
 
 namespace GossipLab.Operations.RealClusters.Polling;
 
@@ -19,7 +20,7 @@ internal interface IMemberQuery
 /// <param name="Self">The name of the member that answered; null if its list does not tell.</param>
 /// <param name="Members">The members that it lists, itself included.</param>
 /// <param name="Problem">The reason why there is no answer; null after an answer.</param>
-internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Members, string? Problem = null)
+internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Members, ReachProblem? Problem = null)
 {
     /// <summary>The program of the members, such as "Redis Cluster"; empty if there is no answer.</summary>
     public string Program { get; init; } = "";
@@ -52,7 +53,10 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     public string? Outage { get; init; }
 
     /// <summary>Creates an answer for a question that failed.</summary>
-    public static PollAnswer Failed(string problem) => new(null, [], problem);
+    public static PollAnswer Failed(ReachProblem problem) => new(null, [], problem);
+
+    /// <summary>Returns the answer for a failure that is no timeout.</summary>
+    public static PollAnswer Failed(string text) => Failed(ReachProblem.Other(text));
 }
 
 /// <summary>A member as another member lists it.</summary>

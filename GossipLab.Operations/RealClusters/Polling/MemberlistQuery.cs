@@ -35,7 +35,7 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
 
         // Alertmanager with TLS leaves the connection open until its garbage collector closes it.
         var isUnanswered = reply.Problem is null ? reply.Bytes is [] or [0x15, 0x03, ..]
-            : reply.Problem == ReachText.TimedOut;
+            : reply.Problem.Kind == ReachProblemKind.TimedOut;
         if (isUnanswered && !_isTlsExcluded && await SpeaksTlsAsync(address, cancel))
         {
             return PollAnswer.Failed("the member uses TLS, as Alertmanager does with --cluster.tls-config; GossipLab "

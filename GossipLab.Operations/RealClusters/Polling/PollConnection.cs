@@ -19,7 +19,7 @@ internal static class PollConnection
     // More is not read, even to be discarded.
     private const long MaxSkippedBytes = 64 << 20;
 
-    /// <summary>Asks a question. Does not throw: a failure is returned as text.</summary>
+    /// <summary>Asks a question. Does not throw: a failure is a reply with a problem.</summary>
     /// <param name="connections">Opens the connection if the address is allowed.</param>
     /// <param name="address">The host and port.</param>
     /// <param name="question">The question.</param>
@@ -29,7 +29,7 @@ internal static class PollConnection
     {
         if (!AddressBook.IsAddress(address))
         {
-            return new PollReply("its address is unknown");
+            return PollReply.Failed("its address is unknown");
         }
 
         using var late = CancellationTokenSource.CreateLinkedTokenSource(cancel);
@@ -48,25 +48,25 @@ internal static class PollConnection
         }
         catch (OperationCanceledException)
         {
-            return new PollReply(ReachText.TimedOut);
+            return new PollReply(ReachProblem.TimedOut);
         }
         catch (SocketException refused)
         {
-            return new PollReply(ReachText.Of(refused));
+            return PollReply.Failed(ReachText.Of(refused));
         }
         catch (AuthenticationException untrusted)
         {
-            return new PollReply(untrusted.InnerException is null
+            return PollReply.Failed(untrusted.InnerException is null
                 ? "its TLS certificate is not trusted: enter that of its authority"
                 : $"TLS failed ({PollText.Clean(untrusted.InnerException.Message)})");
         }
         catch (IOException failed) when (question.Encrypt is not null && failed is not AddressRefusedException)
         {
-            return new PollReply("TLS failed: the node does not use it, or wants a client certificate");
+            return PollReply.Failed("TLS failed: the node does not use it, or wants a client certificate");
         }
         catch (IOException broken)
         {
-            return new PollReply(broken is AddressRefusedException
+            return PollReply.Failed(broken is AddressRefusedException
                 ? broken.Message : $"the connection broke ({PollText.Clean(broken.Message)})");
         }
     }
@@ -100,7 +100,7 @@ internal static class PollConnection
 
 /// <summary>What a member sent.</summary>
 /// <param name="Problem">The reason why the connection failed; null if it did not.</param>
-internal sealed record PollReply(string? Problem)
+internal sealed record PollReply(ReachProblem? Problem)
 {
     /// <summary>The answer, or its start if it is too long.</summary>
     public byte[] Bytes { get; init; } = [];
@@ -110,6 +110,9 @@ internal sealed record PollReply(string? Problem)
 
     /// <summary>The address that answered.</summary>
     public IPEndPoint? Endpoint { get; init; }
+
+    /// <summary>Returns the reply for a failure that is no timeout.</summary>
+    public static PollReply Failed(string text) => new(ReachProblem.Other(text));
 }
 
 /// <summary>A question to a member.</summary>

@@ -73,9 +73,9 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
         }
 
         var poller = new ClusterPoller(query, time);
-        if (await poller.FindMembersAsync([.. contacts.OfType<string>()], cancel) is { } problem)
+        if (await poller.FindMembersAsync([.. contacts.OfType<string>()], cancel) is { } refusal)
         {
-            return (null, $"{problem}.");
+            return (null, $"{refusal.Text}.");
         }
 
         var hosts = Enumerable.Range(0, poller.Cluster.Count)

@@ -46,7 +46,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         var reply = await PollConnection.AskAsync(connections, address, question, cancel);
         if (reply.Problem is not null || reply.Length > MaxBytes)
         {
-            return PollAnswer.Failed(reply.Problem ?? "the answer is too large");
+            return PollAnswer.Failed(reply.Problem ?? ReachProblem.Other("the answer is too large"));
         }
 
         // Latin1 keeps one letter per byte, so that lengths are right.

@@ -1,6 +1,7 @@
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Operations.RealClusters.Nodes;
 
 namespace GossipLab.Operations.RealClusters.Watching;
 
@@ -21,7 +22,7 @@ public sealed record NodeEnded(NodeId Node, int Life, bool HasLeft, string Probl
 public sealed record StreamOpened(NodeId Node, int Life) : NodeObservation(Node, Life);
 
 /// <summary>The event stream of the node was interrupted.</summary>
-public sealed record StreamLost(NodeId Node, int Life, string Why) : NodeObservation(Node, Life);
+public sealed record StreamLost(NodeId Node, int Life, ReachProblem Why) : NodeObservation(Node, Life);
 
 /// <summary>The node reported its complete state.</summary>
 public sealed record StateStated(NodeId Node, int Life, NodeReport Report) : NodeObservation(Node, Life);

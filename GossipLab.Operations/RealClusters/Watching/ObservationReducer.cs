@@ -1,4 +1,5 @@
 using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Nodes;
 
 namespace GossipLab.Operations.RealClusters.Watching;
 
@@ -47,7 +48,8 @@ public static class ObservationReducer
                 cluster.SetAddress(node.Id, placed.Address, placed.ProcessId);
                 break;
             case NodeEnded ended:
-                cluster.SetProcessState(node.Id, ended.HasLeft ? ProcessState.Left : ProcessState.Ended, ended.Problem);
+                cluster.SetProcessState(
+                    node.Id, ended.HasLeft ? ProcessState.Left : ProcessState.Ended, ReachProblem.Other(ended.Problem));
                 break;
             case StreamOpened:
                 cluster.OnStreamOpened(node.Id);
@@ -56,7 +58,7 @@ public static class ObservationReducer
                 cluster.SetProcessState(node.Id, ProcessState.Unknown, lost.Why);
                 break;
             case StreamLost lost:
-                cluster.OnStreamLost(node.Id, lost.Why);
+                cluster.OnStreamLost(node.Id, lost.Why.Text);
                 break;
             case StateStated stated:
                 cluster.Health.OnReported(node.Id, stated.Report, cluster.Now);

@@ -66,15 +66,15 @@ public sealed partial class ObservedCluster
         }
     }
 
-    private void NoteOutage(ClusterNode before, ClusterNode node)
+    private void NoteOutage(ClusterNode before, ClusterNode node, ReachProblem? problem)
     {
         if (before.Process == ProcessState.Running && node is { Process: ProcessState.Unknown, Starts: 0 })
         {
             // Connections to a paused process are accepted, but not answered.
-            ClusterCommand cause = node.Problem switch
+            ClusterCommand cause = problem?.Kind switch
             {
                 _ when Beliefs.CountsOf(node.Id).Left > 0 => new LeaveNode(node.Id),
-                ReachText.TimedOut => new PauseNode(node.Id, null),
+                ReachProblemKind.TimedOut => new PauseNode(node.Id, null),
                 _ => new KillNode(node.Id),
             };
             Outages.OnLost(before.LastObservedAt ?? Now, cause);

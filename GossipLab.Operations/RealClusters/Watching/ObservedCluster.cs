@@ -3,6 +3,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Frames;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
@@ -108,11 +109,11 @@ public sealed partial class ObservedCluster : IStageSource
     }
 
     /// <summary>Records the state of a process. When a process ends, its value and beliefs are cleared.</summary>
-    public void SetProcessState(NodeId id, ProcessState state, string? trouble = null)
+    public void SetProcessState(NodeId id, ProcessState state, ReachProblem? problem = null)
     {
         var before = Node(id);
         var isBirth = state == ProcessState.Starting;
-        var node = before with { Process = state, Problem = trouble, Starts = before.Starts + (isBirth ? 1 : 0) };
+        var node = before with { Process = state, Problem = problem?.Text, Starts = before.Starts + (isBirth ? 1 : 0) };
         if (isBirth || !node.IsUp)
         {
             node = node with
@@ -128,7 +129,7 @@ public sealed partial class ObservedCluster : IStageSource
 
         Change(node);
         NoteDeath(before, node);
-        NoteOutage(before, node);
+        NoteOutage(before, node, problem);
     }
 
     /// <summary>Records the address of a node, and its process id if it has its own process.</summary>

@@ -2,6 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback.Frames;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
 
@@ -61,7 +62,7 @@ public sealed class ObservedClusterTests
         cluster.OnStateReported(N(2), Report(7, 1, (N(0), MemberState.Alive)));
         Believe(cluster, 0, 2, MemberState.Suspect, Rule.SuspectAccepted);
 
-        cluster.SetProcessState(N(2), ProcessState.Ended, "killed");
+        cluster.SetProcessState(N(2), ProcessState.Ended, ReachProblem.Other("killed"));
 
         Assert.Null(cluster.Node(N(2)).Value);
         Assert.Equal(ObservedBelief.Unknown, cluster.Beliefs.Of(N(2), N(0)));

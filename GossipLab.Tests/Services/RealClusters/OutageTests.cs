@@ -2,6 +2,7 @@ using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.SimulatedBaseline;
 using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Simulation.Scenarios;
@@ -78,6 +79,16 @@ public sealed class OutageTests
         Assert.Equal(AgentEvidence.MaxLines, _cluster.Evidence.LinesAbout(new(3), _cluster.Names).Count);
     }
 
+    [Theory]
+    [InlineData(ReachProblemKind.TimedOut, typeof(PauseNode))]
+    [InlineData(ReachProblemKind.Other, typeof(KillNode))]
+    public void The_kind_of_the_problem_tells_a_pause_from_a_crash(ReachProblemKind kind, Type command)
+    {
+        ObservationReducer.Apply(_cluster, new StreamLost(new(3), 0, new ReachProblem(kind, "any words")));
+
+        Assert.IsType(command, Assert.Single(_cluster.Outages.CommandsUntil(At(1))).Command);
+    }
+
     [Fact]
     public void The_last_ten_minutes_become_commands_of_a_run()
     {
@@ -126,7 +137,7 @@ public sealed class OutageTests
         _cluster.AdvanceTo(At(4));
         Answer(new(3), MemberState.Alive);
         _cluster.AdvanceTo(At(5));
-        ObservationReducer.Apply(_cluster, new StreamLost(new(3), 0, "connection refused"));
+        ObservationReducer.Apply(_cluster, new StreamLost(new(3), 0, ReachProblem.Other("connection refused")));
         Others(MemberState.Suspect, at: 8);
         Assert.Equal(ObservedBelief.Suspect, Assert.Single(_problems.Update(_cluster)).Belief);
         Others(MemberState.Dead, at: 10);

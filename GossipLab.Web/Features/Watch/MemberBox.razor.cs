@@ -29,7 +29,7 @@ public sealed partial class MemberBox
     {
         _isBusy = true;
         _problem = null;
-        _problem = Member is null ? null : await Member.JoinAsync();
+        _problem = Member is null ? null : (await Member.JoinAsync())?.Text;
         _isBusy = false;
         _isAsking = _problem is not null;
     }
@@ -43,5 +43,5 @@ public sealed partial class MemberBox
     }
 
     private async Task SendAsync() =>
-        _problem = Member is null || _value is not { } value ? null : await Member.SetValueAsync(value);
+        _problem = Member is null || _value is not { } value ? null : (await Member.SetValueAsync(value))?.Text;
 }

@@ -88,7 +88,7 @@ public sealed partial class CompareDetectors(
             for (DetectorChoice? opened = null; opened != _choice && !_isDisposed;)
             {
                 opened = _choice;
-                _problem = await OpenAsync(opened);
+                _problem = (await OpenAsync(opened))?.Text;
             }
         }
         finally
@@ -98,7 +98,7 @@ public sealed partial class CompareDetectors(
     }
 
     // Returns null, or why the server has no room for the runs.
-    private async Task<string?> OpenAsync(DetectorChoice choice)
+    private async Task<Refusal?> OpenAsync(DetectorChoice choice)
     {
         // The same for every choice, so that the run of a cluster does not depend on the others.
         var warmUp = ComparedDetector.All.Max(detector => choice.TrialOf(detector).WarmUp);
@@ -118,7 +118,7 @@ public sealed partial class CompareDetectors(
             var scene = new Scene(trial.Scenario) { End = until, Subject = StageSubject.Of(trials[0].Victim) };
             if (await _labs[place].ShowAsync(scene, LabStart.Paused) is not { } lab)
             {
-                return _labs[place].Problem;
+                return _labs[place].Refusal;
             }
 
             shown.Add(lab);

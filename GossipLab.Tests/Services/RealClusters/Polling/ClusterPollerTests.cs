@@ -59,7 +59,7 @@ public sealed class ClusterPollerTests
 
         public Task<PollAnswer> AskAsync(string address, CancellationToken cancel) => ++_questions == FailsAt
             ? throw new FormatException("a bug") : Task.FromResult(_questions <= SlowAnswers
-                ? PollAnswer.Failed(ReachText.TimedOut)
+                ? PollAnswer.Failed(ReachProblem.TimedOut)
                 : new PollAnswer("n0", [new("n0", address, MemberState.Alive, 1)]));
     }
 

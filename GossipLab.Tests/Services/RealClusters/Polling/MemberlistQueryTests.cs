@@ -40,7 +40,7 @@ public sealed class MemberlistQueryTests : IDisposable
         }
 
         var answer = await asking;
-        Assert.Equal((null, "Alertmanager"), (answer.Problem, answer.Program));
+        Assert.Equal((null, "Alertmanager"), (answer.Problem?.Text, answer.Program));
         Assert.StartsWith("web server 1~", Assert.Single(answer.Members).Name);
         Assert.Equal(TimeSpan.FromSeconds(23), PollSchedule.LifetimeOf(answer.Bytes, members: 0));
     }
@@ -59,6 +59,6 @@ public sealed class MemberlistQueryTests : IDisposable
         await secure.AuthenticateAsServerAsync(certificate).ConfigureAwait(
             ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
 
-        Assert.StartsWith("the member uses TLS", (await asking).Problem);
+        Assert.StartsWith("the member uses TLS", (await asking).Problem?.Text);
     }
 }

@@ -69,7 +69,7 @@ public sealed class PolledSourceTests : IAsyncDisposable
             await PollRig.Memberlist("lab").AskAsync(listener.Address, TestContext.Current.CancellationToken),
         };
 
-        Assert.Contains("the cluster needs a label", answers[0].Problem);
-        Assert.Contains("the label is wrong", answers[1].Problem);
+        Assert.Contains("the cluster needs a label", answers[0].Problem?.Text);
+        Assert.Contains("the label is wrong", answers[1].Problem?.Text);
     }
 }

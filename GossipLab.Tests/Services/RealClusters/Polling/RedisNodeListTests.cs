@@ -103,7 +103,7 @@ public sealed class RedisNodeListTests
     [InlineData("$2\r\nab", "is not Redis")]
     public void An_error_says_what_to_do(string reply, string text) =>
         Assert.Contains(
-            text, RedisQuery.Read(RedisReply.ReadAll(reply), "127.0.0.1:6379", [], new RedisAccess()).Problem);
+            text, RedisQuery.Read(RedisReply.ReadAll(reply), "127.0.0.1:6379", [], new RedisAccess()).Problem?.Text);
 
     private static PollAnswer ReadTwo(string second, string facts) =>
         new RedisNodeList("10.0.0.1:6379") { Facts = facts, Now = 1_700_000_001_000 }.Read(

@@ -95,7 +95,7 @@ public sealed class RedisNodeTests
         new(new GuardedConnections(new AllowedNetworks("")), access ?? new RedisAccess());
 
     private static async Task<string?> AskAsync(RedisNodes nodes, RedisAccess access) =>
-        (await Query(access).AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken)).Problem;
+        (await Query(access).AskAsync(nodes.AddressOf(0), TestContext.Current.CancellationToken)).Problem?.Text;
 
     private static (string Certificate, string Key) CreateCertificate()
     {

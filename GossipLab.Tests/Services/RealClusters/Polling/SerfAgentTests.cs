@@ -91,9 +91,10 @@ public sealed class SerfAgentTests
             + "program uses this port", await AskAsync("", Key));
 
         async Task<string?> AskAsync(string label, string key) => (await PollRig.Memberlist(label, key)
-            .AskAsync(member.Address!.ToString(), TestContext.Current.CancellationToken)).Problem; // It has started.
+            .AskAsync(member.Address!.ToString(), TestContext.Current.CancellationToken)) // It has started.
+            .Problem?.Text;
     }
 
     private static async Task<string?> AskAsync(SerfAgents agents, params string[] keys) => (await PollRig
-        .Memberlist("", keys).AskAsync(agents.AddressOf(0), TestContext.Current.CancellationToken)).Problem;
+        .Memberlist("", keys).AskAsync(agents.AddressOf(0), TestContext.Current.CancellationToken)).Problem?.Text;
 }

@@ -1,0 +1,23 @@
+namespace GossipLab.Operations.RealClusters.Nodes;
+
+/// <summary>The reasons for a missing answer that code tells apart.</summary>
+public enum ReachProblemKind
+{
+    /// <summary>The time for the answer has passed, as it does for a paused process.</summary>
+    TimedOut,
+
+    /// <summary>Any other reason, such as a refused connection or an answer that cannot be read.</summary>
+    Other,
+}
+
+/// <summary>Why a node does not answer.</summary>
+/// <param name="Kind">The reason, for code.</param>
+/// <param name="Text">The reason, for people.</param>
+public sealed record ReachProblem(ReachProblemKind Kind, string Text)
+{
+    /// <summary>The node did not reply in time.</summary>
+    public static ReachProblem TimedOut { get; } = new(ReachProblemKind.TimedOut, ReachText.TimedOut);
+
+    /// <summary>Returns a problem that is no timeout.</summary>
+    public static ReachProblem Other(string text) => new(ReachProblemKind.Other, text);
+}
