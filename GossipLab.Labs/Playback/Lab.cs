@@ -202,9 +202,18 @@ public sealed class Lab : IClusterSession, IAsyncDisposable
         }
     }
 
-    /// <summary>Returns the run with the commands of all its branches, to save it.</summary>
-    /// <exception cref="LabLimitException">The lab is closed.</exception>
-    public ValueTask<Scenario> ToScenarioAsync() => _pump.AskAsync(() => _loop.Player.Run.History.ToScenario());
+    /// <summary>Returns the run with the commands of all its branches, to save it; also if the lab is closed.</summary>
+    public async ValueTask<Scenario> ToScenarioAsync()
+    {
+        try
+        {
+            return await _pump.AskAsync(() => _loop.Player.Run.History.ToScenario()).ConfigureAwait(false);
+        }
+        catch (LabLimitException)
+        {
+            return _loop.Player.Run.History.ToScenario(); // The pump no longer touches the run.
+        }
+    }
 
     /// <summary>Returns what is needed to open the lab again; null during a jump, and if the lab is closed.</summary>
     public async ValueTask<SavedLab?> SaveAsync()

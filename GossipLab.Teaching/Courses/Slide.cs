@@ -106,6 +106,13 @@ public sealed record Slide(Lesson Lesson, CoursePosition Position, SlidePhase Ph
     /// <summary>Says which of several runs is on the stage; empty if the step has only one.</summary>
     public string SceneLabel => SceneNames.Count > 0 ? LessonText.SceneLabel(SceneNames[SceneIndex]) : "";
 
+    /// <summary>
+    /// Whether the run may be played and rewound now. An open question must not be given away, and a step that only
+    /// gives a command has nothing to play.
+    /// </summary>
+    public bool HasTimeline =>
+        Scene?.Length > TimeSpan.FromMilliseconds(1) && (Attempt is null || Phase != SlidePhase.Waiting);
+
     /// <summary>Whether the stage shows the end of <see cref="Scene"/>.</summary>
     public bool HasSceneEnded { get; init; }
 

@@ -14,6 +14,22 @@ public sealed class LiveClassTests
     private const string First = "two-truths/1/1", Second = "two-truths/1/2";
 
     [Fact]
+    public async Task The_teacher_has_no_timeline_that_gives_the_answer_away_before_the_run()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        var timelines = new List<bool?>();
+
+        for (var phase = 0; phase < 3; phase++)
+        {
+            timelines.Add((await rig.ViewAsync()).Slide?.HasTimeline);
+            await rig.AdvanceAsync();
+        }
+
+        Assert.Equal([false, false, true], timelines);
+    }
+
+    [Fact]
     public async Task An_action_of_the_teacher_that_arrives_twice_is_carried_out_once()
     {
         await using var rig = new ClassRig();

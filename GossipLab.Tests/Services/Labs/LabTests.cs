@@ -176,6 +176,16 @@ public sealed class LabTests
     }
 
     [Fact]
+    public async Task The_run_of_a_closed_lab_can_still_be_saved()
+    {
+        var lab = LabRig.Open();
+        await lab.PostAsync(new KillNode(new NodeId(5)));
+        await lab.DisposeAsync();
+
+        Assert.Contains((await lab.ToScenarioAsync()).Commands, timed => timed.Command is KillNode);
+    }
+
+    [Fact]
     public async Task After_a_jump_the_caption_shows_the_latest_event_and_not_an_old_command()
     {
         await using var lab = LabRig.Open();

@@ -27,9 +27,6 @@ public sealed partial class CourseScreen(
     Visitor visitor, LessonCatalog catalog, JobWatch watch, TimeProvider time, NavigationManager navigation)
     : IAsyncDisposable
 {
-    /// <summary>A step that only gives a command has nothing to play.</summary>
-    internal static readonly TimeSpan ShortestToPlay = TimeSpan.FromMilliseconds(1);
-
     // The stage marks a node again only if it gets another list.
     private static readonly IReadOnlyList<NodeId>[] Marks =
         [.. Enumerable.Range(0, Story.MaxNodes).Select(index => new[] { new NodeId(index) })];
@@ -141,6 +138,8 @@ public sealed partial class CourseScreen(
         {
             await previous.DisposeAsync();
         }
+
+        await _player.Opened;
     }
 
     private Task SendAsync(CourseRequest request)

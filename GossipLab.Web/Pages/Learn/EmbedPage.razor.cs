@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Courses;
@@ -52,6 +53,7 @@ public sealed partial class EmbedPage(
             };
             _player = player;
             _subscription = player.Subscribe(() => InvokeAsync(() => RefreshAsync(player)), visitor);
+            player.Opened.Observe();
             if (plays)
             {
                 await player.SendAsync(new CourseRequest.Answer(null));

@@ -110,6 +110,7 @@ public sealed partial class PresentPage : IDisposable
         _presentation = presentation;
         _subscription = presentation.Subscribe(() => InvokeAsync(() => RefreshAsync(presentation)), Visitor);
         await RefreshAsync(presentation);
+        Player?.Opened.Observe();
     }
 
     private IPresentable TalkOf(LessonLink? link, Lab lab)
