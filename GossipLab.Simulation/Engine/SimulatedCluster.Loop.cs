@@ -10,6 +10,12 @@ public sealed partial class SimulatedCluster
     private long _stopAfter;
     private bool _stopsAtChange;
 
+    /// <summary>
+    /// Time of the next command, or of its next later effect such as the end of a pause; <see cref="Instant.Max"/> if
+    /// there is none.
+    /// </summary>
+    public Instant NextCommandDue => Commands.NextAt;
+
     /// <summary>Time of the next event; <see cref="Instant.Max"/> if no event is left.</summary>
     public Instant NextDue
     {

@@ -56,6 +56,13 @@ public sealed class ProtocolRule
     public int Importance { get; init; }
 
     /// <summary>
+    /// How long <see cref="Sentence"/> stays true for an event that changes no belief. Default
+    /// <see cref="SentenceValidity.Brief"/>. That of a changed belief is true while the node keeps the belief. Both end
+    /// when the node stops or pauses.
+    /// </summary>
+    public SentenceValidity Validity { get; init; } = SentenceValidity.Brief;
+
+    /// <summary>
     /// The message that should have come from the subject, if the rule is a timeout. "Why?" then tells what happened to
     /// these messages. Default null: it follows the message, timer or command that caused the event.
     /// </summary>

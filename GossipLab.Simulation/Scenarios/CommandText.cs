@@ -42,6 +42,10 @@ public static class CommandText
         _ => command.ToString(),
     };
 
+    /// <summary>Returns the new values of the network, for example <c>loss 5 % latency 20 ms</c>.</summary>
+    /// <param name="change">The command.</param>
+    public static string ValuesOf(SetNetwork change) => (Parts(change.Loss, null) + LatencyOf(change.Latency)).Trim();
+
     /// <summary>Formats a duration in a readable unit, for example <c>2.5 s</c>.</summary>
     /// <param name="span">The duration to format.</param>
     public static string Span(TimeSpan span) => span < TimeSpan.FromSeconds(1)

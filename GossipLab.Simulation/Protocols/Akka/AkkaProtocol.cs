@@ -63,6 +63,7 @@ public static class AkkaProtocol
         {
             Source = "Akka.NET 1.5, SplitBrainResolver.cs",
             Importance = 9,
+            Validity = SentenceValidity.ForGood,
             Code = new(LeaderLines, [0, 1]) { Section = "akka-cluster" },
         };
 
@@ -76,6 +77,7 @@ public static class AkkaProtocol
     {
         Source = Source,
         Importance = 5,
+        Validity = SentenceValidity.WhileBelieved(MemberState.Alive),
         Code = new(LeaderLines, [2, 3]) { Section = "akka-cluster" },
     };
 
@@ -84,6 +86,7 @@ public static class AkkaProtocol
         {
             Source = Source,
             Importance = 8,
+            Validity = SentenceValidity.Until("Akka.Removed", "Akka.Heard"),
             Code = new(LeaderLines, [6, 7]) { Section = "akka-cluster" },
         };
 
@@ -92,6 +95,7 @@ public static class AkkaProtocol
         {
             Source = Source,
             Importance = 9,
+            Validity = SentenceValidity.ForGood,
             EndsProcess = true,
             Code = new(LeaderLines, [4, 5]) { Section = "akka-cluster" },
         };

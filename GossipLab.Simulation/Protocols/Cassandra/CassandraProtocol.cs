@@ -44,6 +44,7 @@ public static class CassandraProtocol
         {
             Source = Source,
             Importance = 8,
+            Validity = SentenceValidity.For(TimeSpan.FromSeconds(5)),
             Code = CodeOf(2),
         };
 

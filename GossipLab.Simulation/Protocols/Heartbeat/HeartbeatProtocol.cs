@@ -75,6 +75,7 @@ public static class HeartbeatProtocol
             Messages = [Heartbeat],
             Timers = [Tick],
             Rules = [Missed, Returned],
+            Words = new() { Undecided = "Each node waits for its own timeout." },
             Invariants =
             [
                 new EventInvariant("no-node-believes-itself-dead", "No node believes itself dead.",

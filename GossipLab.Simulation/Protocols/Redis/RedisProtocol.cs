@@ -39,6 +39,7 @@ public static class RedisProtocol
         {
             Source = Source,
             Importance = 6,
+            Validity = SentenceValidity.Until("Redis.ClusterOk"),
             Code = new(StateLines, [0, 1, 2]) { Section = "redis-cluster" },
         };
 
@@ -47,6 +48,7 @@ public static class RedisProtocol
     {
         Source = Source,
         Importance = 6,
+        Validity = SentenceValidity.Until("Redis.ClusterDown"),
         Code = new(StateLines, [3, 4]) { Section = "redis-cluster" },
     };
 
@@ -75,6 +77,7 @@ public static class RedisProtocol
     {
         Source = Source,
         Importance = 8,
+        Validity = SentenceValidity.WhileBelieved(MemberState.Dead),
         Code = new(Lines, [7]) { Section = "redis-cluster" },
     };
 
