@@ -139,7 +139,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         Repeat();
         var isDue = Wall - _viewedAt >= _host.Rate.ViewInterval && (IsActive || isParked);
         var hasStopped = (wasActive && !IsActive) || (wasMoving && !Player.IsMoving);
-        if (isDue || hasStopped || _answers.Count > 0)
+        if (isDue || hasStopped || _answers.Count > 0 || HasNewCaption())
         {
             ShowView();
         }
@@ -223,6 +223,10 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         _answers.ForEach(answer => answer());
         _answers.Clear();
     }
+
+    // A caption must not outlast its truth until the next view is due.
+    private bool HasNewCaption() =>
+        Player.IsPlaying && !Player.IsMoving && _captionWriter.Update(Player.Run.Narrator, Wall, isPaused: false);
 
     private LabView BuildView()
     {

@@ -326,32 +326,10 @@ public sealed class LabPlayer
             return;
         }
 
-        var isWatchable = Pace.Kind == PaceKind.Watchable;
-        var speed = isWatchable ? Pacing.SpeedFor(ReadState(until), Run.WatchedFlights()) : Pace.Speed;
-        var end = Run.Cluster.Now + Pacing.Advance(wall, speed);
-
-        // The tick ends early when there is a reason to slow down, but not between two events of one moment.
-        var hadWatched = Run.SendCauses.HasWatched;
-        var notable = Run.Narrator.Log.LastNotable;
-        bool IsCalm() => (hadWatched || !Run.SendCauses.HasWatched) && Run.Narrator.Log.LastNotable == notable;
-        var reached = Run.RunWhile(
-            end < until ? end : until,
-            () => budget.TryTake() && (!isWatchable || IsCalm() || Run.Cluster.NextDue == Run.Cluster.Now));
+        var end = Run.Cluster.Now + Pacing.Advance(wall, Pace.Speed);
+        var reached = Pace.Kind == PaceKind.Fixed
+            ? Run.RunWhile(end < until ? end : until, budget.TryTake)
+            : new PacedTick(Run, Pace, Caption, until).Play(wall, budget.TryTake);
         IsCpuLimited = !reached && budget.IsUsedUp;
-    }
-
-    private PaceState ReadState(Instant until)
-    {
-        var narrator = Run.Narrator;
-        var now = Run.Cluster.Now;
-        return new PaceState
-        {
-            Caption = Caption,
-            IsOpen = narrator.IsOpen,
-            HasTimer = narrator.HasTimer,
-            HasPlan = until < Instant.Max || (Run.History.Branch.Commands is [.., var last] && last.At > now),
-            IsLarge = Run.Cluster.NodeCount > FrameBuilder.MaxLabelled,
-            Silence = now - narrator.Log.ChangedAt,
-        };
     }
 }

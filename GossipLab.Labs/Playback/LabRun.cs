@@ -178,6 +178,19 @@ public sealed class LabRun : IStageSource
     /// <returns>Whether the moment was reached.</returns>
     public bool RunWhile(Instant end, Func<bool> goesOn)
     {
+        if (!TakeEventsWhile(end, goesOn))
+        {
+            return false;
+        }
+
+        History.RunUntil(end);
+        return true;
+    }
+
+    /// <summary>As <see cref="RunWhile"/>, but the clock stays at the last event.</summary>
+    /// <returns>Whether all events up to the moment were taken.</returns>
+    public bool TakeEventsWhile(Instant end, Func<bool> goesOn)
+    {
         while (Cluster.NextDue <= end)
         {
             if (!goesOn())
@@ -192,7 +205,6 @@ public sealed class LabRun : IStageSource
             }
         }
 
-        History.RunUntil(end);
         return true;
     }
 
@@ -253,7 +265,7 @@ public sealed class LabRun : IStageSource
     public List<TimeSpan> WatchedFlights()
     {
         _durations.Clear();
-        SendCauses.AddWatched(_durations);
+        SendCauses.AddWatched(_durations, Cluster.Now);
         return _durations;
     }
 

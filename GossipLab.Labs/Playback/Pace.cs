@@ -11,6 +11,9 @@ public enum PaceKind
 
     /// <summary>As fast as the machine allows.</summary>
     Max,
+
+    /// <summary>As a fixed pace, but time waits for the caption and skips silence before what is expected.</summary>
+    Narrated,
 }
 
 /// <summary>The pace of a lab.</summary>
@@ -33,6 +36,9 @@ public sealed record Pace(PaceKind Kind, double Speed)
     /// <summary>Returns a fixed pace; the speed is limited to the allowed range.</summary>
     public static Pace At(double speed) =>
         new(PaceKind.Fixed, double.IsFinite(speed) ? Math.Clamp(speed, Slowest, Fastest) : 1);
+
+    /// <summary>Returns a narrated pace with a usual speed, which is limited to the allowed range.</summary>
+    public static Pace Narrated(double speed) => At(speed) with { Kind = PaceKind.Narrated };
 }
 
 /// <summary>The kinds of step.</summary>

@@ -3,7 +3,7 @@ using GossipLab.Labs.Playback.Narration;
 
 namespace GossipLab.Labs.Playback;
 
-/// <summary>What a watchable pace depends on, besides the messages in flight.</summary>
+/// <summary>What a pace that waits for the caption depends on, besides the messages in flight.</summary>
 public readonly record struct PaceState
 {
     /// <summary>Whether the caption needs time.</summary>
@@ -17,6 +17,9 @@ public readonly record struct PaceState
 
     /// <summary>Whether a command or the end of the playback is still to come.</summary>
     public bool HasPlan { get; init; }
+
+    /// <summary>Whether a command is still to come.</summary>
+    public bool HasCommand { get; init; }
 
     /// <summary>Whether the cluster has too many messages to follow single ones.</summary>
     public bool IsLarge { get; init; }
@@ -50,6 +53,7 @@ public static class Pacing
     {
         var speed = state switch
         {
+            { Caption: CaptionState.Still } => 0,
             { Caption: CaptionState.Behind } => WhileBehind,
             { Caption: CaptionState.Reading } => WhileReading,
             { HasTimer: true } when state.Silence < GiveUpAfter => WhileTimerRuns,
@@ -66,6 +70,21 @@ public static class Pacing
         var watchable = Math.Max(flights[flights.Count / 2] / WatchableFlight, state.IsLarge ? MinOfLargeCluster : 0);
         return Math.Min(Math.Min(watchable, 1), speed);
     }
+
+    /// <summary>Returns the speed of a narrated pace, in seconds of virtual time per second.</summary>
+    /// <param name="state">The state of the run.</param>
+    /// <param name="usual">The speed while there is something to see and nothing to read.</param>
+    public static double NarratedSpeedFor(in PaceState state, double usual) => state switch
+    {
+        { Caption: CaptionState.Still } => 0,
+        { Caption: CaptionState.Behind } => WhileBehind,
+        { Caption: CaptionState.Reading } => Math.Min(usual, WhileReading),
+
+        // If nothing is expected, the quiet run is what the step shows.
+        { HasTimer: false } when (state.IsOpen || state.HasCommand) && state.Silence >= SkipAfter =>
+            Math.Max(usual, WhileSkipping),
+        _ => usual,
+    };
 
     /// <summary>Converts a span of wall-clock time to virtual time; at least 1 µs.</summary>
     public static TimeSpan Advance(TimeSpan wall, double speed) =>
@@ -93,7 +112,12 @@ public static class Pacing
     public static Instant EndOfRoundBefore(Instant now, TimeSpan interval, bool inLockStep)
     {
         var micros = interval.Ticks / TimeSpan.TicksPerMicrosecond;
-        var before = inLockStep ? now.Microseconds / micros * micros - 1 : now.Microseconds - micros;
-        return new Instant(inLockStep && before < micros ? 0 : Math.Max(0, before));
+        if (!inLockStep)
+        {
+            return new Instant(Math.Max(0, now.Microseconds - micros));
+        }
+
+        var before = now.Microseconds / micros * micros - 1;
+        return new Instant(before < micros ? 0 : before);
     }
 }

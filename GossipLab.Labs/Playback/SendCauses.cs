@@ -12,7 +12,6 @@ namespace GossipLab.Labs.Playback;
 public sealed class SendCauses(MessageFilter filter) : IRewindable, IMessageObserver
 {
     private readonly Dictionary<long, SentMessage> _sends = [];
-    private int _watched;
 
     /// <summary>Returns the event that sent a message in flight; null for any other message.</summary>
     /// <param name="flight">The id of the message.</param>
@@ -21,21 +20,25 @@ public sealed class SendCauses(MessageFilter filter) : IRewindable, IMessageObse
     /// <summary>Number of messages in flight.</summary>
     public int Count => _sends.Count;
 
-    /// <summary>Whether a message is in flight for which Auto speed slows down.</summary>
-    public bool HasWatched => _watched > 0;
+    /// <summary>The latest time at which a message is due for which Auto speed slows down.</summary>
+    public Instant WatchedUntil { get; private set; }
 
-    /// <summary>Adds the flight time of each message in flight for which a watchable pace slows down.</summary>
+    /// <summary>
+    /// Adds the flight time of each message for which a watchable pace slows down. One that waits at a paused or slow
+    /// node no longer moves.
+    /// </summary>
     /// <param name="durations">The list to add to.</param>
-    public void AddWatched(List<TimeSpan> durations)
+    /// <param name="now">The present time.</param>
+    public void AddWatched(List<TimeSpan> durations, Instant now)
     {
-        if (_watched == 0)
+        if (WatchedUntil < now)
         {
             return;
         }
 
         foreach (var sent in _sends.Values)
         {
-            if (sent.IsWatched)
+            if (sent.IsWatched && sent.DueAt >= now)
             {
                 durations.Add(sent.Duration);
             }
@@ -43,20 +46,15 @@ public sealed class SendCauses(MessageFilter filter) : IRewindable, IMessageObse
     }
 
     /// <inheritdoc/>
-    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
-    {
-        var sent = new SentMessage(stamp, flight.DueAt - flight.SentAt, filter.IsWatched(flight, message));
-        Remove(flight.Id);
-        _sends.Add(flight.Id, sent);
-        _watched += sent.IsWatched ? 1 : 0;
-    }
+    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message) => Keep(
+        flight.Id, new(stamp, flight.DueAt, flight.DueAt - flight.SentAt, filter.IsWatched(flight, message)));
 
     /// <inheritdoc/>
-    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message) => Remove(flight.Id);
+    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message) => _sends.Remove(flight.Id);
 
     /// <inheritdoc/>
     public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt) =>
-        Remove(flight.Id);
+        _sends.Remove(flight.Id);
 
     /// <inheritdoc/>
     public void OnCommand(in TraceStamp stamp, ClusterCommand command)
@@ -75,23 +73,23 @@ public sealed class SendCauses(MessageFilter filter) : IRewindable, IMessageObse
     public void Restore(ObserverState state)
     {
         _sends.Clear();
-        _watched = 0;
+        WatchedUntil = Instant.Zero;
         foreach (var (flight, sent) in ((State)state).Sends)
         {
-            _sends.Add(flight, sent);
-            _watched += sent.IsWatched ? 1 : 0;
+            Keep(flight, sent);
         }
     }
 
-    private void Remove(long flight)
+    private void Keep(long flight, SentMessage sent)
     {
-        if (_sends.Remove(flight, out var sent))
+        _sends[flight] = sent;
+        if (sent.IsWatched && sent.DueAt > WatchedUntil)
         {
-            _watched -= sent.IsWatched ? 1 : 0;
+            WatchedUntil = sent.DueAt;
         }
     }
 
-    private readonly record struct SentMessage(TraceStamp Stamp, TimeSpan Duration, bool IsWatched);
+    private readonly record struct SentMessage(TraceStamp Stamp, Instant DueAt, TimeSpan Duration, bool IsWatched);
 
-    private sealed record State(KeyValuePair<long, SentMessage>[] Sends) : ObserverState(32 + 64L * Sends.Length);
+    private sealed record State(KeyValuePair<long, SentMessage>[] Sends) : ObserverState(32 + 72L * Sends.Length);
 }

@@ -290,6 +290,10 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
             FollowBaselines();
             ShowView();
         }
+        else if (_caption.Update(_observed.Narration.Narrator, Wall, isPaused: false))
+        {
+            ShowView();
+        }
     }
 
     // A simulation uses the cluster as it was at the start of the event. Later changes affect only the next simulation.

@@ -172,20 +172,30 @@ public sealed class LessonAttempt
         return other;
     }
 
+    private static Pace PaceOf(Scenario scenario, TimeSpan span, bool isOneOfSeveral)
+    {
+        // Runs in turn are compared by their results, and do not wait for sentences.
+        if (isOneOfSeveral)
+        {
+            return Pace.At(span.TotalSeconds / SecondsPerScene);
+        }
+
+        // A few rounds are shown slowly enough to follow each message.
+        return span <= 4 * scenario.Node.Dissemination.Interval
+            ? Pace.Watchable
+            : Pace.Narrated(span.TotalSeconds / SecondsToWatch);
+    }
+
     private Scene SceneOf(Scenario scenario, bool isOneOfSeveral)
     {
         var isOwn = ReferenceEquals(scenario, Scenario);
         var start = (isOwn ? Start : LessonRun.AtStart(Step, scenario, _evaluator)).EndedAt;
         var end = (isOwn ? OwnRun : LessonRun.Play(Step, scenario, _evaluator)).EndedAt;
-
-        // A few rounds are shown slowly enough to follow each message.
-        var isShort = !isOneOfSeveral && end - start <= 4 * scenario.Node.Dissemination.Interval;
-        var seconds = isOneOfSeveral ? SecondsPerScene : SecondsToWatch;
         return new Scene(scenario)
         {
             Start = start > Instant.Zero ? start : null,
             End = end,
-            Pace = isShort ? Pace.Watchable : Pace.At((end - start).TotalSeconds / seconds),
+            Pace = PaceOf(scenario, end - start, isOneOfSeveral),
             Subject = Step.View.Subject,
             Lens = Step.View.Lens,
             Selected = Step.View.Node,

@@ -10,7 +10,7 @@ public sealed class PlainCodeTests
     // Older code. These numbers may only fall.
     private static readonly Dictionary<string, int> Allowance = new()
     {
-        ["GossipLab.Labs"] = 77,
+        ["GossipLab.Labs"] = 21,
         ["GossipLab.Operations"] = 9,
         ["GossipLab.Teaching"] = 67,
         ["GossipLab.Web"] = 105,

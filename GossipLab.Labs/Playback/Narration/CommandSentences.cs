@@ -2,56 +2,91 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using static System.FormattableString;
+using static GossipLab.Labs.Playback.Narration.RemarkCondition;
 
 namespace GossipLab.Labs.Playback.Narration;
+
+/// <summary>The sentence of a command, its label on the timeline, and how long it is true.</summary>
+internal sealed record CommandSentence(StageSentence Sentence, string Label, RemarkCondition Condition);
 
 /// <summary>Describes commands as events.</summary>
 internal static class CommandSentences
 {
-    /// <summary>Returns the sentence of a command, and its label on the timeline.</summary>
+    /// <summary>Describes a command.</summary>
     /// <param name="command">The command.</param>
     /// <param name="node">The node that it is about, also one that it adds.</param>
     /// <param name="isFirstStart">Whether the node has never run.</param>
-    public static (StageSentence Sentence, string Label) Of(ClusterCommand command, NodeId node, bool isFirstStart) =>
-        command switch
-        {
-            KillNode => (new($"{node} is killed.", Tone.Dead, "Nobody is told about a crash."), $"kill {node}"),
-            AddNode or RestartNode when isFirstStart => (new($"{node} starts.", Tone.Alive), $"start {node}"),
-            RestartNode restart => (
-                new($"{node} restarts with {(restart.KeepDisk ? "its" : "an empty")} disk.", Tone.Alive),
-                $"restart {node}"),
-            PauseNode => (new($"{node} is paused.", Tone.Plain, "To the others this looks like a crash."),
-                $"pause {node}"),
-            ResumeNode => Plain($"{node} resumes.", $"{node} resumes"),
-            LeaveNode => (new($"{node} leaves.", Tone.Plain, "It tells the others before it stops."), $"{node} leaves"),
-            SlowNode { Delay.Ticks: 0 } => Plain($"{node} is fast again.", $"{node} fast"),
-            SlowNode slow => (
-                new($"{node} becomes slow:", Tone.Plain, $"it needs {CommandText.Span(slow.Delay)} for each message."),
-                $"{node} slow"),
-            SetNodeLoss loss => Plain($"{node} now loses {loss.Loss} of its messages.", $"{node} lossy"),
-            _ => OfNetwork(command),
-        };
-
-    private static (StageSentence, string) OfNetwork(ClusterCommand command) => command switch
+    public static CommandSentence Of(ClusterCommand command, NodeId node, bool isFirstStart) => command switch
     {
-        CreatePartition { Side: [var alone] } => (
-            new($"A partition cuts off {alone}.", Tone.Plain, "No message crosses it."), "partition"),
-        CreatePartition { Side: [var one, var other] } => (
-            new($"A partition cuts off {one} and {other}.", Tone.Plain, "They reach only each other."), "partition"),
-        CreatePartition partition => (
-            new($"A partition cuts off {Quantity.Of(partition.Side.Count, "node")}.", Tone.Plain,
-                "No message crosses it."), "partition"),
-        RemovePartition => Plain("The partition ends.", "heal"),
-        HealNetwork => (new("The network is healed.", Tone.Plain, "Lost messages stay lost."), "heal"),
-        CutLink { BothWays: true } cut => Plain($"The link between {cut.From} and {cut.To} is cut.", "cut link"),
-        CutLink cut => Plain($"The link from {cut.From} to {cut.To} is cut.", "cut link"),
-        SetNetwork { Loss: { } loss, Latency: null } => Plain($"The network now loses {loss} of all packets.", "loss"),
-        DropMessage message => Plain(Invariant($"Message {message.Message} is dropped."), "drop"),
-        HoldMessage message => Plain(Invariant($"Message {message.Message} is held back."), "hold"),
-        DeliverMessage message => Plain(Invariant($"Message {message.Message} is delivered now."), "deliver"),
-        DuplicateMessage message => Plain(Invariant($"Message {message.Message} is duplicated."), "duplicate"),
-        _ => (new("The network changes:", Tone.Plain, $"{CommandText.Of(command)}."), "network"),
+        KillNode => new(new($"{node} is killed.", Tone.Dead, "Nobody is told about a crash."), $"kill {node}",
+            ProcessIs(node, ProcessState.Ended)),
+        AddNode or RestartNode when isFirstStart => new(new($"{node} starts.", Tone.Alive), $"start {node}",
+            ProcessIs(node, ProcessState.Running)),
+        RestartNode restart => new(
+            new($"{node} restarts with {(restart.KeepDisk ? "its" : "an empty")} disk.", Tone.Alive), $"restart {node}",
+            ProcessIs(node, ProcessState.Running)),
+        PauseNode => new(new($"{node} is paused.", Tone.Plain, "To the others this looks like a crash."),
+            $"pause {node}", ProcessIs(node, ProcessState.Paused)),
+        ResumeNode => Plain($"{node} resumes.", $"{node} resumes", ProcessIs(node, ProcessState.Running)),
+        LeaveNode => new(new($"{node} leaves.", Tone.Plain, "It tells the others before it stops."), $"{node} leaves",
+            UntilNext(node)),
+        SlowNode { Delay.Ticks: 0 } => Plain($"{node} is fast again.", $"{node} fast", UntilNext(node)),
+        SlowNode slow => new(
+            new($"{node} becomes slow:", Tone.Plain, $"it needs {CommandText.Span(slow.Delay)} for each message."),
+            $"{node} slow", UntilNext(node)),
+        SetNodeLoss loss => Plain($"{node} now loses {loss.Loss} of its messages.", $"{node} lossy",
+            Until(later => later is HealNetwork || (later is SetNodeLoss other && other.Node == node))),
+        DropMessage drop => OfMessage(drop.Message, "is dropped", "drop"),
+        HoldMessage hold => OfMessage(hold.Message, "is held back", "hold"),
+        DeliverMessage deliver => OfMessage(deliver.Message, "is delivered now", "deliver"),
+        DuplicateMessage duplicate => OfMessage(duplicate.Message, "is duplicated", "duplicate"),
+        _ => OfNetwork(command),
     };
 
-    private static (StageSentence, string) Plain(string text, string label) => (new(text, Tone.Plain), label);
+    private static CommandSentence OfNetwork(ClusterCommand command) => command switch
+    {
+        CreatePartition partition => new(SentenceOf(partition), "partition", Until(later => Ends(later, partition))),
+        RemovePartition => Plain("The partition ends.", "heal", Until(static later => later is CreatePartition)),
+        HealNetwork => new(new("The network is healed.", Tone.Plain, "Lost messages stay lost."), "heal",
+            Until(static later => later is CreatePartition or CutLink or SetLink or SetNodeLoss)),
+        CutLink { BothWays: true } cut =>
+            Plain($"The link between {cut.From} and {cut.To} is cut.", "cut link", UntilLinkChanges()),
+        CutLink cut => Plain($"The link from {cut.From} to {cut.To} is cut.", "cut link", UntilLinkChanges()),
+        SetNetwork { Loss: { } loss, Latency: null } => Plain($"The network now loses {loss} of all packets.", "loss",
+            Until(static later => later is SetNetwork { Loss: not null })),
+        SetNetwork change => OfChange(CommandText.ValuesOf(change), Until(static later => later is SetNetwork)),
+        _ => OfChange(CommandText.Of(command), UntilLinkChanges()),
+    };
+
+    private static StageSentence SentenceOf(CreatePartition partition) => partition.Side switch
+    {
+        [var alone] => new($"A partition cuts off {alone}.", Tone.Plain, "No message crosses it."),
+        [var one, var other] =>
+            new($"A partition cuts off {one} and {other}.", Tone.Plain, "They reach only each other."),
+        var side =>
+            new($"A partition cuts off {Quantity.Of(side.Count, "node")}.", Tone.Plain, "No message crosses it."),
+    };
+
+    private static bool Ends(ClusterCommand later, CreatePartition partition) => later switch
+    {
+        HealNetwork => true,
+        RemovePartition removed => removed.Name == partition.Name,
+        CreatePartition replacing => replacing.Name == partition.Name,
+        _ => false,
+    };
+
+    private static CommandSentence OfChange(string change, RemarkCondition condition) =>
+        new(new("The network changes:", Tone.Plain, $"{change}."), "network", condition);
+
+    private static CommandSentence OfMessage(long message, string what, string label) => Plain(
+        Invariant($"Message {message} {what}."), label,
+        Until(later => later == new DropMessage(message) || later == new DeliverMessage(message)));
+
+    private static RemarkCondition UntilNext(NodeId node) =>
+        Until(later => later is SlowNode or KillNode or RestartNode && CommandValidator.NodeOf(later) == node);
+
+    private static RemarkCondition UntilLinkChanges() => Until(static later => later is HealNetwork or SetLink);
+
+    private static CommandSentence Plain(string text, string label, RemarkCondition condition) =>
+        new(new StageSentence(text, Tone.Plain), label, condition);
 }

@@ -9,6 +9,9 @@ namespace GossipLab.Labs.Playback.Narration;
 /// <summary>What the narrator may ask about the present state of a simulated or real cluster.</summary>
 public interface IClusterFacts
 {
+    /// <summary>The present time of the cluster.</summary>
+    Instant Now { get; }
+
     /// <summary>Number of nodes.</summary>
     int NodeCount { get; }
 
@@ -20,6 +23,9 @@ public interface IClusterFacts
 
     /// <summary>Whether generations belong to the protocol. For a user node they only order the colors.</summary>
     bool HasGenerations => true;
+
+    /// <summary>Whether it is known that all nodes with the newest value have stopped pushing it.</summary>
+    bool HasPushingStopped => false;
 
     /// <summary>The rule for two values of one generation; null if it is unknown.</summary>
     TieBreak? TieBreak { get; }

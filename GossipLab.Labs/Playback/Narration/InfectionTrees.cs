@@ -39,7 +39,8 @@ public sealed class InfectionTrees
     {
         if (IsKept(observer) && IsKept(member))
         {
-            (_beliefs ??= new byte[Max * Max])[member.Index * Max + observer.Index] = Encode(sender, observer);
+            _beliefs ??= new byte[Max * Max];
+            _beliefs[member.Index * Max + observer.Index] = Encode(sender, observer);
         }
     }
 

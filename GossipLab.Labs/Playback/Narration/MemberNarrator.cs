@@ -63,13 +63,22 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     public bool HasTimer => Has(Milestones.Suspected) && !Has(Milestones.Declared | Milestones.Refuted);
 
     /// <summary>The probe that got no answer, or the request to join.</summary>
-    public IEnumerable<PastMessage> Messages => _probe is var (prober, _)
-        ? _helpers.SelectMany(helper => new PastMessage[]
+    public IEnumerable<PastMessage> Messages
+    {
+        get
+        {
+            if (_probe is var (prober, _))
             {
-                new(prober.Index, helper.Index, $"ping {member} for me", IsDirect: false),
-                new(helper.Index, member.Index, "", IsDirect: false),
-            }).Prepend(new(prober.Index, member.Index, "ping: no answer", IsDirect: true))
-        : _contact is { } contact ? [new(member.Index, contact.Index, "join", IsDirect: true)] : [];
+                return _helpers.SelectMany(helper => new PastMessage[]
+                {
+                    new(prober.Index, helper.Index, $"ping {member} for me", IsDirect: false),
+                    new(helper.Index, member.Index, "", IsDirect: false),
+                }).Prepend(new(prober.Index, member.Index, "ping: no answer", IsDirect: true));
+            }
+
+            return _contact is { } contact ? [new(member.Index, contact.Index, "join", IsDirect: true)] : [];
+        }
+    }
 
     public static Tone ToneOf(MemberState state) => state switch
     {
@@ -79,29 +88,31 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         _ => Tone.Plain,
     };
 
-    /// <summary>Returns how many other nodes hold a belief about a member; the same phase differs in numbers.</summary>
-    public static (StageSentence Sentence, int Phase) Describe(
-        IClusterFacts facts, MemberWords words, NodeId member, MemberState? spreading)
+    /// <summary>Returns how many other nodes hold a belief about a member.</summary>
+    public static StateSentence Describe(IClusterFacts facts, MemberWords words, NodeId member, MemberState? spreading)
     {
         var (counts, others) = Count(facts, member);
         var state = spreading is { } latest && counts[(int)latest] > 0 ? latest
             : (MemberState)Math.Max(0, Array.FindLastIndex(counts, count => count > 0));
         var count = counts[(int)state];
-        var (detail, phase) = (state, facts.ProcessOf(member)) switch
+        if (count == 0)
         {
-            _ when count == 0 => ("", 0),
-            (MemberState.Dead, ProcessState.Running) => ($"But {member} still runs.", 1),
-            _ when count < others && (spreading is not null || state != MemberState.Alive) => (words.Undecided, 2),
-            (MemberState.Suspect, _) => (words.SuspicionEnd, 3),
-            _ => ("", 4),
+            var nobody = new StageSentence($"No other node is known to list {member}.", Tone.Plain) { Node = member };
+            return new StateSentence(nobody, nobody.Text);
+        }
+
+        var detail = (state, facts.ProcessOf(member)) switch
+        {
+            (MemberState.Dead, ProcessState.Running) => $"But {member} still runs.",
+            _ when count < others && (spreading is not null || state != MemberState.Alive) => words.Undecided,
+            (MemberState.Suspect, _) => words.SuspicionEnd,
+            _ => "",
         };
-        var lead = count == 0 ? $"No other node is known to list {member}."
-            : $"{Share(count, others)} {words.Of(state).Verb(count, member.ToString())}.";
-        return (new(lead, count == 0 ? Tone.Plain : ToneOf(state), detail) { Node = member }, phase);
+        var lead = $"{Share(count, others)} {words.Of(state).Verb(count, member.ToString())}.";
+        return new(new(lead, ToneOf(state), detail) { Node = member }, $"{member} {state} {detail}");
     }
 
-    public (StageSentence Sentence, int Phase) Describe() =>
-        Describe(facts, words, member, IsOpen ? _spreading : null);
+    public StateSentence Describe() => Describe(facts, words, member, IsOpen ? _spreading : null);
 
     public MemberNarrator Copy() => (MemberNarrator)MemberwiseClone();
 
@@ -111,7 +122,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         _killedAt = command is KillNode ? at : null;
         _startedAt = command is RestartNode or AddNode ? at : null;
         _said &= _isFailing ? Milestones.Suspected | Milestones.Declared : ~Milestones.Unanswered;
-        (_contact, _isContactSaid) = (null, false);
+        _contact = null;
+        _isContactSaid = false;
         if (command is not ResumeNode)
         {
             _probe = null;
@@ -143,7 +155,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             case Rule.SuspectConfirmed when HasTimer && what.From != _accuser:
                 return SayOnce(Milestones.Confirmed, (stamp, what), Tone.Suspect, "confirmed", log);
             case Rule.SelfRefuted:
-                (_probe, _spreading) = (null, MemberState.Alive);
+                _probe = null;
+                _spreading = MemberState.Alive;
                 SayOnce(Milestones.Refuted, (stamp, what), Tone.Alive, "refuted", log);
                 return true;
             case Rule.JoinTried when _startedAt is not null && what.Subject.IsValid:
@@ -163,36 +176,50 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         if (_contact is { } contact && !_isContactSaid && log.Last is { } last && last.Topic == _name)
         {
             _isContactSaid = true;
-            var has = facts.ValueOf(member) is { } held ? Invariant($"has {held.Value} and ") : "";
-            log.Amend(last.Sentence with { Detail = $"It {has}asks {contact} to let it join." });
+            SayContact(last, contact, log);
         }
 
         if (Has(Milestones.Declared) && !Has(Milestones.Gone) && _startedAt is null && AllBelieve(isAlive: false))
         {
             _said = (_said | Milestones.Gone) & ~Milestones.Refuted;
             var (sentence, label) = DescribeGone(at);
-            log.Add(new Remark(at, RankOf(RemarkRank.Essential), sentence with { Node = member }), label);
+            SayEnding(at, sentence with { Node = member }, label, log);
         }
         else if ((_startedAt is not null || Has(Milestones.Accused)) && !_isFailing
             && facts.ProcessOf(member) == ProcessState.Running && AllBelieve(isAlive: true))
         {
-            var detail = _startedAt is { } start
-                ? at > start ? $"That took {Quantity.Of(at - start)}." : "The restart was too quick to be noticed."
-                : Has(Milestones.Refuted) ? "The higher incarnation won." : "";
-            var sentence = Describe(facts, words, member, MemberState.Alive).Sentence with { Detail = detail };
-            log.Add(new Remark(at, RankOf(RemarkRank.Essential), sentence),
-                _startedAt is null ? "cleared" : $"{member} joined");
-            (_said, _startedAt, _probe) = (Milestones.None, null, null);
+            var sentence = Describe(facts, words, member, MemberState.Alive).Sentence with { Detail = WhyAlive(at) };
+            SayEnding(at, sentence, _startedAt is null ? "cleared" : $"{member} joined", log);
+            _said = Milestones.None;
+            _startedAt = null;
+            _probe = null;
         }
     }
 
-    private static string Share(int count, int others) =>
-        count < others ? $"{Quantity.Of(count)} of {Quantity.Of(others)}"
-        : count == 1 ? "The other node" : count == 2 ? "Both others" : $"All {Quantity.Of(count)}";
+    private static string Share(int count, int others) => count switch
+    {
+        _ when count < others => $"{Quantity.Of(count)} of {Quantity.Of(others)}",
+        1 => "The other node",
+        2 => "Both others",
+        _ => $"All {Quantity.Of(count)}",
+    };
+
+    // The state of the process, and the number of nodes with each belief, are the same as now.
+    private static RemarkCondition Stays(IClusterFacts present, NodeId member)
+    {
+        var (counts, others) = Count(present, member);
+        var condition = RemarkCondition.ProcessStays(present, member).And(facts =>
+        {
+            var later = Count(facts, member);
+            return later.Others == others && later.ByState.SequenceEqual(counts);
+        });
+        return condition with { IsFleeting = present.ProcessOf(member) == ProcessState.Running };
+    }
 
     private static (int[] ByState, int Others) Count(IClusterFacts facts, NodeId member)
     {
-        var (counts, others) = (new int[(int)MemberState.Left + 1], 0);
+        var counts = new int[(int)MemberState.Left + 1];
+        var others = 0;
         for (var index = 0; index < facts.NodeCount; index++)
         {
             if (index != member.Index && facts.BeliefOf(new NodeId(index), member) is { } belief)
@@ -212,22 +239,59 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 
     private RemarkRank RankOf(RemarkRank rank) => IsRoutine ? RemarkRank.Routine : rank;
 
+    private void SayEnding(Instant at, StageSentence sentence, string label, RemarkLog log) =>
+        log.Add(new Remark(at, RankOf(RemarkRank.Essential), sentence, Stays(facts, member)), label);
+
+    private void SayContact(Remark start, NodeId contact, RemarkLog log)
+    {
+        if (facts.ValueOf(member) is not { } held)
+        {
+            log.Amend(start.Sentence with { Detail = $"It asks {contact} to let it join." }, start.Condition);
+            return;
+        }
+
+        var detail = Invariant($"It has {held.Value} and asks {contact} to let it join.");
+        var condition = start.Condition.And(ValueNarrator.Holds(member, held.Value));
+        var isBehind = held.Generation < facts.Holders.Newest;
+        log.Amend(start.Sentence with { Detail = detail }, condition with { IsFleeting = isBehind });
+    }
+
+    private string WhyAlive(Instant at) => _startedAt switch
+    {
+        { } start when at > start => $"That took {Quantity.Of(at - start)}.",
+        not null => "The restart was too quick to be noticed.",
+        null when Has(Milestones.Refuted) => "The higher incarnation won.",
+        null => "",
+    };
+
     private void NoteProbe(NodeId prober, Instant at)
     {
         if (_probe is null && AwaitsSuspicion)
         {
-            (_probe, _helpers) = ((prober, at), []);
+            _probe = (prober, at);
+            _helpers = [];
         }
     }
 
     private void OnBelief(in TraceStamp stamp, in NodeEvent what, RemarkLog log)
     {
         log.NoteChange(stamp.At);
-        _spreading = Has(Milestones.Refuted) ? MemberState.Alive
-            : Has(Milestones.Declared) && what.State == MemberState.Suspect ? _spreading : what.State;
+        if (Has(Milestones.Refuted))
+        {
+            _spreading = MemberState.Alive;
+        }
+        else if (!Has(Milestones.Declared) || what.State != MemberState.Suspect)
+        {
+            _spreading = what.State;
+        }
+
         if (what.State == MemberState.Suspect && !Has(Milestones.Declared) && _startedAt is null)
         {
-            _accuser = Has(Milestones.Suspected) ? _accuser : what.From;
+            if (!Has(Milestones.Suspected))
+            {
+                _accuser = what.From;
+            }
+
             SayOnce(Milestones.Suspected, (stamp, what), Tone.Suspect, "suspected", log);
         }
         else if (what.State is MemberState.Dead or MemberState.Left && _startedAt is null)
@@ -247,9 +311,9 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 
         _said |= milestone;
         var what = cause.What.From.IsValid ? cause.What : cause.What with { From = cause.Stamp.Node };
-        if (RemarkLog.SentenceOf(cause.Stamp, what, tone) is { } sentence)
+        if (RemarkLog.RemarkOf(facts, cause.Stamp, what, tone) is { } remark)
         {
-            log.Add(new Remark(cause.Stamp.At, RankOf(RemarkRank.Notable), sentence), label);
+            log.Add(remark with { Rank = RankOf(RemarkRank.Notable) }, label);
         }
 
         return true;
@@ -278,7 +342,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     private (StageSentence Sentence, string Label) DescribeGone(Instant at)
     {
         var (counts, others) = Count(facts, member);
-        var (dead, left) = (counts[(int)MemberState.Dead], counts[(int)MemberState.Left]);
+        var dead = counts[(int)MemberState.Dead];
+        var left = counts[(int)MemberState.Left];
         if (left > dead)
         {
             return (new($"{Share(left, others)} {words.Left.Verb(left, _name)}.", Tone.Plain), "all know");
@@ -287,9 +352,9 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         var process = facts.ProcessOf(member);
         if (process == ProcessState.Ended)
         {
-            var lead = $"{Share(dead, others)} " + (words.Dead != MemberWords.Default.Dead
-                ? words.Dead.Verb(dead, _name)
-                : $"{(dead == 1 ? "knows" : "know")} that {member} is dead");
+            var known = new StateWords("dead", "knows that {subject} is dead", "know that {subject} is dead");
+            var verbs = words.Dead == MemberWords.Default.Dead ? known : words.Dead;
+            var lead = $"{Share(dead, others)} {verbs.Verb(dead, _name)}";
             return (_killedAt is { } crash
                 ? new($"{lead},", Tone.Dead, $"{Quantity.Of(at - crash)} after the crash.")
                 : new($"{lead}.", Tone.Dead), "all know");

@@ -8,6 +8,13 @@ using static System.FormattableString;
 
 namespace GossipLab.Labs.Playback.Narration;
 
+/// <summary>A sentence about the present state. Unlike a remark, it is made anew whenever it is shown.</summary>
+/// <param name="Sentence">The sentence.</param>
+/// <param name="Claim">
+/// What it says apart from its numbers. Its explanation is true as long as the state has the same claim.
+/// </param>
+public sealed record StateSentence(StageSentence Sentence, string Claim);
+
 /// <summary>
 /// Follows the events of a simulated or real cluster, and knows what to say about its subject. It has no clock, so the
 /// same events give the same sentences; <see cref="CaptionWriter"/> decides when they are shown.
@@ -35,6 +42,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     private int _adopted;
     private (Type? Kind, int Remark, int Count) _repeated;
     private bool _isChanged;
+    private NodeId? _shutsDown;
 
     /// <summary>The latest remarks and the named moments.</summary>
     public RemarkLog Log { get; private set; } = new();
@@ -71,23 +79,34 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     /// <summary>Whether so many members were accused that time no longer slows for them.</summary>
     public bool IsRoutine => _member is { IsRoutine: true };
 
-    /// <summary>The latest remark, if nothing has happened to the subject since; otherwise null.</summary>
-    public Remark? Remark => Log.IsAtRemark && (Subject == Followed || Subject.IsAllMessages) ? Log.Last : null;
+    /// <summary>The present time of the cluster.</summary>
+    public Instant Now => facts.Now;
+
+    /// <summary>The latest remark, if it is true and nothing has happened to the subject since.</summary>
+    public Remark? Remark => Log.IsAtRemark && (Subject == Followed || Subject.IsAllMessages)
+        && Log.Last is { } last && IsTrue(last) ? last : null;
 
     /// <summary>The messages that stay on the stage besides the infection tree.</summary>
     public IEnumerable<PastMessage> PastMessages => Subject == Followed ? _member?.Messages ?? [] : [];
 
     /// <summary>The rule that a node ran last for the followed subject; null if none ran since the command.</summary>
-    public RunningRule? RunningRule => _rule is var (stamp, rule, tone)
-        && (stamp.Protocol?.FindRule(rule) is { } own ? own.Code : BuiltInCode.Find(rule)) is { } code
-            ? new RunningRule(stamp.Node, stamp.NameOf(rule), code, tone) : null;
+    public RunningRule? RunningRule => _rule is var (stamp, rule, tone) && CodeOf(stamp, rule) is { } code
+        ? new RunningRule(stamp.Node, stamp.NameOf(rule), code, tone)
+        : null;
 
-    /// <summary>Returns the state of the subject. Sentences of the same phase differ in numbers and names.</summary>
-    public (StageSentence Sentence, int Phase) Describe()
+    /// <summary>Returns whether the sentence of a remark of <see cref="Log"/> is true now.</summary>
+    public bool IsTrue(Remark remark) => !remark.IsEnded && remark.Condition.Holds(facts);
+
+    /// <summary>Returns the present state of the subject.</summary>
+    public StateSentence Describe()
     {
         var subject = Subject.IsAllMessages ? Followed : Subject;
-        return subject.Member is not { } member ? _value.Describe()
-            : _member?.Member == member ? _member.Describe() : MemberNarrator.Describe(facts, words, member, null);
+        if (subject.Member is not { } member)
+        {
+            return _value.Describe();
+        }
+
+        return _member?.Member == member ? _member.Describe() : MemberNarrator.Describe(facts, words, member, null);
     }
 
     /// <summary>Chooses the subject until the next command; null or an unknown member follows the run again.</summary>
@@ -98,8 +117,10 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     public Narrator Copy()
     {
         var copy = (Narrator)MemberwiseClone();
-        (copy._value, copy._member) = (_value.Copy(), _member?.Copy());
-        (copy.Log, copy.Trees) = (Log.Copy(), Trees.Copy());
+        copy._value = _value.Copy();
+        copy._member = _member?.Copy();
+        copy.Log = Log.Copy();
+        copy.Trees = Trees.Copy();
         return copy;
     }
 
@@ -113,6 +134,14 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             return; // The first belongs to a what-if run, and the second ends the process of a node that left.
         }
 
+        if (command is KillNode && node == _shutsDown)
+        {
+            _shutsDown = null;
+            Trees.Clear(node);
+            return; // Nobody has killed it.
+        }
+
+        Log.EndBy(command);
         if (command is SendRequest request)
         {
             OnRequest(at, request);
@@ -121,13 +150,14 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
 
         if (command is not (DropMessage or HoldMessage or DeliverMessage or DuplicateMessage))
         {
-            (_adopted, _rule) = (0, null);
+            _adopted = 0;
+            _rule = null;
             Commands++;
         }
 
         if (command is SetValue set)
         {
-            (_member, _followedAt) = (null, at);
+            FollowValue(at);
             _value.OnRequested(at, set, Log);
             return;
         }
@@ -138,7 +168,8 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         }
 
         Say(at, command, node);
-        if ((command is CutLink cut ? cut.To : node) is { IsValid: true } member && facts.DetectsFailures)
+        var member = command is CutLink cut ? cut.To : node;
+        if (member.IsValid && facts.DetectsFailures)
         {
             Follow(member, at).OnCommand(at, command);
         }
@@ -150,6 +181,12 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     /// <param name="sender">The sender of the message that caused it; <see cref="NodeId.None"/> if unknown.</param>
     public void OnReported(in TraceStamp stamp, in NodeEvent what, NodeId sender)
     {
+        // The ack of another member does not answer the ping that a remark is about.
+        if (what.Kind != NodeEventKind.Probe || what.Subject == _member?.Member)
+        {
+            Log.EndBy(stamp, what.Rule);
+        }
+
         if (what.Kind == NodeEventKind.ValueChanged || what.Rule == Rule.ValueTieLost)
         {
             OnValue(stamp, what);
@@ -162,11 +199,18 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             AdoptIfAccused(stamp, what);
         }
 
+        if (stamp.Protocol?.FindRule(what.Rule) is { EndsProcess: true })
+        {
+            OnShutdown(stamp, what);
+            return;
+        }
+
         var about = what.Rule is Rule.JoinTried or Rule.SelfRefuted ? stamp.Node : what.Subject;
         if (_member is { } member && member.Member == about && member.OnReported(stamp, what, Log))
         {
             var tone = what.Kind == NodeEventKind.Probe ? Tone.Plain : MemberNarrator.ToneOf(what.State);
-            (_rule, _isChanged) = ((stamp, what.Rule, tone), true);
+            _rule = (stamp, what.Rule, tone);
+            _isChanged = true;
         }
         else if (what.Kind != NodeEventKind.BeliefChanged
             && RemarkLog.RuleOf(stamp, what.Rule) is { Importance: > 0 } rule)
@@ -197,6 +241,9 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         }
     }
 
+    private static Pseudocode? CodeOf(in TraceStamp stamp, Rule rule) =>
+        stamp.Protocol?.FindRule(rule) is { } own ? own.Code : BuiltInCode.Find(rule);
+
     // The clients of a failure detector ask all the time.
     private void OnRequest(Instant at, SendRequest request)
     {
@@ -204,13 +251,24 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         {
             var body = Simulation.UserNodes.NodeLine.Shorten(request.Body);
             var sentence = new StageSentence($"A client asks {request.Node}:", Tone.Plain, body);
-            Log.Add(new Remark(at, request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable, sentence));
+            var rank = request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable;
+            Log.Add(new Remark(at, rank, sentence, RemarkCondition.ProcessStays(facts, request.Node)));
         }
+    }
+
+    private void FollowValue(Instant at)
+    {
+        _member = null;
+        _followedAt = at;
     }
 
     private MemberNarrator Follow(NodeId member, Instant at)
     {
-        _member = _member?.Member == member ? _member : new MemberNarrator(facts, words, member);
+        if (_member is null || _member.Member != member)
+        {
+            _member = new MemberNarrator(facts, words, member);
+        }
+
         _member.IsRoutine = _adopted > MaxNotableMembers;
         _followedAt = at;
         return _member;
@@ -219,18 +277,21 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     private void Say(Instant at, ClusterCommand command, NodeId node)
     {
         var isFirstStart = command is AddNode || (node.IsValid && facts.ProcessOf(node) == ProcessState.NotStarted);
-        var (sentence, label) = CommandSentences.Of(command, node, isFirstStart);
+        var (sentence, label, condition) = CommandSentences.Of(command, node, isFirstStart);
         if (command is KillNode or AddNode && _repeated.Kind == command.GetType()
-            && _repeated.Remark == Log.Last?.Number && Log.HasJustSaid(Log.Last.Topic, at))
+            && Log.Last is { } last && last.Number == _repeated.Remark && Log.HasJustSaid(last.Topic, at))
         {
-            var count = Quantity.Of(++_repeated.Count, "node");
+            _repeated.Count++;
+            var count = Quantity.Of(_repeated.Count, "node");
             var (verb, action) = command is KillNode ? ("are killed", "kill") : ("start", "start");
-            Log.Amend(new($"{count} {verb}.", sentence.Lead[0].Tone, sentence.Detail), $"{action} {count}");
+            var joined = new StageSentence($"{count} {verb}.", sentence.Lead[0].Tone, sentence.Detail);
+            var undone = RemarkCondition.Until(later => command is KillNode ? later is RestartNode : later is KillNode);
+            Log.Amend(joined, undone, $"{action} {count}");
             return;
         }
 
         sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
-        Log.Add(new Remark(at, RemarkRank.Essential, sentence) { Topic = node.ToString() }, label);
+        Log.Add(new Remark(at, RemarkRank.Command, sentence, condition) { Topic = node.ToString() }, label);
         _repeated = (command.GetType(), Log.LastNotable, 1);
     }
 
@@ -243,9 +304,11 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         }
 
         var isBusy = _member?.IsOpen ?? _value.IsOpen;
-        var isAgain = _member?.Member == what.Subject;
-        if (isAgain ? !isBusy && what.State == MemberState.Suspect && stamp.At - _followedAt >= MinSubjectTime
-            : !(stamp.At - _followedAt < MinSubjectTime) && (!isBusy || stamp.At - Log.ChangedAt > MaxSubjectSilence))
+        var isEarly = stamp.At - _followedAt < MinSubjectTime;
+        var isAdopted = _member?.Member == what.Subject
+            ? !isBusy && what.State == MemberState.Suspect
+            : !isBusy || stamp.At - Log.ChangedAt > MaxSubjectSilence;
+        if (isAdopted && !isEarly)
         {
             _adopted++;
             Follow(what.Subject, stamp.At);
@@ -258,7 +321,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         _isChanged |= isChange;
         if (what.Rule == Rule.ValueSet)
         {
-            (_member, _followedAt) = (null, stamp.At);
+            FollowValue(stamp.At);
             _value.OnSet(stamp, what, Log);
         }
         else if (isChange)
@@ -294,8 +357,20 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             var from = what.From.IsValid ? $" from {what.From}" : "";
             var sentence = new StageSentence(Invariant($"{stamp.Node} learns {what.Value}{from}."), Tone.Value,
                 Invariant($"Generation {what.Number} is higher than its own."));
-            Log.Add(new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = stamp.Node }),
+            var condition = RemarkCondition.ProcessStays(facts, stamp.Node)
+                .And(ValueNarrator.Holds(stamp.Node, what.Value));
+            Log.Add(new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = stamp.Node }, condition),
                 Invariant($"learns {what.Value}"));
+        }
+    }
+
+    private void OnShutdown(in TraceStamp stamp, in NodeEvent what)
+    {
+        _shutsDown = stamp.Node;
+        _rule = (stamp, what.Rule, Tone.Dead);
+        if (RemarkLog.RemarkOf(facts, stamp, what, Tone.Dead) is { } remark)
+        {
+            Log.Add(remark with { Rank = RemarkRank.Essential }, $"{stamp.Node} shuts down");
         }
     }
 
@@ -305,11 +380,12 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         const int Urgent = 8;
         var isHidden = importance <= _event.Importance && stamp.At - _event.At < MaxLead;
         var isUnrelated = what.Rule == Rule.ReconnectTried && (_member?.Member != what.Subject || !_member.IsOpen);
-        if (!isHidden && !isUnrelated && RemarkLog.SentenceOf(stamp, what, Tone.Plain) is { } sentence)
+        if (!isHidden && !isUnrelated && RemarkLog.RemarkOf(facts, stamp, what, Tone.Plain) is { } remark)
         {
-            (_event, _rule) = ((stamp.At, importance), (stamp, what.Rule, Tone.Plain));
+            _event = (stamp.At, importance);
+            _rule = (stamp, what.Rule, Tone.Plain);
             var rank = importance >= Urgent ? RemarkRank.Notable : RemarkRank.Routine;
-            Log.Add(new Remark(stamp.At, rank, sentence with { At = stamp.At }));
+            Log.Add(remark with { Rank = rank, Sentence = remark.Sentence with { At = stamp.At } });
         }
     }
 }

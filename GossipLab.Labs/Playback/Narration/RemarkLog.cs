@@ -4,6 +4,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Labs.Playback.Narration;
 
@@ -13,19 +14,26 @@ public enum RemarkRank
     /// <summary>It is said if nothing follows it.</summary>
     Routine,
 
-    /// <summary>Time slows for it. It is said unless later remarks are waiting.</summary>
+    /// <summary>Time slows for it. It is said unless later remarks are waiting, or it is old.</summary>
     Notable,
 
-    /// <summary>A command or an ending. Time slows for it, and it is always said.</summary>
+    /// <summary>An ending. Time waits for it, and it is said unless a command comes first.</summary>
     Essential,
+
+    /// <summary>A command. Time waits for it. If time does not wait, it replaces the sentence on the stage.</summary>
+    Command,
 }
 
 /// <summary>A sentence about one event, in contrast to a running count.</summary>
 /// <param name="At">The time of the event.</param>
 /// <param name="Rank">How much it matters.</param>
 /// <param name="Sentence">The sentence.</param>
-public sealed record Remark(Instant At, RemarkRank Rank, StageSentence Sentence)
+/// <param name="Condition">The condition under which the sentence is true. It is shown at no other time.</param>
+public sealed record Remark(Instant At, RemarkRank Rank, StageSentence Sentence, RemarkCondition Condition)
 {
+    /// <summary>Whether a later command or event has made the sentence false.</summary>
+    public bool IsEnded { get; init; }
+
     /// <summary>Counts the remarks of a run from 1.</summary>
     public int Number { get; init; }
 
@@ -36,7 +44,9 @@ public sealed record Remark(Instant At, RemarkRank Rank, StageSentence Sentence)
 /// <summary>The latest remarks and the named moments of a run.</summary>
 public sealed class RemarkLog
 {
-    /// <summary>Maximum number of remarks that are kept, and therefore of those that can wait to be said.</summary>
+    /// <summary>
+    /// Maximum number of remarks that can wait to be said, and of routine ones that are kept beside them.
+    /// </summary>
     public const int MaxRemarks = 8;
 
     /// <summary>Maximum number of moments. The oldest ones are removed.</summary>
@@ -45,6 +55,9 @@ public sealed class RemarkLog
     // Two requests that a client sends at once reach real nodes within this time.
     private static readonly TimeSpan AtOnce = TimeSpan.FromMilliseconds(250);
 
+    // Most events need not look at the remarks.
+    private bool _hasEndingRules;
+
     /// <summary>The latest remarks, oldest first.</summary>
     public ImmutableList<Remark> Remarks { get; private set; } = [];
 
@@ -52,7 +65,7 @@ public sealed class RemarkLog
     public ImmutableList<Moment> Moments { get; private set; } = [];
 
     /// <summary>The latest remark; null if there is none.</summary>
-    public Remark? Last { get; private set; }
+    public Remark? Last => Remarks.IsEmpty ? null : Remarks[^1];
 
     /// <summary>The number of the latest remark for which time slows; 0 if there is none.</summary>
     public int LastNotable { get; private set; }
@@ -63,14 +76,24 @@ public sealed class RemarkLog
     /// <summary>The time of the latest remark or change.</summary>
     public Instant ChangedAt { get; private set; }
 
-    /// <summary>Returns the protocol's sentence for an event; its part before a colon is colored.</summary>
-    internal static StageSentence? SentenceOf(in TraceStamp stamp, in NodeEvent what, Tone tone) =>
-        RuleOf(stamp, what.Rule)?.Describe(stamp, what).Split(": ", 2) switch
+    /// <summary>
+    /// Returns the protocol's sentence for an event as a notable remark; null if it has none. The part before a colon
+    /// is colored.
+    /// </summary>
+    internal static Remark? RemarkOf(IClusterFacts facts, in TraceStamp stamp, in NodeEvent what, Tone tone)
+    {
+        if (RuleOf(stamp, what.Rule) is not { } rule)
         {
-            [var lead, var detail] => new StageSentence($"{lead}:", tone, $"{detail}.") { Node = stamp.Node },
-            [var lead] => new StageSentence($"{lead}.", tone) { Node = stamp.Node },
-            _ => null,
-        };
+            return null;
+        }
+
+        var parts = rule.Describe(stamp, what).Split(": ", 2);
+        var sentence = parts is [var lead, var detail]
+            ? new StageSentence($"{lead}:", tone, $"{detail}.")
+            : new StageSentence($"{parts[0]}.", tone);
+        var condition = RemarkCondition.Of(facts, rule, stamp, what);
+        return new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }, condition);
+    }
 
     internal static ProtocolRule? RuleOf(in TraceStamp stamp, Rule rule) =>
         stamp.Protocol?.FindRule(rule) ?? BuiltInRules.Find(rule);
@@ -83,18 +106,26 @@ public sealed class RemarkLog
 
     internal void Add(Remark remark, string? label = null)
     {
-        Last = remark with { Number = (Last?.Number ?? 0) + 1 };
+        var number = (Last?.Number ?? 0) + 1;
+        var remarks = Remarks.Add(remark with { Number = number });
 
         // Routine remarks must not push out one that waits to be said.
-        Remarks = Remarks.RemoveAll(static earlier => earlier.Rank == RemarkRank.Routine).Add(Last);
-        Remarks = Remarks.Count > MaxRemarks ? Remarks.RemoveAt(0) : Remarks;
-        (IsAtRemark, ChangedAt) = (true, remark.At);
-        if (remark.Rank == RemarkRank.Routine)
+        var isRoutine = remark.Rank == RemarkRank.Routine;
+        var alike = remarks.FindAll(one => (one.Rank == RemarkRank.Routine) == isRoutine);
+        if (alike.Count > MaxRemarks)
+        {
+            remarks = remarks.RemoveAll(one => one.Number == alike[0].Number);
+        }
+
+        Keep(remarks);
+        IsAtRemark = true;
+        ChangedAt = remark.At;
+        if (isRoutine)
         {
             return;
         }
 
-        LastNotable = Last.Number;
+        LastNotable = number;
         if (label is not null)
         {
             Mark(new Moment(remark.At, label, remark.Sentence.Lead[0].Tone));
@@ -102,23 +133,76 @@ public sealed class RemarkLog
     }
 
     /// <summary>Replaces the sentence of the latest remark, and the label of the latest moment.</summary>
-    internal void Amend(StageSentence sentence, string? label = null)
+    internal void Amend(StageSentence sentence, RemarkCondition condition, string? label = null)
     {
-        if (Last is null)
+        if (Last is not { } last)
         {
             return;
         }
 
-        Last = Last with { Sentence = sentence };
-        Remarks = Remarks.SetItem(Remarks.Count - 1, Last);
+        var amended = last with { Sentence = sentence, Condition = condition, IsEnded = false };
+        Keep(Remarks.SetItem(Remarks.Count - 1, amended));
         if (label is not null && Moments is [.., var moment])
         {
             Moments = Moments.SetItem(Moments.Count - 1, moment with { Label = label });
         }
     }
 
-    internal void Mark(Moment moment) =>
-        Moments = (Moments.Count == MaxMoments ? Moments.RemoveAt(0) : Moments).Add(moment);
+    /// <summary>Ends the remarks that a command makes false.</summary>
+    internal void EndBy(ClusterCommand command) => End(condition => condition.IsEndedBy(command));
 
-    internal void NoteChange(Instant at) => (IsAtRemark, ChangedAt) = (false, at);
+    /// <summary>Ends the remarks that a node makes false by running a rule.</summary>
+    internal void EndBy(in TraceStamp stamp, Rule rule)
+    {
+        if (_hasEndingRules && AwaitsRuleOf(stamp.Node))
+        {
+            EndBy(stamp.Node, stamp.NameOf(rule));
+        }
+    }
+
+    internal void Mark(Moment moment)
+    {
+        if (Moments.Count == MaxMoments)
+        {
+            Moments = Moments.RemoveAt(0);
+        }
+
+        Moments = Moments.Add(moment);
+    }
+
+    internal void NoteChange(Instant at)
+    {
+        IsAtRemark = false;
+        ChangedAt = at;
+    }
+
+    private bool AwaitsRuleOf(NodeId node)
+    {
+        foreach (var remark in Remarks)
+        {
+            if (!remark.IsEnded && remark.Condition.Reporter == node)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    private void EndBy(NodeId node, string rule) =>
+        End(condition => condition.Reporter == node && condition.EndingRules.Contains(rule));
+
+    private void End(Func<RemarkCondition, bool> isEnded)
+    {
+        if (Remarks.Exists(remark => !remark.IsEnded && isEnded(remark.Condition)))
+        {
+            Keep(Remarks.ConvertAll(remark => remark with { IsEnded = remark.IsEnded || isEnded(remark.Condition) }));
+        }
+    }
+
+    private void Keep(ImmutableList<Remark> remarks)
+    {
+        Remarks = remarks;
+        _hasEndingRules = remarks.Exists(static remark => !remark.IsEnded && remark.Condition.EndingRules.Count > 0);
+    }
 }

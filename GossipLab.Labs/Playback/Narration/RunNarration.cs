@@ -29,7 +29,8 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     /// <param name="history">Returns the history of the run. Not called while the nodes start.</param>
     public RunNarration(Scenario scenario, Func<RunHistory> history)
     {
-        (_scenario, _history) = (scenario, history);
+        _scenario = scenario;
+        _history = history;
         Narrator = new Narrator(this, scenario.Protocol?.Words ?? MemberWords.Default);
     }
 
@@ -39,6 +40,9 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     /// <summary>The moments of the current branch, also those after the present moment.</summary>
     public IReadOnlyList<Moment> Moments => Narrator.Log.Moments is var past
         && _byBranch.TryGetValue(_history().Branch.Id, out var all) && LastOf(all) > LastOf(past) ? all : past;
+
+    /// <inheritdoc/>
+    public Instant Now => Cluster.Now;
 
     /// <inheritdoc/>
     public int NodeCount => Cluster.NodeCount;
@@ -58,6 +62,10 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
 
     /// <inheritdoc/>
     public bool HasGenerations => _scenario.UserCode is null;
+
+    /// <inheritdoc/>
+    public bool HasPushingStopped => HasGenerations && _scenario.Node.Dissemination.Mode == DisseminationMode.Push
+        && !Enumerable.Range(0, NodeCount).Any(index => IsPushing(new NodeId(index)));
 
     private SimulatedCluster Cluster => _history().Cluster;
 
@@ -169,15 +177,22 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
         if (error is not null)
         {
             var sentence = new StageSentence($"{stamp.Node} stops.", Tone.Dead, NodeLine.Shorten(error.ToString()));
-            Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = stamp.Node }), "error");
+            var node = stamp.Node;
+            var condition = RemarkCondition.Until(later => later is RestartNode restart && restart.Node == node);
+            var remark = new Remark(stamp.At, RemarkRank.Essential, sentence with { Node = node }, condition);
+            Narrator.Log.Add(remark, "error");
         }
         else if (!DetectsFailures && reply is not null
             && (reply.Type == "read_ok" || _scenario.UserCode?.FollowsValues is false))
         {
             var sentence = new StageSentence($"{stamp.Node} answers:", Tone.Plain, NodeLine.Shorten(reply.Body));
-            Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }));
+            var condition = RemarkCondition.ProcessStays(this, stamp.Node);
+            Narrator.Log.Add(new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }, condition));
         }
     }
+
+    private bool IsPushing(NodeId id) => Cluster.Condition(id).IsUp && Cluster.Node(id) is { IsSpreading: true } node
+        && node.Store.Current.Generation == Cluster.Census.Newest;
 
     private static Instant LastOf(ImmutableList<Moment> moments) => moments.IsEmpty ? Instant.Zero : moments[^1].At;
 

@@ -19,6 +19,9 @@ internal sealed class ValueNarrator(IClusterFacts facts)
     // In smaller clusters the last nodes do not take noticeably longer.
     private const int MinNodesWithTail = 8;
 
+    // A request has been made, whatever becomes of it. The next one is added to its sentence, or replaces it.
+    private static readonly RemarkCondition Requested = RemarkCondition.Until(static later => later is SetValue);
+
     private ImmutableList<SetValue> _requested = [];
     private ImmutableList<SetValue> _sets = [];
     private Generation _generation = Generation.Zero;
@@ -40,6 +43,10 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         _ => Tone.Value,
     };
 
+    /// <summary>Returns the demand that a node is not known to have another value.</summary>
+    public static Func<IClusterFacts, bool> Holds(NodeId node, long value) =>
+        facts => (facts.ValueOf(node)?.Value ?? value) == value;
+
     public ValueNarrator Copy() => (ValueNarrator)MemberwiseClone();
 
     /// <summary>Returns the round in which a node learns the value now; 0 if it is unknown or a latecomer.</summary>
@@ -51,14 +58,15 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         {
             _requested = [set];
             var sentence = new StageSentence(Invariant($"A client sets {set.Value} at {set.Node}."), Tone.Value);
-            log.Add(new Remark(at, RemarkRank.Essential, sentence with { Node = set.Node }) { Topic = SetTopic },
-                Invariant($"set {set.Value}"));
+            var remark = new Remark(at, RemarkRank.Command, sentence with { Node = set.Node }, Requested);
+            log.Add(remark with { Topic = SetTopic }, Invariant($"set {set.Value}"));
         }
         else if (_requested.Count < MaxNamed)
         {
             _requested = _requested.Add(set);
             log.Amend(
                 new StageSentence(NameSets(_requested, "Clients set"), ""),
+                Requested,
                 "set " + string.Join(" and ", _requested.Select(one => Invariant($"{one.Value}"))));
         }
     }
@@ -74,8 +82,14 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         var isNewest = what.Number == _generation.Number;
         if (isNewest && _sets.Count < MaxNamed)
         {
-            (_setAt, _messagesAtSet) = _sets.IsEmpty ? (stamp.At, facts.ValueMessages) : (_setAt, _messagesAtSet);
-            (_sets, _ending) = (_sets.Add(set), null);
+            if (_sets.IsEmpty)
+            {
+                _setAt = stamp.At;
+                _messagesAtSet = facts.ValueMessages;
+            }
+
+            _sets = _sets.Add(set);
+            _ending = null;
         }
 
         if (log.Last?.Topic != SetTopic || !_requested.Exists(one => one.Node == set.Node))
@@ -83,22 +97,10 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             OnRequested(stamp.At, set, log); // A client of a real node, or a set that waited for a majority.
         }
 
-        if (!facts.HasGenerations)
+        if (facts.HasGenerations && log.Last is { } request)
         {
-            return;
+            SayGeneration(request.Sentence, what.Number, log);
         }
-
-        var isTie = isNewest && _sets.Count > 1 && facts.TieBreak != TieBreak.Sum;
-        log.Amend(isTie
-            ? new StageSentence(
-                NameSets(_sets, "Clients set"),
-                Invariant($"{(_sets.Count == 2 ? "Both" : "All")} get generation {what.Number}."))
-            : log.Last!.Sentence with // A remark was just made.
-            {
-                Detail = isNewest
-                    ? Invariant($"The generation rises to {what.Number}.")
-                    : Invariant($"It gets generation {what.Number}, but a newer one exists."),
-            });
     }
 
     public void OnLearned(in TraceStamp stamp, in NodeEvent what, RemarkLog log)
@@ -127,9 +129,9 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         _isTieSaid = true;
         var offered = what.Value;
         var tone = ToneOf(facts.Holders.Values.FirstOrDefault(held => held.Value == offered).Slot);
-        if (RemarkLog.SentenceOf(stamp, what, tone) is { } sentence)
+        if (RemarkLog.RemarkOf(facts, stamp, what, tone) is { } remark)
         {
-            log.Add(new Remark(stamp.At, RemarkRank.Notable, sentence), "tie");
+            log.Add(remark, "tie");
         }
     }
 
@@ -150,36 +152,55 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         _ending = values.Count > 1
             ? new StageSentence(NameCamps(values), "The generations are equal, so this stays until the next set.")
             : new StageSentence(All(running, values[0].Value), ToneOf(values[0].Slot), CostOf(at, values[0].Value));
-        log.Add(new Remark(at, RemarkRank.Essential, _ending),
+        log.Add(new Remark(at, RemarkRank.Essential, _ending, Stays(facts)),
             values.Count > 1 ? "split" : Invariant($"all have {values[0].Value}"));
     }
 
-    /// <summary>Returns the present state. Sentences of the same phase differ only in numbers and names.</summary>
-    public (StageSentence Sentence, int Phase) Describe()
+    /// <summary>Returns the present state.</summary>
+    public StateSentence Describe()
     {
         var (newest, values, informed, running) = facts.Holders;
         if (newest == Generation.Zero || values.Count == 0)
         {
-            return (DescribeStart(running), 0);
+            return new(DescribeStart(running), "start");
         }
 
         if (values.Count > 1)
         {
-            return (new(NameCamps(values), _ending?.Detail ?? Invariant($"They share generation {newest.Number}.")), 1);
+            var detail = _ending?.Detail ?? Invariant($"They share generation {newest.Number}.");
+            return new(new(NameCamps(values), detail), detail);
         }
 
-        var (value, tone) = (values[0].Value, ToneOf(values[0].Slot));
+        var value = values[0].Value;
+        var tone = ToneOf(values[0].Slot);
         if (informed == running)
         {
-            return (new(All(running, value), tone), 2);
+            return new(new(All(running, value), tone), Invariant($"all have {value}"));
         }
 
         var lead = Invariant(
             $"{Quantity.Of(informed)} of {Quantity.Of(running)} nodes {(informed == 1 ? "has" : "have")} {value}.");
-        return running >= MinNodesWithTail && 4 * informed >= 3 * running
-            ? (new(lead, tone, "Most messages are redundant now."), 3)
-            : (new(lead, tone, _learned is var (node, from) ? $"{from} told {node}." : "") { Node = _learned?.Node },
-                4);
+        if (facts.HasPushingStopped)
+        {
+            return new(new(lead, tone, "They have all stopped pushing it."), Invariant($"nobody pushes {value}"));
+        }
+
+        if (running >= MinNodesWithTail && 4 * informed >= 3 * running)
+        {
+            return new(new(lead, tone, "Most messages are redundant now."), Invariant($"most have {value}"));
+        }
+
+        var told = _learned is var (node, from) ? $"{from} told {node}." : "";
+        return new(new(lead, tone, told) { Node = _learned?.Node }, Invariant($"some have {value}"));
+    }
+
+    // The same number of nodes run, and hold each value, as now.
+    private static RemarkCondition Stays(IClusterFacts present)
+    {
+        var (newest, values, _, running) = present.Holders;
+        var camps = values.Select(held => (held.Value, held.Holders)).ToList();
+        return new RemarkCondition(facts => facts.Holders.Newest == newest && facts.Holders.Running == running
+            && facts.Holders.Values.Select(held => (held.Value, held.Holders)).SequenceEqual(camps));
     }
 
     private static string All(int running, long value) => running switch
@@ -200,27 +221,70 @@ internal sealed class ValueNarrator(IClusterFacts facts)
     private static ColoredText[] NameCamps(IReadOnlyList<ValueCensus.HeldValue> values) =>
     [
         .. values.OrderBy(held => held.Slot).Take(MaxNamed).Select((held, place) => new ColoredText(
-            (place == 0 ? Quantity.Holders(held.Holders, held.Value)
-                : Invariant($"{Quantity.Of(held.Holders, "has", "have")} {held.Value}"))
-            + (place == values.Count - 1 ? "." : place == MaxNamed - 1 ? ", and so on." : ","),
-            ToneOf(held.Slot))),
+            NameCamp(held, place) + NameWriter(held, values) + MarkAfter(place, values.Count), ToneOf(held.Slot))),
     ];
+
+    // Two sets of the same number are two values.
+    private static string NameWriter(ValueCensus.HeldValue held, IReadOnlyList<ValueCensus.HeldValue> values) =>
+        values.Count(other => other.Value == held.Value) > 1 ? $" from {held.Writer}" : "";
+
+    private static string NameCamp(ValueCensus.HeldValue held, int place) => place == 0
+        ? Quantity.Holders(held.Holders, held.Value)
+        : Invariant($"{Quantity.Of(held.Holders, "has", "have")} {held.Value}");
+
+    private static string MarkAfter(int place, int camps) => (place + 1) switch
+    {
+        var named when named == camps => ".",
+        MaxNamed => ", and so on.",
+        _ => ",",
+    };
+
+    private void SayGeneration(StageSentence request, long generation, RemarkLog log)
+    {
+        if (generation != _generation.Number)
+        {
+            var detail = Invariant($"It gets generation {generation}, but a newer one exists.");
+            var isBehind = Requested.And(facts => facts.Holders.Newest.Number > generation);
+            log.Amend(request with { Detail = detail }, isBehind);
+            return;
+        }
+
+        var isNewest = Requested.And(facts => facts.Holders.Newest.Number == generation);
+        if (_sets.Count > 1 && facts.TieBreak != TieBreak.Sum)
+        {
+            var detail = Invariant($"{(_sets.Count == 2 ? "Both" : "All")} get generation {generation}.");
+            log.Amend(new StageSentence(NameSets(_sets, "Clients set"), detail), isNewest);
+            return;
+        }
+
+        log.Amend(request with { Detail = Invariant($"The generation rises to {generation}.") }, isNewest);
+    }
 
     private StageSentence DescribeStart(int running)
     {
-        var (known, value) = (0, 0L);
+        var known = 0;
+        var value = 0L;
         for (var index = 0; index < facts.NodeCount; index++)
         {
             var id = new NodeId(index);
             if (facts.ProcessOf(id) is ProcessState.Running or ProcessState.Paused && facts.ValueOf(id) is { } held)
             {
-                (known, value) = (known + 1, held.Value);
+                known++;
+                value = held.Value;
             }
         }
 
-        return running == 0 && facts.ProcessOf(new NodeId(0)) != ProcessState.Unknown ? new("No node runs.", Tone.Plain)
-            : known == 0 ? StageSentence.None
-            : new(known == running ? All(running, value) : $"{Quantity.Holders(known, value)}.", Tone.Plain);
+        if (running == 0 && facts.ProcessOf(new NodeId(0)) != ProcessState.Unknown)
+        {
+            return new("No node runs.", Tone.Plain);
+        }
+
+        if (known == 0)
+        {
+            return StageSentence.None;
+        }
+
+        return new(known == running ? All(running, value) : $"{Quantity.Holders(known, value)}.", Tone.Plain);
     }
 
     private string CostOf(Instant at, long winner)
@@ -230,17 +294,24 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             return Invariant($"It won the tie-break, and {loser.Value} is lost.");
         }
 
-        return _sets.IsEmpty || at <= _setAt ? ""
-            : facts.RoundOf(_setAt, at) is { } rounds && facts.ValueMessages - _messagesAtSet is { } messages
-                ? $"That took {Quantity.Of(rounds, "round")} and {Quantity.Of(messages, "message")}."
-                : $"That took {Quantity.Of(at - _setAt)}.";
+        if (_sets.IsEmpty || at <= _setAt)
+        {
+            return "";
+        }
+
+        return facts.RoundOf(_setAt, at) is { } rounds && facts.ValueMessages - _messagesAtSet is { } messages
+            ? $"That took {Quantity.Of(rounds, "round")} and {Quantity.Of(messages, "message")}."
+            : $"That took {Quantity.Of(at - _setAt)}.";
     }
 
     private void Begin(Generation generation)
     {
         _generation = generation;
         _sets = [];
-        (_learned, _ending, _round) = (null, null, 0);
-        (_isTieSaid, _isTieWon) = (false, false);
+        _learned = null;
+        _ending = null;
+        _round = 0;
+        _isTieSaid = false;
+        _isTieWon = false;
     }
 }

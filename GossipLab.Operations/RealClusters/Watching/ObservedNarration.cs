@@ -37,6 +37,9 @@ public sealed class ObservedNarration : IClusterFacts
     public IReadOnlyList<FlightMark> Messages => _messages;
 
     /// <inheritdoc/>
+    public Instant Now => _cluster.Now;
+
+    /// <inheritdoc/>
     public int NodeCount => _cluster.NodeCount;
 
     /// <inheritdoc/>

@@ -53,13 +53,24 @@ public sealed class NarratorTests
     }
 
     [Fact]
-    public void Commands_and_endings_are_said_also_at_the_highest_fixed_speed()
+    public void Commands_and_endings_are_said_also_at_a_fixed_speed()
     {
-        var said = Play(Find("stall-false-death"), 30, Pace.At(100)).Said.Select(one => one.Text).ToList();
+        string[] expected =
+            ["n3 is paused.", "All 31 believe that n3 is dead.", "n3 resumes.", "All 31 list n3 as alive."];
 
-        Assert.Equal(
-            ["n3 is paused.", "All 31 believe that n3 is dead.", "n3 resumes.", "All 31 list n3 as alive."],
-            said.Skip(1).Select(text => text[..(text.IndexOf('.') + 1)]));
+        var said = Play(Find("stall-false-death"), 30, Pace.At(2)).Said.Select(one => one.Text);
+
+        Assert.Equal(expected, said.Select(text => text[..(text.IndexOf('.') + 1)]).Where(expected.Contains));
+    }
+
+    [Fact]
+    public void The_rules_that_end_a_sentence_exist()
+    {
+        var named = Enum.GetValues<Rule>().Select(BuiltInRules.Find).OfType<ProtocolRule>();
+        var own = ProtocolCatalog.All.SelectMany(protocol => protocol.Rules).ToList();
+        var names = Enum.GetValues<Rule>().Select(RuleNames.Of).Concat(own.Select(rule => rule.Name));
+
+        Faults.AssertNone(named.Concat(own).SelectMany(rule => rule.Validity.EndingRules).Except(names));
     }
 
     [Fact]

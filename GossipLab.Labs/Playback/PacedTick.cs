@@ -1,0 +1,78 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Playback.Frames;
+using GossipLab.Labs.Playback.Narration;
+
+namespace GossipLab.Labs.Playback;
+
+/// <summary>One tick of a run at a watchable or narrated pace: time waits for the sentence.</summary>
+/// <param name="Run">The run.</param>
+/// <param name="Pace">The pace.</param>
+/// <param name="Caption">What the caption asks of it.</param>
+/// <param name="Until">The end of the playback; <see cref="Instant.Max"/> for none.</param>
+internal readonly record struct PacedTick(LabRun Run, Pace Pace, CaptionState Caption, Instant Until)
+{
+    private static readonly TimeSpan Microsecond = TimeSpan.FromMicroseconds(1);
+
+    /// <summary>Advances the run. The tick ends early at the moment of a reason to slow down.</summary>
+    /// <param name="wall">The wall-clock time since the last tick.</param>
+    /// <param name="mayWork">Returns whether the tick may take another event.</param>
+    /// <returns>Whether the run came as far as the pace allows.</returns>
+    public bool Play(TimeSpan wall, Func<bool> mayWork)
+    {
+        var run = Run;
+        var end = FindEnd(wall);
+        var watchedUntil = run.SendCauses.WatchedUntil;
+        var awaitsMessage = Pace.Kind == PaceKind.Watchable && run.WatchedFlights().Count == 0;
+        var notable = run.Narrator.Log.LastNotable;
+        bool IsCalm() => run.Narrator.Log.LastNotable == notable
+            && (!awaitsMessage || run.SendCauses.WatchedUntil == watchedUntil);
+
+        // The events of one moment stay together.
+        var isDone = run.TakeEventsWhile(end, () => mayWork() && (IsCalm() || run.Cluster.NextDue == run.Cluster.Now));
+        if (isDone && IsCalm())
+        {
+            run.History.RunUntil(end);
+        }
+
+        return isDone;
+    }
+
+    private Instant FindEnd(TimeSpan wall)
+    {
+        var now = Run.Cluster.Now;
+        var speed = Pace.Kind == PaceKind.Watchable
+            ? Pacing.SpeedFor(ReadState(), Run.WatchedFlights())
+            : Pacing.NarratedSpeedFor(ReadState(), Pace.Speed);
+        if (speed == 0)
+        {
+            return now;
+        }
+
+        var end = Earlier(now + Pacing.Advance(wall, speed), Until);
+        var command = Run.Cluster.NextCommandDue;
+        if (Caption == CaptionState.Idle || command <= now)
+        {
+            return end;
+        }
+
+        return Earlier(end, command - Microsecond);
+    }
+
+    private PaceState ReadState()
+    {
+        var narrator = Run.Narrator;
+        var hasCommand = Run.Cluster.NextCommandDue < Until;
+        return new PaceState
+        {
+            Caption = Caption,
+            IsOpen = narrator.IsOpen,
+            HasTimer = narrator.HasTimer,
+            HasCommand = hasCommand,
+            HasPlan = hasCommand || Until < Instant.Max,
+            IsLarge = Run.Cluster.NodeCount > FrameBuilder.MaxLabelled,
+            Silence = Run.Cluster.Now - narrator.Log.ChangedAt,
+        };
+    }
+
+    private static Instant Earlier(Instant one, Instant other) => one < other ? one : other;
+}

@@ -1,0 +1,244 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Playback;
+using GossipLab.Simulation.Engine;
+using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
+
+namespace GossipLab.Tests.Services.Labs.Narration;
+
+/// <summary>
+/// Reads a caption as a student does, and compares each of its claims with the nodes and the network. It knows nothing
+/// of the narrator's conditions. Words that it does not know count as false.
+/// </summary>
+internal sealed class CaptionJudge
+{
+    private const string Node = @"n(\d+)";
+    private const string Count = @"(-?\d[\d,]*)";
+    private const string Share = $@"(?:(All|Both|The other|The only) ?(?:{Count}|others|node)?|{Count} of {Count})";
+
+    // Explanations and reports of the past, which no later state contradicts.
+    private const string Timeless = @"Nobody is told about a crash|To the others this looks like a crash"
+        + @"|It tells the others before it stops|No message crosses it|They reach only each other"
+        + @"|Lost messages stay lost|That took .*|The restart was too quick to be noticed|The higher incarnation won"
+        + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+|Each node waits for its own timeout"
+        + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
+        + @"|It can refute until a timer runs out|, and so on"
+        + @"|^(?:A client sets|Clients set) \d+ at n\d+(?: and \d+ at n\d+)*";
+
+    private readonly LabRun _run;
+    private readonly List<(Regex Words, Func<int[], bool> Holds)> _claims = [];
+
+    // The member of the last claim, for "it".
+    private int _member;
+
+    public CaptionJudge(LabRun run)
+    {
+        _run = run;
+        AddCommands();
+        AddValues();
+        AddEvents();
+        AddBeliefs(run.Options.Protocol?.Words ?? MemberWords.Default);
+        Add(Timeless, _ => true);
+    }
+
+    private SimulatedCluster Cluster => _run.Cluster;
+
+    private TimeSpan Latency => Cluster.Network.Latency.Base;
+
+    private IEnumerable<int> Up => Enumerable.Range(0, Cluster.NodeCount).Where(node => Process(node).IsUp);
+
+    private IEnumerable<int> Members => Up.Where(node => !Process(node).HasLeft);
+
+    private long Newest => Members.Select(GenerationOf).DefaultIfEmpty().Max();
+
+    /// <summary>Returns the words of a caption that are false now, or unknown; null if all are true.</summary>
+    public string? FindFalse(string caption)
+    {
+        var rest = caption;
+        foreach (var (words, holds) in _claims)
+        {
+            foreach (Match claim in words.Matches(rest))
+            {
+                if (!holds(NumbersOf(claim)))
+                {
+                    return claim.Value;
+                }
+            }
+
+            rest = words.Replace(rest, "");
+        }
+
+        return rest.Any(char.IsLetterOrDigit) ? $"unknown words: {rest}" : null;
+    }
+
+    private static int[] NumbersOf(Match claim) =>
+    [
+        .. claim.Groups.Values.Skip(1).Where(group => group.Success).Select(group => group.Value switch
+        {
+            "All" => -1,
+            "Both" => -2,
+            "The other" or "The only" => -3,
+            var digits => int.Parse(digits, NumberStyles.Number, CultureInfo.InvariantCulture),
+        }),
+    ];
+
+    // Takes the numbers that Share has matched.
+    private static bool IsShare(int[] numbers, int part, int whole) => numbers switch
+    {
+        [-1, var all] => part == all && whole == all,
+        [-2] => part == 2 && whole == 2,
+        [-3] => part == 1 && whole == 1,
+        [var some, var all] => part == some && whole == all,
+        _ => false,
+    };
+
+    private void Add(string words, Func<int[], bool> holds) => _claims.Add((new Regex(words), holds));
+
+    private void AddCommands()
+    {
+        Add($"{Node} is killed", n => !Process(n[0]).IsUp);
+        Add($"{Count} nodes are killed", n => Cluster.NodeCount - Up.Count() >= n[0]);
+        Add($"{Count} nodes start", n => Up.Count() >= n[0]);
+        Add($"{Node} is paused", n => Process(n[0]) is { IsUp: true, IsPaused: true });
+        Add($@"{Node} (?:starts|restarts with .*? disk)\. It has {Count} and asks n\d+ to let it join",
+            n => Runs(n[0]) && ValueOf(n[0]) == n[1]);
+        Add($@"{Node} (?:resumes|starts|restarts with .*? disk)(?:\. It asks n\d+ to let it join)?", n => Runs(n[0]));
+        Add($"{Node} leaves", n => Process(n[0]).HasLeft);
+        Add($"{Node} becomes slow: it needs .*? for each message", n => Process(n[0]).ProcessingDelay > TimeSpan.Zero);
+        Add($"{Node} is fast again", n => Process(n[0]).ProcessingDelay == TimeSpan.Zero);
+        Add($"{Node} now loses .*? of its messages", n => Cluster.Network.NodeLoss.ContainsKey(n[0]));
+        Add($@"A partition cuts off {Node}(?: and {Node})?",
+            n => Cluster.Network.Partitions.Any(partition => partition.Side.SetEquals(n)));
+        Add($"A partition cuts off {Count} nodes",
+            n => Cluster.Network.Partitions.Any(partition => partition.Side.Count == n[0]));
+        Add("The partition ends|The network is healed", _ => Cluster.Network.Partitions.Count == 0);
+        Add($"The link (?:between|from) {Node} (?:and|to) {Node} is cut",
+            n => Cluster.Network.Links.GetValueOrDefault((n[0], n[1])).IsCut);
+        Add($"The network changes: latency {Count} ms to .*", n => Latency.TotalMilliseconds == n[0]);
+        Add($"The network changes: latency {Count} s to .*", n => Latency.TotalSeconds == n[0]);
+        Add($"The network now loses {Count} ?% of all packets",
+            n => Math.Round(100 * Cluster.Network.Loss.Value) == n[0]);
+    }
+
+    private void AddValues()
+    {
+        Add($"{Share} (?:nodes? )?(?:has|have) {Count}",
+            n => IsShare(n[..^1], Holders(n[^1]), Members.Count()));
+        Add($"{Count} (?:nodes? )?(?:has|have) (?:the value )?{Count} from {Node}",
+            n => Members.Count(node => ValueOf(node) == n[1] && StoredAt(node).Writer.Index == n[2]) == n[0]);
+        Add($"{Count} (?:nodes? )?(?:has|have) (?:the value )?{Count}", n => Holders(n[1]) == n[0]);
+        Add($"(?:The generation rises to|(?:Both|All) get generation|They share generation) {Count}",
+            n => Newest == n[0]);
+        Add("Most messages are redundant now", _ => !_run.IsPushMode || Members.Any(IsPushing));
+        Add("They have all stopped pushing it", _ => !Members.Any(IsPushing));
+        Add($"It gets generation {Count}, but a newer one exists", n => Newest > n[0]);
+        Add($"It won the tie-break, and {Count} is lost", n => Holders(n[0]) == 0);
+        Add("The generations are equal, so this stays until the next set",
+            _ => Members.All(node => GenerationOf(node) == Newest));
+        Add($"{Node} refuses {Count}: its own value has generation {Count}, too",
+            n => ValueOf(n[0]) != n[1] && GenerationOf(n[0]) == n[2]);
+        Add($@"{Node} takes {Count}: the generations are equal, and \d+ wins the tie-break",
+            n => ValueOf(n[0]) == n[1]);
+        Add($@"{Node} keeps \d+ beside its own value: both have generation {Count}", n => GenerationOf(n[0]) == n[1]);
+        Add($@"{Node} learns {Count}(?: from n\d+)?\. Generation \d+ is higher than its own",
+            n => ValueOf(n[0]) == n[1]);
+        Add($"{Node} asks for a majority before it sets the value", n => IsWriting(n[0]));
+        Add($"{Node} (?:refuses|cannot confirm) the set(?:: no majority answered)?", n => Runs(n[0]));
+    }
+
+    private void AddEvents()
+    {
+        Add($@"{Node} gets no answer from {Node}: it asks other nodes to ping n\d+", n => Runs(n[0]));
+        Add($"{Node} answers (?:after all|over TCP): {Node} does not suspect it",
+            n => Runs(n[0]) && Belief(n[1], n[0]) == MemberState.Alive);
+        AddBelief($@"{Node} suspects {Node}: a timer starts, and n\d+ tells the others", MemberState.Suspect);
+        Add($"{Node} confirms the suspicion: the wait gets shorter", _ => _run.Beliefs.Suspicions > 0);
+        AddBelief($"{Node} declares {Node} dead(?:: its timer ran out)?", MemberState.Dead);
+        Add($"{Node} refutes: it is alive, and raises its incarnation to {Count}",
+            n => Runs(n[0]) && Cluster.Node(new NodeId(n[0])).Detector?.Incarnation.Number == n[1]);
+        AddBelief($"{Node} tries to reconnect to {Node}, which it believes dead", MemberState.Dead);
+        AddBelief($"{Node} receives no heartbeats from {Node} and believes it dead", MemberState.Dead);
+
+        AddBelief($@"{Node} receives no pong from {Node} and flags it as ""fail\?""", MemberState.Suspect);
+        AddBelief($@"{Node} counts a majority against {Node} and flags it as ""fail""", MemberState.Dead);
+        Add($"{Node} answers again: {Node} keeps the flag until it is two node timeouts old",
+            n => Runs(n[0]) && Belief(n[1], n[0]) == MemberState.Dead);
+        Add($"CLUSTERDOWN: {Node} refuses writes", n => RefusesWrites(n[0]));
+        Add($"{Node} accepts writes again", n => !RefusesWrites(n[0]));
+
+        AddBelief($"{Node} receives no heartbeat response from {Node} and records it as unreachable", MemberState.Dead);
+        Add($"{Node} believes what the gossip of {Node} says about {Node}",
+            n => Belief(n[0], n[2]) == Belief(n[1], n[2]));
+        Add($"Split-brain resolver: {Node} downs {Node} for good", n => n[0] == n[1] || !ListsAsAlive(n[0], n[1]));
+        Add($"{Node} is no longer a member: it shuts down", n => !Process(n[0]).IsUp);
+
+        AddBelief($"{Node} sees no new version of {Node} for too long and marks it DOWN", MemberState.Dead);
+        Add($"{Node} notices that it was paused: it marks nobody DOWN for 5 s",
+            n => Runs(n[0]) && Up.All(other => other == n[0] || ListsAsAlive(n[0], other)));
+    }
+
+    private void AddBelief(string words, MemberState state) =>
+        Add(words, n => Process(n[0]).IsUp && Belief(n[0], n[1]) == state);
+
+    private void AddBeliefs(MemberWords words)
+    {
+        Add($"{Share} knows? that {Node} is dead", n => AreBelieving(n, MemberState.Dead) && !Process(n[^1]).IsUp);
+        foreach (var state in Enum.GetValues<MemberState>())
+        {
+            var verbs = new[] { words.Of(state).Singular, words.Of(state).Plural }
+                .Select(verb => Regex.Escape(verb.Replace("{subject}", "@")).Replace("@", Node));
+            Add($"{Share} (?:{string.Join('|', verbs)})", n => AreBelieving(n, state));
+        }
+
+        Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
+        Add(@"But (?:it|n\d+) still runs", _ => Runs(_member));
+        Add("The others have not heard yet",
+            _ => Up.Where(node => node != _member).DistinctBy(node => Belief(node, _member)).Count() > 1);
+        Add($"No other node is known to list {Node}",
+            n => Up.All(node => node == n[0] || Belief(node, n[0]) is null));
+    }
+
+    private bool AreBelieving(int[] numbers, MemberState state)
+    {
+        _member = numbers[^1];
+        var others = Up.Where(node => node != _member).ToList();
+        return IsShare(numbers[..^1], others.Count(node => Belief(node, _member) == state), others.Count);
+    }
+
+    private NodeCondition Process(int node) => Cluster.Condition(new NodeId(node));
+
+    private bool Runs(int node) => Process(node) is { IsUp: true, IsPaused: false };
+
+    private VersionedValue StoredAt(int node) => Cluster.Node(new NodeId(node)).Store.Current;
+
+    private long ValueOf(int node) => StoredAt(node).Value;
+
+    private long GenerationOf(int node) => StoredAt(node).Generation.Number;
+
+    private bool IsPushing(int node) => StoredAt(node).Generation == Cluster.Census.Newest
+        && Cluster.Node(new NodeId(node)).IsSpreading;
+
+    // Of the newest generation. A node may keep several values of it.
+    private int Holders(long value) => Newest == 0
+        ? Members.Count(node => ValueOf(node) == value)
+        : Cluster.Census.Values.Where(held => held.Value == value).Sum(held => held.Holders);
+
+    private bool IsWriting(int node) => Times("Value.Quorum.Asked", node)
+        > Times("Value.Set", node) + Times("Value.Quorum.Missed", node);
+
+    private MemberState? Belief(int observer, int member) =>
+        MemberBeliefs.StateOf(Cluster.Node(new NodeId(observer)), new NodeId(member));
+
+    private bool ListsAsAlive(int observer, int member) => Belief(observer, member) == MemberState.Alive;
+
+    private bool RefusesWrites(int node) => Times("Redis.ClusterDown", node) > Times("Redis.ClusterOk", node);
+
+    private long Times(string name, int node)
+    {
+        var rule = Cluster.Protocol?.Rules.FirstOrDefault(own => own.Name == name)?.Id
+            ?? Enum.GetValues<Rule>().Single(named => RuleNames.Of(named) == name);
+        return _run.Observations.Statistics.At(rule, new NodeId(node)).Count;
+    }
+}

@@ -1,0 +1,172 @@
+using System.Text.RegularExpressions;
+using GossipLab.Core.Primitives;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Narration;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Stories;
+using GossipLab.Tests.TestKit;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+
+namespace GossipLab.Tests.Services.Labs.Narration;
+
+/// <summary>A caption is true while it is shown. The output of a test is what a student reads.</summary>
+public sealed partial class TrueCaptionTests(ITestOutputHelper output)
+{
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MaxStepTime = TimeSpan.FromSeconds(90);
+    private static readonly LessonCatalog Catalog = new();
+
+    public static TheoryData<string> Courses => [.. Catalog.Stories.Concat(Catalog.All).Select(course => course.Slug)];
+
+    public static TheoryData<string, double> RunsAndSpeeds => new MatrixTheoryData<string, double>(
+        ["simultaneous-sets", "false-suspicion", "stall-false-death", "partition-heal", "slow-node"], [1, 16, 100]);
+
+    [Theory]
+    [MemberData(nameof(Courses))]
+    public void Every_step_at_its_own_pace_shows_true_captions_and_its_commands_when_they_happen(string slug)
+    {
+        var course = Catalog.Find(slug)!; // From the catalog.
+
+        Faults.AssertNone(ScenesOf(course).SelectMany(shown => FaultsOf(shown.Name, shown.Scene)));
+    }
+
+    [Theory]
+    [MemberData(nameof(RunsAndSpeeds))]
+    public void A_run_at_a_fixed_speed_shows_true_captions_and_no_command_late(string name, double speed) =>
+        Faults.AssertNone(FaultsOf(name, MinuteOf(name, speed)));
+
+    /// <summary>Views are fewer than frames. Only a running count may wait for the next one.</summary>
+    [Theory]
+    [MemberData(nameof(RunsAndSpeeds))]
+    public void A_lab_replaces_a_caption_with_the_frame_that_makes_it_false(string name, double speed)
+    {
+        var time = new FakeTimeProvider();
+        var host = new LabHost(new LabLimits { ParkAfter = TimeSpan.FromHours(1) }, time, NullLogger.Instance);
+        using var lab = new LabLoop(MinuteOf(name, speed), new LabStart(), host);
+        var judge = new CaptionJudge(lab.Player.Run);
+        var faults = new List<string>();
+
+        while (lab.Player.IsPlaying)
+        {
+            time.Advance(Tick / 2);
+            lab.Tick(Tick / 2);
+            if (judge.FindFalse(lab.View.Sentence.Text) is { } words && !RunningCount().IsMatch(words))
+            {
+                faults.Add($"{lab.Player.Run.Cluster.Now.Seconds} s: {lab.View.Sentence.Text} [false: {words}]");
+            }
+        }
+
+        Faults.AssertNone(faults);
+    }
+
+    private static Scene MinuteOf(string name, double speed) => new(ScenarioLibrary.Find(name)!.Scenario) // It exists.
+    {
+        End = Instant.FromMilliseconds(60_000),
+        Pace = Pace.At(speed),
+    };
+
+    private static IEnumerable<(string Name, Scene Scene)> ScenesOf(Lesson course) =>
+        course.Story is { } story ? ScenesOf(story) : course.Steps.SelectMany(
+            (step, index) => ScenesOf(step, $"{course.Number}.{index + 1}"));
+
+    // With the optional steps.
+    private static IEnumerable<(string Name, Scene Scene)> ScenesOf(Story story)
+    {
+        var run = new StoryRun();
+        foreach (var (index, step) in story.Steps.Index())
+        {
+            var played = run.Play(step, step.SuggestedNode);
+            yield return ($"story {index + 1}", new Scene(played.Scenario) { Start = played.Start, End = played.End });
+        }
+    }
+
+    private static IEnumerable<(string Name, Scene Scene)> ScenesOf(LessonStep step, string name)
+    {
+        var attempt = new LessonAttempt(step, step.Scenario);
+        return attempt.SceneNames.Select((option, index) => ($"{name} {option}".Trim(), attempt.SceneAt(index)));
+    }
+
+    // Plays as a recording does, with a virtual wall clock, and stops after each tick.
+    private static IEnumerable<(TimeSpan Wall, CaptionWriter Captions)> Play(LabPlayer player)
+    {
+        player.Continue(WorkBudget.OfEvents(long.MaxValue));
+        var narrator = player.Run.Narrator;
+        var captions = new CaptionWriter();
+        captions.Skip(narrator);
+        for (var wall = TimeSpan.Zero; ; wall += Tick)
+        {
+            captions.Update(narrator, wall, isPaused: !player.IsPlaying);
+            yield return (wall, captions);
+            if (!player.IsPlaying)
+            {
+                yield break;
+            }
+
+            player.Caption = captions.StateAt(narrator, wall);
+            player.Advance(Tick, WorkBudget.OfEvents(long.MaxValue));
+        }
+    }
+
+    private static IEnumerable<Instant> TimesOf(TimedCommand timed) =>
+        timed.Command is PauseNode { Duration: { } pause } ? [timed.At, timed.At + pause] : [timed.At];
+
+    private List<string> FaultsOf(string name, Scene scene)
+    {
+        var player = new LabPlayer(scene, new LabStart());
+        var run = player.Run;
+        var start = scene.Start ?? Instant.Zero;
+        var judge = new CaptionJudge(run);
+        var commands = scene.Scenario.Commands.SelectMany(TimesOf).ToHashSet();
+        var unannounced = commands.Where(at => at > start && at < scene.End).ToHashSet();
+        var faults = new List<string>();
+        var before = (Now: start, Text: "", Count: 0);
+        output.WriteLine($"# {name}: {scene.Pace}");
+        foreach (var (wall, captions) in Play(player))
+        {
+            var now = (run.Cluster.Now, captions.Sentence.Text, captions.Count);
+            var line = $"{wall.TotalSeconds,5:0.0} {now.Now.Seconds,8:0.000}  {now.Text}";
+            if (now != before && judge.FindFalse(now.Text) is { } words)
+            {
+                faults.Add($"{name} {line} [false: {words}]");
+            }
+
+            if (now.Count != before.Count || now.Now == scene.End)
+            {
+                output.WriteLine(line);
+            }
+
+            if (CommandWords().IsMatch(now.Text) && wall > TimeSpan.Zero && now.Text != before.Text)
+            {
+                var happened = commands.Where(at => at >= before.Now && at <= now.Now).ToList();
+                unannounced.ExceptWith(happened);
+                if (happened.Count == 0 && now.Count != before.Count && now.Now < scene.End)
+                {
+                    faults.Add($"{name} {line} [late]");
+                }
+            }
+
+            before = now;
+            if (wall > MaxStepTime)
+            {
+                return [.. faults, $"{name} {line} [too long]"];
+            }
+        }
+
+        // At a fixed speed, the next command may come within the same tick.
+        if (scene.Pace.Kind != PaceKind.Fixed)
+        {
+            faults.AddRange(unannounced.Select(at => $"{name}: the command at {at.Seconds} s was not announced"));
+        }
+
+        return faults;
+    }
+
+    [GeneratedRegex(@"^(A client|Clients|A partition|The (partition|network|link)|\d+ nodes (are killed|start)"
+        + @"|n\d+ (is killed|is paused|is fast|resumes|starts|restarts|leaves|becomes slow|now loses))")]
+    private static partial Regex CommandWords();
+
+    [GeneratedRegex(@"^\d+ (of \d+|nodes? ha|ha)")]
+    private static partial Regex RunningCount();
+}
