@@ -27,8 +27,8 @@ public abstract class StoryCourse : Course
     public override string Choices
     {
         get => string.Join(',', Story.Steps.Index()
-            .Where(one => one.Item.IsOptional ? _isTaken[one.Index] : _chosen[one.Index] != one.Item.SuggestedNode)
-            .Select(one => FormattableString.Invariant($"{one.Index + 1}{_chosen[one.Index]}")));
+            .Where(one => one.Item.IsOptional ? _isTaken[one.Index] : ChosenAt(one.Index) != one.Item.SuggestedNode)
+            .Select(one => FormattableString.Invariant($"{one.Index + 1}{ChosenAt(one.Index)}")));
         set
         {
             var parts = (value ?? "").Split(',', Story.Steps.Count + 1);
@@ -62,7 +62,7 @@ public abstract class StoryCourse : Course
     protected abstract StoryOutcome? Outcome { get; }
 
     // The state at the start of the step, with the node that the step is about.
-    private StoryState Before => _chosen[Index] is { } node ? StateBefore with { Node = node } : StateBefore;
+    private StoryState Before => ChosenAt(Index) is { } node ? StateBefore with { Node = node } : StateBefore;
 
     /// <inheritdoc/>
     public override bool IsLeftOut(int index) => !_isTaken[index];
@@ -108,11 +108,31 @@ public abstract class StoryCourse : Course
     /// <summary>Returns how a terminal reaches a node.</summary>
     protected abstract NodeAccess AccessTo(NodeId node);
 
-    /// <summary>Returns the node that a step is about; null for that of the previous step.</summary>
-    protected NodeId? ChosenAt(int index) => _chosen[index];
+    /// <summary>
+    /// Returns the node that a step is about; null for that of the previous step. While the optional step that adds a
+    /// chosen node is left out, the suggested node takes its place.
+    /// </summary>
+    protected NodeId? ChosenAt(int index)
+    {
+        var number = _chosen[index]?.Index;
+        var isLeftOut = number >= CountNodesBefore(index, step => _isTaken[step])
+            && number < CountNodesBefore(index, _ => true);
+        return isLeftOut ? Story.Steps[index].SuggestedNode : _chosen[index];
+    }
 
     /// <summary>Leaves out the open step, if it is optional, until the reader presses its button again.</summary>
     protected void LeaveOut() => _isTaken[Index] = !Step.IsOptional;
+
+    private int CountNodesBefore(int index, Func<int, bool> isTaken)
+    {
+        var count = 0;
+        foreach (var step in Enumerable.Range(0, index).Where(isTaken).Select(earlier => Story.Steps[earlier]))
+        {
+            count = (step.NewCluster?.Nodes ?? count) + step.Commands.Count(given => given.Command is AddNode);
+        }
+
+        return Story.Steps[index].NewCluster?.Nodes ?? count;
+    }
 }
 
 /// <summary>What a step of a story does to its cluster.</summary>

@@ -97,6 +97,21 @@ public sealed class SimulatedStoryTests
         Assert.Equal(4, lab.View.Nodes);
     }
 
+    [Fact]
+    public async Task A_chosen_node_gives_way_to_the_suggested_one_while_the_step_that_adds_it_is_left_out()
+    {
+        await using var lab = LabRig.Open();
+        var player = Open(lab, "7,8n5");
+
+        await player.SendAsync(new GoTo(new(MoreNodesStep)));
+        await player.SendAsync(new GoTo(new(KillStep)));
+        Assert.Equal(("Kill n3", ""), (player.Slide.Next?.Label, player.Slide.Position.Choices));
+        await FinishAsync(player, MoreNodesStep);
+        await player.SendAsync(new GoTo(new(KillStep)));
+
+        Assert.Equal(("Kill n5", "7,8n5"), (player.Slide.Next?.Label, player.Slide.Position.Choices));
+    }
+
     [Theory]
     [InlineData("7,8n6", "7,8n6", 8)]
     [InlineData("8n0,x,99n1,2n1,8n77", "8n0", 4)]
