@@ -13,6 +13,21 @@ public sealed class StoryJourneys(BrowserFixture browser)
     private static readonly Story Story = new LessonCatalog().Stories[0].Story!;
 
     [Fact]
+    public async Task The_address_keeps_a_choice_as_soon_as_the_reader_has_made_it()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/story/one-value/7");
+        await visit.Find("story-action").ClickAsync();
+        await Expect(visit.Page).ToHaveURLAsync($"{browser.Server.Address}story/one-value/7?chose=7");
+        await visit.Find("story-next").ClickAsync();
+        await Expect(visit.Find("story-action")).ToHaveTextAsync("Kill n3");
+
+        await visit.Page.ReloadAsync();
+
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-nodes", "8");
+    }
+
+    [Fact]
     public async Task Ten_clicks_apart_from_Next_lead_from_home_to_the_end()
     {
         await using var visit = await browser.VisitAsync();

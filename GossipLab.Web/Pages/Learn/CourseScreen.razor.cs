@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
@@ -15,6 +16,7 @@ using GossipLab.Web.Features.Why;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
 using MudBlazor;
 
 namespace GossipLab.Web.Pages.Learn;
@@ -41,6 +43,8 @@ public sealed partial class CourseScreen(
     private RealStory? _real;
     private BeliefSnapshot? _beliefs;
     private IDisposable? _subscription;
+    private string _path = "";
+    private string _written = "";
 
     [Parameter, EditorRequired]
     public Lesson Lesson { get; set; } = null!;
@@ -71,6 +75,9 @@ public sealed partial class CourseScreen(
     [Inject]
     private IDialogService Dialogs { get; set; } = null!;
 
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!;
+
     private string Chosen => _player?.Slide.Position.Choices ?? Choices ?? "";
 
     private bool MayStartProcesses => Lesson.Story is not null && visitor.IsTeacher && Clusters.Limits.MaxClusters > 0;
@@ -96,6 +103,8 @@ public sealed partial class CourseScreen(
 
     protected override async Task OnParametersSetAsync()
     {
+        _path = navigation.CurrentPath();
+        _written = Choices ?? "";
         if (_player.Slide.Index != Index)
         {
             await SendAsync(new CourseRequest.GoTo(new CoursePosition(Index)));
@@ -156,10 +165,24 @@ public sealed partial class CourseScreen(
             && Lab.View.Nodes <= BeliefPicture.MaxNodes ? await Lab.ReadBeliefsAsync() : null;
         _beliefs = ReferenceEquals(slide.Scene, _player.Slide.Scene) ? beliefs : null;
         StateHasChanged();
+        WriteAddress();
         if ((slide.Phase == SlidePhase.Done || slide.Story?.Step.IsOptional is true) && !Done.Contains(slide.Index))
         {
             await Finished.InvokeAsync(slide.Index);
         }
+    }
+
+    // The address keeps the reader's choices, so that a reload or a copy of it shows the same run.
+    private void WriteAddress()
+    {
+        if (Chosen == _written)
+        {
+            return;
+        }
+
+        _written = Chosen;
+        var address = navigation.GetUriWithQueryParameter(PageRoutes.ChoicesKey, Chosen is "" ? null : Chosen);
+        navigation.NavigateFromAsync(Js, _path, address, replace: true).Observe();
     }
 
     // In a story a click chooses the node of the step. In a lesson it selects one, which may be the answer.
