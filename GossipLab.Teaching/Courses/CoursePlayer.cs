@@ -21,6 +21,7 @@ public sealed class CoursePlayer
     private readonly CourseCursor _cursor;
     private Evaluator? _evaluator; // Used only by the pump of the lab.
     private volatile Slide _slide;
+    private volatile bool _hasShownScene; // Until then the lab has the run with which it was opened.
     private string? _delayedAction;
 
     /// <summary>Opens a step, and begins to show it in a lab.</summary>
@@ -49,8 +50,8 @@ public sealed class CoursePlayer
     /// <summary>What is shown, as of the last request or <see cref="UpdateAsync"/>.</summary>
     public Slide Slide => _slide;
 
-    /// <summary>The cluster on the stage; null before its first node has started.</summary>
-    public IClusterSession? Session => _slide.Scene is null ? _course.Cluster : Lab;
+    /// <summary>The cluster on the stage; null before its first node has started, or the lab has any scene.</summary>
+    public IClusterSession? Session => _slide.Scene is not null && _hasShownScene ? Lab : _course.Cluster;
 
     /// <summary>Why the lab has not carried out the last request; null if it has.</summary>
     public Refusal? Refusal { get; private set; }
@@ -80,7 +81,9 @@ public sealed class CoursePlayer
         lock (_gate)
         {
             var view = Lab.View;
-            _cursor.Note(Lab.IsShared ? _cursor.Scene : view.Scene, view.HasEnded);
+            var shown = Lab.IsShared ? _cursor.Scene : view.Scene;
+            _hasShownScene |= ReferenceEquals(shown, _cursor.Scene) && view.Status != LabStatus.Moving;
+            _cursor.Note(shown, view.HasEnded);
             Publish(ReferenceEquals(before.Scene, _cursor.Scene) ? counters : null);
             if (SceneClock is { } clock && _slide.Next is { Kind: SlideActionKind.NextScene, Id: var id }
                 && _delayedAction != id)

@@ -112,6 +112,18 @@ public sealed class SimulatedStoryTests
         Assert.Equal(("Kill n5", "7,8n5"), (player.Slide.Next?.Label, player.Slide.Position.Choices));
     }
 
+    [Fact]
+    public async Task The_stage_never_shows_the_run_with_which_the_lab_was_opened()
+    {
+        await using var lab = LabRig.Open(Lesson.FirstScenario);
+
+        var player = new CoursePlayer(Course.Of(Lesson), lab, new CoursePosition(KillStep));
+        var first = player.Session?.View.Nodes;
+        await player.Opened;
+
+        Assert.Equal((4, 4), (first ?? 4, player.Session?.View.Nodes));
+    }
+
     [Theory]
     [InlineData("7,8n6", "7,8n6", 8)]
     [InlineData("8n0,x,99n1,2n1,8n77", "8n0", 4)]

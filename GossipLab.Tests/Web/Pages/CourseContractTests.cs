@@ -198,6 +198,7 @@ public sealed class CourseContractTests : MudContext
         await page.WaitForElementAsync("[data-phase=waiting]");
         await page.InvokeAsync(() => Find(page, PageTestIds.EmbedPlay).ClickAsync(new()));
 
+        await page.WaitForStateAsync(page.HasComponent<Bunit.TestDoubles.Stub<StageHost>>);
         var stage = page.FindComponent<Bunit.TestDoubles.Stub<StageHost>>().Instance.Parameters;
         return await WatchAllAsync(page, (Lab)stage.Get(host => host.Session));
     }
