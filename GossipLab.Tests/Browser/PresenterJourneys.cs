@@ -244,6 +244,23 @@ public sealed class PresenterJourneys(BrowserFixture browser)
         Assert.Contains(visit.Errors, error => error.Contains("frame-ancestors"));
     }
 
+    [Fact]
+    public async Task Slides_that_are_opened_from_a_file_play_a_step_of_the_story()
+    {
+        var path = Path.Combine(Path.GetTempPath(), $"gossiplab-slides-{Guid.NewGuid():N}.html");
+        var shown = new Uri(browser.Server.Address, "/embed?lesson=one-value&step=5");
+        await using var file = new FileStream(path, FileMode.CreateNew, FileAccess.Write, FileShare.ReadWrite, 1,
+            FileOptions.DeleteOnClose);
+        var slides = $"<!doctype html><title>Slides</title><iframe src='{shown}' width='800' height='500'></iframe>";
+        await file.WriteAsync(System.Text.Encoding.UTF8.GetBytes(slides), TestContext.Current.CancellationToken);
+        await using var visit = await browser.VisitAsync();
+
+        await visit.Page.GotoAsync(new Uri(path).AbsoluteUri);
+        await visit.Page.FrameLocator("iframe").GetByTestId("embed-play").ClickAsync();
+
+        await Expect(visit.Page.FrameLocator("iframe").GetByTestId("embed")).ToHaveAttributeAsync("data-phase", "done");
+    }
+
     // Another port is another site.
     private static async Task<WebApplication> SlidesAsync(Uri shown)
     {

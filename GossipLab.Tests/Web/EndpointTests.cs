@@ -79,16 +79,17 @@ public sealed class EndpointTests(LabServer server)
     }
 
     [Theory]
-    [InlineData("/embed?s=hello", "frame-ancestors *")]
-    [InlineData("/embed/else", "frame-ancestors 'none'")]
-    [InlineData("/present", "frame-ancestors 'none'")]
-    [InlineData("/", "frame-ancestors 'none'")]
-    public async Task Other_sites_may_embed_only_the_embed_page(string path, string rule)
+    [InlineData("/embed?s=hello", true)]
+    [InlineData("/embed/else", false)]
+    [InlineData("/present", false)]
+    [InlineData("/", false)]
+    public async Task Other_sites_may_embed_only_the_embed_page(string path, bool mayEmbed)
     {
         using var answer = await _client.GetAsync(path, _cancel);
 
-        Assert.EndsWith(rule, Assert.Single(answer.Headers.GetValues("Content-Security-Policy")));
-        Assert.False(rule.EndsWith('*') && answer.Headers.Contains("X-Frame-Options"));
+        var rules = Assert.Single(answer.Headers.GetValues("Content-Security-Policy")).Split("; ");
+        Assert.Equal(mayEmbed ? [] : ["frame-ancestors 'none'"], rules.Where(rule => rule.StartsWith("frame-anc")));
+        Assert.False(mayEmbed && answer.Headers.Contains("X-Frame-Options"));
     }
 
     [Theory]

@@ -13,7 +13,7 @@ internal sealed class ContentSecurity
     /// <summary>The nonce that allows the inline scripts of this response.</summary>
     public string Nonce { get; } = Convert.ToBase64String(RandomNumberGenerator.GetBytes(16));
 
-    private string PolicyFor(bool isEmbed) => string.Join("; ",
+    private string Policy => string.Join("; ",
         "default-src 'self'",
         $"script-src 'self' 'nonce-{Nonce}'",
         "style-src 'self' 'unsafe-inline'",
@@ -23,8 +23,7 @@ internal sealed class ContentSecurity
         "worker-src 'self'",
         "object-src 'none'",
         "base-uri 'self'",
-        "form-action 'self'",
-        isEmbed ? "frame-ancestors *" : "frame-ancestors 'none'");
+        "form-action 'self'");
 
     /// <summary>
     /// Adds the headers when the response starts, because the error page begins with a cleared response.
@@ -40,7 +39,7 @@ internal sealed class ContentSecurity
                 context.RequestServices.GetRequiredService<ContentSecurity>().PolicyFor(isEmbed);
             if (isEmbed)
             {
-                // Antiforgery sets this header for every page. It cannot allow all sites; the policy above does.
+                // Antiforgery sets this header for every page. It cannot allow all sites.
                 headers.Remove("X-Frame-Options");
             }
 
@@ -50,4 +49,7 @@ internal sealed class ContentSecurity
         });
         return next(context);
     }
+
+    // "frame-ancestors *" would leave out slides that are opened from a file, so the embed page has no such rule.
+    private string PolicyFor(bool isEmbed) => isEmbed ? Policy : $"{Policy}; frame-ancestors 'none'";
 }
