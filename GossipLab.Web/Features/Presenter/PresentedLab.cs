@@ -26,12 +26,12 @@ public sealed class PresentedLab(Lab lab) : IPresentable
     public string Position => "";
 
     /// <inheritdoc/>
-    public string NextLabel => PresenterText.Next(Stride switch
+    public string NextLabel => Stride switch
     {
         StepKind.Event => UiText.Playback.Event,
         StepKind.Belief => UiText.Playback.Belief,
         _ => UiText.Playback.Round,
-    });
+    };
 
     /// <inheritdoc/>
     public string NextId => "";
