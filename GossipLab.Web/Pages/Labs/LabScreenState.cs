@@ -174,6 +174,7 @@ public sealed class LabScreenState(
             Snackbar.Add(ScenarioText.ActionsRemoved, Severity.Info, options =>
             {
                 options.Action = ScenarioText.Undo;
+                options.RequireInteraction = false; // By default a message with a button stays.
                 options.VisibleStateDuration = 15_000;
                 options.OnClick = _ => ShowAsync(link with { Scenario = whole }, before.Now);
             });
