@@ -11,7 +11,7 @@ using Microsoft.AspNetCore.Components.Web;
 
 namespace GossipLab.Web.Features.Timeline;
 
-/// <summary>The branches of a run, on the same scale as the timeline above.</summary>
+/// <summary>The branches of a run, each with the span of time that it has of its own.</summary>
 public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 {
     private const int MaxDrawn = 6;
@@ -29,10 +29,6 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 
     [Parameter, EditorRequired]
     public TimelineView Timeline { get; set; } = null!;
-
-    /// <summary>The end of the drawn time range.</summary>
-    [Parameter, EditorRequired]
-    public Instant End { get; set; }
 
     /// <summary>The number of comparisons requested by keyboard. A change starts a comparison.</summary>
     [Parameter]
@@ -116,10 +112,6 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 
     private static string TextOf(BranchView branch) =>
         branch.Parent is null ? branch.Name : TimelineText.Branch(branch.Name, TimeText.Of(branch.ForkedAt));
-
-    private string Left(Instant at) => Text(TimelinePlot.Percent(at, End));
-
-    private string Right(Instant at) => Text(100 - TimelinePlot.Percent(at, End));
 
     private static string Text(double percent) => string.Create(CultureInfo.InvariantCulture, $"{percent:0.###}%");
 }

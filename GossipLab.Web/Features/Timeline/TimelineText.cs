@@ -36,6 +36,8 @@ internal static class TimelineText
 
     public static string Seconds(Instant at) => FormattableString.Invariant($"{at.Seconds:#,0.###} s");
 
+    public static string Span(Instant from, Instant to) => $"{Seconds(from)} to {Seconds(to)}";
+
     public static string At(string moment, string edge) => $"{moment} of {edge}";
 
     public static string Replaying(string share) => $"Replaying: {share}";
