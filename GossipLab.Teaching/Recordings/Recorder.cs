@@ -99,7 +99,10 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
         var moments = run.Narration.Moments.Where(moment => moment.At >= start && !moment.IsMinor).Select(moment =>
             new RecordedMoment(frames.FindIndex(one => one.Ms >= moment.At.Milliseconds), run.Names.In(moment.Label)));
         return new RecordedPart(
-            part.Title, part.Text, part.Result, part.Places, !player.IsPlaying, [.. moments], frames);
+            part.Title, part.Text, part.Result, part.Places, !player.IsPlaying, [.. moments], frames)
+        {
+            ContinuesStep = part.ContinuesStep,
+        };
     }
 
     private bool GoesOn(LabRun run) =>
@@ -125,7 +128,11 @@ public sealed record Recording(string Title, string KeyPoint, double FrameMs, IR
 /// <summary>The texts of a <see cref="RecordingPart"/> with its frames; not complete if it reached a limit.</summary>
 public sealed record RecordedPart(
     string Title, string Text, string Result, int Places, bool IsComplete, IReadOnlyList<RecordedMoment> Moments,
-    IReadOnlyList<RecordedFrame> Frames);
+    IReadOnlyList<RecordedFrame> Frames)
+{
+    /// <inheritdoc cref="RecordingPart.ContinuesStep"/>
+    public bool ContinuesStep { get; init; }
+}
 
 /// <summary>A named moment and the index of the first frame that shows it.</summary>
 public sealed record RecordedMoment(int Frame, string Label);

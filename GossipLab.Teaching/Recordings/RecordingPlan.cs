@@ -75,6 +75,9 @@ public sealed record RecordingPart(string Title, string Text, Scene Scene)
     /// <summary>Number of places on the stage if nodes will be added; otherwise 0.</summary>
     public int Places { get; init; }
 
+    /// <summary>Whether the part is a further run of the step of the previous part.</summary>
+    public bool ContinuesStep { get; init; }
+
     /// <summary>Returns the part for a slide at the end of its scene.</summary>
     internal static RecordingPart Of(Slide slide)
     {
@@ -85,6 +88,7 @@ public sealed record RecordingPart(string Title, string Text, Scene Scene)
         {
             Result = answer + slide.Result,
             Places = slide.Places,
+            ContinuesStep = slide.SceneIndex > 0,
         };
     }
 }

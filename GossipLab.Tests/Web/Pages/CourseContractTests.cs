@@ -83,6 +83,7 @@ public sealed class CourseContractTests : MudContext
             Assert.Equal(own.Runs, await EmbeddedAsync(LessonPath.On(PageRoutes.Embed, own.Slide)));
             Assert.Equal(own.Runs, parts.Select(part => EndOf(part.Scene)));
             Assert.All(parts, part => Assert.StartsWith(own.Slide.Text, part.Text, StringComparison.Ordinal));
+            Assert.Single(parts, part => !part.ContinuesStep);
             Assert.EndsWith(own.Slide.Result, parts[^1].Result, StringComparison.Ordinal);
             await DisposeComponentsAsync();
         }

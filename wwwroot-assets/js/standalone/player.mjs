@@ -5,6 +5,9 @@ import { FrameKind } from "../stage/frame-format.mjs";
 import { button, el, formatTime, update } from "./dom.mjs";
 import { StageView } from "./stage-view.mjs";
 
+/** The runs of one step count once. */
+const countSteps = (parts) => parts.filter((part) => !part.continuesStep).length;
+
 const toBytes = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
 
 class Player {
@@ -49,8 +52,9 @@ class Player {
     this.#view.open();
     this.#view.stage.setPlaces(part.places);
     this.#slider.max = `${part.frames.length - 1}`;
+    const place = `Step ${countSteps(parts.slice(0, partIndex + 1))} of ${countSteps(parts)}`;
     update(this.#text, partIndex, () => [
-      parts.length > 1 && [el("p.note", {}, `Step ${partIndex + 1} of ${parts.length}`), el("h2", {}, part.title)],
+      parts.length > 1 && [el("p.note", {}, place), el("h2", {}, part.title)],
       el("p", {}, part.text),
       !part.isComplete && el("p.callout.warning", {}, "The run is too large for a file, so the recording ends early."),
     ]);
