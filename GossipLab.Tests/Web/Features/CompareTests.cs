@@ -146,6 +146,17 @@ public sealed class CompareTests : MudContext
         Assert.Equal(4, chosen?.Second.Scenario.Node.Dissemination.FanOut);
     }
 
+    [Theory]
+    [InlineData("pair=suspicion&seed=18", "pair=suspicion&seed=18")]
+    [InlineData("pair=suspicion&seed=x", "pair=suspicion&seed=17")]
+    [InlineData("pair=custom&seed=3&s=hello&x=FanOut&first=1&second=4", null)]
+    [InlineData("pair=custom&s=hello&x=FanOut&first=1&second=99", "pair=push-pull&seed=5")]
+    [InlineData("pair=custom&s=swim-1000&x=FanOut&first=1&second=2", "pair=push-pull&seed=5")]
+    public void An_address_names_the_comparison_with_its_seed_and_values(string query, string? read)
+    {
+        Assert.Equal(read ?? query, ComparePair.Read(query).Query);
+    }
+
     [Fact]
     public async Task More_nodes_than_can_be_shown_are_refused()
     {

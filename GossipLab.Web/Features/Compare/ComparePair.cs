@@ -7,6 +7,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Protocols.Heartbeat;
 using GossipLab.Simulation.Scenarios;
+using Microsoft.AspNetCore.WebUtilities;
 
 namespace GossipLab.Web.Features.Compare;
 
@@ -39,6 +40,42 @@ public sealed record ComparePair(
         PushAgainstExchange(), HeartbeatsAgainstSwim(), Suspicion(), Lifeguard(), Article(),
     ];
 
+    /// <summary>The part of an address that names the parameter and its values; empty for a built-in pair.</summary>
+    public string ValuesQuery { get; private init; } = "";
+
+    /// <summary>The query of an address that reproduces this comparison.</summary>
+    public string Query => FormattableString.Invariant($"pair={Key}&seed={First.Scenario.Seed}{ValuesQuery}");
+
+    /// <summary>Returns the comparison that the query of an address names. Invalid parts get their defaults.</summary>
+    public static ComparePair Read(string query)
+    {
+        var values = QueryHelpers.ParseQuery(query);
+        string Text(string key) => values.GetValueOrDefault(key).ToString();
+        var pair = Find(Text("pair"));
+        if (Text("pair") == "custom" && ScenarioLibrary.Find(Text("s")) is { } run
+            && SweepAxis.Parameters.Any(setting => $"{setting}" == Text("x"))
+            && int.TryParse(Text("first"), out var first) && int.TryParse(Text("second"), out var second)
+            && new SweepAxis(Text("x"), [first, second]) is var axis && FindError(run.Scenario, axis) is null)
+        {
+            pair = OfValues(run.Scenario, axis);
+        }
+
+        return ulong.TryParse(Text("seed"), out var seed) ? pair.WithSeed(seed) : pair;
+    }
+
+    /// <summary>Returns why a run cannot be compared with two values of a parameter; null if it can.</summary>
+    public static string? FindError(Scenario scenario, SweepAxis axis)
+    {
+        if (axis.FindError() is { } error)
+        {
+            return error;
+        }
+
+        var sides = axis.Values.Select((_, index) => axis.Apply(scenario, index)).ToList();
+        return sides.Exists(side => side.Nodes > MaxNodes)
+            ? CompareText.TooMany(MaxNodes) : sides.SelectMany(ScenarioValidator.Validate).FirstOrDefault()?.ToString();
+    }
+
     /// <summary>Returns the built-in comparison with the given key, or the first one if there is none.</summary>
     public static ComparePair Find(string? key) => BuiltIn.FirstOrDefault(pair => pair.Key == key) ?? BuiltIn[0];
 
@@ -60,7 +97,11 @@ public sealed record ComparePair(
         var seconds = scenario.Commands.Count > 0 ? scenario.Commands[^1].At.Seconds + 20 : 20;
         return new ComparePair(
             "custom", CompareText.Custom, CompareText.CustomQuestion(scenario.Name), Side(0), Side(1),
-            Instant.FromMilliseconds(Math.Min(seconds, 60) * 1000));
+            Instant.FromMilliseconds(Math.Min(seconds, 60) * 1000))
+        {
+            ValuesQuery = FormattableString.Invariant(
+                $"&s={scenario.Name}&x={axis.Parameter}&first={axis.Values[0]}&second={axis.Values[1]}"),
+        };
     }
 
     private static ComparePair PushAgainstExchange() => Pair("push-pull", 24,

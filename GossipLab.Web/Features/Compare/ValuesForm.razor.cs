@@ -26,18 +26,14 @@ public sealed partial class ValuesForm
     // Words are selected by their index, which no number that was entered before is.
     private void Reset() => (_first, _second) = Parameter.Choices.Count > 0 ? (0, 1) : (_first, _second);
 
-    private Task SubmitAsync()
+    private async Task SubmitAsync()
     {
+        var scenario = Runs.First(entry => entry.Name == _scenario).Scenario;
         var axis = new SweepAxis(_parameter, [Math.Min(_first, _second), Math.Max(_first, _second)]);
-        _error = axis.FindError() ?? ErrorOf(axis);
-        return _error is null && ScenarioLibrary.Find(_scenario) is { } run
-            ? PairChosen.InvokeAsync(ComparePair.OfValues(run.Scenario, axis)) : Task.CompletedTask;
+        _error = ComparePair.FindError(scenario, axis);
+        if (_error is null)
+        {
+            await PairChosen.InvokeAsync(ComparePair.OfValues(scenario, axis));
+        }
     }
-
-    private string? ErrorOf(SweepAxis axis) =>
-        axis.Parameter == RunSettings.Nodes && axis.Values[1] > ComparePair.MaxNodes
-            ? CompareText.TooMany(ComparePair.MaxNodes)
-        : ScenarioLibrary.Find(_scenario) is not { } run ? null
-        : axis.Values.Index().Select(value => ScenarioValidator.Validate(axis.Apply(run.Scenario, value.Index)))
-            .FirstOrDefault(errors => errors.Count > 0)?[0].ToString();
 }

@@ -8,6 +8,7 @@ using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
+using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Pages.Labs;
 
@@ -20,13 +21,15 @@ public sealed partial class ComparePage(
     private LabGroup? _duo;
     private Comparison? _comparison;
     private string? _problem;
-    private ulong _seed;
     private bool _showsDetectors;
     private CancellationTokenSource _closing = new();
 
     /// <summary>The key of a built-in comparison.</summary>
     [SupplyParameterFromQuery(Name = "pair")]
     public string? PairKey { get; set; }
+
+    [Inject]
+    private IJSRuntime Js { get; set; } = null!;
 
     private IEnumerable<SelectOption<string>> Pairs => ComparePair.BuiltIn.Append(_pair).DistinctBy(pair => pair.Key)
         .Select(pair => new SelectOption<string>(pair.Key, pair.Title))
@@ -43,7 +46,7 @@ public sealed partial class ComparePage(
     // Prerendered components are discarded after the response, so they must not open labs.
     protected override async Task OnParametersSetAsync()
     {
-        var wanted = ComparePair.Find(PairKey);
+        var wanted = ComparePair.Read(new Uri(navigation.Uri).Query);
         _showsDetectors = PairKey == DetectorChoice.PairKey;
         if (_showsDetectors)
         {
@@ -65,7 +68,6 @@ public sealed partial class ComparePage(
         _closing.Dispose();
         _closing = new CancellationTokenSource();
         _pair = pair;
-        _seed = pair.First.Scenario.Seed;
         _showsDetectors = false;
         var own = new PageLab(labs, visitor);
         Lab? Open(Scenario scenario) => own.Open(new Scene(scenario) { End = pair.Until }, LabStart.Paused);
@@ -102,7 +104,15 @@ public sealed partial class ComparePage(
         }
     }
 
-    private Task OtherSeedAsync() => OpenAsync(_pair.WithSeed(_seed + 1));
+    private Task OtherSeedAsync() => ShowAsync(_pair.WithSeed(unchecked(_pair.First.Scenario.Seed + 1)));
+
+    // The address names the comparison, so that a reload and Back show the same one.
+    private Task ShowAsync(ComparePair pair)
+    {
+        var opened = OpenAsync(pair);
+        var address = $"{PageRoutes.Compare}?{pair.Query}";
+        return Task.WhenAll(opened, navigation.NavigateFromAsync(Js, PageRoutes.Compare, address, replace: true));
+    }
 
     private void Close()
     {
