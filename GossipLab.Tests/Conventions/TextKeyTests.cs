@@ -46,9 +46,11 @@ public sealed class TextKeyTests
     [InlineData("x = y.Kind == ReachProblemKind.TimedOut;", 0)]
     public void A_text_is_found_only_where_it_is_compared(string statement, int count)
     {
-        var tree = CSharpSyntaxTree.ParseText($"class Sample {{ void Run() {{ {statement} }} }}");
+        var cancel = TestContext.Current.CancellationToken;
+        var code = $"class Sample {{ void Run() {{ {statement} }} }}";
+        var tree = CSharpSyntaxTree.ParseText(code, cancellationToken: cancel);
 
-        Assert.Equal(count, ComparedTexts(tree.GetRoot()).Count());
+        Assert.Equal(count, ComparedTexts(tree.GetRoot(cancel)).Count());
     }
 
     // Without types, the parser takes the name after "is" for that of a type.

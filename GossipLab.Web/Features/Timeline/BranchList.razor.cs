@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
-using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Checkpoints;
@@ -112,6 +110,4 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 
     private static string TextOf(BranchView branch) =>
         branch.Parent is null ? branch.Name : TimelineText.Branch(branch.Name, TimeText.Of(branch.ForkedAt));
-
-    private static string Text(double percent) => string.Create(CultureInfo.InvariantCulture, $"{percent:0.###}%");
 }
