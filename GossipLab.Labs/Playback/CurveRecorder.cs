@@ -80,7 +80,8 @@ public sealed class CurveRecorder : IRewindable
         var saved = (State)state;
         _points = saved.Points.Copy();
         (_generation, _setAt, _messagesAtSet) = saved.Birth;
-        (InformedAt, Messages) = (saved.InformedAt, saved.Messages);
+        InformedAt = saved.InformedAt;
+        Messages = saved.Messages;
     }
 
     /// <inheritdoc/>

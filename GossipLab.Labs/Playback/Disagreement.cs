@@ -67,7 +67,8 @@ public sealed class Disagreement(int nodes) : IRewindable
             return;
         }
 
-        var (before, had) = (Now, _views.Count);
+        var before = Now;
+        var had = _views.Count;
         if (_views.Count != cluster.NodeCount || _observers != cluster.Census.Running || _restarted.Count > 0)
         {
             Recount(cluster);
@@ -166,7 +167,8 @@ public sealed class Disagreement(int nodes) : IRewindable
         var view = _views[observer];
         Leave(view);
         _observers += (isCounted ? 1 : 0) - (view.IsCounted ? 1 : 0);
-        _views[observer] = view = view with { IsCounted = isCounted };
+        view = view with { IsCounted = isCounted };
+        _views[observer] = view;
         Join(view);
     }
 

@@ -61,8 +61,15 @@ public sealed class DrawingRate(TimeProvider time)
             }
 
             var mean = _lateness / _ticks;
-            var step = mean > Late ? StepUp : mean < OnTime ? -StepDown : 0;
-            Volatile.Write(ref _load, Math.Clamp(_load + step, 0, 1));
+            if (mean > Late)
+            {
+                Volatile.Write(ref _load, Math.Min(_load + StepUp, 1));
+            }
+            else if (mean < OnTime)
+            {
+                Volatile.Write(ref _load, Math.Max(_load - StepDown, 0));
+            }
+
             _windowStart = time.GetTimestamp();
             _lateness = TimeSpan.Zero;
             _ticks = 0;

@@ -112,7 +112,9 @@ public sealed class LabDirectory : IAsyncDisposable
             }
 
             var shared = new Lab(NewId(), scene(), new LabStart { Repeats = true }, _host);
-            return _shared[key] = _labs[shared.Id] = shared;
+            _labs[shared.Id] = shared;
+            _shared[key] = shared;
+            return shared;
         }
     }
 

@@ -36,7 +36,8 @@ public sealed class LabMemory(LabLimits limits)
 
     private string? FindRefusal(Scenario scenario, long own)
     {
-        var (needed, free) = (RunSize.Expected(scenario), FreeFor(own));
+        var needed = RunSize.Expected(scenario);
+        var free = FreeFor(own);
         return needed <= free ? null
             : $"This run needs about {InMegabytes(needed)} of memory, but only {InMegabytes(free)} are available. "
             + string.Create(

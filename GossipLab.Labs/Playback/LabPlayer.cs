@@ -327,8 +327,9 @@ public sealed class LabPlayer
         }
 
         var end = Run.Cluster.Now + Pacing.Advance(wall, Pace.Speed);
+        var stop = end < until ? end : until;
         var reached = Pace.Kind == PaceKind.Fixed
-            ? Run.RunWhile(end < until ? end : until, budget.TryTake)
+            ? Run.RunWhile(stop, budget.TryTake)
             : new PacedTick(Run, Pace, Caption, until).Play(wall, budget.TryTake);
         IsCpuLimited = !reached && budget.IsUsedUp;
     }

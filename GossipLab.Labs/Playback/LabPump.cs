@@ -37,7 +37,9 @@ public sealed partial class LabPump : IAsyncDisposable
     /// <param name="logger">The logger for runs that failed.</param>
     public LabPump(Action<TimeSpan> tick, Func<bool> isRunning, DrawingRate rate, TimeProvider time, ILogger logger)
     {
-        (_tick, _isRunning, _rate) = (tick, isRunning, rate);
+        _tick = tick;
+        _isRunning = isRunning;
+        _rate = rate;
         _time = time;
         _logger = logger;
         _bornAt = time.GetTimestamp();
@@ -130,7 +132,9 @@ public sealed partial class LabPump : IAsyncDisposable
 
     private async Task RunAsync()
     {
-        var (last, due, ended) = (TimeSpan.Zero, TimeSpan.Zero, TimeSpan.Zero);
+        var last = TimeSpan.Zero;
+        var due = TimeSpan.Zero;
+        var ended = TimeSpan.Zero;
         while (!_stop.IsCancellationRequested)
         {
             while (_intents.Reader.TryRead(out var intent))
@@ -150,11 +154,14 @@ public sealed partial class LabPump : IAsyncDisposable
             // A long tick of this lab, such as one with a large checkpoint, does not show that the server is busy.
             _rate.RecordLateness(now - (ended > due ? ended : due));
             _tick(now - last < 3 * interval ? now - last : 3 * interval);
-            (last, due, ended) = (now, due + interval > now ? due + interval : now, Now);
+            last = now;
+            due = due + interval > now ? due + interval : now;
+            ended = Now;
             if (!_isRunning())
             {
                 await _intents.Reader.WaitToReadAsync(_stop.Token).ConfigureAwait(false);
-                last = due = Now;
+                due = Now;
+                last = due;
             }
             else if (due <= now)
             {

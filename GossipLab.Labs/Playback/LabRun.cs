@@ -84,7 +84,11 @@ public sealed class LabRun : IStageSource
     public IReadOnlyList<string> NodeNames
     {
         get => field ?? Options.NodeNames;
-        set => (field, _names) = (value, MemberNames.None);
+        set
+        {
+            field = value;
+            _names = MemberNames.None;
+        }
     }
 
     /// <summary>The names of all nodes, also of those that joined later.</summary>
@@ -209,9 +213,15 @@ public sealed class LabRun : IStageSource
     }
 
     /// <summary>Returns why no command can be applied at the present moment, or null.</summary>
-    public string? FindCommandError() =>
-        !History.CanExtendBranch && !History.CanFork ? TooManyBranches
-        : History.Branch.Commands.Count >= Scenario.MaxCommands ? TooManyCommands : null;
+    public string? FindCommandError()
+    {
+        if (!History.CanExtendBranch && !History.CanFork)
+        {
+            return TooManyBranches;
+        }
+
+        return History.Branch.Commands.Count >= Scenario.MaxCommands ? TooManyCommands : null;
+    }
 
     /// <summary>
     /// Applies a command at the present moment. In the past this creates a branch that is named after the command.
@@ -324,6 +334,11 @@ public sealed class LabRun : IStageSource
     private static byte ColorOf(SimulatedCluster cluster, in VersionedValue value)
     {
         var slot = cluster.Census.SlotOf(value);
-        return slot > 0 ? (byte)slot : value.Generation == Generation.Zero ? (byte)0 : (byte)4;
+        if (slot > 0)
+        {
+            return (byte)slot;
+        }
+
+        return value.Generation == Generation.Zero ? (byte)0 : (byte)4;
     }
 }

@@ -18,8 +18,13 @@ internal sealed class LabScript(ScriptSandbox? sandbox) : IDisposable
     public Scenario Start(Scenario scenario)
     {
         Dispose();
-        return scenario.UserCode is { Script: { } script } setup && sandbox is not null
-            ? UserNodeProtocol.Attach(scenario, setup, _code = sandbox.Open(script)) : scenario;
+        if (scenario.UserCode is not { Script: { } script } setup || sandbox is null)
+        {
+            return scenario;
+        }
+
+        _code = sandbox.Open(script);
+        return UserNodeProtocol.Attach(scenario, setup, _code);
     }
 
     public void Dispose()

@@ -116,12 +116,18 @@ public sealed class LabViewBuilder
 
     private static ClusterNode NodeOf(LabRun run, NodeId id)
     {
-        var (node, condition) = (run.Cluster.Node(id), run.Cluster.Condition(id));
+        var node = run.Cluster.Node(id);
+        var condition = run.Cluster.Condition(id);
         return new ClusterNode(id)
         {
             Name = run.NodeNames.ElementAtOrDefault(id.Index) is { Length: > 0 } name ? name : null,
-            Process = condition.IsUp ? condition.IsPaused ? ProcessState.Paused : ProcessState.Running
-                : condition.HasLeft ? ProcessState.Left : ProcessState.Ended,
+            Process = condition switch
+            {
+                { IsUp: true, IsPaused: true } => ProcessState.Paused,
+                { IsUp: true } => ProcessState.Running,
+                { HasLeft: true } => ProcessState.Left,
+                _ => ProcessState.Ended,
+            },
             IsLeaving = condition is { IsUp: true, HasLeft: true },
             Starts = 1 + condition.Life / 2,
             Slowness = condition.ProcessingDelay,

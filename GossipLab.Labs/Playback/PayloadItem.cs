@@ -68,10 +68,13 @@ public sealed record PayloadItem(VersionedValue? Value, MemberUpdate Update, Upd
                 null, update, isFalse ? UpdateEffect.Refuted : UpdateEffect.Known, MemberState.Alive);
         }
 
-        return swim.TryFind(update.Subject, out var member)
-            ? new PayloadItem(null, update, UpdatesOf(update, member), member.State)
-            : new PayloadItem(
-                null, update, update.State == MemberState.Alive ? UpdateEffect.New : UpdateEffect.Known, null);
+        if (swim.TryFind(update.Subject, out var member))
+        {
+            return new PayloadItem(null, update, UpdatesOf(update, member), member.State);
+        }
+
+        return new PayloadItem(
+            null, update, update.State == MemberState.Alive ? UpdateEffect.New : UpdateEffect.Known, null);
     }
 
     // SWIM section 4.2, as implemented in memberlist: alive needs a newer incarnation; suspect and dead also win at the

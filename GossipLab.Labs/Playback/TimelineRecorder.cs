@@ -19,7 +19,8 @@ public sealed class TimelineRecorder(Func<Branch?> branch) : IRewindable
     {
         if (!_timelines.TryGetValue(id, out var timeline))
         {
-            _timelines[id] = timeline = new Timeline();
+            timeline = new Timeline();
+            _timelines[id] = timeline;
         }
 
         return timeline;

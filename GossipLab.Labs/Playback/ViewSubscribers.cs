@@ -64,7 +64,10 @@ public sealed class ViewSubscribers
 
         public Subscription(ViewSubscribers owner, Func<Task> changed, Action? ended, Visitor? visitor)
         {
-            (_owner, _changed, _ended, Visitor) = (owner, changed, ended, visitor);
+            _owner = owner;
+            _changed = changed;
+            _ended = ended;
+            Visitor = visitor;
             if (visitor is not null)
             {
                 visitor.Shown += OnShown;

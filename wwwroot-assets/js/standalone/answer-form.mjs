@@ -33,9 +33,16 @@ export class AnswerForm {
   show(question, unsent, saved) {
     this.element.hidden = !question;
     update(this.#form, question, () => question && this.#build(question, unsent ?? saved?.values ?? []));
-    this.#status.dataset.state = unsent ? "unsent" : saved ? "saved" : "none";
-    const text = unsent ? "Sending… Without a connection, your answer is kept here and sent later."
-      : saved ? `✓ Saved: ${saved.text}. You can still change it.` : "";
+    let text = "";
+    if (unsent) {
+      this.#status.dataset.state = "unsent";
+      text = "Sending… Without a connection, your answer is kept here and sent later.";
+    } else if (saved) {
+      this.#status.dataset.state = "saved";
+      text = `✓ Saved: ${saved.text}. You can still change it.`;
+    } else {
+      this.#status.dataset.state = "none";
+    }
     if (this.#status.textContent === text) return;
     this.#status.textContent = text;
     if (text) this.#status.scrollIntoView({ block: "nearest" });
@@ -46,16 +53,23 @@ export class AnswerForm {
   }
 
   #build(question, given) {
-    const field = this.#field = Fields[question.kind](question, given);
+    const field = Fields[question.kind](question, given);
+    this.#field = field;
     const alert = el("p", { role: "alert" });
     // The next question of an exercise can give this one away, so its answer is final, and is confirmed first.
     let checked = null;
     const send = (values) => {
       const isOpen = question.isFinal && checked !== `${values}`;
       checked = `${values}`;
-      alert.textContent = !values ? `${field.missing}, or choose "I don't know".`
-        : isOpen ? `${describe(question, values)} cannot be changed later. Press the button again to confirm.` : "";
-      if (values && !isOpen) this.#send(question.key, values);
+      if (!values) {
+        alert.textContent = `${field.missing}, or choose "I don't know".`;
+      } else if (isOpen) {
+        const answer = describe(question, values);
+        alert.textContent = `${answer} cannot be changed later. Press the button again to confirm.`;
+      } else {
+        alert.textContent = "";
+        this.#send(question.key, values);
+      }
     };
     const submit = (event) => {
       event.preventDefault();
