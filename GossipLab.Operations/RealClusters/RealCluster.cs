@@ -46,7 +46,9 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
     /// <summary>Creates a cluster; <see cref="StartAsync"/> starts its nodes.</summary>
     public RealCluster(string id, RealClusterOptions options, RealClusterHost host)
     {
-        (Id, Options, _time) = (id, options, host.Time);
+        Id = id;
+        Options = options;
+        _time = host.Time;
         _bornAt = _time.GetTimestamp();
         _observed = new ObservedCluster(options.Nodes, options.Watched?.Words);
         _observed.Narration.TieBreak = options.Watched is null ? options.TieBreak : null;
@@ -276,7 +278,11 @@ public sealed class RealCluster : IClusterSession, IAsyncDisposable
 
     private void Tick()
     {
-        _seenAt = IsWatched ? Wall : _seenAt;
+        if (IsWatched)
+        {
+            _seenAt = Wall;
+        }
+
         _observed.AdvanceTo(Instant.Zero + Wall);
         for (var count = 0; count < MaxPerTick && _observations.Reader.TryRead(out var heard); count++)
         {

@@ -83,7 +83,8 @@ public sealed class ObservedNarration : IClusterFacts
     {
         Narrator.OnReported(stamp, what, NodeId.None);
         NoteTimer(stamp, what);
-        var (node, subject) = (stamp.Node, Narrator.Subject);
+        var node = stamp.Node;
+        var subject = Narrator.Subject;
         var isLearned = what.Kind == NodeEventKind.ValueChanged && what.Rule != Rule.ValueSet;
         var showsMember = subject.IsAllMessages || subject.Member == what.Subject;
         if ((isLearned || what.Rule == Rule.ValueTieLost) && (subject.Member ?? node) == node)
