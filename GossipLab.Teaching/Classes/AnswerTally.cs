@@ -21,7 +21,8 @@ public sealed class AnswerTally
     /// <param name="rounds">The valid answers of each round; an empty one is "I don't know".</param>
     public AnswerTally(ClassQuestion question, IReadOnlyList<IReadOnlyList<IReadOnlyList<double>>> rounds)
     {
-        (_question, _rounds) = (question, rounds);
+        _question = question;
+        _rounds = rounds;
         _all = [.. rounds.SelectMany(round => round).Where(values => values.Count > 0)];
         if (question.Kind is AnswerKind.Node or AnswerKind.Order)
         {
@@ -56,9 +57,16 @@ public sealed class AnswerTally
     }
 
     // Options and ranges that nobody chose are a part of the picture.
-    private IEnumerable<BarPlace?> EmptyBars() => _bins is var (low, high, width)
-        ? Enumerable.Range(0, (int)Math.Round((high - low) / width)).Select(bin => Place([low + (bin + 0.5) * width]))
-        : _question.Kind == AnswerKind.Choice ? _question.Options.Select((_, index) => Place([index])) : [];
+    private IEnumerable<BarPlace?> EmptyBars()
+    {
+        if (_bins is var (low, high, width))
+        {
+            var count = (int)Math.Round((high - low) / width);
+            return Enumerable.Range(0, count).Select(bin => Place([low + (bin + 0.5) * width]));
+        }
+
+        return _question.Kind == AnswerKind.Choice ? _question.Options.Select((_, index) => Place([index])) : [];
+    }
 
     private BarPlace? Place(IReadOnlyList<double> values) => (values, _question.Kind) switch
     {
@@ -74,18 +82,25 @@ public sealed class AnswerTally
     {
         var (low, high, width) = bins;
         var from = low + Math.Floor((number - low) / width + 1e-9) * width;
-        return number < low ? new(double.MinValue, ClassText.Below(_question.Format([low])))
-            : from + width / 2 > high ? new(high, ClassText.AtLeast(_question.Format([high])))
+        if (number < low)
+        {
+            return new(double.MinValue, ClassText.Below(_question.Format([low])));
+        }
+
+        return from + width / 2 > high
+            ? new(high, ClassText.AtLeast(_question.Format([high])))
             : new(from, ClassText.Between(Phrase.FormatNumber(from), _question.Format([from + width])));
     }
 
     // Ranges of a round width around the middle 80 %, so that one absurd answer does not squeeze the others together.
     private static (double Low, double High, double Width) BinsOf(double[] sorted)
     {
-        var (low, high) = (sorted[sorted.Length / 10], sorted[^(1 + Math.Max(1, sorted.Length / 10))]);
+        var low = sorted[sorted.Length / 10];
+        var high = sorted[^(1 + Math.Max(1, sorted.Length / 10))];
         var least = Math.Max((high - low) / (MaxBars - 2), sorted.All(double.IsInteger) ? 1 : 0.01);
         var power = Math.Pow(10, Math.Floor(Math.Log10(least)));
-        var width = power * (least <= power ? 1 : least <= 2 * power ? 2 : least <= 5 * power ? 5 : 10);
+        int[] factors = [1, 2, 5];
+        var width = power * factors.FirstOrDefault(factor => least <= factor * power, defaultValue: 10);
         return (Math.Floor(low / width) * width, (Math.Floor(high / width) + 1) * width, width);
     }
 

@@ -160,7 +160,9 @@ public sealed class ClassDirectory : IAsyncDisposable
         while (_classes.ContainsKey(code));
 
         var saved = new SavedClass(code, teacher.Id.Text, _host.Time.GetUtcNow() + Limits.DeleteAfter);
-        return _classes[code] = new LiveClass(saved, _host);
+        var live = new LiveClass(saved, _host);
+        _classes[code] = live;
+        return live;
     }
 }
 

@@ -70,13 +70,22 @@ public sealed record ClassQuestion(
         values.Count > 0 && FindError(values) is { } error ? new Refusal(RefusalKind.Invalid, error) : null;
 
     /// <summary>Returns a valid answer in words.</summary>
-    public string Format(IReadOnlyList<double> values) => values.Count == 0 ? LessonText.NoIdea : Kind switch
+    public string Format(IReadOnlyList<double> values)
     {
-        AnswerKind.Number => $"{Phrase.FormatNumber(values[0])} {(values[0] == 1 ? Unit.TrimEnd('s') : Unit)}".Trim(),
-        AnswerKind.Node => new NodeId((int)values[0]).ToString(),
-        AnswerKind.Curve => string.Join(" · ", values.Select(Phrase.FormatNumber)),
-        _ => string.Join(" → ", values.Select(option => Options[(int)option])),
-    };
+        if (values.Count == 0)
+        {
+            return LessonText.NoIdea;
+        }
+
+        return Kind switch
+        {
+            AnswerKind.Number =>
+                $"{Phrase.FormatNumber(values[0])} {(values[0] == 1 ? Unit.TrimEnd('s') : Unit)}".Trim(),
+            AnswerKind.Node => new NodeId((int)values[0]).ToString(),
+            AnswerKind.Curve => string.Join(" · ", values.Select(Phrase.FormatNumber)),
+            _ => string.Join(" → ", values.Select(option => Options[(int)option])),
+        };
+    }
 
     private string? FindError(IReadOnlyList<double> values) => Kind switch
     {

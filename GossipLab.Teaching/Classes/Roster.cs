@@ -129,7 +129,11 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
     private static string CellOf(object value)
     {
         var text = Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
-        text = text is ['=' or '+' or '-' or '@', ..] ? $"'{text}" : text;
+        if (text is ['=' or '+' or '-' or '@', ..])
+        {
+            text = $"'{text}";
+        }
+
         return text.AsSpan().ContainsAny(",;\"\r\n")
             ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
     }

@@ -164,7 +164,9 @@ internal sealed class Seat(Student student)
             await (Next ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await _frames.DisposeAsync();
             _stop.Dispose();
-            (_stop, _frames, Next) = (null, null, null);
+            _stop = null;
+            _frames = null;
+            Next = null;
         }
 
         private async Task<byte[]?> ReadAsync(IAsyncEnumerator<byte[]> frames, TimeSpan gap, CancellationToken stop)

@@ -68,14 +68,17 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
             player.Continue(WorkBudget.Of(FrameBudget));
         }
 
-        var (captions, builder, frames) = (new CaptionWriter(), new FrameBuilder(), new List<RecordedFrame>());
+        var captions = new CaptionWriter();
+        var builder = new FrameBuilder();
+        var frames = new List<RecordedFrame>();
         captions.Skip(run.Narrator);
         var span = new FrameSpan(run.Cluster.Now, run.Cluster.Now, 0, IsPlaying: true, IsJump: true);
         StageScene? shown = null;
         while (true)
         {
             var wall = FrameInterval * frames.Count;
-            var (scene, sentence) = (StageScene.Of(run, epoch), captions.Sentence);
+            var scene = StageScene.Of(run, epoch);
+            var sentence = captions.Sentence;
             captions.Update(run.Narrator, wall, isPaused: !player.IsPlaying);
             var frame = Capture(run, builder, span) with
             {

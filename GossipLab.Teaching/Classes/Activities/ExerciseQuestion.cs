@@ -34,9 +34,20 @@ public sealed record ExerciseQuestion(ExerciseTask Task, LessonAnswer? Answer, d
 
     /// <summary>Returns right, close (within the tolerance) or wrong; empty if there is nothing to compare.</summary>
     /// <param name="values">A valid answer. Screens round to two decimals, so that is exact enough.</param>
-    public string MarkOf(IReadOnlyList<double> values) => Answer is null || values.Count == 0 ? ""
-        : values.Zip(Answer.Values).Max(pair => Math.Abs(pair.First - pair.Second)) is var error && error <= 0.005
-            ? "right" : error <= Tolerance ? "close" : "wrong";
+    public string MarkOf(IReadOnlyList<double> values)
+    {
+        if (Answer is null || values.Count == 0)
+        {
+            return "";
+        }
+
+        return values.Zip(Answer.Values).Max(pair => Math.Abs(pair.First - pair.Second)) switch
+        {
+            <= 0.005 => "right",
+            var error when error <= Tolerance => "close",
+            _ => "wrong",
+        };
+    }
 
     internal static string KeyOf(Lesson lesson, int step) =>
         FormattableString.Invariant($"{lesson.Slug}/{step + 1}/exercise");

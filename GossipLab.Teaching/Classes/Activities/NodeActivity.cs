@@ -120,8 +120,14 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
     private static NodePage Read(LabRun run, int index)
     {
         var id = new NodeId(index);
-        var (condition, value) = (run.Cluster.Condition(id), run.Cluster.Node(id).Store.Current);
-        return !condition.IsUp ? new NodePage(index, 'd') : new NodePage(index, condition.IsPaused ? 'p' : 'r')
+        var condition = run.Cluster.Condition(id);
+        var value = run.Cluster.Node(id).Store.Current;
+        if (!condition.IsUp)
+        {
+            return new NodePage(index, 'd');
+        }
+
+        return new NodePage(index, condition.IsPaused ? 'p' : 'r')
         {
             Value = FormattableString.Invariant($"{value.Value}"),
             Generation = value.Generation.Number,
@@ -148,7 +154,8 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
     // A student who comes later gets a node without an owner, or a new one, which joins like any other.
     private async Task SeatStudentsAsync()
     {
-        var (owners, students) = (Saved.NodeOwners, Saved.Students.ToDictionary(student => student.Number));
+        var owners = Saved.NodeOwners;
+        var students = Saved.Students.ToDictionary(student => student.Number);
         foreach (var number in students.Keys.Except(owners).ToList())
         {
             if (owners.FindIndex(owner => !students.ContainsKey(owner)) is >= 0 and var free)
