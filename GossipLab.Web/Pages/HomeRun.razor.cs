@@ -89,7 +89,13 @@ public sealed partial class HomeRun(
 
     private Task UnselectAsync() => Lab.SelectAsync(null).AsTask();
 
-    private Task PressAsync(KeyboardEventArgs press) => press.Key == "Escape" ? UnselectAsync() : Task.CompletedTask;
+    private async Task PressAsync(KeyboardEventArgs press)
+    {
+        if (press.Key == "Escape")
+        {
+            await UnselectAsync();
+        }
+    }
 
     private async Task ToggleAsync()
     {

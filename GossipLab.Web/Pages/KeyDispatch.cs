@@ -22,8 +22,9 @@ internal static class KeyDispatch
         KeyAction.LogTab => Show(state, RightTab.Log),
         KeyAction.MatrixTab => Show(state, RightTab.Matrix),
         KeyAction.Lens => state.ToggleLensAsync(press.Node),
-        _ => (state.Session.View.Capabilities.CanControl ? ControlAsync(state, press) : null)
-            ?? (state is LabScreenState lab ? DoInLabAsync(lab, press) : Task.CompletedTask),
+        _ when state.Session.View.Capabilities.CanControl && ControlAsync(state, press) is { } control => control,
+        _ when state is LabScreenState lab => DoInLabAsync(lab, press),
+        _ => Task.CompletedTask,
     };
 
     private static Task? ControlAsync(ClusterScreenState state, KeyPress press)

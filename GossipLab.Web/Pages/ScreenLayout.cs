@@ -114,10 +114,14 @@ public sealed record ScreenLayout
     /// <param name="panels">The names of the open panels, separated by dots, or null.</param>
     public static ScreenLayout Of(string? panels) => (panels ?? "").Split('.').Aggregate(
         new ScreenLayout(),
-        (layout, name) => Find<RightTab>(name) is { } right ? layout.Showing(right)
-            : Find<LowerTab>(name) is { } lower ? layout.Showing(lower)
-            : name == MoreName ? layout.Showing(PhonePanel.More)
-            : name == TimelineName ? layout.Showing(PhonePanel.Timeline) : layout);
+        (layout, name) => name switch
+        {
+            _ when Find<RightTab>(name) is { } right => layout.Showing(right),
+            _ when Find<LowerTab>(name) is { } lower => layout.Showing(lower),
+            MoreName => layout.Showing(PhonePanel.More),
+            TimelineName => layout.Showing(PhonePanel.Timeline),
+            _ => layout,
+        });
 
     /// <summary>Returns the name of a panel in links, for example "space-time".</summary>
     public static string NameOf<TTab>(TTab tab)

@@ -56,9 +56,17 @@ internal sealed class AssetBundles(IWebHostEnvironment environment)
         return Results.Bytes(bundle.Content, $"text/{type}; charset=utf-8");
     }
 
-    private AssetBundle Find(string name) =>
-        _bundles.TryGetValue(name, out var known) && known.Sources.All(file => ChangedAt(file.Path) == file.ChangedAt)
-            ? known : _bundles[name] = Create(name);
+    private AssetBundle Find(string name)
+    {
+        if (!_bundles.TryGetValue(name, out var bundle)
+            || bundle.Sources.Any(file => ChangedAt(file.Path) != file.ChangedAt))
+            {
+            bundle = Create(name);
+            _bundles[name] = bundle;
+        }
+
+        return bundle;
+    }
 
     private AssetBundle Create(string name)
     {

@@ -76,7 +76,14 @@ internal sealed class ClassNetwork(
         try
         {
             var isWanted = classes.IsAnyOnNetwork && !_isStopped;
-            await (isWanted == (_server is not null) ? Task.CompletedTask : isWanted ? ListenAsync() : CloseAsync());
+            if (isWanted && _server is null)
+            {
+                await ListenAsync();
+            }
+            else if (!isWanted && _server is not null)
+            {
+                await CloseAsync();
+            }
         }
         finally
         {
@@ -90,7 +97,8 @@ internal sealed class ClassNetwork(
         try
         {
             await _server.StartAsync();
-            (Port, Error) = (new Uri(_server.Urls.First()).Port, null);
+            Port = new Uri(_server.Urls.First()).Port;
+            Error = null;
         }
         catch (Exception refused) when (refused is IOException or SocketException)
         {
@@ -102,7 +110,8 @@ internal sealed class ClassNetwork(
     private async Task CloseAsync()
     {
         var server = _server;
-        (_server, Port) = (null, null);
+        _server = null;
+        Port = null;
         if (server is not null)
         {
             await server.StopAsync();

@@ -37,17 +37,21 @@ public sealed record DetectorChoice(string Keys, int Place, ulong Seed)
     /// <returns>The choice, and a sentence for each invalid parameter.</returns>
     public static (DetectorChoice Choice, string Errors) Read(string? clusters, string? pause, string? seed)
     {
-        var (choice, errors) = (Default, new List<string>());
+        var choice = Default;
+        var errors = new List<string>();
         Take(clusters, DetectorText.BadClusters, text => choice with { Keys = text } is var read
             && read.Detectors.Count is >= MinCount and <= MaxCount && read.Detectors.Count == text.Split(',').Length
             ? read : null);
-        Take(pause, DetectorText.BadPause, text => text == "kill" ? choice
-            : double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var seconds)
-                && PauseCurve.Lengths.ToList().IndexOf(seconds) is >= 0 and var place
-            ? choice with { Place = place } : null);
+        Take(pause, DetectorText.BadPause, text => text == "kill" ? choice : WithPause(text));
         Take(seed, DetectorText.BadSeed, text =>
             ulong.TryParse(text, CultureInfo.InvariantCulture, out var number) ? choice with { Seed = number } : null);
         return (choice, string.Join(' ', errors));
+
+        DetectorChoice? WithPause(string text) =>
+            double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var seconds)
+            && PauseCurve.Lengths.ToList().IndexOf(seconds) is >= 0 and var place
+                ? choice with { Place = place }
+                : null;
 
         void Take(string? text, string error, Func<string, DetectorChoice?> read)
         {

@@ -54,13 +54,25 @@ internal static class DetectorText
         var words = trial.Scenario.Protocol?.Words ?? Simulation.Protocols.MemberWords.Default;
         string?[] sentences =
         [
-            run.FirstDeath is { } death ? $"\"{words.Dead.Label}\" after {Seconds(death)}."
-                : run.FirstSuspicion is not null ? $"only \"{words.Suspect.Label}\", without harm." : "nobody notices.",
-            run.WritesRefusedFor is { } refused ? $"Writes refused for {Seconds(refused)}."
-                : run.RefusesWrites ? "Writes refused until it returns." : null,
-            run.Downed is { } downed ? $"Downed for good after {Seconds(downed)}."
-                : run is { FirstDeath: not null, Back: { } back, RefusesWrites: false }
-                ? back.TotalSeconds < 0.1 ? "Back at once." : $"Back {Seconds(back)} after it resumes." : null,
+            run switch
+            {
+                { FirstDeath: { } death } => $"\"{words.Dead.Label}\" after {Seconds(death)}.",
+                { FirstSuspicion: not null } => $"only \"{words.Suspect.Label}\", without harm.",
+                _ => "nobody notices.",
+            },
+            run switch
+            {
+                { WritesRefusedFor: { } refused } => $"Writes refused for {Seconds(refused)}.",
+                { RefusesWrites: true } => "Writes refused until it returns.",
+                _ => null,
+            },
+            run switch
+            {
+                { Downed: { } downed } => $"Downed for good after {Seconds(downed)}.",
+                { FirstDeath: not null, Back: { } back, RefusesWrites: false } =>
+                    back.TotalSeconds < 0.1 ? "Back at once." : $"Back {Seconds(back)} after it resumes.",
+                _ => null,
+            },
             run.HasAccused ? "It accuses healthy nodes." : null,
         ];
         return $"{(trial.Pause is { } pause ? $"Pause of {Seconds(pause)}" : "Kill")}, this run: "

@@ -47,7 +47,15 @@ internal sealed record OutcomeRow(string Name, string First, string Second, stri
     private static OutcomeRow Of(string name, long first, long second) =>
         new(name, Numbers.Of(first), Numbers.Of(second), ChangeOf(first, second));
 
-    private static string ChangeOf(double first, double second) =>
-        first == second ? "=" : first == 0 ? ""
+    private static string ChangeOf(double first, double second)
+    {
+        if (first == second)
+        {
+            return "=";
+        }
+
+        return first == 0
+            ? ""
             : string.Create(CultureInfo.InvariantCulture, $"{100 * (second - first) / first:+0;−0;±0} %");
+    }
 }

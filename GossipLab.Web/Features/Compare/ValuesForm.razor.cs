@@ -24,7 +24,14 @@ public sealed partial class ValuesForm
     private RunSetting<Scenario> Parameter => SweepAxis.Parameters.First(setting => $"{setting}" == _parameter);
 
     // Words are selected by their index, which no number that was entered before is.
-    private void Reset() => (_first, _second) = Parameter.Choices.Count > 0 ? (0, 1) : (_first, _second);
+    private void Reset()
+    {
+        if (Parameter.Choices.Count > 0)
+        {
+            _first = 0;
+            _second = 1;
+        }
+    }
 
     private async Task SubmitAsync()
     {

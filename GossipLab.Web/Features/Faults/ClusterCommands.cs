@@ -44,9 +44,15 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <summary>Kills a running node, or restarts a stopped one.</summary>
     /// <param name="node">The node.</param>
     /// <param name="keepsDisk">Whether a restarted node keeps its disk.</param>
-    public Task KillOrRestartAsync(NodeId node, bool keepsDisk) => IsUp(node)
-        ? ExecuteAsync(NodeActionKind.Kill, node)
-        : ExecuteAsync(keepsDisk ? NodeActionKind.Restart : NodeActionKind.RestartEmpty, node);
+    public Task KillOrRestartAsync(NodeId node, bool keepsDisk)
+    {
+        if (IsUp(node))
+        {
+            return ExecuteAsync(NodeActionKind.Kill, node);
+        }
+
+        return ExecuteAsync(keepsDisk ? NodeActionKind.Restart : NodeActionKind.RestartEmpty, node);
+    }
 
     /// <summary>Pauses a running node, or resumes a paused one.</summary>
     public Task PauseOrResumeAsync(NodeId node) =>

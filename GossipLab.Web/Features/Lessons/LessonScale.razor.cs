@@ -53,7 +53,8 @@ public sealed partial class LessonScale
     private double Place(double value)
     {
         double[] all = [Band.Low, Band.High, Answer ?? Band.Low, Prediction ?? Band.Low];
-        var (least, most) = (all.Min(), all.Max());
+        var least = all.Min();
+        var most = all.Max();
         return most > least ? Left + Span * (value - least) / (most - least) : Left + Span / 2;
     }
 }

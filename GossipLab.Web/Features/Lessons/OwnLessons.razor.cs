@@ -45,7 +45,9 @@ public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, 
 
     private async Task ReadAsync(InputFileChangeEventArgs chosen)
     {
-        (_isBusy, _name, _errors) = (true, chosen.File.Name, []);
+        _isBusy = true;
+        _name = chosen.File.Name;
+        _errors = [];
         try
         {
             if (chosen.File.Size > ImportedLessons.MaxBytes)

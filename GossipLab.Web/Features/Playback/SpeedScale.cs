@@ -22,7 +22,13 @@ internal static class SpeedScale
     public static double SpeedAt(double place)
     {
         var speed = Math.Pow(10, Math.Clamp(place, FirstPlace, LastPlace));
-        var digits = speed < 0.1 ? 3 : speed < 1 ? 2 : speed < 10 ? 1 : 0;
+        var digits = speed switch
+        {
+            < 0.1 => 3,
+            < 1 => 2,
+            < 10 => 1,
+            _ => 0,
+        };
         return Math.Clamp(Math.Round(speed, digits), Slowest, Fastest);
     }
 
@@ -39,8 +45,15 @@ internal static class SpeedScale
     /// <summary>Returns the pace one key press faster: above the slider's position and the present speed.</summary>
     /// <param name="pace">The requested pace. The maximum stays.</param>
     /// <param name="current">The present speed; 0 while paused. It is used only if the pace is not fixed.</param>
-    public static Pace Faster(Pace pace, double current) => pace.Kind == PaceKind.Max ? pace
-        : Pace.At(Rounded((pace.Kind == PaceKind.Fixed ? pace.Speed : Math.Max(pace.Speed, current)) * KeyFactor));
+    public static Pace Faster(Pace pace, double current)
+    {
+        if (pace.Kind == PaceKind.Max)
+        {
+            return pace;
+        }
+
+        return Pace.At(Rounded((pace.Kind == PaceKind.Fixed ? pace.Speed : Math.Max(pace.Speed, current)) * KeyFactor));
+    }
 
     private static double Rounded(double speed) => SpeedAt(Math.Log10(Math.Clamp(speed, Slowest, Fastest)));
 }

@@ -29,8 +29,13 @@ public sealed class RemoteKeys(IJSRuntime js) : ComponentBase, IAsyncDisposable
 
     /// <summary>Handles a key pressed in the browser.</summary>
     [JSInvokable]
-    public Task KeyPressed(string chord, int? node) =>
-        Acts.TryGetValue(chord, out var act) ? Pressed.InvokeAsync(act) : Task.CompletedTask;
+    public async Task KeyPressed(string chord, int? node)
+    {
+        if (Acts.TryGetValue(chord, out var act))
+        {
+            await Pressed.InvokeAsync(act);
+        }
+    }
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _keys.DisposeAsync();

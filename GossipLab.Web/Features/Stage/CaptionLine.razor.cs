@@ -57,6 +57,11 @@ public sealed partial class CaptionLine(TimeProvider time)
     protected override void OnParametersSet()
     {
         _announcer.Offer(Override ?? View.Caption, View is LabView { Status: not LabStatus.Live });
-        _note = View is not LabView run ? null : Override is null ? StatusNote.Of(run) : run.Problem;
+        _note = View switch
+        {
+            LabView run when Override is null => StatusNote.Of(run),
+            LabView run => run.Problem,
+            _ => null,
+        };
     }
 }

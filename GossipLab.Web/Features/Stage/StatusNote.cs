@@ -61,8 +61,12 @@ internal static class StatusNote
         var outside = view.NodeRows.Where(row => row.IsUp && !partition.Side.Contains(row.Id)).ToList();
         var informedInside = inside.Count(row => row.IsInformed);
         var informedOutside = outside.Count(row => row.IsInformed);
-        return informedInside == inside.Count && informedOutside == 0 ? outside.Count
-            : informedOutside == outside.Count && informedInside == 0 ? inside.Count : 0;
+        if (informedInside == inside.Count && informedOutside == 0)
+        {
+            return outside.Count;
+        }
+
+        return informedOutside == outside.Count && informedInside == 0 ? inside.Count : 0;
     }
 
     private static bool HasBeenQuiet(LabView view) =>

@@ -56,7 +56,9 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
     {
         if (_shown != Timeline.Branch.Id)
         {
-            (_shown, _name, _difference) = (Timeline.Branch.Id, null, null);
+            _shown = Timeline.Branch.Id;
+            _name = null;
+            _difference = null;
         }
 
         if (_comparisons != Comparisons)
@@ -73,7 +75,8 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
             return;
         }
 
-        (_isComparing, _difference) = (true, TimelineText.Comparing);
+        _isComparing = true;
+        _difference = TimelineText.Comparing;
         StateHasChanged();
         var start = Stopwatch.GetTimestamp();
         var until = pair.Branch.Edge > pair.ParentEdge ? pair.Branch.Edge : pair.ParentEdge;

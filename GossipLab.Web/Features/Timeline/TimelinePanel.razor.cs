@@ -39,6 +39,8 @@ public sealed partial class TimelinePanel(IJSRuntime js) : IAsyncDisposable
 
     private bool IsLive => View.Timeline.IsAtEdge && View.Status != LabStatus.Paused;
 
+    private string PausedOrReplay => View.Timeline.IsAtEdge ? TimelineText.Paused : TimelineText.Replay;
+
     private string Position => TimelineText.At(TimeText.Of(View.Now), TimeText.Of(View.Timeline.Branch.Edge));
 
     private IEnumerable<(TimedCommand Pin, int Number)> Pins => View.Scenario.Commands

@@ -78,7 +78,8 @@ public sealed partial class LabScreen(
 
     private void Refresh()
     {
-        var (before, now) = (_view, Lab.View);
+        var before = _view;
+        var now = Lab.View;
         if (now.Timeline.Branches.Count > before.Timeline.Branches.Count)
         {
             _state.Show(_state.Layout with { IsTimelineOpen = true }); // An action in the past has made a branch.

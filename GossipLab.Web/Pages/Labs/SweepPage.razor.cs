@@ -35,9 +35,18 @@ public sealed partial class SweepPage(
 
     private RunProgress Progress => _run!.Runner.Progress; // Used only while there is a run.
 
-    private string ProgressText => Progress.IsComplete
-        ? SweepText.Finished(Progress.Done)
-        : SweepText.Progress(Progress.Done, Progress.Needed, _watch.IsMeasured ? Progress.Left : null);
+    private string ProgressText
+    {
+        get
+        {
+            if (Progress.IsComplete)
+            {
+                return SweepText.Finished(Progress.Done);
+            }
+
+            return SweepText.Progress(Progress.Done, Progress.Needed, _watch.IsMeasured ? Progress.Left : null);
+        }
+    }
 
     /// <inheritdoc/>
     public void Dispose() => _watch.Dispose();

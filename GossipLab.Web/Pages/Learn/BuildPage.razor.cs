@@ -77,7 +77,8 @@ public sealed partial class BuildPage(
     {
         if (_restored != _challenge)
         {
-            await RestoreFailureAsync(_restored = _challenge);
+            _restored = _challenge;
+            await RestoreFailureAsync(_challenge);
         }
 
         if (!firstRender)
@@ -111,7 +112,9 @@ public sealed partial class BuildPage(
         {
             _challenge = challenge;
             _lab = null;
-            (_report, _failure, _problem) = (null, null, null);
+            _report = null;
+            _failure = null;
+            _problem = null;
             await StopAsync();
         }
     }
@@ -119,7 +122,8 @@ public sealed partial class BuildPage(
     private async Task StopAsync()
     {
         var stopped = _checking;
-        (_checking, _progress) = (null, null);
+        _checking = null;
+        _progress = null;
         await (stopped?.CancelAsync() ?? Task.CompletedTask);
     }
 
@@ -190,31 +194,50 @@ public sealed partial class BuildPage(
     private async Task<ChallengeReport?> CheckAsync(Func<IUserCode> open, CheckOptions options)
     {
         await StopAsync();
-        using var checking = _checking = new CancellationTokenSource();
+        using var checking = new CancellationTokenSource();
+        _checking = checking;
         using var check = new ChallengeCheck(_challenge, open, options with { RepeatsFirstSeed = false });
-        (_progress, _report, _problem) = (check.Report, null, null);
+        _progress = check.Report;
+        _report = null;
+        _problem = null;
         StateHasChanged();
         try
         {
             await js.CallModuleAsync(CodeEditor.Module, "reveal", _outcome);
             await runs.PlayAsync(check.Continue, () =>
             {
-                _progress = _checking == checking ? check.Report : _progress;
+                if (_checking == checking)
+                {
+                    _progress = check.Report;
+                }
+
                 StateHasChanged();
             }, checking.Token);
             checking.Token.ThrowIfCancellationRequested();
-            _failure = check.Report.FailsAtStart ? _failure
-                : check.Report is { Failure.CanShrink: true, Run: { } run } ? run.Scenario : options.Replay;
-            return _report = check.Report;
+            if (!check.Report.FailsAtStart)
+            {
+                _failure = check.Report is { Failure.CanShrink: true, Run: { } run } ? run.Scenario : options.Replay;
+            }
+
+            _report = check.Report;
+            return _report;
         }
         catch (Exception error) when (error is OperationCanceledException or LabLimitException)
         {
-            _problem = error is LabLimitException ? error.Message : _problem;
+            if (error is LabLimitException)
+            {
+                _problem = error.Message;
+            }
+
             return null;
         }
         finally
         {
-            (_checking, _progress) = _checking == checking ? (null, null) : (_checking, _progress);
+            if (_checking == checking)
+            {
+                _checking = null;
+                _progress = null;
+            }
         }
     }
 

@@ -40,13 +40,19 @@ public sealed partial class ClassSheetsPage(
         await (live?.RefreshAsync() ?? Task.CompletedTask);
         if (live?.View is { } view && catalog.Find(view.Content.Slug) is { Story: null } lesson)
         {
-            (_lesson, _students) = (lesson, view.Students is [.., var last] ? Math.Min(last.Number, MaxSheets) : 0);
+            _lesson = lesson;
+            _students = view.Students is [.., var last] ? Math.Min(last.Number, MaxSheets) : 0;
             _count = _students > 0 ? _students : UsualCounts[0];
         }
     }
 
-    protected override Task OnAfterRenderAsync(bool firstRender) =>
-        _sheets.Count < _count ? PrepareAsync(_count) : Task.CompletedTask;
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (_sheets.Count < _count)
+        {
+            await PrepareAsync(_count);
+        }
+    }
 
     private static string AnswerOf(ExerciseQuestion question) => question is { Tolerance: > 0, Answer: not null }
         ? TeacherText.Within(question.Expected, Phrase.FormatNumber(question.Tolerance)) : question.Expected;

@@ -124,17 +124,24 @@ public sealed partial class TeachScreen(
     private void TakeView()
     {
         var view = Live.View;
-        _board = _view is null && view is { Students.Count: 0 } ? Board.Join : _board;
+        if (_view is null && view is { Students.Count: 0 })
+        {
+            _board = Board.Join;
+        }
+
         _view = view;
     }
 
     private async Task FollowAsync()
     {
-        await InvokeAsync(() =>
+        await InvokeAsync(async () =>
         {
             TakeView();
             StateHasChanged();
-            return Live.IsClosed || !visitor.IsTeacher ? Closed.InvokeAsync() : Task.CompletedTask;
+            if (Live.IsClosed || !visitor.IsTeacher)
+            {
+                await Closed.InvokeAsync();
+            }
         });
         await Task.Delay(BetweenRenders, time);
     }
@@ -174,10 +181,14 @@ public sealed partial class TeachScreen(
         new(Board.Students, TeacherText.Students(view.Students.Count), ClassTestIds.ShowStudents),
     ];
 
-    private Task ShowAsync(string key) => _view is { } view && key != KeyOf(view.Content)
-        ? LeadAsync(Live.ShowAsync(
-            view.Earlier.Concat(Contents(view).Select(one => one.Content)).First(one => KeyOf(one) == key)))
-        : Task.CompletedTask;
+    private async Task ShowAsync(string key)
+    {
+        if (_view is { } view && key != KeyOf(view.Content))
+        {
+            await LeadAsync(Live.ShowAsync(
+                view.Earlier.Concat(Contents(view).Select(one => one.Content)).First(one => KeyOf(one) == key)));
+        }
+    }
 
     private Lesson? LessonOf(ClassView view) => catalog.Find(view.Content.Slug);
 
@@ -185,8 +196,19 @@ public sealed partial class TeachScreen(
         view.Slide is { } slide ? RecordingPlan.Of(slide.Lesson, view.Content.Choices) : RecordingPlan.Of(lab.View);
 
     // The stage marks a node again only if it gets another list.
-    private IReadOnlyList<NodeId>? MarkOf(int? chosen) => _marked = chosen is not { } index ? null
-        : _marked is [var same] && same.Index == index ? _marked : [new NodeId(index)];
+    private IReadOnlyList<NodeId>? MarkOf(int? chosen)
+    {
+        if (chosen is not { } index)
+        {
+            _marked = null;
+        }
+        else if (_marked is not [var same] || same.Index != index)
+        {
+            _marked = [new NodeId(index)];
+        }
+
+        return _marked;
+    }
 
     private Task ChooseAsync(ClassView view, Lab lab, NodeId node) =>
         view.Chosen is null ? lab.SelectAsync(node).AsTask() : LeadAsync(Live.ChooseAsync(node));

@@ -16,14 +16,21 @@ internal static class DiagnoseLinks
 
     /// <summary>Returns a link to a lab shortly before the fault; null if the simulator does not know the
     /// fault.</summary>
-    public static string? ToLab(LogResult result) => result.Check is not { Replay: var replay } ? null
-        : LabLinkWriter.Share(new LabLink
+    public static string? ToLab(LogResult result)
+    {
+        if (result.Check is not { Replay: var replay })
+        {
+            return null;
+        }
+
+        return LabLinkWriter.Share(new LabLink
         {
             Scenario = replay.Scenario,
             StandAt = LogReplay.FaultAt - Before,
             PlaysOn = true,
             Selected = result.Diagnosis.Causes[0].Members is [var member, ..] ? replay.Nodes[member] : null,
         });
+    }
 
     /// <summary>
     /// Returns a link to the search for settings; null if settings do not help against the cause.

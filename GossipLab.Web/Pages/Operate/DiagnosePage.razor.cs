@@ -39,14 +39,16 @@ public sealed partial class DiagnosePage(TimeProvider time, VisitorRuns runs) : 
 
     private async Task ReadAsync(IReadOnlyList<LogUpload> logs)
     {
-        (_error, _progress) = (logs.Count == 0 ? DiagnoseText.NothingChosen : null, null);
+        _error = logs.Count == 0 ? DiagnoseText.NothingChosen : null;
+        _progress = null;
         if (logs.Count == 0 || _reading is not null)
         {
             return;
         }
 
         _reading = new CancellationTokenSource();
-        (_result, Share) = (null, 0);
+        _result = null;
+        Share = 0;
         try
         {
             _result = await LogUpload.DiagnoseAsync(logs, runs, Report, _reading.Token);
@@ -61,7 +63,8 @@ public sealed partial class DiagnosePage(TimeProvider time, VisitorRuns runs) : 
         catch (Exception broken) when (broken is IOException or InvalidDataException or JSException
             or TimeoutException or ArgumentOutOfRangeException)
         {
-            (_progress, _error) = (null, DiagnoseText.Broken);
+            _progress = null;
+            _error = DiagnoseText.Broken;
         }
         finally
         {
@@ -75,7 +78,8 @@ public sealed partial class DiagnosePage(TimeProvider time, VisitorRuns runs) : 
         if (time.GetElapsedTime(_shownAt) >= RefreshInterval)
         {
             _shownAt = time.GetTimestamp();
-            (Share, _progress) = (share, DiagnoseText.Reading(share, lines));
+            Share = share;
+            _progress = DiagnoseText.Reading(share, lines);
             StateHasChanged();
         }
     }

@@ -118,7 +118,8 @@ public sealed partial class TunePage : IDisposable
 
     private void Show(TuningSearch? search)
     {
-        (_search, _note) = (search, null);
+        _search = search;
+        _note = null;
         _picture = search?.Runner.Read(TuningPicture.Of);
         _watch.Watch(search?.Runner, () => InvokeAsync(() =>
         {
