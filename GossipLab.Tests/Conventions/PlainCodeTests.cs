@@ -7,15 +7,6 @@ namespace GossipLab.Tests.Conventions;
 /// <summary>The section "Plain code" of docs/design/STYLE.md, for all projects except the tests.</summary>
 public sealed class PlainCodeTests
 {
-    // Older code. These numbers may only fall.
-    private static readonly Dictionary<string, int> Allowance = new()
-    {
-        ["GossipLab.Labs"] = 21,
-        ["GossipLab.Operations"] = 9,
-        ["GossipLab.Teaching"] = 67,
-        ["GossipLab.Web"] = 105,
-    };
-
     private static readonly List<SyntaxNode> Components =
         GeneratedComponents.Read(Path.Combine(AppContext.BaseDirectory, "GossipLab.Web.pdb"));
 
@@ -31,10 +22,7 @@ public sealed class PlainCodeTests
                        where found.Node.GetLocation().GetMappedLineSpan().HasMappedPath
                        select $"{PlaceInMarkup(found.Node)} {found.Form}";
 
-        Faults.AssertNone(inCode.Concat(inMarkup)
-            .GroupBy(error => error.Split('/')[0])
-            .Where(project => project.Count() > Allowance.GetValueOrDefault(project.Key))
-            .SelectMany(project => project));
+        Faults.AssertNone(inCode.Concat(inMarkup));
     }
 
     [Fact]
@@ -97,7 +85,7 @@ public sealed class PlainCodeTests
     [Fact]
     public void Our_scripts_are_written_in_plain_code() => Faults.AssertNone(
         from path in Repository.FilesBelow("wwwroot-assets/js")
-        where path.EndsWith(".mjs") && !path.EndsWith("/answer-form.mjs")
+        where path.EndsWith(".mjs")
         from found in new PlainScript(Repository.Read(path)).Find()
         select $"{path}({found.Line}) {found.Form}");
 
