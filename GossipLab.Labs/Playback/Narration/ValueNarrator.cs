@@ -19,8 +19,8 @@ internal sealed class ValueNarrator(IClusterFacts facts)
     // In smaller clusters the last nodes do not take noticeably longer.
     private const int MinNodesWithTail = 8;
 
-    // A request has been made, whatever becomes of it. The next one is added to its sentence, or replaces it.
-    private static readonly RemarkCondition Requested = RemarkCondition.Until(static later => later is SetValue);
+    // After this time of the run, a set is no longer the news if its value has spread.
+    private static readonly TimeSpan MaxRequestAge = TimeSpan.FromSeconds(3);
 
     private ImmutableList<SetValue> _requested = [];
     private ImmutableList<SetValue> _sets = [];
@@ -58,7 +58,7 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         {
             _requested = [set];
             var sentence = new StageSentence(Invariant($"A client sets {set.Value} at {set.Node}."), Tone.Value);
-            var remark = new Remark(at, RemarkRank.Command, sentence with { Node = set.Node }, Requested);
+            var remark = new Remark(at, RemarkRank.Command, sentence with { Node = set.Node }, Requested(at));
             log.Add(remark with { Topic = SetTopic }, Invariant($"set {set.Value}"));
         }
         else if (_requested.Count < MaxNamed)
@@ -66,7 +66,7 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             _requested = _requested.Add(set);
             log.Amend(
                 new StageSentence(NameSets(_requested, "Clients set"), ""),
-                Requested,
+                Requested(at),
                 "set " + string.Join(" and ", _requested.Select(one => Invariant($"{one.Value}"))));
         }
     }
@@ -194,6 +194,10 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         return new(new(lead, tone, told) { Node = _learned?.Node }, Invariant($"some have {value}"));
     }
 
+    // A request has been made, whatever becomes of it. The next one is added to its sentence, or replaces it.
+    private static RemarkCondition Requested(Instant at) => RemarkCondition.Until(static later => later is SetValue)
+        .And(present => present.Now - at <= MaxRequestAge || present.Holders.Informed <= MaxNamed);
+
     // The same number of nodes run, and hold each value, as now.
     private static RemarkCondition Stays(IClusterFacts present)
     {
@@ -244,12 +248,12 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         if (generation != _generation.Number)
         {
             var detail = Invariant($"It gets generation {generation}, but a newer one exists.");
-            var isBehind = Requested.And(facts => facts.Holders.Newest.Number > generation);
+            var isBehind = Requested(facts.Now).And(facts => facts.Holders.Newest.Number > generation);
             log.Amend(request with { Detail = detail }, isBehind);
             return;
         }
 
-        var isNewest = Requested.And(facts => facts.Holders.Newest.Number == generation);
+        var isNewest = Requested(facts.Now).And(facts => facts.Holders.Newest.Number == generation);
         if (_sets.Count > 1 && facts.TieBreak != TieBreak.Sum)
         {
             var detail = Invariant($"{(_sets.Count == 2 ? "Both" : "All")} get generation {generation}.");

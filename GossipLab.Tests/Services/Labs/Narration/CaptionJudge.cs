@@ -5,6 +5,7 @@ using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Services.Labs.Narration;
 
@@ -24,8 +25,7 @@ internal sealed class CaptionJudge
         + @"|Lost messages stay lost|That took .*|The restart was too quick to be noticed|The higher incarnation won"
         + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+|Each node waits for its own timeout"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
-        + @"|It can refute until a timer runs out|, and so on"
-        + @"|^(?:A client sets|Clients set) \d+ at n\d+(?: and \d+ at n\d+)*";
+        + @"|It can refute until a timer runs out|, and so on";
 
     private readonly LabRun _run;
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _claims = [];
@@ -96,8 +96,13 @@ internal sealed class CaptionJudge
 
     private void Add(string words, Func<int[], bool> holds) => _claims.Add((new Regex(words), holds));
 
+    // The present tense is false once the value has been spreading for a while.
+    private bool IsSetRecent() => Cluster.Census.Informed <= 3 || Cluster.Scenario.Commands.Any(
+        timed => timed.Command is SetValue && (Cluster.Now - timed.At).TotalSeconds is >= 0 and <= 3.5);
+
     private void AddCommands()
     {
+        Add(@"^(?:A client sets|Clients set) \d+ at n\d+(?: and \d+ at n\d+)*", _ => IsSetRecent());
         Add($"{Node} is killed", n => !Process(n[0]).IsUp);
         Add($"{Count} nodes are killed", n => Cluster.NodeCount - Up.Count() >= n[0]);
         Add($"{Count} nodes start", n => Up.Count() >= n[0]);
