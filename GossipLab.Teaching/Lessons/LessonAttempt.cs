@@ -63,8 +63,13 @@ public sealed class LessonAttempt
     /// <summary>The run of the step's own scenario, for a stage that shows only one.</summary>
     public Scene OwnScene => field ??= SceneOf(Scenario, isOneOfSeveral: false);
 
-    /// <summary>The introduction before the question.</summary>
-    public string Text => Start.FormatOrDash(Step.Text);
+    /// <summary>
+    /// The introduction before the question. It describes the step's own scenario, so a variation shows that of the
+    /// original run, with the numbers of that run, and then names its change.
+    /// </summary>
+    public string Text => field ??= Step.FindVariation(Scenario) is { } variation
+        ? LessonText.OfVariation(OriginalStart.FormatOrDash(Step.Text), variation.Text)
+        : Start.FormatOrDash(Step.Text);
 
     /// <summary>What the learner can do on the stage in the meantime; empty if there is no hint.</summary>
     public string Hint => Start.FormatOrDash(Step.Hint);
@@ -121,6 +126,8 @@ public sealed class LessonAttempt
             }
         }
     }
+
+    private LessonRun OriginalStart => LessonRun.AtStart(Step, Step.Scenario, _evaluator);
 
     private LessonRun OwnRun => field ??= LessonRun.Play(Step, Scenario, _evaluator);
 

@@ -83,6 +83,8 @@ internal static class LessonText
 
     public static string OfOriginalRun(string explanation) => $"In the original run: {explanation}";
 
+    public static string OfVariation(string original, string change) => $"{OfOriginalRun(original)} Now: {change}.";
+
     public static string CurveInside(int inside, int all) =>
         $"{inside} of your {all} points {(inside == 1 ? "is" : "are")} close to this run or in the range of other "
         + "runs. Compare the shapes.";

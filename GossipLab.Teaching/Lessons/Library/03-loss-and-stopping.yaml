@@ -33,7 +33,7 @@ steps:
     at_most: 240
     ask:
       kind: number
-      text: How many rounds until all {nodes} nodes know the value, with half of the messages lost?
+      text: How many rounds until all {nodes} nodes know the value?
       answer: rounds_to(1)
       tolerance: "1"
       unit: rounds

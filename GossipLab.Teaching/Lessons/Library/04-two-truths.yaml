@@ -246,7 +246,7 @@ steps:
     at_most: 240
     ask:
       kind: number
-      text: How many rounds until all {nodes} nodes know the value, if both messages go to one node?
+      text: How many rounds until all {nodes} nodes know the value?
       answer: rounds_to(1)
       tolerance: "1"
       unit: rounds

@@ -108,7 +108,7 @@ steps:
     show:
       subject: 3
       count:
-        Seconds since the crash: max(0, floor(now - 20))
+        Seconds since the crash: max(0, now - 20)
         Mark n3 as DOWN: burying(n3)
     until: burying(n3) == 5
     at_most: 90

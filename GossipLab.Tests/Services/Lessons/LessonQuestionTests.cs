@@ -63,6 +63,7 @@ public sealed class LessonQuestionTests
         attempt.Play(new LessonAnswer(4));
 
         Assert.Equal($"In the original run: {Answered("rumour", 2, null).Explanation}", attempt.Explanation);
+        Assert.Equal($"In the original run: {Answered("rumour", 2, null).Text} Now: fan-out 1.", attempt.Text);
         Assert.Null(attempt.Misconception);
     }
 
