@@ -80,9 +80,10 @@ public sealed class WalkVisit : IAsyncDisposable
             ?? await CheckFieldsAsync(before, action);
 
         // Keys work in every state, so a refusal is their right answer. It can arrive after the next action.
-        // With latency, the page still offers actions of the state before.
+        // With latency, and during a step or a jump, the page still offers actions of the state before.
+        var isBehind = _address != _dashboard.Address || before?.Clock?.Says == "busy";
         var isKey = action is { Kind: WalkActionKind.Key, Text: not "Enter" };
-        var refusal = isKey || _followsKey || _address != _dashboard.Address ? null : _refusals.FirstOrDefault();
+        var refusal = isKey || _followsKey || isBehind ? null : _refusals.FirstOrDefault();
         _followsKey = isKey;
         _refusals.Clear();
         return (true, FindError() ?? violation

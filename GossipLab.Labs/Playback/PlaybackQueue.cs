@@ -119,13 +119,15 @@ public sealed class PlaybackQueue
         }
     }
 
-    // A step has no known destination, so a pause ends it. It does not if a command waits for that step.
+    // A step has no known destination, so a pause ends it, unless a command waits for that step. A run to a condition
+    // may last minutes, and what a visitor does meanwhile is meant for the moment on the stage.
     private bool Interrupts(PlaybackRequest request) => request switch
     {
         Cancel => true,
         ShowScene show => _host.FindRefusal(show.Scene.Scenario) is null,
+        DisplayRequest => false,
         Pause => Player.State is Stepping && _waiting.All(batch => batch.Requests.All(one => one is TimeRequest)),
-        _ => false,
+        _ => Player.State is Stepping { IsRun: true } && _waiting.Count == 0,
     };
 
     private bool CanApply(PlaybackRequest? request) => (Player.State, request) switch

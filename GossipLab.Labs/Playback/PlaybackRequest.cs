@@ -9,7 +9,8 @@ namespace GossipLab.Labs.Playback;
 
 /// <summary>
 /// A request to a lab; see <see cref="Lab.SendAsync"/>. Requests have the same effect as if jumps and steps took no
-/// time. Only <see cref="Cancel"/>, and <see cref="Pause"/> during a step, stop at an arbitrary moment.
+/// time. Only <see cref="Cancel"/> stops a jump halfway. A <see cref="Pause"/> ends a step, and any request but a
+/// <see cref="DisplayRequest"/> ends a run to a condition, at the moment that it has reached.
 /// </summary>
 public abstract record PlaybackRequest;
 

@@ -21,5 +21,9 @@ internal abstract record PlaybackState
     /// <param name="Limit">The latest moment.</param>
     /// <param name="GoesOn">Returns whether the moment is still ahead.</param>
     /// <param name="Arrived">Called at the moment, unless the step was canceled.</param>
-    public sealed record Stepping(Instant Limit, Func<bool> GoesOn, Action? Arrived) : PlaybackState;
+    public sealed record Stepping(Instant Limit, Func<bool> GoesOn, Action? Arrived) : PlaybackState
+    {
+        /// <summary>Whether this is a run to a condition, which a visitor watches like a run at top speed.</summary>
+        public bool IsRun { get; init; }
+    }
 }

@@ -77,13 +77,13 @@ internal sealed class StepLog(LabRun run)
     }
 
     /// <summary>Returns the run until all running nodes know the newest value.</summary>
-    public Stepping UntilInformed() => new(Latest, () => !run.IsConverged, null);
+    public Stepping UntilInformed() => new(Latest, () => !run.IsConverged, null) { IsRun = true };
 
     /// <summary>Returns the run until a condition holds.</summary>
     public Stepping Until(Expression condition)
     {
         var evaluator = new Evaluator();
-        return new(Latest, () => !Holds(evaluator, condition), null);
+        return new(Latest, () => !Holds(evaluator, condition), null) { IsRun = true };
     }
 
     private bool Holds(Evaluator evaluator, Expression condition)

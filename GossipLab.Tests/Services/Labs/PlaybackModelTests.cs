@@ -69,8 +69,8 @@ public sealed class PlaybackModelTests
             var lab = new SimpleLab(scene, events: 0);
             foreach (var (list, events) in sequence)
             {
-                // A step has no known destination, so a pause ends it by design. This sender waits for the step.
-                if (list[0] is Pause && lab.Player.State is PlaybackState.Stepping)
+                // By design a pause ends a step, and any request a run to a condition. This sender waits for them.
+                if (lab.Player.State is PlaybackState.Stepping step && (step.IsRun || list[0] is Pause))
                 {
                     lab.Arrive();
                 }
@@ -134,6 +134,19 @@ public sealed class PlaybackModelTests
         lab.Send([new Pause()], events: 50);
 
         Assert.Equal((false, reached), (lab.Player.IsMoving, lab.Player.Run.Cluster.Now));
+    }
+
+    [Fact]
+    public void A_kill_during_a_run_to_a_condition_happens_at_the_moment_on_the_stage()
+    {
+        var lab = new SimpleLab(Swim, events: 0);
+
+        lab.Send([new RunUntil(Condition("now < 0"))], events: 50);
+        var reached = lab.Player.Run.Cluster.Now;
+        lab.Send([new PostCommand(new KillNode(new NodeId(1)))], events: 50);
+
+        Assert.Equal(Nodes - 1, lab.Player.Run.Cluster.Census.Running);
+        Assert.Equal(reached.Seconds, lab.Player.Run.Cluster.Now.Seconds, precision: 5);
     }
 
     [Fact]
