@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
@@ -49,9 +50,13 @@ public sealed partial class HomeRun(
     public void Dispose()
     {
         _subscription?.Dispose();
-        _tour?.Cancel();
-        _tour?.Dispose();
-        _tour = null;
+        if (_tour is not null)
+        {
+            _tour.Cancel();
+            _tour.Dispose();
+            _tour = null;
+            Lab.SendAsync(new Pause(), new SetPace(_pace)).Observe(); // The lab screen must not get the tour's pace.
+        }
     }
 
     protected override void OnInitialized()
