@@ -222,11 +222,17 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             ToneOf(place + 1))),
     ];
 
-    private static ColoredText[] NameCamps(IReadOnlyList<ValueCensus.HeldValue> values) =>
-    [
-        .. values.OrderBy(held => held.Slot).Take(MaxNamed).Select((held, place) => new ColoredText(
-            NameCamp(held, place) + NameWriter(held, values) + MarkAfter(place, values.Count), ToneOf(held.Slot))),
-    ];
+    // Nodes that keep different siblings form one camp if their clients read the same value.
+    private static ColoredText[] NameCamps(IReadOnlyList<ValueCensus.HeldValue> values)
+    {
+        var camps = values.OrderBy(held => held.Slot).GroupBy(held => (held.Value, held.Writer))
+            .Select(same => same.First() with { Holders = same.Sum(held => held.Holders) }).ToList();
+        return
+        [
+            .. camps.Take(MaxNamed).Select((held, place) => new ColoredText(
+                NameCamp(held, place) + NameWriter(held, camps) + MarkAfter(place, camps.Count), ToneOf(held.Slot))),
+        ];
+    }
 
     // Two sets of the same number are two values.
     private static string NameWriter(ValueCensus.HeldValue held, IReadOnlyList<ValueCensus.HeldValue> values) =>
