@@ -1,4 +1,3 @@
-using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
@@ -180,7 +179,7 @@ internal sealed class NodeActivity(ActivityHost host) : ClassActivity(host)
         {
             _names = names;
             _named = (Own, Own.View.Epoch);
-            Own.SendAsync(new ShowNames(names)).Observe(); // The class does not wait for a jump of the teacher.
+            await Own.SendAsync(new ShowNames(names));
         }
     }
 
