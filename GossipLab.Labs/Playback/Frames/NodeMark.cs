@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
@@ -34,6 +35,7 @@ public readonly record struct NodeMark(
     /// <param name="id">The node.</param>
     /// <param name="lens">The node whose view is shown; null for the actual state.</param>
     /// <param name="cue">The index of a node to highlight.</param>
+    [MethodImpl(MethodImplOptions.NoInlining)] // Within its caller, the JIT has no budget left to inline its parts.
     public static NodeMark Of(LabRun run, NodeId id, NodeId? lens, int? cue)
     {
         var cluster = run.Cluster;
@@ -48,6 +50,7 @@ public readonly record struct NodeMark(
     }
 
     /// <summary>Returns the mark with what the node knows about the subject, and from whom.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)] // Once per node and frame; a call copies the mark twice.
     internal NodeMark WithSubject(NodeId id, Narrator narrator, IClusterFacts facts, NodeId? lens)
     {
         var (sender, round) = narrator.Trees.OfValue(id);
@@ -94,6 +97,7 @@ public readonly record struct NodeMark(
             : (Suspect, (byte)Math.Min(suspecting, byte.MaxValue));
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static byte FillOf(LabRun run, GossipNode node, in NodeCondition condition)
     {
         var census = run.Cluster.Census;
