@@ -85,7 +85,7 @@ internal static class EngineComparison
             ratios.Add(old.Cpu / own.Cpu);
             areEqual &= old.Result == own.Result;
             bytes = (old.Bytes, own.Bytes);
-            used = used + old.Cpu + own.Cpu;
+            used += old.Cpu + own.Cpu;
         }
 
         return string.Create(CultureInfo.InvariantCulture,

@@ -56,8 +56,11 @@ public sealed record RecordedLog(string Name, string Expected)
             var isRight = answer == log.Expected;
             if (log.Expected != "none")
             {
-                faults = faults + 1;
-                named = named + (isRight ? 1 : 0);
+                faults++;
+                if (isRight)
+                {
+                    named++;
+                }
             }
 
             isHealthyClean &= isRight || log.Expected != "none";

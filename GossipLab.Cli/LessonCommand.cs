@@ -61,8 +61,8 @@ internal static class LessonCommand
             ParallelMergeOptions.NotBuffered).Select(lesson => (lesson.Name, lesson.Lesson.Steps.Sum(
                 step => step.Claims.Count), LessonVerifier.FindErrors(lesson.Lesson, seeds))))
         {
-            claims = claims + claimed;
-            failed = failed + errors.Count;
+            claims += claimed;
+            failed += errors.Count;
             Print(terminal, name, errors);
         }
 

@@ -41,8 +41,8 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
             {
                 var run = start(Best.Scenario with { Commands = [.. commands.OrderBy(timed => timed.At)] });
                 yield return run;
-                _runs = _runs + 1;
-                _turns = _turns + run.Turns.Count;
+                _runs++;
+                _turns += run.Turns.Count;
                 if (run.Failure?.Kind == Best.Failure?.Kind
                     && run.Failure?.Crash?.Error.Line == Best.Failure?.Crash?.Error.Line)
                 {

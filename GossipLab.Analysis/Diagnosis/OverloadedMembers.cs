@@ -30,8 +30,8 @@ internal static class OverloadedMembers
         var problems = 0;
         foreach (var (rank, member) in slow.Index())
         {
-            suspicions = suspicions + made[member] + received[member];
-            problems = problems + added[rank];
+            suspicions += made[member] + received[member];
+            problems += added[rank];
             if (suspicions >= MinSuspicions && IsMost(facts, rank + 1, problems))
             {
                 return Describe(facts, [.. slow.Take(rank + 1).Order()]);

@@ -124,7 +124,7 @@ public sealed class TuningLedger : RunLedger<TuningRun>
             _doneBeforeRound = Done;
             if (!TryPlanRound())
             {
-                Stage = Stage + 1;
+                Stage++;
                 _rounds = 0;
             }
         }

@@ -77,7 +77,7 @@ public static class CrashTrial
         var newest = 0L;
         while (await node.PutAsync(first + count) is { } value)
         {
-            count = count + 1;
+            count++;
             newest = value.Generation;
             acknowledged.TrySetResult();
         }

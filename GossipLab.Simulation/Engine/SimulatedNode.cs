@@ -60,7 +60,7 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
     /// <summary>Gives the node a new address.</summary>
     public void Move(Instant now)
     {
-        Moves = Moves + 1;
+        Moves++;
         MovedAt = now;
     }
 

@@ -37,7 +37,7 @@ internal sealed class ValueHolders
     public void Tell(in VersionedValue value)
     {
         Told = value;
-        ToldVersion = ToldVersion + 1;
+        ToldVersion++;
         _knowing.Clear();
         if (!IsHeld(value))
         {

@@ -165,7 +165,7 @@ internal static class Lzw
 
             code = (int)(_bits & ((1u << width) - 1));
             _bits = _bits >> width;
-            _bitCount = _bitCount - width;
+            _bitCount -= width;
             return _bitCount >= 0;
         }
     }
@@ -217,7 +217,7 @@ internal static class Lzw
             }
 
             _last = code;
-            _high = _high + 1;
+            _high++;
             if (_high == 1 << Width)
             {
                 (Width, _high, _last) = Width == MaxWidth ? (Width, _high - 1, None) : (Width + 1, _high, _last);

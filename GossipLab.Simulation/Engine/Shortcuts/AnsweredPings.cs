@@ -306,8 +306,8 @@ internal sealed class AnsweredPings
             CountAnswer(ping.Target, message);
             (from, to) = (to, from);
             due = ping.AnsweredAt;
-            ordinal = ordinal + 1;
-            flight = flight + 1;
+            ordinal++;
+            flight++;
             sentAt = ping.ArrivesAt;
         }
 

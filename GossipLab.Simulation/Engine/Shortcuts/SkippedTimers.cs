@@ -99,7 +99,7 @@ internal sealed class SkippedTimers(SimulatedCluster cluster, TableSharing shari
             var due = _queue.NextDueWithin(limit);
             if (due > limit || due == long.MaxValue || _queue.QueueOfFirst(due) is not null
                 || _queue.Wheel.First.IsMessage || IsNeeded(_queue.Wheel.First))
-                {
+            {
                 return due;
             }
 

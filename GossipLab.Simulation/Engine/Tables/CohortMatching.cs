@@ -77,7 +77,7 @@ internal sealed class CohortMatching
         }
         else if (_wait * 2 < MaxWait)
         {
-            _wait = _wait * 2;
+            _wait *= 2;
         }
         else
         {
