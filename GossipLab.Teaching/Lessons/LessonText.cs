@@ -26,6 +26,7 @@ internal static class LessonText
     public const string Check = "Check";
     public const string NoIdea = "I don't know";
     public const string Embed = "Open this step for embedding";
+    public const string OpeningRun = "Opening the run…";
     public const string PlayRun = "Play the run";
     public const string Skip = "Skip to end";
     public const string NextStep = "Next step";
