@@ -140,3 +140,48 @@ export function The_buffer_of_unplayed_frames_is_bounded() {
 
   isTrue(timeline.playheadMs > 47_000, `the playhead is still at ${timeline.playheadMs}`);
 }
+
+// The server holds time while a caption is read, and goes on sending frames in which no time passes.
+export function While_time_is_held_the_playhead_arrives_at_the_held_moment() {
+  for (const spanMs of [0.001, 1, 10, 33]) {
+    const arrivals = [];
+    for (let k = 0; k < 20; k++) arrivals.push({ atMs: k * 33, span: span(9000, 9000, 0) });
+    arrivals.push({ atMs: 660, span: span(9000, 9000 + spanMs, 1) });
+    for (let k = 21; k < 60; k++) arrivals.push({ atMs: k * 33, span: span(9000 + spanMs, 9000 + spanMs, 0) });
+
+    const { timeline } = play(arrivals, 900);
+
+    equal(timeline.playheadMs, 9000 + spanMs);
+  }
+}
+
+// A command takes effect a microsecond after the last frame has ended, and its caption holds time at once.
+export function A_command_is_drawn_although_no_time_passes_in_the_frames_around_it() {
+  const arrivals = [];
+  for (let k = 0; k < 20; k++) arrivals.push({ atMs: k * 33, span: span(9000, 9000, 0) });
+  for (let k = 20; k < 60; k++) arrivals.push({ atMs: k * 33, span: span(9000.001, 9000.001, 0) });
+
+  const { timeline } = play(arrivals, 900);
+
+  equal(timeline.playheadMs, 9000.001);
+}
+
+export function The_playhead_arrives_wherever_time_is_held_after_any_frames() {
+  const random = chance(7);
+  const pick = values => values[Math.floor(random() * values.length)];
+  for (let trial = 0; trial < 500; trial++) {
+    const arrivals = [];
+    let endMs = pick([0, 900, 90_000]);
+    for (let k = 0; k < 12; k++) {
+      const fromMs = endMs + pick([0, 0, 0.001, 5]);
+      const lengthMs = pick([0, 0, 0.001, 1, 33, 3000]);
+      endMs = fromMs + lengthMs;
+      arrivals.push({ atMs: k * 33, span: span(fromMs, endMs, pick([0, lengthMs / 33])) });
+    }
+    for (let k = 12; k < 40; k++) arrivals.push({ atMs: k * 33, span: span(endMs, endMs, 0) });
+
+    const { timeline } = play(arrivals, 12 * 33 + 500);
+
+    equal(timeline.playheadMs, endMs, `trial ${trial}:`);
+  }
+}

@@ -33,6 +33,7 @@ export class Timeline {
   #queue = [];
   #endMs = 0;
   #arrivedAtMs = -Infinity;
+  #enqueuedAtMs = -Infinity;
   #gapMs = 50;
   #jitterMs = 5;
   #level = 0;
@@ -117,9 +118,13 @@ export class Timeline {
   }
 
   #enqueue(span, wallMs) {
+    this.#enqueuedAtMs = wallMs;
     if (this.#queue.length === 0) this.#wallMs = Math.max(this.#wallMs, wallMs);
-    const isUsable = span.rate > 0 && Number.isFinite(span.rate);
-    const rate = isUsable ? span.rate : (span.toMs - span.fromMs) / Math.max(1, this.#gapMs);
+    // A command takes a microsecond between two frames, so a span without length can end later than the one before.
+    const lengthMs = span.toMs - this.#endMs;
+    const statedMs = (span.toMs - span.fromMs) / span.rate;
+    const lastsMs = statedMs > 0 && Number.isFinite(statedMs) ? statedMs : Math.max(1, this.#gapMs);
+    const rate = lengthMs / lastsMs;
     this.#queue.push({ toMs: span.toMs, rate });
     // The buffer is limited: a page that cannot keep up skips the oldest frames, never the newest.
     while (this.#queue.length > 1 && this.#bufferedMs() > MaxBufferedMs) this.#playheadMs = this.#queue.shift().toMs;
@@ -135,10 +140,13 @@ export class Timeline {
     return sum;
   }
 
-  /** Returns whether the clock may run. An empty buffer is refilled first, so that playback does not stutter. */
+  /**
+   * Returns whether the clock may run. An empty buffer is refilled first, so that playback does not stutter. It is not
+   * waited for when it has stopped growing: frames are late, or the server holds time for a caption.
+   */
   #mayRun(buffered) {
     if (!this.#isPlaying) return true;
-    const isLate = this.#wallMs - this.#arrivedAtMs > this.bufferMs;
+    const isLate = this.#wallMs - this.#enqueuedAtMs > this.bufferMs;
     if (!this.#isPrimed && (buffered >= this.bufferMs || isLate)) {
       this.#isPrimed = true;
       this.#level = Math.max(buffered, this.bufferMs);
