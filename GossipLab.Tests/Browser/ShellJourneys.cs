@@ -43,6 +43,26 @@ public sealed class ShellJourneys(BrowserFixture browser)
     }
 
     [Theory]
+    [InlineData("white", "black", 0)]
+    [InlineData("black", "silver", 1)]
+    public async Task The_page_checks_judge_the_colors_in_which_a_transition_ends(string from, string to, int barriers)
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/glossary");
+
+        await visit.Page.EvaluateAsync("""
+            ([from, to]) => {
+              const { style } = document.querySelector("h1");
+              Object.assign(style, { color: "white", backgroundColor: from });
+              document.body.getBoundingClientRect(); // A transition begins only from a style that has been computed.
+              Object.assign(style, { transition: "background-color 1000s", backgroundColor: to });
+            }
+            """, new[] { from, to });
+
+        Assert.Equal(barriers, (await Axe.FindBarriersAsync(visit)).Count);
+    }
+
+    [Theory]
     [InlineData("/")]
     [InlineData("/lab")]
     public async Task A_page_fits_the_smallest_phone(string path)
