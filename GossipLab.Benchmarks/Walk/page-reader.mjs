@@ -106,6 +106,12 @@
     if (detail === 2 && !target.closest("[data-repeats]")) doubledClick = labelOf(target.closest(controls) ?? target);
   }, true);
 
+  // "Stop" exists only during a step or a jump. If that has ended by itself, the click has nothing left to do.
+  function readLostClick() {
+    if (lostClick === "cancel-run" && isInteractive() && byId("cancel-run") === null) lostClick = null;
+    return lostClick;
+  }
+
   window.pageReader = {
     read: () => JSON.stringify({
       path: location.pathname,
@@ -118,7 +124,7 @@
       hasDraft: byId("parameter-apply") !== null,
       settings: readSettings(),
       refusals: takeRefusals(),
-      lostClick,
+      lostClick: readLostClick(),
       doubledClick,
       controls: [...usable()].map(([name, element]) => ({ name, kind: kindOf(element) })),
     }),

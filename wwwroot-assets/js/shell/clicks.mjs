@@ -110,6 +110,11 @@ addEventListener("click", (event) => {
   }
 }, { capture: true });
 
+// The same for a key: an early "Stop" must not end a step that the key begins.
+addEventListener("keydown", () => {
+  if (!isPrerendered()) forget();
+}, { capture: true });
+
 for (const type of ["beforeinput", "submit"]) {
   addEventListener(type, (event) => {
     if (isPrerendered()) drop(event);
