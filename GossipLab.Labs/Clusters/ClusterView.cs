@@ -52,6 +52,9 @@ public record ClusterView
     /// <summary>The failure detector of the nodes.</summary>
     public virtual MembershipKind Membership => MembershipKind.Swim;
 
+    /// <summary>Whether nodes hold a value before one is set. Those of other protocols than SWIM hold none.</summary>
+    public bool HasInitialValue => Membership is not Simulation.Protocols.ProtocolDefinition;
+
     /// <summary>Whether each node exchanges messages only with its neighbors in an overlay.</summary>
     public virtual bool HasNeighbors => false;
 

@@ -51,6 +51,7 @@ public static class SceneText
         }),
         generation = scene.Generation,
         hasGenerations = scene.Protocol is not Simulation.UserNodes.UserNodeProtocol,
+        hasInitialValue = scene.Protocol is null,
         member = scene.Subject.Member?.Index,
         words = Enum.GetValues<MemberState>()
             .Select(state => (scene.Protocol?.Words ?? MemberWords.Default).Of(state).Label),

@@ -83,12 +83,12 @@ export function The_infection_tree_has_an_arrow_to_each_node_that_was_told_the_n
   equal(treeOf(state).map(({ from, to, text }) => [from, to, text]), [[0, 1, 'round 1']]);
 }
 
-export function In_a_large_cluster_the_belief_about_the_subject_is_the_fill() {
+export function In_a_large_cluster_the_belief_about_the_subject_leaves_the_fill_alone() {
   const state = cluster(100);
   state.ingest(read({ count: 100, nodes: [{ index: 1, fill: 1, ring: Ring.Suspect << 4 }] }), null);
   state.advance(100, 0);
 
-  equal([state.slotOf(1), state.ring[1]], [Fill.Suspect, Ring.None]);
+  equal([state.slotOf(1), state.ring[1], state.belief[1]], [Fill.A, Ring.None, Ring.Suspect]);
 }
 
 export function Only_what_changed_is_drawn_again() {

@@ -89,15 +89,31 @@ internal static class LegendEntries
         _ => UiText.Belief.Absent,
     };
 
-    private static IEnumerable<LegendEntry> Beliefs(ClusterView view, MemberWords words) =>
-        view.Subject.Member is not { } member ? []
-        : Enum.GetValues<MemberState>().Select(state => new LegendEntry(
-                $"believes-{(int)state}", words.Of(state).Verb(1, view.Names.Of(member))))
-            .Append(new LegendEntry("believes-nothing", StageText.DoesNotList(view.Names.Of(member))));
+    // Labeled discs have badges; in a cloud or grid they are dots.
+    private static IEnumerable<LegendEntry> Beliefs(ClusterView view, MemberWords words)
+    {
+        if (view.Subject.Member is not { } member)
+        {
+            yield break;
+        }
+
+        var name = view.Names.Of(member);
+        foreach (var state in Enum.GetValues<MemberState>())
+        {
+            var text = words.Of(state).Verb(1, name);
+            yield return new($"believes-{(int)state}", text);
+            if (state != MemberState.Alive)
+            {
+                yield return new($"heard-{(int)state}", text);
+            }
+        }
+
+        yield return new("believes-nothing", StageText.DoesNotList(name));
+    }
 
     private static IEnumerable<LegendEntry> Values(ClusterView view) =>
     [
-        new("none", view.Capabilities.HasValues && view.Membership is not Simulation.UserNodes.UserNodeProtocol
+        new("none", view.Capabilities.HasValues && view.HasInitialValue
             ? StageText.Initial : StageText.Member, StageFilter.OfSlot(0)),
         .. from held in view.IsWritten ? view.Values.DistinctBy(held => held.Slot) : []
            orderby held.Slot

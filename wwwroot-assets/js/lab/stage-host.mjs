@@ -7,8 +7,9 @@ const hubOfPage = document.querySelector("script[data-hub]")?.getAttribute("data
 if (hubOfPage) connectEarly(hubOfPage);
 
 /**
- * The element of a stage. Tests read its texts, and "Save the stage" its drawing.
- * @typedef {HTMLElement & Partial<Pick<ReturnType<typeof createStage>, "textBoxes" | "toDrawing">>} StageElement
+ * The element of a stage. Tests read its texts and the places of its nodes, and "Save the stage" its drawing.
+ * @typedef {HTMLElement & Partial<Pick<ReturnType<typeof createStage>, "textBoxes" | "placeOf" | "report"
+ *   | "toDrawing">>} StageElement
  */
 
 /**
@@ -48,6 +49,8 @@ export function create(root, frame, options, component) {
   const onFont = () => stage.redraw();
   document.fonts.addEventListener("loadingdone", onFont);
   root.textBoxes = () => stage.textBoxes();
+  root.placeOf = (index) => stage.placeOf(index);
+  root.report = () => stage.report();
   root.toDrawing = () => stage.toDrawing();
   const showActions = followActions(root, frame, stage);
   return {

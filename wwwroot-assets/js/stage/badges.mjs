@@ -7,15 +7,21 @@ import { Badge } from './frame-format.mjs';
  * @param {import('./disc.mjs').Disc} disc
  */
 export function drawBadges(ctx, palette, disc) {
-  const { badges } = disc;
-  const spots = [[0.74, -0.74], [-0.74, -0.74]];
-  for (const [bit, color, icon] of Faults) {
-    if (!(badges & bit) || spots.length === 0) continue;
-    const [dx, dy] = spots.shift();
-    drawIcon(ctx, palette, place(disc, dx, dy), color, icon);
-  }
-  if (badges & Badge.Crown) drawCrown(ctx, palette, disc);
+  faultsOf(disc).forEach(({ icon }, rank) => drawIcon(ctx, palette, place(disc, ...Spots[rank]), 'paused', icon));
+  if (disc.badges & Badge.Crown) drawCrown(ctx, palette, disc);
 }
+
+/**
+ * Returns the room that the badges of faults take.
+ * @param {{ x: number, y: number, r: number, badges: number }} disc
+ * @returns {import('./labels.mjs').Box[]}
+ */
+export function faultBoxesOf(disc) {
+  return faultsOf(disc).map((_, rank) => place(disc, ...Spots[rank]))
+    .map(({ x, y, size }) => ({ x, y, width: 2 * size, height: 2 * size }));
+}
+
+const faultsOf = ({ badges }) => Faults.filter(fault => badges & fault.badge);
 
 function place({ x, y, r }, dx, dy) {
   const size = Math.max(5.5, Math.min(10, r * 0.31));
@@ -64,14 +70,6 @@ function drawCrown(ctx, palette, { x, y, r }) {
   ctx.lineJoin = 'miter';
 }
 
-function bars(ctx) {
-  ctx.lineWidth = 0.34;
-  ctx.moveTo(-0.26, -0.4);
-  ctx.lineTo(-0.26, 0.4);
-  ctx.moveTo(0.26, -0.4);
-  ctx.lineTo(0.26, 0.4);
-}
-
 function snail(ctx) {
   ctx.lineWidth = 0.17;
   ctx.arc(0.12, -0.08, 0.16, Math.PI, Math.PI * 2.6);
@@ -99,12 +97,7 @@ function brokenWave(ctx) {
   ctx.lineTo(0, 0.46);
 }
 
-/**
- * In order of importance. A disc has room for two.
- * @type {[bit: number, color: string, icon: (ctx: CanvasRenderingContext2D) => void][]}
- */
-const Faults = [
-  [Badge.Paused, 'paused', bars],
-  [Badge.Slow, 'paused', snail],
-  [Badge.Lossy, 'suspect', brokenWave],
-];
+const Faults = [{ badge: Badge.Slow, icon: snail }, { badge: Badge.Lossy, icon: brokenWave }];
+
+/** On the left, because the right is the first choice of a belief. @type {[number, number][]} */
+const Spots = [[-0.74, -0.74], [-0.74, 0.74]];

@@ -2,13 +2,15 @@
  * Draws 65 to 1,000 nodes as small discs without labels. Each appearance is drawn once and copied; only nodes that
  * changed are redrawn.
  */
-import { Badge, Fill, FillBit, FillMask, Ring } from './frame-format.mjs';
-import { drawDisc } from './disc.mjs';
+import { drawBeliefDot } from './belief-badges.mjs';
+import { Badge, FillBit, Ring } from './frame-format.mjs';
+import { drawDisc, haltOf } from './disc.mjs';
 import { drawHealthRing } from './health-rings.mjs';
 import { easeOut } from './motion.mjs';
 
 /** Maximum number of cached appearances. The cache is cleared above it. */
 const MaxSprites = 400;
+const MinRadiusWithRing = 4.5;
 
 /** The badges that a small disc can show. */
 const ShownBadges = Badge.Down | Badge.Paused | Badge.Left | Badge.Slow;
@@ -18,7 +20,7 @@ export class CloudPainter {
   #sprites = new Map();
   #spritesFor = '';
   #changing = new Set();
-  /** The drawn ring and badges of each node. If they change, an area larger than the disc must be cleared. */
+  /** The drawn ring, belief and badges of each node. If they change, more than the disc must be cleared. */
   #frames = new Uint16Array(0);
 
   /**
@@ -43,7 +45,7 @@ export class CloudPainter {
     if (this.#frames.length !== count) this.#frames = new Uint16Array(count);
     let isNew = false;
     for (let index = 0; index < count; index++) {
-      const frame = cluster.ring[index] | ((cluster.badges[index] & ShownBadges) << 8);
+      const frame = cluster.ring[index] | (cluster.belief[index] << 4) | ((cluster.badges[index] & ShownBadges) << 8);
       isNew ||= frame !== this.#frames[index];
       this.#frames[index] = frame;
     }
@@ -115,10 +117,11 @@ export class CloudPainter {
   #sprite(picture, fill, index, half) {
     const ring = picture.cluster.ring[index];
     const badges = picture.cluster.badges[index] & ShownBadges;
-    const key = `${fill & ~FillBit.Hot} ${ring} ${badges}`;
+    const belief = picture.cluster.belief[index];
+    const key = `${fill & ~FillBit.Hot} ${ring} ${badges} ${belief}`;
     let sprite = this.#sprites.get(key);
     if (!sprite) {
-      sprite = drawSprite(picture, { fill: fill & ~FillBit.Hot, ring, badges }, half);
+      sprite = drawSprite(picture, { fill: fill & ~FillBit.Hot, ring, badges, belief }, half);
       this.#sprites.set(key, sprite);
     }
     return sprite;
@@ -138,32 +141,28 @@ function drawSprite({ layout, camera, dpr, palette }, look, half) {
   };
   drawDisc(ctx, palette, disc);
   // With many nodes the health ring is drawn only for problems; "alive" is the normal state.
-  if (look.ring === Ring.Alive) return canvas;
-  if (layout.r >= 4.5) drawHealthRing(ctx, palette, disc);
-  else if (look.ring !== Ring.None && look.ring !== Ring.Unknown) drawDot(ctx, palette, look, layout.r);
-  if (look.badges & (Badge.Paused | Badge.Slow)) drawBars(ctx, palette, look, layout.r);
+  if (look.ring !== Ring.Alive && look.ring !== Ring.None) drawProblem(ctx, palette, disc);
+  if (look.badges & Badge.Slow && !haltOf(look.badges)) drawSlowDot(ctx, palette, disc);
+  drawBeliefDot(ctx, palette, disc, look.belief);
   return canvas;
 }
 
-/** Draws a colored dot on discs that are too small for a ring. */
-function drawDot(ctx, palette, { ring }, r) {
+/** A disc that is too small for a ring gets its color as an outline. */
+function drawProblem(ctx, palette, disc) {
+  if (disc.r >= MinRadiusWithRing) {
+    drawHealthRing(ctx, palette, disc);
+    return;
+  }
   ctx.beginPath();
-  ctx.arc(0, 0, r * 0.5, 0, 2 * Math.PI);
-  ctx.fillStyle = palette.css(palette.rings[ring]);
-  ctx.fill();
+  ctx.arc(0, 0, disc.r + 0.3, 0, 2 * Math.PI);
+  ctx.lineWidth = 1;
+  ctx.strokeStyle = palette.css(palette.rings[disc.ring]);
+  ctx.stroke();
 }
 
-/** Draws two bars for a paused node and one for a slow node. */
-function drawBars(ctx, palette, { fill, badges }, r) {
-  const slot = fill & FillMask;
-  const isSolid = slot !== Fill.None && slot !== Fill.Stale && slot !== Fill.Alive;
-  const at = badges & Badge.Paused ? [-0.3, 0.3] : [0];
+function drawSlowDot(ctx, palette, { r }) {
   ctx.beginPath();
-  for (const x of at) {
-    ctx.moveTo(x * r, -0.4 * r);
-    ctx.lineTo(x * r, 0.4 * r);
-  }
-  ctx.lineWidth = Math.max(1.1, r * 0.26);
-  ctx.strokeStyle = isSolid ? palette.ink(palette.fills[slot]) : palette.css('paused');
-  ctx.stroke();
+  ctx.arc(-0.68 * r, -0.68 * r, Math.max(1.3, r * 0.46), 0, 2 * Math.PI);
+  ctx.fillStyle = palette.css('paused');
+  ctx.fill();
 }

@@ -13,12 +13,6 @@ const MaxTimed = 400;
 
 /** A node with one of these badges holds no beliefs. */
 const Gone = Badge.Down | Badge.Left;
-/** Above this number of nodes there are no labels, and a belief about the subject replaces the fill. */
-const MaxLabeled = 64;
-
-/** Returns the fill that shows a belief about the subject. @param {number} belief a ring */
-export const fillOfBelief = belief =>
-  ({ [Ring.Alive]: Fill.Alive, [Ring.Suspect]: Fill.Suspect, [Ring.Dead]: Fill.Dead })[belief] ?? Fill.None;
 
 /**
  * @typedef {object} Batch
@@ -171,10 +165,9 @@ export class ClusterState {
 
   #applyNode(frame, k, wallMs) {
     const index = frame.nodeIndex[k];
-    const [sent, rings, badges, observers] = frame.nodeState.subarray(k * 4, k * 4 + 4);
+    const [fill, rings, badges, observers] = frame.nodeState.subarray(k * 4, k * 4 + 4);
     const ring = rings & 15;
     const belief = rings >> 4;
-    const fill = belief !== Ring.None && frame.nodes > MaxLabeled ? fillOfBelief(belief) : sent;
     if (fill === this.fill[index] && ring === this.ring[index] && badges === this.badges[index]
       && observers === this.observers[index] && belief === this.belief[index]) return;
     if ((fill & FillMask) !== this.slotOf(index)) {

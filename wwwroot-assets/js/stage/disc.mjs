@@ -1,17 +1,35 @@
 /**
- * Draws a node as a labeled disc. The fill shows the value, or the belief about the subject; a text, a stripe or dots
- * accompany each color. Health rings are drawn by health-rings.mjs, faults by badges.mjs.
+ * Draws what a node is and holds as a disc: its value, or that it is killed, paused or has left. A text, a sign, a
+ * stripe or dots accompany each color. Beliefs are drawn by belief-badges.mjs and health-rings.mjs, faults by
+ * badges.mjs.
  */
+import { drawSign, Signs } from './belief-badges.mjs';
 import { shortValue } from './cluster-state.mjs';
 import { Badge, Fill, FillBit, FillMask, Ring } from './frame-format.mjs';
 
-/** From this radius on, a disc has room for a word and for its generation. */
-export const MinRadiusWithWords = 19;
+/** From this radius on, a disc has room for two lines. */
+const MinRadiusWithLines = 19;
+/** From this radius on, a disc has room for a word. */
+export const MinRadiusWithWord = 15;
 const MinRadiusWithText = 10;
-/** Stand for beliefs on discs that have no room for words. */
-const Signs = {
-  [Ring.Alive]: '✓', [Ring.Suspect]: '?', [Ring.Dead]: '×', [Ring.Left]: '→', [Ring.Unknown]: '–',
-};
+const MinRadiusWithSign = 4;
+
+/**
+ * The looks of a node that does not run. The first one whose badge is set applies.
+ * @typedef {{ badge: number, color: string, word: string, sign: number[][][], mark: string }} Halt
+ * @type {Halt[]}
+ */
+const Halts = [
+  { badge: Badge.Left, color: 'none', word: 'left', sign: Signs.arrow, mark: 'gone' },
+  { badge: Badge.Down, color: 'down', word: 'killed', sign: Signs.cross, mark: 'down' },
+  { badge: Badge.Paused, color: 'paused', word: 'paused', sign: Signs.bars, mark: 'paused' },
+];
+
+/** @param {number} badges @returns {Halt | undefined} undefined for a node that runs */
+export const haltOf = badges => Halts.find(halt => badges & halt.badge);
+
+/** Whether nothing is known about a node of an observed cluster. @param {number} fill @param {number} ring */
+export const isUnseen = (fill, ring) => ring === Ring.Unknown && (fill & FillBit.NoValue) !== 0;
 
 /**
  * @typedef {object} Disc
@@ -25,7 +43,7 @@ const Signs = {
  * @property {number} badges
  * @property {string} text        the value, or ''
  * @property {number} generation
- * @property {{ ring: number, word: string, about: string } | null} [belief] shown instead of the value
+ * @property {boolean} [holdsNothing] whether the node is known to have no value
  */
 
 /**
@@ -34,14 +52,14 @@ const Signs = {
  * @param {Disc} disc
  */
 export function drawDisc(ctx, palette, disc) {
-  const isOut = (disc.badges & (Badge.Down | Badge.Left)) !== 0;
+  const halt = haltOf(disc.badges);
   if (disc.badges & Badge.NotStarted) {
     drawNotStarted(ctx, palette, disc);
-  } else if (isOut) {
-    drawStopped(ctx, palette, disc);
-  } else if (disc.ring === Ring.Unknown) {
+  } else if (halt) {
+    drawHalted(ctx, palette, disc, halt);
+  } else if (isUnseen(disc.fill, disc.ring)) {
     drawSilhouette(ctx, palette, disc);
-    if (disc.r >= MinRadiusWithText) drawTexts(ctx, palette, { ...disc, fill: disc.fill & FillBit.NoValue });
+    if (disc.r >= MinRadiusWithText) drawTexts(ctx, palette, disc);
   } else {
     const base = ctx.globalAlpha;
     if (disc.blend < 1) drawBody(ctx, palette, disc, disc.fillBefore);
@@ -70,20 +88,20 @@ function drawSilhouette(ctx, palette, { x, y, r }) {
   ctx.lineCap = 'butt';
 }
 
-const isSolid = slot => slot !== Fill.None && slot !== Fill.Stale && slot !== Fill.Alive;
+const isSolid = slot => slot !== Fill.None && slot !== Fill.Stale;
 
 function drawBody(ctx, palette, disc, fill) {
   const { x, y, r } = disc;
   const slot = fill & FillMask;
   const name = palette.fills[slot];
   circle(ctx, x, y, r - 0.75);
-  if (isSolid(slot)) ctx.fillStyle = palette.css(solidOf(palette, disc, slot));
+  if (isSolid(slot)) ctx.fillStyle = palette.css(name);
   else if (slot === Fill.None) ctx.fillStyle = palette.css('sunken');
-  else ctx.fillStyle = `rgb(${palette.over(name, slot === Fill.Stale ? 0.3 : 0.1)})`;
+  else ctx.fillStyle = `rgb(${palette.over(name, 0.3)})`;
   ctx.fill();
   ctx.lineWidth = r < 6 ? 1 : 1.5;
   if (isSolid(slot)) ctx.strokeStyle = ctx.fillStyle;
-  else ctx.strokeStyle = palette.css(slot === Fill.Alive ? name : 'none');
+  else ctx.strokeStyle = palette.css('none');
   ctx.stroke();
   if (fill & FillBit.Quiet) drawInnerRing(ctx, palette, disc, name);
   if (r >= MinRadiusWithText && disc.text !== '') return;
@@ -91,13 +109,10 @@ function drawBody(ctx, palette, disc, fill) {
   circle(ctx, x, y, r - 1.5);
   ctx.clip();
   ctx.globalAlpha *= 0.5;
-  if (slot === Fill.B || slot === Fill.Dead) stripe(ctx, x, y, r, palette.ink(name));
+  if (slot === Fill.B) stripe(ctx, x, y, r, palette.ink(name));
   if (slot === Fill.C) dots(ctx, x, y, r, palette.ink(name));
   ctx.restore();
 }
-
-/** A fill under a text needs more contrast than one without. */
-const solidOf = (palette, disc, slot) => (disc.belief ? palette.wordOf(palette.fills[slot]) : palette.fills[slot]);
 
 function stripe(ctx, x, y, r, ink) {
   ctx.strokeStyle = ink;
@@ -133,41 +148,21 @@ function drawInnerRing(ctx, palette, { x, y, r }, name) {
   ctx.globalAlpha = base;
 }
 
-/** A process that does not run has no value. */
-function drawStopped(ctx, palette, disc) {
-  const hasLeft = (disc.badges & Badge.Left) !== 0;
-  const hasWord = disc.r >= MinRadiusWithWords;
-  circle(ctx, disc.x, disc.y, disc.r - 0.75);
-  ctx.fillStyle = palette.css(hasLeft && !hasWord ? 'left' : 'canvas');
+/** A paused process keeps its value; one that has ended has none. @param {Halt} halt */
+function drawHalted(ctx, palette, disc, halt) {
+  const { x, y, r } = disc;
+  circle(ctx, x, y, r);
+  ctx.fillStyle = palette.css(halt.color);
   ctx.fill();
-  ctx.lineWidth = 1.5;
-  ctx.strokeStyle = palette.css('none');
-  ctx.stroke();
-  if (!hasLeft) drawHatch(ctx, palette, disc);
-  if (!hasWord) return;
-  ctx.beginPath();
-  ctx.roundRect(disc.x - disc.r * 0.72, disc.y - disc.r * 0.27, disc.r * 1.44, disc.r * 0.54, 4);
-  ctx.fillStyle = palette.css('canvas');
-  ctx.fill();
-  ctx.fillStyle = palette.css('text');
-  write(ctx, palette, hasLeft ? 'left' : 'killed',
-    { ...disc, size: Math.max(10.5, disc.r * 0.4), weight: 650, maxWidth: disc.r * 1.6 });
-}
-
-function drawHatch(ctx, palette, { x, y, r }) {
-  ctx.save();
-  circle(ctx, x, y, r - 1.5);
-  ctx.clip();
-  ctx.beginPath();
-  const gap = Math.max(3.5, r * 0.22);
-  for (let at = -2 * r; at < 2 * r; at += gap) {
-    ctx.moveTo(x + at, y - r);
-    ctx.lineTo(x + at + 2 * r, y + r);
+  ctx.fillStyle = palette.ink(halt.color);
+  const hasValue = halt.badge === Badge.Paused && disc.text !== '' && !(disc.fill & FillBit.NoValue);
+  if (hasValue && r >= MinRadiusWithLines) {
+    drawValue(ctx, palette, disc, halt.word);
+  } else if (r >= MinRadiusWithWord) {
+    write(ctx, palette, halt.word, { x, y, size: Math.max(9.5, r * 0.44), weight: 700, maxWidth: r * 1.75 });
+  } else if (r >= MinRadiusWithSign) {
+    drawSign(ctx, halt.sign, { x, y, size: r * 0.42 }, palette.ink(halt.color));
   }
-  ctx.lineWidth = 1;
-  ctx.strokeStyle = palette.css('text', 0.4);
-  ctx.stroke();
-  ctx.restore();
 }
 
 /** Text height as a share of the radius, by the number of characters: with a second line, and without. */
@@ -194,7 +189,7 @@ function write(ctx, palette, text, { x, y, size, weight, maxWidth }) {
  */
 export function drawNotStarted(ctx, palette, place) {
   drawSilhouette(ctx, palette, place);
-  if (place.r >= MinRadiusWithWords) drawLines(ctx, palette, place, ['not', 'started']);
+  if (place.r >= MinRadiusWithLines) drawLines(ctx, palette, place, ['not', 'started']);
 }
 
 function drawLines(ctx, palette, { x, y, r }, lines) {
@@ -204,30 +199,27 @@ function drawLines(ctx, palette, { x, y, r }, lines) {
 }
 
 function drawTexts(ctx, palette, disc) {
-  const { x, y, r, belief } = disc;
+  const { x, y, r } = disc;
   const slot = disc.fill & FillMask;
-  const hasWords = r >= MinRadiusWithWords;
-  if (isSolid(slot)) ctx.fillStyle = palette.ink(solidOf(palette, disc, slot));
-  else if (slot === Fill.Alive) ctx.fillStyle = palette.css('aliveWord');
+  if (isSolid(slot)) ctx.fillStyle = palette.ink(palette.fills[slot]);
   else ctx.fillStyle = palette.css(slot === Fill.Stale ? 'text' : 'text2');
-  if (belief && hasWords) {
-    const size = Math.max(9.5, r * 0.38);
-    // A long name does not fit, and "dead" alone would read as the state of this node.
-    const about = belief.about.length <= 4 ? `${belief.about}:` : 'says:';
-    write(ctx, palette, about, { x, y: y - size * 0.85, size, weight: 500 });
-    write(ctx, palette, belief.word, { x, y: y + size * 0.3, size, weight: 700, maxWidth: r * 1.75 });
-  } else if (belief) {
-    write(ctx, palette, Signs[belief.ring], { x, y, size: r * 1.1, weight: 700 });
-  } else if (disc.fill & FillBit.NoValue) {
+  const wordStyle = { x, y, size: Math.max(9, r * 0.55), weight: 600 };
+  if (disc.fill & FillBit.NoValue) {
     // The node has not reported a value. That it answers is known unless its ring says otherwise.
     const isUp = disc.ring === Ring.None || disc.ring === Ring.Alive;
-    write(ctx, palette, isUp ? 'up' : '?', { x, y, size: Math.max(9, r * 0.55), weight: 600 });
+    write(ctx, palette, isUp ? 'up' : '?', wordStyle);
+  } else if (disc.holdsNothing) {
+    write(ctx, palette, 'up', wordStyle);
   } else if (disc.text !== '') {
-    const size = r * (TextShare[hasWords ? 0 : 1][disc.text.length] ?? 0.36);
-    const hasLine = hasWords && (disc.generation !== null || disc.badges & Badge.Paused);
-    write(ctx, palette, disc.text, { x, y: y - (hasLine ? r * 0.16 : 0), size, weight: 700 });
-    if (!hasLine) return;
-    const below = disc.badges & Badge.Paused ? 'paused' : `gen ${shortValue(BigInt(disc.generation))}`;
-    write(ctx, palette, below, { x, y: y + r * 0.42, size: Math.max(9, r * 0.29), weight: 500, maxWidth: r * 1.5 });
+    const hasLine = r >= MinRadiusWithLines && disc.generation !== null;
+    drawValue(ctx, palette, disc, hasLine ? `gen ${shortValue(BigInt(disc.generation))}` : '');
   }
+}
+
+/** @param {string} below a second line, or '' */
+function drawValue(ctx, palette, { x, y, r, text }, below) {
+  const size = r * (TextShare[r >= MinRadiusWithLines ? 0 : 1][text.length] ?? 0.36);
+  write(ctx, palette, text, { x, y: y - (below === '' ? 0 : r * 0.16), size, weight: 700 });
+  if (below === '') return;
+  write(ctx, palette, below, { x, y: y + r * 0.42, size: Math.max(9, r * 0.29), weight: 500, maxWidth: r * 1.5 });
 }

@@ -86,7 +86,7 @@ function drawCross(ctx, palette, { x, y }, size) {
   ctx.moveTo(x + reach, y - reach);
   ctx.lineTo(x - reach, y + reach);
   ctx.lineCap = 'round';
-  for (const [wide, color] of [[6, palette.css('canvas', 0.9)], [2.6, palette.css('dead')]]) {
+  for (const [wide, color] of [[6, palette.css('canvas', 0.9)], [2.6, palette.css('down')]]) {
     ctx.lineWidth = wide;
     ctx.strokeStyle = color;
     ctx.stroke();

@@ -15,6 +15,7 @@ import { stopShare } from './partitions.mjs';
  * @property {import('./flights.mjs').Flight} flight
  * @property {import('./links.mjs').Link} link
  * @property {number} share  position on the link, 0..1
+ * @property {number} drawnShare  position of the symbol, which keeps a distance from the discs
  * @property {number} x
  * @property {number} y
  * @property {number} ux     unit direction of flight
@@ -26,10 +27,16 @@ import { stopShare } from './partitions.mjs';
 const Margin = 5;
 /** Above this number of messages, letters and lines to the destination are omitted. */
 const MaxLettered = 90;
+/** Up to this number of messages, redundant ones have a line to their destination too. */
+const MaxWithAllWays = 12;
 /** A message that is on the screen for less time gets no label, because nobody could read it. Wall-clock ms. */
 const MinLabeledMs = 250;
 /** How far a label may move along its link to find room while the run is paused, in order of preference. */
 const Shifts = [0, 0.07, -0.07, 0.14, -0.14, 0.22, -0.22, 0.3, -0.3, 0.4, -0.4];
+/** The same while it moves. With larger steps it would jump. */
+const MovingShifts = [0, 0.02, -0.02, 0.04, -0.04, 0.07, -0.07, 0.1, -0.1];
+/** Length of the line behind a symbol, in units of its size. */
+const TailLength = 5;
 
 /** Returns the number of messages up to which they have labels. Small discs or a small stage allow fewer. */
 const maxLabeled = ({ r, width, height }) => Math.max(3, Math.floor(Math.min(10, r / 3.5, width / 70, height / 80)));
@@ -51,13 +58,14 @@ export function drawFlights(ctx, picture, legend) {
     for (const mark of useful) if (mark.flight.isSlow) placeLabel(ctx, picture, mark, board);
   }
   const ofMany = marks.length <= MaxLettered ? useful : [];
-  const withWays = marks.length <= maxLabeled(picture.layout) ? marks : ofMany;
+  const withWays = marks.length <= MaxWithAllWays ? marks : ofMany;
   for (const mark of withWays) drawWay(ctx, picture, mark);
   for (const mark of marks.filter(one => !one.box)) {
     const { flight } = mark;
 
     // In its first frames a message may still get a label.
     if (flight.seen > 3 || !picture.isPlaying) legend.add(isRedundant(flight) ? 'redundant' : `kind-${flight.kind}`);
+    if (marks.length <= MaxLettered) drawTail(ctx, picture, mark);
     drawSymbol(ctx, picture, mark, marks.length <= MaxLettered);
   }
   if (marks.length > 0) picture.board?.erase(ctx);
@@ -92,12 +100,13 @@ function collect(picture) {
 
     // A symbol that touched its disc would look like a part of it.
     const inset = flight.stop === null ? Math.min(0.3, (1.5 * sizeOf(picture)) / Math.max(1, link.length)) : 0;
-    marks.push({ id: flight.id, flight, link, share, ...pointOn(link, inset + share * (1 - 2 * inset)) });
+    const drawnShare = inset + share * (1 - 2 * inset);
+    marks.push({ id: flight.id, flight, link, share, drawnShare, ...pointOn(link, drawnShare) });
   }
   return marks;
 }
 
-/** A moving label stays clear of both discs and passes over other texts. One that stands still avoids them. */
+/** A label that would cover another text or a disc is dropped, and the message is drawn as a symbol. */
 function placeLabel(ctx, picture, mark, board) {
   const { flight, link } = mark;
   mark.text = labelOf(picture.cluster, flight) + (flight.fate === Fate.Held ? ' (held)' : '');
@@ -112,7 +121,8 @@ function placeLabel(ctx, picture, mark, board) {
     ({ x: middle.x + toCenter[0] * part, y: middle.y + toCenter[1] * part, ...size }));
 
   // Between neighbors there is no room for a label to move.
-  mark.box = picture.isPlaying && edge < 0.5 ? boxAt(0) : board?.place([...Shifts.map(boxAt), ...aside]);
+  const isMoving = picture.isPlaying && edge < 0.5;
+  mark.box = board?.place(isMoving ? MovingShifts.map(boxAt) : [...Shifts.map(boxAt), ...aside]);
   if (mark.box) Object.assign(mark, { x: mark.box.x, y: mark.box.y });
 }
 
@@ -126,7 +136,8 @@ function brightness(picture, flight) {
 function drawWay(ctx, picture, { flight, link, box }) {
   const { palette, layout } = picture;
   const isStrong = box || picture.hoverFlight === flight.id;
-  ctx.globalAlpha = brightness(picture, flight) * (isStrong ? 0.9 : 0.3);
+  const faint = isRedundant(flight) ? 0.6 : 0.3;
+  ctx.globalAlpha = brightness(picture, flight) * (isStrong ? 0.9 : faint);
   const color = palette.css(palette.messageColors[flight.color] ?? 'text2');
   ctx.strokeStyle = color;
   ctx.fillStyle = color;
@@ -135,9 +146,23 @@ function drawWay(ctx, picture, { flight, link, box }) {
   drawLink(ctx, link, isStrong ? { width, dash: [3, 5], head } : { width: 1 });
 }
 
+/** Without a line behind it, a symbol would look like a loose arrowhead. */
+function drawTail(ctx, picture, { flight, link, drawnShare, x, y }) {
+  const { palette } = picture;
+  const from = Math.max(0, drawnShare - (TailLength * sizeOf(picture)) / Math.max(1, link.length));
+  const start = pointOn(link, from);
+  ctx.globalAlpha = brightness(picture, flight);
+  ctx.beginPath();
+  ctx.moveTo(start.x, start.y);
+  ctx.lineTo(x, y);
+  ctx.lineWidth = 1.6;
+  ctx.strokeStyle = palette.css(palette.messageColors[flight.color] ?? 'text2');
+  ctx.stroke();
+}
+
 function drawSymbol(ctx, picture, { flight, x, y, ux, uy }, hasLetter) {
   const { palette } = picture;
-  const size = sizeOf(picture);
+  const size = sizeOf(picture) * (isRedundant(flight) ? 0.7 : 1);
   ctx.globalAlpha = brightness(picture, flight);
   drawMark(ctx, palette, {
     color: flight.color, x, y, ux, uy, shape: markOf(picture.cluster.scene, flight.kind), size, hasLetter,

@@ -18,8 +18,8 @@ export const FlightBytes = 28;
 /** Maximum sizes in a frame. A frame that exceeds them is invalid. */
 export const Limits = Object.freeze({ nodes: 200_000, labels: 4_096, arcs: 1_024, flights: 20_000 });
 
-/** Low three bits of a node's fill byte. The last three are not sent: they are beliefs that are drawn as a fill. */
-export const Fill = Object.freeze({ None: 0, A: 1, B: 2, C: 3, Stale: 4, Suspect: 5, Dead: 6, Alive: 7 });
+/** Low three bits of a node's fill byte. */
+export const Fill = Object.freeze({ None: 0, A: 1, B: 2, C: 3, Stale: 4 });
 export const FillMask = 7;
 
 /** High bits of a node's fill byte. */

@@ -2,6 +2,7 @@
  * Draws 1,001 to 20,000 nodes as a heat grid, rasterized by the CPU into one image. Only changed cells are copied, so a
  * wave through 10,000 nodes takes a few milliseconds.
  */
+import { DotColors } from './belief-badges.mjs';
 import { cornerOf, nodesIn, planHeatGrid } from './heat-grid.mjs';
 import { Lasts } from './motion.mjs';
 import { lookOf, Steps, Tiles } from './tiles.mjs';
@@ -17,8 +18,8 @@ export class GridPainter {
   #pixels = new Uint32Array(0);
   #viewFor = '';
   /** The appearance of each cell, the previous one, and the time of the change. */
-  #looks = new Uint16Array(0);
-  #before = new Uint16Array(0);
+  #looks = new Uint32Array(0);
+  #before = new Uint32Array(0);
   #since = new Float64Array(0);
   #changing = new Set();
 
@@ -34,8 +35,8 @@ export class GridPainter {
     this.#planFor = key;
     const zones = scene.zones?.length === cluster.count ? scene.zones : null;
     this.plan = planHeatGrid(cluster.count, size, dpr, zones);
-    this.#looks = new Uint16Array(this.plan.cells);
-    this.#before = new Uint16Array(this.plan.cells);
+    this.#looks = new Uint32Array(this.plan.cells);
+    this.#before = new Uint32Array(this.plan.cells);
     this.#since = new Float64Array(this.plan.cells).fill(-Infinity);
     this.#viewFor = '';
     camera.snapTo(this.plan.cell);
@@ -104,20 +105,25 @@ export class GridPainter {
     this.#changing.add(cell);
   }
 
-  /** A cell with several nodes shows the most common value and the worst health among them. */
+  /** A cell with several nodes shows the most common value and the worst health and belief among them. */
   #lookOf(cluster, cell) {
     const nodes = nodesIn(this.plan, cell);
     if (nodes.length === 0) return 0;
-    if (nodes.length === 1) return lookOf(cluster.fill[nodes[0]], cluster.ring[nodes[0]], cluster.badges[nodes[0]]);
-    const counts = [0, 0, 0, 0, 0, 0, 0, 0];
+    if (nodes.length === 1) {
+      const node = nodes[0];
+      return lookOf(cluster.fill[node], cluster.ring[node], cluster.badges[node], cluster.belief[node]);
+    }
+    const counts = [0, 0, 0, 0, 0];
     let ring = 0;
     let badges = 0;
+    let belief = 0;
     for (const node of nodes) {
       counts[cluster.slotOf(node)]++;
       ring = Math.max(ring, cluster.ring[node]);
       badges |= cluster.badges[node];
+      if (DotColors[cluster.belief[node]]) belief = Math.max(belief, cluster.belief[node]);
     }
-    return lookOf(counts.indexOf(Math.max(...counts)), ring, badges);
+    return lookOf(counts.indexOf(Math.max(...counts)), ring, badges, belief);
   }
 
   #stepOf(picture, cell) {

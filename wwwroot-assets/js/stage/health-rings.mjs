@@ -2,6 +2,7 @@
  * Draws the rings around discs, which show the health that other nodes believe. Each state has its own line style in
  * addition to its color.
  */
+import { isUnseen } from './disc.mjs';
 import { Ring } from './frame-format.mjs';
 
 const Turn = 2 * Math.PI;
@@ -16,7 +17,8 @@ export const ringRadius = r => r + Math.max(2.5, Math.min(6, r * 0.16));
 /**
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./palette.mjs').Palette} palette
- * @param {{ x: number, y: number, r: number, ring: number, ringShown: number, hasArc: boolean, share?: number }} disc
+ * @param {{ x: number, y: number, r: number, fill: number, ring: number, ringShown: number, hasArc: boolean,
+ *   share?: number }} disc
  *   ringShown 0..1: progress of the ring's animation; share 0..1: share of the other nodes with this belief, default 1
  */
 export function drawHealthRing(ctx, palette, disc) {
@@ -29,6 +31,7 @@ export function drawHealthRing(ctx, palette, disc) {
   if (disc.ring === Ring.Suspect && !disc.hasArc) line(ctx, disc, wide + 0.5, [5, 3.5]);
   if (disc.ring === Ring.Dead) drawDead(ctx, disc, wide);
   if (disc.ring === Ring.Left) line(ctx, disc, wide, [0.1, wide * 2.2]);
+  if (disc.ring === Ring.Unknown && !isUnseen(disc.fill, disc.ring)) line(ctx, disc, wide * 0.7, [0.1, wide * 3]);
   if (disc.ring === Ring.Joining) line(ctx, disc, wide, [0.1, wide * 2.2], disc.ringShown);
   ctx.globalAlpha = base;
 }

@@ -4,6 +4,8 @@
  */
 
 const Gap = 2;
+/** A badge that is nearer to another disc could be taken for a badge of that one. */
+const BadgeGap = 4;
 const MinFont = 11;
 
 export class LabelBoard {
@@ -27,14 +29,24 @@ export class LabelBoard {
     for (const { x, y, width, height } of this.#taken) ctx.clearRect(x - width / 2, y - height / 2, width, height);
   }
 
-  /** Takes the first free one of some boxes. @param {Box[]} boxes @returns {Box | undefined} */
-  place(boxes) {
-    const box = boxes.find(one => this.#isFree(one));
+  /** Keeps texts away from some boxes. @param {Box[]} boxes */
+  reserve(boxes) {
+    this.#taken.push(...boxes);
+  }
+
+  /**
+   * Takes the first free one of some boxes.
+   * @param {Box[]} boxes
+   * @param {number} [owner] a node whose disc the box may cover
+   * @returns {Box | undefined}
+   */
+  place(boxes, owner = -1) {
+    const box = boxes.find(one => this.#isFree(one, owner));
     if (box) this.#taken.push(box);
     return box;
   }
 
-  #isFree({ x, y, width, height }) {
+  #isFree({ x, y, width, height }, owner) {
     const layout = this.#layout;
     if (x < width / 2 + 1 || y < height / 2 + 1) return false;
     if (x > layout.width - width / 2 - 1 || y > layout.height - height / 2 - 1) return false;
@@ -43,8 +55,9 @@ export class LabelBoard {
         && Math.abs(other.y - y) < (other.height + height) / 2 + Gap) return false;
     }
     const beyond = (distance, size) => Math.max(0, Math.abs(distance) - size / 2);
+    const clear = layout.r + (owner < 0 ? 1 : BadgeGap);
     return layout.x.every((discX, i) =>
-      Math.hypot(beyond(discX - x, width), beyond(layout.y[i] - y, height)) > layout.r + 1);
+      i === owner || Math.hypot(beyond(discX - x, width), beyond(layout.y[i] - y, height)) > clear);
   }
 }
 

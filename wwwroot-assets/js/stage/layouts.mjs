@@ -21,8 +21,8 @@ const MaxLabeled = 64;
 const MaxRadius = 50;
 /** A ring with smaller discs could not show their values; rows have room for larger ones. */
 const MinRadiusOfRing = 12;
-/** A narrower stage has no room for beliefs beside the discs, CSS px. */
-const MinWidthWithPills = 620;
+/** A narrower stage has no room for the timer of a suspicion beside the discs, CSS px. */
+const MinWidthWithNote = 620;
 
 /**
  * @param {string} name auto | ring | squares | cloud
@@ -80,15 +80,15 @@ function ring(n, size, order) {
   return layout;
 }
 
-/** Returns the largest ellipse that leaves room for discs, names and beliefs, with a limited aspect ratio. */
+/** Returns the largest ellipse that leaves room for discs, names and a note, with a limited aspect ratio. */
 function frame(n, size, r) {
   const more = size.surround ?? 0;
-  const hasPills = n <= 20 && size.width >= MinWidthWithPills;
+  const hasNote = n <= 20 && size.width >= MinWidthWithNote;
   const name = 16 + Math.min(16, r * 0.45) + more;
-  const pill = n > 10 ? 156 : Math.min(176, size.width * 0.18);
-  const withoutPill = n <= 10 ? 14 : name + 6;
-  const side = hasPills ? pill + 4 * more : withoutPill;
-  const top = name + (hasPills && size.height > 440 ? 30 : 2);
+  const note = n > 10 ? 156 : Math.min(176, size.width * 0.18);
+  const withoutNote = n <= 10 ? 14 : name + 6;
+  const side = hasNote ? note + 4 * more : withoutNote;
+  const top = name + (hasNote && size.height > 440 ? 30 : 2);
   const rx = Math.max(20, size.width / 2 - r - side);
   const ry = Math.max(20, size.height / 2 - r - top);
   const stretch = n <= 10 ? 1.4 : 1.6;

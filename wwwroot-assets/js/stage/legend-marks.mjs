@@ -1,14 +1,15 @@
 /** Knows which marks the stage draws, so that the legend lists exactly those. The names are in LegendEntries.cs. */
 import { Badge, FillBit, FillMask, Ring } from './frame-format.mjs';
-import { MinRadiusWithWords } from './disc.mjs';
+import { haltOf, isUnseen, MinRadiusWithWord } from './disc.mjs';
 import { treeOf } from './tree-painter.mjs';
 
 /** A message stays in the legend for this time after it was drawn, so that the legend does not flicker. */
 const LingerMs = 4_000;
 const ReportMs = 200;
 
-const FillMarks = ['none', 'a', 'b', 'c', 'stale', 'believes-1', 'believes-2', 'believes-0'];
+const FillMarks = ['none', 'a', 'b', 'c', 'stale'];
 const BeliefMarks = ['', 'believes-0', 'believes-1', 'believes-2', 'believes-3', '', 'believes-nothing'];
+const DotMarks = ['', '', 'heard-1', 'heard-2', 'heard-3'];
 const RingMarks = ['', 'alive', 'suspect', 'dead', 'left', '', 'unknown'];
 
 export class LegendMarks {
@@ -69,26 +70,34 @@ export class LegendMarks {
   }
 }
 
+/** Only labeled discs show "alive", and the cell of a node that does not run shows nothing else. */
+function hasRing(mode, ring, halt) {
+  if (mode === 'ring') return true;
+  return ring !== Ring.Alive && !(mode === 'grid' && halt);
+}
+
 function marksOf({ cluster, layout, labels, partitions }, mode) {
   const marks = new Set();
   const { scene } = cluster;
   const isRing = mode === 'ring';
-  const hasWords = isRing && layout.r >= MinRadiusWithWords;
+  const hasWords = isRing && layout.r >= MinRadiusWithWord;
   const timed = new Set(cluster.arcs.map(arc => arc.subject));
   for (let index = 0; index < cluster.count; index++) {
     const fill = cluster.fill[index];
     const ring = cluster.ring[index];
     const badges = cluster.badges[index];
-    const isBelief = cluster.belief[index] !== Ring.None && !(isRing && labels?.pills);
-    const absence = badges & Badge.Left ? 'gone' : 'down';
-    if (badges & (Badge.Down | Badge.Left)) marks.add(hasWords ? '' : absence);
-    else if (isBelief) marks.add(BeliefMarks[cluster.belief[index]]);
-    else if (ring !== Ring.Unknown) marks.add(FillMarks[fill & FillMask]).add(fill & FillBit.Quiet ? 'silent' : '');
+    const belief = cluster.belief[index];
+    const halt = haltOf(badges);
+    if (halt) marks.add(hasWords ? '' : halt.mark);
+    else if (!isUnseen(fill, ring)) marks.add(FillMarks[fill & FillMask]).add(fill & FillBit.Quiet ? 'silent' : '');
+    if (!isRing) marks.add(DotMarks[belief]);
+    else if (labels?.beliefs) marks.add(BeliefMarks[belief]);
     if (ring === Ring.None && badges === 0) continue;
-    marks.add(ring === Ring.Suspect && timed.has(index) ? 'timer' : RingMarks[ring]);
-    if (ring === Ring.Dead) marks.add('dead-to-some');
-    if (badges & Badge.Paused) marks.add('paused');
-    if (badges & Badge.Slow) marks.add('slow');
+    if (hasRing(mode, ring, halt)) {
+      marks.add(ring === Ring.Suspect && timed.has(index) ? 'timer' : RingMarks[ring]);
+      if (ring === Ring.Dead) marks.add('dead-to-some');
+    }
+    if (badges & Badge.Slow && mode !== 'grid') marks.add('slow');
     if (badges & Badge.Lossy && isRing) marks.add('lossy');
   }
   if (isRing && treeOf(cluster).length > 0) marks.add('tree');

@@ -1,4 +1,5 @@
 /** A magnifier over the heat grid: shows the 9 x 9 nodes around the pointer as discs. */
+import { drawBeliefDot } from './belief-badges.mjs';
 import { drawDisc } from './disc.mjs';
 import { cellAt, cornerOf, nodesIn } from './heat-grid.mjs';
 import { drawHealthRing } from './health-rings.mjs';
@@ -102,6 +103,7 @@ function drawNode(ctx, picture, node, place, isCenter) {
   const disc = discOf(picture, node, place);
   drawDisc(ctx, picture.palette, disc);
   drawHealthRing(ctx, picture.palette, disc);
+  drawBeliefDot(ctx, picture.palette, disc, picture.cluster.belief[node]);
   if (!isCenter) return;
   ctx.beginPath();
   ctx.arc(place.x, place.y, place.r + 3.5, 0, 2 * Math.PI);

@@ -1,24 +1,21 @@
-/** The texts around labeled discs: names, what each node believes about the subject, and the state of the subject. */
+/** The texts around labeled discs: names, the places of beliefs, and the state of the subject. */
+import { faultBoxesOf } from './badges.mjs';
+import { placeBeliefs } from './belief-badges.mjs';
 import { Ring } from './frame-format.mjs';
-import { beside, drawPill, LabelBoard, measurePill, pillFontOf } from './labels.mjs';
-import { nameOf, wordOf } from './scene-names.mjs';
+import { beside, LabelBoard, measurePill, pillFontOf } from './labels.mjs';
+import { nameOf } from './scene-names.mjs';
 
-/** Above this number of nodes, and where pills have no room, beliefs are drawn in the discs. */
-const MaxWithPills = 32;
-/** Up to this number of nodes, names stand above or below the discs and leave the sides to the pills. */
+/** Up to this number of nodes, names stand above or below the discs. */
 const MaxRoomy = 10;
 /** Up to this number, every disc has room at its side. */
 const MaxSparse = 6;
 const FirstIncarnation = 1;
-/** Sizes of the pills with beliefs, in order of preference. */
-const PillScales = [1, 0.9, 0.8];
 
 /**
  * @typedef {object} NodeLabels
  * @property {LabelBoard} board
  * @property {(import('./labels.mjs').Box | undefined)[]} names
- * @property {{ boxes: import('./labels.mjs').Box[], prefix: string, scale: number } | null} pills
- *   null if they do not fit
+ * @property {import('./belief-badges.mjs').BeliefPlan | null} beliefs null if the subject is no member
  * @property {import('./labels.mjs').Box | undefined} note the place for the timer and incarnation of the subject
  */
 
@@ -28,15 +25,12 @@ export function planLabels(ctx, picture) {
   const board = new LabelBoard(layout);
   const names = placeNames(ctx, picture, board);
   const { member } = cluster.scene;
-  if (member === null || member >= layout.x.length) return { board, names, pills: null, note: undefined };
-  const prefix = `${nameOf(cluster.scene, member)}: `;
-  for (const scale of cluster.count <= MaxWithPills && cluster.scene.lens === null ? PillScales : []) {
-    const attempt = board.copy();
-    const boxes = placePills(ctx, picture, attempt, { prefix, scale });
-    if (!boxes) continue;
-    return { board: attempt, names, pills: { boxes, prefix, scale }, note: placeNote(ctx, picture, attempt) };
+  if (member === null || member >= layout.x.length) return { board, names, beliefs: null, note: undefined };
+  for (let index = 0; index < Math.min(cluster.count, layout.x.length); index++) {
+    board.reserve(faultBoxesOf({ ...centerOf(layout, index), r: layout.r, badges: cluster.badges[index] }));
   }
-  return { board, names, pills: null, note: placeNote(ctx, picture, board) };
+  const beliefs = cluster.scene.lens === null ? placeBeliefs(ctx, picture, board) : null;
+  return { board, names, beliefs, note: placeNote(ctx, picture, board) };
 }
 
 const centerOf = ({ x, y }, index) => ({ x: x[index], y: y[index] });
@@ -88,20 +82,6 @@ function outside(layout, index, size) {
     : [...around([upright, [lx, ly]]), ...around([side, [-side[0], 0]])];
 }
 
-/** Every pill gets the room of the longest word, so that none moves when a belief changes. */
-function placePills(ctx, picture, board, { prefix, scale }) {
-  const { cluster, layout } = picture;
-  const [size] = cluster.scene.words.map(word => measurePill(ctx, picture, prefix + word, scale))
-    .sort((a, b) => b.width - a.width);
-  const boxes = [];
-  for (let index = 0; index < Math.min(cluster.count, layout.x.length); index++) {
-    if (index === cluster.scene.member) continue;
-    boxes[index] = board.place(outside(layout, index, size));
-    if (!boxes[index]) return null;
-  }
-  return boxes;
-}
-
 function placeNote(ctx, picture, board) {
   const { cluster, layout } = picture;
   const { member } = cluster.scene;
@@ -129,8 +109,8 @@ function noteLines({ cluster }, left, observer) {
   ];
 }
 
-/** Draws names and beliefs. @param {import('./picture.mjs').Picture} picture */
-export function drawNodeLabels(ctx, picture) {
+/** @param {import('./picture.mjs').Picture} picture */
+export function drawNames(ctx, picture) {
   const { cluster, palette, labels } = picture;
   setNameFont(ctx, picture);
   ctx.textAlign = 'center';
@@ -144,19 +124,6 @@ export function drawNodeLabels(ctx, picture) {
     ctx.fillStyle = palette.css(picture.layout.r >= 24 && index < cluster.count ? 'text' : 'text2');
     if (picture.layout.name !== 'ring') ctx.strokeText(nameOf(cluster.scene, index), box.x, box.y); // hides arrows
     ctx.fillText(nameOf(cluster.scene, index), box.x, box.y);
-  });
-  labels.pills?.boxes.forEach((box, index) => {
-    const belief = cluster.belief[index];
-    if (belief === Ring.None) return;
-    const text = labels.pills.prefix + wordOf(cluster.scene, belief);
-    ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
-    const size = measurePill(ctx, picture, text, labels.pills.scale);
-
-    // A shorter word keeps the side of its box that is near the disc.
-    const side = Math.max(-1, Math.min(1, (picture.layout.x[index] - box.x) / (box.width / 2)));
-    const isSolid = belief === Ring.Suspect || belief === Ring.Dead;
-    drawPill(ctx, palette, { ...size, x: box.x + (side * (box.width - size.width)) / 2, y: box.y },
-      { text, color: palette.rings[belief], isSolid });
   });
 }
 

@@ -36,7 +36,7 @@ function drawTags(ctx, picture) {
     if (!place) continue;
     const size = measurePill(ctx, picture, text, 1.15);
     const box = { x: place.x, y: place.y + place.r, ...size };
-    drawPill(ctx, picture.palette, box, { text, color: 'b', isSolid: true });
+    drawPill(ctx, picture.palette, box, { text, color: 'accent', isSolid: true });
   }
 }
 

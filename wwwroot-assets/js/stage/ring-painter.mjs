@@ -2,13 +2,12 @@
  * Draws up to 64 nodes as labeled discs. All are redrawn when one changes, because that is fast and rings may overlap.
  */
 import { drawBadges } from './badges.mjs';
-import { fillOfBelief } from './cluster-state.mjs';
+import { drawBeliefs } from './belief-badges.mjs';
 import { drawDisc, drawNotStarted } from './disc.mjs';
 import { Fill, FillMask, Ring } from './frame-format.mjs';
 import { drawHealthRing } from './health-rings.mjs';
 import { clamp01, easeOut, Lasts, swell } from './motion.mjs';
-import { drawNodeLabels, planLabels } from './node-labels.mjs';
-import { nameOf, wordOf } from './scene-names.mjs';
+import { drawNames, planLabels } from './node-labels.mjs';
 
 /**
  * Returns the appearance of a node's disc. Also used by the magnifier.
@@ -19,6 +18,7 @@ import { nameOf, wordOf } from './scene-names.mjs';
 export function discOf(picture, index, place) {
   const { cluster } = picture;
   const label = cluster.labels[index];
+  const hasValue = cluster.scene.hasInitialValue || label?.generation > 0;
   return {
     ...place,
     fill: cluster.fill[index],
@@ -28,7 +28,8 @@ export function discOf(picture, index, place) {
     ringShown: picture.ringShown(index),
     badges: cluster.badges[index],
     share: cluster.shareOfBelievers(index),
-    text: cluster.scene.hasGenerations || label?.generation > 0 ? label?.text ?? '' : '',
+    text: hasValue ? label?.text ?? '' : '',
+    holdsNothing: !hasValue,
     generation: cluster.scene.hasGenerations ? label?.generation ?? 0 : null,
     hasArc: false,
   };
@@ -56,7 +57,8 @@ export class RingPainter {
     for (let index = cluster.count; index < layout.x.length; index++) {
       drawNotStarted(ctx, picture.palette, { x: layout.x[index], y: layout.y[index], r: layout.r });
     }
-    drawNodeLabels(ctx, picture);
+    drawNames(ctx, picture);
+    drawBeliefs(ctx, picture);
     ctx.globalAlpha = 1;
     return isChanging;
   }
@@ -73,13 +75,6 @@ export class RingPainter {
     const beliefAge = picture.wallMs - cluster.beliefAt[index];
     if (!picture.isReduced && beliefAge < Lasts.ripple) {
       drawRipple(ctx, palette, disc, palette.rings[belief || Ring.Alive], beliefAge);
-    }
-    const { scene } = cluster;
-    if (belief !== Ring.None && scene.member !== null && !picture.labels.pills) {
-      const about = nameOf(scene, scene.member);
-      Object.assign(disc, {
-        fill: fillOfBelief(belief), blend: 1, belief: { ring: belief, word: wordOf(scene, belief), about },
-      });
     }
     const grown = isAnimated ? swell(age / Lasts.pulse) : 1;
     const small = layout.r;

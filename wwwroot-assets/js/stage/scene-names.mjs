@@ -1,5 +1,5 @@
 /**
- * The names of zones, nodes and beliefs in a scene.
+ * The names of zones and nodes in a scene.
  * @typedef {import('./scene.mjs').Scene} Scene
  */
 
@@ -11,6 +11,3 @@ export const nameOf = (scene, index) => scene.names?.[index] ?? `n${index}`;
 
 /** @param {Scene} scene @param {number} index @returns {string} */
 export const fullNameOf = (scene, index) => scene.fullNames?.[index] ?? nameOf(scene, index);
-
-/** @param {Scene} scene @param {number} belief a ring @returns {string} */
-export const wordOf = (scene, belief) => scene.words[belief - 1] ?? 'unlisted';

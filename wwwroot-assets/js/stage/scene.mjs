@@ -18,7 +18,8 @@
  * @property {{ slot: number, text: string }[]} values
  * @property {Map<number, import('./message-marks.mjs').Mark>} marks the symbols of a protocol's own messages, by kind
  * @property {number} generation     of the values
- * @property {boolean} hasGenerations false for a user node, whose nodes show only a value that reached them
+ * @property {boolean} hasGenerations false for a user node
+ * @property {boolean} hasInitialValue false if the nodes hold no value until one reaches them
  * @property {number | null} member  the member that is the subject
  * @property {string[]} words        the protocol's words for alive, suspect, dead and left
  * @property {{ from: number, to: number, text: string, isDirect: boolean }[]} pastMessages  stay as arrows
@@ -37,7 +38,7 @@ const Words = ['alive', 'suspect', 'dead', 'left'];
 export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
   zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
-  generation: 0, hasGenerations: true, member: null, words: Words, pastMessages: [],
+  generation: 0, hasGenerations: true, hasInitialValue: true, member: null, words: Words, pastMessages: [],
 });
 
 /**
@@ -70,6 +71,7 @@ export function toScene(raw) {
       .map(mark => [mark.kind, toMark(mark)])),
     generation: Number(raw.generation) || 0,
     hasGenerations: raw.hasGenerations !== false,
+    hasInitialValue: raw.hasInitialValue !== false,
     member: isNode(raw.member) ? raw.member : null,
     words: list(raw.words).length === Words.length ? raw.words.map(String) : Words,
     pastMessages: list(raw.pastMessages).filter(message => isNode(message?.from) && isNode(message.to))

@@ -2,23 +2,31 @@
  * The appearance of heat grid cells as pixels. An uninformed node is a small dot; an informed node fills its cell, so
  * that the spread is visible without color. Each appearance is drawn once and copied.
  */
-import { Badge, Fill, FillMask, Ring } from './frame-format.mjs';
+import { DotColors } from './belief-badges.mjs';
+import { haltOf, isUnseen } from './disc.mjs';
+import { Badge, Fill, FillBit, FillMask, Ring } from './frame-format.mjs';
 
 /** Number of steps of a cross-fade. */
 export const Steps = 6;
 
 const MaxTiles = 1_500;
 
+const HaltBadges = Badge.Down | Badge.Paused | Badge.Left;
+/** All looks are below this number. */
+const LookCount = 1 << 19;
+
 /**
  * Returns the visible state of a node as one number.
  * @param {number} fill
  * @param {number} ring
  * @param {number} badges
+ * @param {number} belief about the subject
  */
-export function lookOf(fill, ring, badges) {
-  const isOut = badges & (Badge.Down | Badge.Left) ? 1 : 0;
-  return (fill & FillMask) | (ring << 3) | (isOut << 6) | (badges & Badge.Paused ? 1 << 7 : 0);
+export function lookOf(fill, ring, badges, belief) {
+  return (fill & (FillMask | FillBit.NoValue)) | (ring << 7) | (belief << 10) | ((badges & HaltBadges) << 13);
 }
+
+const partsOf = look => ({ fill: look & 127, ring: (look >> 7) & 7, belief: (look >> 10) & 7, badges: look >> 13 });
 
 export class Tiles {
   /** @type {Map<number, Uint32Array>} */
@@ -44,7 +52,7 @@ export class Tiles {
    */
   find(look, before, step, isDim) {
     const isDone = step >= Steps || look === before;
-    const key = (isDim ? 1 : 0) + 2 * (isDone ? Steps : step) + 16 * look + 4096 * (isDone ? look : before);
+    const key = (isDim ? 1 : 0) + 2 * (isDone ? Steps : step) + 16 * (look + LookCount * (isDone ? look : before));
     let tile = this.#tiles.get(key);
     if (!tile) {
       if (this.#tiles.size > MaxTiles) this.#tiles.clear();
@@ -68,38 +76,41 @@ export class Tiles {
     ctx.fillStyle = palette.css('canvas');
     ctx.fillRect(0, 0, cell, cell);
     ctx.globalAlpha = isDim ? 0.2 : 1;
-    drawCell(ctx, palette, cell, {
-      slot: look & 7, ring: (look >> 3) & 7, isOut: (look & 64) !== 0, isPaused: (look & 128) !== 0,
-    });
+    drawCell(ctx, palette, cell, partsOf(look));
     return new Uint32Array(ctx.getImageData(0, 0, cell, cell).data.buffer);
   }
 }
 
-function drawCell(ctx, palette, cell, { slot, ring, isOut, isPaused }) {
+function drawCell(ctx, palette, cell, { fill, ring, belief, badges }) {
   let gap = 0;
   if (cell >= 5) gap = Math.max(1, Math.round(cell * 0.1));
   else if (cell >= 3) gap = 1;
   const edge = cell - gap;
-  if (ring === Ring.Unknown) {
+  const halt = haltOf(badges);
+  if (halt) {
+    square(ctx, palette.css(halt.color), edge, edge);
+  } else if (isUnseen(fill, ring)) {
     square(ctx, palette.css('left', 0.35), edge, Math.max(1, Math.round(edge * 0.25)));
-    return;
+  } else {
+    drawValue(ctx, palette, fill & FillMask, edge);
+    if (ring !== Ring.None && ring !== Ring.Alive) frame(ctx, palette, palette.rings[ring], edge);
   }
-  const isHollow = slot === Fill.None || slot === Fill.Alive;
-  const inner = isHollow ? Math.max(1, Math.round(edge * 0.42)) : edge;
-  square(ctx, palette.css(palette.fills[slot] ?? 'none', alphaOf(slot, isOut)), edge, inner);
-  if (cell >= 7 && (slot === Fill.B || slot === Fill.C)) mark(ctx, palette, slot, edge);
-  if (isOut) slash(ctx, palette.css('text', 0.75), edge);
-  if (isPaused) square(ctx, palette.css('paused'), edge, Math.max(1, Math.round(edge * 0.34)));
-  if (ring === Ring.Suspect) frame(ctx, palette, edge);
-  if (ring === Ring.Dead) cross(ctx, palette, edge);
-  if (ring === Ring.Left) square(ctx, palette.css('left'), edge, Math.max(1, Math.round(edge * 0.5)));
+  if (DotColors[belief]) corner(ctx, palette.css(DotColors[belief]), edge);
 }
 
-function alphaOf(slot, isOut) {
-  let alpha = 1;
-  if (slot === Fill.Stale) alpha = 0.3;
-  else if (slot === Fill.None) alpha = 0.7;
-  return isOut ? alpha * 0.4 : alpha;
+function drawValue(ctx, palette, slot, edge) {
+  const inner = slot === Fill.None ? Math.max(1, Math.round(edge * 0.42)) : edge;
+  square(ctx, palette.css(palette.fills[slot] ?? 'none', Alphas[slot] ?? 1), edge, inner);
+  if (edge >= 6 && (slot === Fill.B || slot === Fill.C)) mark(ctx, palette, slot, edge);
+}
+
+const Alphas = { [Fill.None]: 0.7, [Fill.Stale]: 0.3 };
+
+/** A belief takes the upper right corner and leaves the rest of the cell to the node. */
+function corner(ctx, color, edge) {
+  const size = Math.max(1, Math.floor(edge / 2));
+  ctx.fillStyle = color;
+  ctx.fillRect(edge - size, 0, size, size);
 }
 
 function square(ctx, color, edge, inner) {
@@ -133,28 +144,11 @@ function slash(ctx, color, edge) {
   ctx.stroke();
 }
 
-/** Draws a frame around the cell. It covers the edge of the value, so that it is visible among thousands of cells. */
-function frame(ctx, palette, edge) {
-  const wide = Math.max(1.5, Math.round(edge * 0.24));
-  ctx.strokeStyle = palette.css('canvas');
-  ctx.lineWidth = 2 * wide + 1;
-  ctx.strokeRect(0, 0, edge, edge);
-  ctx.strokeStyle = palette.css('suspect');
+/** Draws what others believe of a node as a frame. It covers the edge of the value, but never its center. */
+function frame(ctx, palette, color, edge) {
+  if (edge < 3) return;
+  const wide = Math.max(1, Math.round(edge * 0.16));
+  ctx.strokeStyle = palette.css(color);
   ctx.lineWidth = wide;
   ctx.strokeRect(wide / 2, wide / 2, edge - wide, edge - wide);
-}
-
-/** A dead node fills the whole cell, with a cross cut out. */
-function cross(ctx, palette, edge) {
-  ctx.fillStyle = palette.css('dead');
-  ctx.fillRect(0, 0, edge, edge);
-  ctx.strokeStyle = palette.css('canvas');
-  ctx.lineWidth = Math.max(1, edge * 0.17);
-  ctx.beginPath();
-  const inset = edge * 0.22;
-  ctx.moveTo(inset, inset);
-  ctx.lineTo(edge - inset, edge - inset);
-  ctx.moveTo(edge - inset, inset);
-  ctx.lineTo(inset, edge - inset);
-  ctx.stroke();
 }
