@@ -38,6 +38,8 @@ internal static class LessonText
     public const string Same = "the same";
     public const string ThisRun = "This run";
     public const string Band = "90 % of other runs";
+    public const string OtherRunsTitle = "Other runs";
+    public const string Pseudocode = "Pseudocode";
     public const string Counting = "counting…";
     public const string Try = "Try it yourself";
     public const string AsBefore = "original run";
@@ -141,6 +143,8 @@ internal static class LessonText
         public const string Nodes = "Kind of nodes";
         public const string Simulated = "Simulated";
         public const string Real = "Real processes";
+        public const string UseSimulated = "Use simulated nodes";
+        public const string UseReal = "Use real processes";
         public const string RealHint = "Runs the same steps on processes of this machine, which talk over HTTP";
         public const string Choose = "Or select another node on the stage.";
         public const string Optional = "Optional. \"Next\" leaves it out.";
@@ -218,7 +222,10 @@ internal static class LessonTestIds
     public const string All = "lesson-all";
     public const string Takeaway = "lesson-takeaway";
     public const string Outcome = "lesson-outcome";
+    public const string Field = "lesson-field";
     public const string Verdict = "lesson-verdict";
+    public const string Reason = "lesson-reason";
+    public const string Fold = "lesson-fold";
     public const string Given = "lesson-given";
     public const string Answer = "lesson-answer";
     public const string Band = "lesson-band";
@@ -248,6 +255,7 @@ internal static class LessonTestIds
     public const string StoryChapterPrefix = "story-chapter-";
     public const string StorySimulated = "story-simulated";
     public const string StoryReal = "story-real";
+    public const string StorySwitch = "story-switch";
     public const string OwnStoryExample = "own-story-example";
     public const string Sheet = "lesson-sheet";
     public const string Print = "lesson-print";

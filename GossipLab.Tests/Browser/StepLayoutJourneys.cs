@@ -1,10 +1,14 @@
 using GossipLab.Teaching.Lessons;
+using GossipLab.Teaching.Lessons.Questions;
 using GossipLab.Tests.TestKit;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
 
-/// <summary>On every step of every story and lesson, no text is cut or overlaps, and the result is in view.</summary>
+/// <summary>
+/// On every step of every story and lesson, no text is cut or overlaps. The question with its field is in view beside
+/// the stage, and afterwards the result with its reason.
+/// </summary>
 [RealTime]
 public sealed class StepLayoutJourneys(BrowserFixture browser)
 {
@@ -20,18 +24,20 @@ public sealed class StepLayoutJourneys(BrowserFixture browser)
     {
         await using var visit = await browser.VisitAsync(new() { HasReducedMotion = true });
         await visit.GoAsync($"/learn/{slug}/1");
-        var (problems, steps) = (new List<string>(), Catalog.Find(slug)!.StepCount);
+        var lesson = Catalog.Find(slug)!;
+        var steps = lesson.StepCount;
+        var problems = new List<string>();
 
         for (var step = 1; step <= steps; step++)
         {
             await Expect(visit.Find("lesson")).ToHaveAttributeAsync("data-step", $"{step}");
-            problems.AddRange(await TextLayout.FindProblemsAsync(visit, "lesson-check"));
-            await visit.Find("lesson-no-idea").ClickAsync();
+            problems.AddRange(await TextLayout.FindProblemsAsync(visit, "lesson-field", "lesson-check"));
+            await AnswerAsync(visit, lesson.Steps[step - 1].Question);
             await visit.SkipAsync();
             await Expect(visit.Find("lesson-takeaway")).ToHaveCountAsync(step == steps ? 1 : 0);
             await visit.Find("lesson-verdict").WaitForAsync();
             problems.AddRange(await TextLayout.FindProblemsAsync(
-                visit, "lesson-verdict", "lesson-takeaway", "lesson-counters", "lesson-next"));
+                visit, "lesson-verdict", "lesson-reason", "lesson-takeaway", "lesson-counters", "lesson-next"));
             await (step < steps ? visit.Find("lesson-next").ClickAsync() : Task.CompletedTask);
         }
 
@@ -62,5 +68,56 @@ public sealed class StepLayoutJourneys(BrowserFixture browser)
         }
 
         Faults.AssertNone([.. problems, .. visit.Errors]);
+    }
+
+    [Theory]
+    [InlineData(390, 844, true)]
+    [InlineData(1440, 900, false)]
+    public async Task Only_a_phone_folds_other_runs_and_terminal_lines(int width, int height, bool isFolded)
+    {
+        await using var visit = await browser.VisitAsync(
+            new() { Width = width, Height = height, HasReducedMotion = true });
+        await visit.GoAsync("/learn/rumour/1");
+        await visit.Find("lesson-no-idea").ClickAsync();
+        await visit.SkipAsync();
+        await ExpectFoldAsync(visit, "lesson-band", isFolded);
+
+        await visit.GoAsync("/story/one-value/9");
+        await visit.SkipStoryStepAsync();
+        await ExpectFoldAsync(visit, "story-terminal", isFolded);
+    }
+
+    [Fact]
+    public async Task The_controls_of_the_home_page_are_large_enough_for_a_finger()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/");
+        await visit.Page.Locator("[data-shown]").WaitForAsync();
+
+        Assert.Empty(await TouchTargets.FindSmallAsync(visit.Page.Locator("main")));
+    }
+
+    private static async Task ExpectFoldAsync(Visit visit, string content, bool isFolded)
+    {
+        await Expect(visit.Find(content)).ToBeAttachedAsync();
+        if (isFolded)
+        {
+            await Expect(visit.Find(content)).ToBeHiddenAsync();
+            await visit.Find("lesson-fold").Filter(new() { Has = visit.Find(content) }).Locator("summary").ClickAsync();
+        }
+
+        await Expect(visit.Find(content)).ToBeVisibleAsync();
+        await Expect(visit.Find(content)).ToBeInViewportAsync();
+    }
+
+    // The result repeats the answer, and options and orders are the longest answers.
+    private static async Task AnswerAsync(Visit visit, LessonQuestion question)
+    {
+        if (question is ChoiceQuestion)
+        {
+            await visit.Find("lesson-option-0").ClickAsync();
+        }
+
+        await visit.Find(question is ChoiceQuestion or OrderQuestion ? "lesson-check" : "lesson-no-idea").ClickAsync();
     }
 }

@@ -46,7 +46,8 @@ public sealed class StoryJourneys(BrowserFixture browser)
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone with { IsDark = true });
         await visit.GoAsync("/story");
-        await visit.Find("story-real").ClickAsync();
+        await visit.Find("lesson-more").GetByRole(AriaRole.Button).ClickAsync();
+        await visit.Find("story-switch").ClickAsync();
         await Expect(visit.Find("story")).ToHaveAttributeAsync("data-real", "");
 
         await ReadAsync(visit, id => visit.PressAsync(id), isReal: true);

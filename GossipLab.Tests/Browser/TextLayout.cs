@@ -1,6 +1,9 @@
 namespace GossipLab.Tests.Browser;
 
-/// <summary>Finds texts that are cut or overlap, on the page and on the stage.</summary>
+/// <summary>
+/// Finds texts that are cut or overlap, on the page and on the stage, a stage without room or legend, and small targets
+/// on a phone.
+/// </summary>
 internal static class TextLayout
 {
     // A text in a part that scrolls vertically is not cut; only its visible part can overlap another one.
@@ -56,6 +59,8 @@ internal static class TextLayout
               problems.push(`${result.dataset.testid} is out of view`);
             }
           }
+          if (stage && stage.clientHeight < 170) problems.push(`the stage is only ${stage.clientHeight} px high`);
+          if (stage && !root.querySelector("[data-testid=legend]").checkVisibility()) problems.push("no legend");
           if (document.documentElement.scrollHeight > innerHeight + margin) problems.push("the page scrolls");
           return [...new Set(problems)];
         }
@@ -75,6 +80,11 @@ internal static class TextLayout
         {
             await visit.Page.SetViewportSizeAsync(width, height);
             var found = await visit.Page.EvaluateAsync<string[]>(Script, selector);
+            if (width == VisitOptions.Phone.Width)
+            {
+                found = [.. found, .. await TouchTargets.FindSmallAsync(visit.Page.Locator(".story-frame"))];
+            }
+
             problems.AddRange(found.Select(problem => $"{new Uri(visit.Page.Url).AbsolutePath} at {width}: {problem}"));
         }
 
