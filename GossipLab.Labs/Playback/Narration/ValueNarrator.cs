@@ -126,6 +126,12 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             return;
         }
 
+        // With a tie-break, equal generations are not the reason for a refusal. The winning value explains the tie.
+        if (what.Rule == Rule.ValueTieLost && facts.TieBreak is TieBreak.HighestWriter or TieBreak.HighestValue)
+        {
+            return;
+        }
+
         _isTieSaid = true;
         var offered = what.Value;
         var tone = ToneOf(facts.Holders.Values.FirstOrDefault(held => held.Value == offered).Slot);

@@ -64,6 +64,19 @@ public sealed class NarratorTests
     }
 
     [Fact]
+    public void With_a_tie_break_the_tie_is_explained_by_its_winner_whoever_hears_of_it_first()
+    {
+        foreach (var seed in Enumerable.Range(1, 8))
+        {
+            var said = Play(Find("tie-break") with { Seed = (ulong)seed }, 20, Pace.Watchable).Said;
+
+            var transcript = string.Join(' ', said.Select(one => one.Text));
+            Assert.DoesNotContain("refuses", transcript, StringComparison.Ordinal);
+            Assert.Contains("the tie-break", transcript, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
     public void The_rules_that_end_a_sentence_exist()
     {
         var named = Enum.GetValues<Rule>().Select(BuiltInRules.Find).OfType<ProtocolRule>();
