@@ -61,6 +61,9 @@ public sealed class ParameterDraftTests
 
     [Theory]
     [InlineData("swim", "at most 4,000 nodes with a failure detector")]
+    [InlineData("redis", "at most 500 nodes with this membership")]
+    [InlineData("akka", "at most 500 nodes with this membership")]
+    [InlineData("cassandra", "at most 500 nodes with this membership")]
     [InlineData("list", null)]
     public void More_nodes_than_the_server_allows_are_refused_before_the_run_starts(string membership, string? error)
     {

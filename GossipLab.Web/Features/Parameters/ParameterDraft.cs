@@ -108,6 +108,14 @@ public sealed class ParameterDraft
     private IEnumerable<ScenarioError> ErrorsIn(Scenario scenario)
     {
         var errors = ScenarioValidator.Validate(scenario);
+        var ofMembership = ScenarioValidator.MaxNodes(scenario.Node.MembershipKind);
+        if (scenario.Nodes > ofMembership)
+        {
+            // The text names the limit alone, because it also explains a button with a number that nobody entered.
+            var text = ParameterText.TooManyForMembership(Numbers.Of(ofMembership));
+            return errors.Prepend(new ScenarioError("$.nodes", text));
+        }
+
         var most = _limits.MaxNodesOf(scenario);
         if (scenario.Nodes <= most)
         {

@@ -20,6 +20,8 @@ internal static class ParameterText
 
     public static string TooManyNodes(string most) => $"at most {most} nodes";
 
+    public static string TooManyForMembership(string most) => $"at most {most} nodes with this membership";
+
     public static string TooManyMembers(string most) =>
         $"at most {most} nodes with a failure detector";
 
