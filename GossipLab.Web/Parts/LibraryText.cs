@@ -12,9 +12,10 @@ internal static class LibraryText
     public static string TitleOf(Scenario run) => ScenarioLibrary.Find(run.Name) is { } entry
         ? entry.Title.Replace(Count(entry.Scenario), Count(run), StringComparison.Ordinal) : "Custom run";
 
-    /// <summary>Returns the description; null if there is none for this number of nodes.</summary>
+    /// <summary>Returns the description; null if there is none for this number of nodes and membership.</summary>
     public static string? FindDescription(Scenario run) =>
-        ScenarioLibrary.Find(run.Name) is { } entry && entry.Scenario.Nodes == run.Nodes ? entry.Description : null;
+        ScenarioLibrary.Find(run.Name) is { } entry && entry.Scenario.Nodes == run.Nodes
+        && entry.Scenario.Node.MembershipKind == run.Node.MembershipKind ? entry.Description : null;
 
     private static string Count(Scenario run) => FormattableString.Invariant($" {run.Nodes:N0} ");
 }

@@ -4,6 +4,9 @@ namespace GossipLab.Web.Features.Scenarios;
 internal static class ScenarioText
 {
     public const string Choose = "Select a scenario";
+    public const string RedisCrash = "n3 crashes, and counts as failed once a majority of the primaries has missed it.";
+    public const string AkkaCrash = "n3 crashes, and the first node that misses its responses decides for all.";
+    public const string CassandraCrash = "n3 crashes, and each node decides for itself when to mark it as DOWN.";
     public const string Seed = "Seed";
     public const string SeedHint = "The seed of all random draws: the same seed gives the same run, bit for bit";
     public const string SeedRange = "Seed must be a whole number from 0 to 18446744073709551615";
@@ -42,6 +45,8 @@ internal static class ScenarioText
     public const string DesignTitle = "Draw a cluster";
     public const string DesignMenuText = "Choose zones, nodes and links yourself.";
     public const string DesignOpen = "Edit topology";
+
+    public static string InProgram(string title, string program) => $"{title} in {program}";
 
     public static string InvalidValue(string key, string text, string allowed, string used) =>
         $"{key} is \"{text}\" but must be {allowed}. Used: {used}.";
