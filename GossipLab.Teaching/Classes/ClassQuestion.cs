@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Questions;
 
@@ -31,7 +32,7 @@ public enum AnswerKind
 /// <param name="Text">The question.</param>
 /// <param name="Unit">The unit of numbers, in the plural; may be empty.</param>
 /// <param name="Options">The sentences to select or order, or the points of a curve.</param>
-/// <param name="Max">The number of nodes, or the greatest height of a curve.</param>
+/// <param name="Max">The greatest number, the number of nodes, or the greatest height of a curve.</param>
 /// <param name="Axis">The title of the horizontal axis of a curve.</param>
 public sealed record ClassQuestion(
     string Key, AnswerKind Kind, string Text, string Unit, IReadOnlyList<string> Options, double Max, string Axis)
@@ -44,8 +45,8 @@ public sealed record ClassQuestion(
     /// <summary>Whether the first answer is graded and cannot be changed, so that a phone asks to confirm it.</summary>
     public bool IsFinal { get; init; }
 
-    // A number with a unit is a count or a duration.
-    private double MinNumber => Unit.Length == 0 ? -MaxNumber : 0;
+    /// <summary>The least number that is an answer. A number with a unit is a count or a duration.</summary>
+    public double Min => Unit.Length == 0 ? -MaxNumber : 0;
 
     /// <summary>Returns the question of an attempt that has not been played.</summary>
     public static ClassQuestion Of(string key, LessonAttempt attempt)
@@ -60,9 +61,10 @@ public sealed record ClassQuestion(
             var other => throw new UnreachableException($"{other.GetType().Name} has no kind"),
         };
         var plot = attempt.Plot;
+        var max = kind == AnswerKind.Number ? MaxNumberOf(attempt) : plot?.Max ?? attempt.Scenario.Nodes;
         return new(key, kind, attempt.QuestionText, attempt.Question.Unit,
             [.. attempt.Question.Options.Select((_, index) => attempt.OptionText(index))],
-            plot?.Max ?? attempt.Scenario.Nodes, plot?.AxisTitle ?? "");
+            max, plot?.AxisTitle ?? "");
     }
 
     /// <summary>Returns why numbers are no answer to this question; null if they are one, or are empty.</summary>
@@ -87,10 +89,20 @@ public sealed record ClassQuestion(
         };
     }
 
+    private static double MaxNumberOf(LessonAttempt attempt)
+    {
+        if (attempt.Question is not NumberQuestion { CountsNodes: true })
+        {
+            return MaxNumber;
+        }
+
+        return attempt.Scenario.Nodes + attempt.Scenario.Commands.Count(timed => timed.Command is AddNode);
+    }
+
     private string? FindError(IReadOnlyList<double> values) => Kind switch
     {
-        AnswerKind.Number => values is [var number and <= MaxNumber] && number >= MinNumber
-            ? null : ClassText.NumberRange(MinNumber, MaxNumber),
+        AnswerKind.Number => values is [var number] && number >= Min && number <= Max
+            ? null : ClassText.NumberRange(Min, Max),
         AnswerKind.Choice => values is [var option] && IsIndex(option, Options.Count) ? null : LessonText.AnswerWanted,
         AnswerKind.Node => values is [var node] && IsIndex(node, Max) ? null : ClassText.NodeRange((int)Max),
         AnswerKind.Order => values.Order().SequenceEqual(Options.Select((_, index) => (double)index))

@@ -133,4 +133,8 @@ public sealed record StagePage(string Id, PlainSentence Sentence)
 
     internal static StagePage Of(Lab lab, Slide slide) =>
         Of(lab) with { Counters = slide.Counters, Places = slide.Places, Note = slide.SceneLabel };
+
+    // A caption or a counter can state the answer that is graded.
+    internal static StagePage OfExercise(Lab lab, Slide slide) =>
+        new(lab.WatchId, new PlainSentence([], ClassText.FindAnswer)) { Note = slide.SceneLabel };
 }

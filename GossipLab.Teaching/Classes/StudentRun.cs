@@ -50,7 +50,7 @@ internal sealed class StudentRun(ClassLab lab, CoursePlayer? exercise = null)
         if (exercise is not null)
         {
             await exercise.UpdateAsync();
-            stage = StagePage.Of(lab.Lab, exercise.Slide);
+            stage = StagePage.OfExercise(lab.Lab, exercise.Slide);
         }
 
         var view = lab.Lab.View;

@@ -44,6 +44,42 @@ public sealed class ClassJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_remote_leads_a_class_and_a_phone_keeps_the_button_in_view_when_it_objects()
+    {
+        await using var profile = await browser.NewProfileAsync();
+        await using var room = new Classroom(profile.Browser!); // The profile is in a browser.
+        await room.StartAsync("/learn/rumour");
+        var phone = await ClassJourney.JoinAsync(room, "Ada", 390, 844);
+        await Expect(room.Screen).ToHaveAttributeAsync("data-ready", "");
+
+        await room.Teacher.Keyboard.PressAsync("PageDown");
+        await Expect(room.Teacher.GetByTestId("class-code")).ToHaveCountAsync(0);
+        await Expect(room.Screen).ToHaveAttributeAsync("data-phase", "asking");
+        await room.Teacher.Keyboard.PressAsync("PageDown");
+        await Expect(room.Screen).ToHaveAttributeAsync("data-phase", "answers");
+        await room.Teacher.Keyboard.PressAsync("PageDown");
+        await Expect(room.Screen).ToHaveAttributeAsync("data-phase", "result");
+        await room.Teacher.Keyboard.PressAsync("PageDown");
+        await Expect(room.Screen).ToHaveAttributeAsync("data-step", "2");
+        await room.Teacher.Keyboard.PressAsync("PageUp");
+        await Expect(room.Screen).ToHaveAttributeAsync("data-step", "1");
+
+        await room.ChooseAsync("class-activity", "Exercise rumour");
+        var form = phone.Locator("form[data-question='rumour/1/exercise']");
+        await phone.GetByText("Watch my run").ClickAsync();
+        await Expect(phone.GetByTestId("stage")).ToBeVisibleAsync();
+        var send = form.GetByText("Send answer");
+        foreach (var (typed, objection) in new[] { ("300", "from 0 to 16"), ("3", "cannot be changed") })
+        {
+            await form.GetByLabel("Your answer").FillAsync(typed);
+            await send.EvaluateAsync("button => { button.scrollIntoView({ block: 'end' }); button.click(); }");
+            await Expect(form.GetByRole(AriaRole.Alert)).ToContainTextAsync(objection);
+            await Expect(form.GetByRole(AriaRole.Alert)).ToBeInViewportAsync(new() { Ratio = 0.95f });
+            await Expect(send).ToBeInViewportAsync(new() { Ratio = 0.95f });
+        }
+    }
+
+    [Fact]
     public async Task A_run_of_16_nodes_and_30_seconds_is_a_small_accessible_file_that_plays_without_a_network()
     {
         var path = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid()}.html");

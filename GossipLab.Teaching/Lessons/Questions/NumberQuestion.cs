@@ -14,6 +14,9 @@ public sealed class NumberQuestion : LessonQuestion
         : base(reader, ask) =>
         _answer = reader.ReadExpression(ask, "answer", ExpressionType.Number)!; // The reader rejects a file without it.
 
+    /// <summary>Whether the answer counts nodes of the cluster, and so cannot exceed their number.</summary>
+    public bool CountsNodes => Unit is "nodes" or "members";
+
     /// <inheritdoc/>
     public override bool HasScale => true;
 

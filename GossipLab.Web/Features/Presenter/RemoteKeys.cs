@@ -19,6 +19,10 @@ public sealed class RemoteKeys(IJSRuntime js) : ComponentBase, IAsyncDisposable
 
     private readonly BrowserObject _keys = new("./js/lab/keys.mjs");
 
+    /// <summary>The actions that the page has. The keys of the others keep their usual meaning.</summary>
+    [Parameter]
+    public IReadOnlyCollection<RemoteAction> Actions { get; set; } = Enum.GetValues<RemoteAction>();
+
     /// <summary>Raised when a key of the remote is pressed.</summary>
     [Parameter]
     public EventCallback<RemoteAction> Pressed { get; set; }
@@ -43,7 +47,8 @@ public sealed class RemoteKeys(IJSRuntime js) : ComponentBase, IAsyncDisposable
     /// <inheritdoc/>
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
-        if (firstRender && await _keys.CreateAsync(js, "create", Acts.Keys, _keys.ReferenceTo(this)))
+        var chords = Acts.Where(key => Actions.Contains(key.Value)).Select(key => key.Key);
+        if (firstRender && await _keys.CreateAsync(js, "create", chords, _keys.ReferenceTo(this)))
         {
             await Ready.InvokeAsync();
         }

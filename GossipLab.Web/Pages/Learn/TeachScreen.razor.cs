@@ -7,6 +7,7 @@ using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Recordings;
 using GossipLab.Web.Features.Classes;
+using GossipLab.Web.Features.Presenter;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Features.Stage;
 using GossipLab.Web.Parts;
@@ -27,6 +28,8 @@ public sealed partial class TeachScreen(
     // Hundreds of answers arrive within seconds, and each changes the view.
     private static readonly TimeSpan BetweenRenders = TimeSpan.FromMilliseconds(100);
 
+    private static readonly RemoteAction[] RemoteActions = [RemoteAction.Next, RemoteAction.Back];
+
     private ClassView? _view;
     private IDisposable? _subscription;
     private IReadOnlyList<NodeId>? _marked;
@@ -34,6 +37,7 @@ public sealed partial class TeachScreen(
     private long? _addressesAt;
     private Board _board;
     private string? _error;
+    private bool _hearsKeys;
 
     private enum Board
     {
@@ -152,6 +156,28 @@ public sealed partial class TeachScreen(
         _error = (await command)?.Text;
         _view = Live.View;
         StateHasChanged();
+    }
+
+    // An exercise has no steps, so no slip of the thumb ends it and tells everybody the answers.
+    private async Task PressAsync(ClassView view, RemoteAction pressed)
+    {
+        var step = view.Content.Step;
+        if (_board != Board.Run)
+        {
+            _board = Board.Run;
+        }
+        else if (pressed == RemoteAction.Back && view.Steps.Count > 0 && step > 0)
+        {
+            await LeadAsync(Live.GoToAsync(step - 1));
+        }
+        else if (pressed == RemoteAction.Next && view is { Steps.Count: > 0, Action: { } action })
+        {
+            await LeadAsync(Live.AdvanceAsync(action.Id));
+        }
+        else if (pressed == RemoteAction.Next && step + 1 < view.Steps.Count)
+        {
+            await LeadAsync(Live.GoToAsync(step + 1));
+        }
     }
 
     private IEnumerable<(ClassContent Content, string Text, string? Group)> Contents(ClassView view)

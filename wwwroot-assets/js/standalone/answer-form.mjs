@@ -63,6 +63,9 @@ export class AnswerForm {
       checked = `${values}`;
       if (!values) {
         alert.textContent = `${field.missing}, or choose "I don't know".`;
+      } else if (question.kind === "number" && values.some((value) => value < question.min || value > question.max)) {
+        const [min, max] = [question.min, question.max].map((limit) => limit.toLocaleString("en-US"));
+        alert.textContent = `The answer must be a number from ${min} to ${max}.`;
       } else if (isOpen) {
         const answer = describe(question, values);
         alert.textContent = `${answer} cannot be changed later. Press the button again to confirm.`;
@@ -70,15 +73,18 @@ export class AnswerForm {
         alert.textContent = "";
         this.#send(question.key, values);
       }
+      if (alert.textContent) form.scrollIntoView({ block: "end" });
     };
     const submit = (event) => {
       event.preventDefault();
       send(field.read());
     };
-    return el("form.stack", { submit, "data-question": question.key },
+    const form = el("form.stack", { submit, "data-question": question.key },
       question.round > 1 && el("p.callout", {}, "Second vote: answer again, the same or differently."),
-      el("fieldset", {}, el("legend", {}, question.text), field.element), alert,
-      el("div.row", {}, el("button.main", {}, "Send answer"), button("I don't know", () => send([]))));
+      el("fieldset", {}, el("legend", {}, question.text), field.element),
+      el("div.stack.send", {}, alert,
+        el("div.row", {}, el("button.main", {}, "Send answer"), button("I don't know", () => send([])))));
+    return form;
   }
 }
 
