@@ -34,10 +34,39 @@ public sealed class CompareJourneys(BrowserFixture browser)
         await ReadyAsync(visit);
 
         await visit.Page.EvaluateAsync("Blazor.navigateTo('/compare?pair=who-notices')");
+        await visit.Find("see-chart").ClickAsync();
         await Expect(visit.Find("outcome-akka")).ToContainTextAsync("\"unreachable\" after");
         await visit.Page.EvaluateAsync("Blazor.navigateTo('/compare?pair=suspicion')");
 
         await Expect(visit.Find("divergence")).ToContainTextAsync("believes n3 dead");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task On_a_phone_the_race_waits_for_a_bet_fits_the_screen_and_gives_its_results_afterwards()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/compare?pair=who-notices");
+        await ReadyAsync(visit);
+        foreach (var part in new[] { "stopwatch", "lane-swim", "lane-cassandra", "race-verdict", "duo-play" })
+        {
+            await Expect(visit.Find(part)).ToBeInViewportAsync(new() { Ratio = 1 });
+        }
+
+        await Expect(visit.Find("stopwatch")).ToHaveTextAsync("0.0 s n3 will be killed");
+        await Expect(visit.Find("lane-status-akka")).ToBeEmptyAsync();
+        await Expect(visit.Find("pause-chart")).ToHaveCountAsync(0);
+        Faults.AssertNone(await Axe.FindBarriersAsync(visit));
+
+        await visit.Find("bet-akka").TapAsync();
+        await Expect(visit.Find("lane-akka")).ToContainTextAsync("your bet");
+        await Expect(visit.Find("bet-swim")).ToHaveCountAsync(0);
+        await visit.Find("duo-speed-quick").TapAsync();
+
+        await Expect(visit.Find("race-verdict")).ToHaveTextAsync("You win: Akka was first in this run.");
+        await Expect(visit.Find("lane-status-cassandra")).ToContainTextAsync("all at");
+        await Expect(visit.Find("outcome-cassandra")).ToContainTextAsync("\"DOWN\" after");
+        Assert.Equal(0, await visit.OverflowAsync());
         Faults.AssertNone(visit.Errors);
     }
 

@@ -29,15 +29,18 @@ public sealed record DetectorChoice(string Keys, int Place, ulong Seed)
     /// <summary>The length of the pause; null for a kill.</summary>
     public TimeSpan? Pause => Place < PauseCurve.Lengths.Count ? TimeSpan.FromSeconds(PauseCurve.Lengths[Place]) : null;
 
+    /// <summary>Whether the results are shown before the race has ended: if the address names the fault.</summary>
+    public bool ShowsResults { get; init; }
+
     /// <summary>The address of the page.</summary>
-    public string Link => $"{PageRoutes.Detectors}&clusters={Keys}&seed={Seed}&pause="
-        + (Pause?.TotalSeconds.ToString(CultureInfo.InvariantCulture) ?? "kill");
+    public string Link => $"{PageRoutes.Detectors}&clusters={Keys}&seed={Seed}"
+        + (ShowsResults ? $"&pause={Pause?.TotalSeconds.ToString(CultureInfo.InvariantCulture) ?? "kill"}" : "");
 
     /// <summary>Reads the parameters of an address. A missing or invalid one gets its default.</summary>
     /// <returns>The choice, and a sentence for each invalid parameter.</returns>
     public static (DetectorChoice Choice, string Errors) Read(string? clusters, string? pause, string? seed)
     {
-        var choice = Default;
+        var choice = Default with { ShowsResults = pause is not null };
         var errors = new List<string>();
         Take(clusters, DetectorText.BadClusters, text => choice with { Keys = text } is var read
             && read.Detectors.Count is >= MinCount and <= MaxCount && read.Detectors.Count == text.Split(',').Length

@@ -7,8 +7,19 @@ internal static class DetectorText
 {
     public const string Title = "A node dies. Who notices first?";
 
-    public const string Question = "Clusters of six nodes, one fault. A detector that notices a crash quickly also "
-        + "takes a short pause for one. Move the slider to choose how long n3 pauses.";
+    public const string Question = "Simulated clusters of six nodes get the same fault.";
+    public const string AskForBet = "Bet on a cluster to start the race.";
+    public const string Bet = "Bet";
+    public const string YourBet = "your bet";
+    public const string SeeChart = "See the chart";
+    public const string Results = "Results";
+    public const string Alive = "alive";
+    public const string Suspect = "suspected";
+    public const string Dead = "believed dead";
+    public const string Removed = "removed";
+
+    public const string TradeOff = "A detector that notices a crash quickly also takes a short pause for one. Move the "
+        + "slider to choose how long n3 pauses.";
 
     public const string Axis = "Chance that a paused node is believed dead";
     public const string Dots = "measured on the real program";
@@ -28,6 +39,36 @@ internal static class DetectorText
         + $"{string.Join(", ", ComparedDetector.All.Select(detector => detector.Key))}.";
 
     public static string Fault(TimeSpan? pause) => pause is { } length ? $"n3 pauses for {Seconds(length)}" : Killed;
+
+    public static string BetOn(ComparedDetector detector) => $"Bet on {detector.Name}";
+
+    public static string Stopwatch(TimeSpan elapsed) => Tenths(elapsed > TimeSpan.Zero ? elapsed : TimeSpan.Zero);
+
+    public static string SinceFault(TimeSpan elapsed, TimeSpan? pause) => pause switch
+    {
+        null when elapsed < TimeSpan.Zero => "n3 will be killed",
+        null => "since n3 was killed",
+        { } length when elapsed < TimeSpan.Zero => $"n3 will pause for {Seconds(length)}",
+        { } length => $"since a pause of {Seconds(length)} began",
+    };
+
+    public static string Suspected(TimeSpan after) => $"suspected at {Tenths(after)}";
+
+    public static string First(TimeSpan after) => $"first at {Tenths(after)}";
+
+    public static string FirstAndLast(TimeSpan first, TimeSpan last) => $"{First(first)}, all at {Tenths(last)}";
+
+    public static string FalseDeath(TimeSpan after) => $"false death at {Tenths(after)}";
+
+    /// <summary>Tells who has noticed the kill first; empty while nobody has.</summary>
+    /// <param name="winner">The first detector that has noticed it; null for none.</param>
+    /// <param name="bet">The visitor's choice; null for none.</param>
+    public static string Verdict(ComparedDetector? winner, ComparedDetector? bet) => winner switch
+    {
+        null => "",
+        _ when winner == bet => $"You win: {winner.Name} was first in this run.",
+        _ => $"{winner.Name} was first in this run.",
+    };
 
     public static string Runs(int done) => done < PauseCurve.Seeds
         ? $"{done} of {PauseCurve.Seeds} simulated runs per point" : $"{done} simulated runs per point";
@@ -56,7 +97,7 @@ internal static class DetectorText
         [
             run switch
             {
-                { FirstDeath: { } death } => $"\"{words.Dead.Label}\" after {Seconds(death)}.",
+                { FirstDeath: { } death } => $"\"{words.Dead.Label}\" after {Seconds(death)} at the first node.",
                 { FirstSuspicion: not null } => $"only \"{words.Suspect.Label}\", without harm.",
                 _ => "nobody notices.",
             },
@@ -79,6 +120,8 @@ internal static class DetectorText
             + string.Join(' ', sentences.OfType<string>());
     }
 
+    private static string Tenths(TimeSpan span) => FormattableString.Invariant($"{span.TotalSeconds:0.0}\u00A0s");
+
     private static string Seconds(TimeSpan span) => FormattableString.Invariant($"{span.TotalSeconds:0.#}\u00A0s");
 }
 
@@ -86,6 +129,13 @@ internal static class DetectorText
 internal static class DetectorTestIds
 {
     public const string Page = "detectors";
+    public const string Race = "race";
+    public const string Stopwatch = "stopwatch";
+    public const string Verdict = "race-verdict";
+    public const string SeeChart = "see-chart";
+    public const string LanePrefix = "lane-";
+    public const string StatusPrefix = "lane-status-";
+    public const string BetPrefix = "bet-";
     public const string Chart = "pause-chart";
     public const string Slider = "pause-length";
     public const string Table = "pause-table";

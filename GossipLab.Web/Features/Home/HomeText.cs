@@ -25,7 +25,7 @@ internal static class HomeText
     public const string Tune = "Tune my cluster";
     public const string Diagnose = "Diagnose my logs";
     public const string Teach = "Teach a class";
-    public const string Detectors = "Pauses in Redis, Akka and Cassandra";
+    public const string Detectors = "Race SWIM, Redis, Akka and Cassandra";
     public const string More = "More";
     public const string Play = "Play";
     public const string StopWhy = "Back to the present";

@@ -12,6 +12,9 @@ public sealed record LegendEntry(string Mark, string Text, StageFilter? Filter =
     /// <summary>The symbol of a protocol's own message; null if the style sheet draws the symbol.</summary>
     public MessageMark? Shape { get; init; }
 
+    /// <summary>Returns the entry for the badge of a belief.</summary>
+    public static LegendEntry Of(MemberState belief, string text) => new($"believes-{(int)belief}", text);
+
     /// <summary>The corners of <see cref="Shape"/> for an SVG polygon.</summary>
     public string Points => string.Join(' ', (Shape?.Points ?? []).Select(
         point => string.Create(CultureInfo.InvariantCulture, $"{point.X},{point.Y}")));

@@ -93,7 +93,8 @@ internal sealed class StageBridge(StageBridge.StageHandlers stageHandlers) : IAs
 /// <param name="WatchId">The identifier of the lab or cluster in the hub.</param>
 /// <param name="Hub">The address of the hub.</param>
 /// <param name="IsStill">Whether the visitor asked for reduced motion, regardless of the system setting.</param>
-internal sealed record StageFeed(string WatchId, string Hub, bool IsStill);
+/// <param name="IsRow">Whether the nodes stand in one row.</param>
+internal sealed record StageFeed(string WatchId, string Hub, bool IsStill, bool IsRow);
 
 /// <summary>A request for a context menu.</summary>
 /// <param name="Node">The node; null for the background.</param>

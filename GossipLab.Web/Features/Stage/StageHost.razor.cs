@@ -44,6 +44,10 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
     [Parameter]
     public bool HasTools { get; set; } = true;
 
+    /// <summary>Whether up to eight nodes stand in one row, without messages and arrows. It cannot change.</summary>
+    [Parameter]
+    public bool IsRow { get; set; }
+
     /// <summary>Words that replace the sentence of the narrator; null for none.</summary>
     [Parameter]
     public string? Words { get; set; }
@@ -141,7 +145,8 @@ public sealed partial class StageHost(IJSRuntime js) : IAsyncDisposable
                 StateHasChanged();
             }),
         });
-        _isDrawn = await _bridge.BeginAsync(js, _root, _frame, new StageFeed(Session.WatchId, StageHub.Route, IsStill));
+        var feed = new StageFeed(Session.WatchId, StageHub.Route, IsStill, IsRow);
+        _isDrawn = await _bridge.BeginAsync(js, _root, _frame, feed);
         if (!_isDrawn)
         {
             _isUnavailable = true;

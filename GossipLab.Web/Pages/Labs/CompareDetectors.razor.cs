@@ -1,5 +1,6 @@
 using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Hosting;
+using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Scheduling;
@@ -7,6 +8,8 @@ using GossipLab.Labs.Visitors;
 using GossipLab.Services.Sweeps;
 using GossipLab.Web.Features.Compare;
 using GossipLab.Web.Features.Scenarios;
+using GossipLab.Web.Features.Stage;
+using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
@@ -15,15 +18,30 @@ using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Pages.Labs;
 
-/// <summary>The chart of pauses above one lab for each chosen failure detector.</summary>
+/// <summary>A race with one lab for each chosen failure detector, and after it the chart of pauses.</summary>
 public sealed partial class CompareDetectors(
     LabDirectory labs, Visitor visitor, VisitorRuns runs, PauseSweep sweep, NavigationManager navigation) : IDisposable
 {
+    private const string VerdictId = "race-verdict";
+    private const string ResultsId = "race-results";
+
     private static readonly TimeSpan Lead = TimeSpan.FromSeconds(1);
+
+    private static readonly LegendEntry[] Beliefs =
+    [
+        LegendEntry.Of(MemberState.Alive, DetectorText.Alive),
+        LegendEntry.Of(MemberState.Suspect, DetectorText.Suspect),
+        LegendEntry.Of(MemberState.Dead, DetectorText.Dead),
+        LegendEntry.Of(MemberState.Left, DetectorText.Removed),
+    ];
 
     private readonly List<PageLab> _labs = [];
     private DetectorChoice _choice = DetectorChoice.Default;
-    private IReadOnlyList<(ComparedDetector Detector, string Outcome)> _shown = [];
+    private DetectorRace? _race;
+    private ComparedDetector? _bet;
+    private string? _focusId;
+    private bool _hasStarted;
+    private bool _hasEnded;
     private LabGroup? _group;
     private JobWatch? _curves;
     private string _errors = "";
@@ -36,6 +54,8 @@ public sealed partial class CompareDetectors(
 
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
+
+    private bool TakesBets => !_choice.ShowsResults && !_hasStarted;
 
     /// <summary>Returns the address at which the lab shows a run shortly before its fault.</summary>
     public static string? LinkTo(DetectorTrial trial) => LabLinkWriter.Share(trial.Scenario, trial.FaultAt - Lead);
@@ -61,6 +81,47 @@ public sealed partial class CompareDetectors(
 
         _curves = runs.Start(sweep.Series, () => InvokeAsync(StateHasChanged));
         return ShowAsync();
+    }
+
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (_focusId is { } id)
+        {
+            _focusId = null;
+            await Js.MoveFocusAsync(id);
+        }
+    }
+
+    private EventCallback BetOn(ComparedDetector detector) => TakesBets && _group is { IsReady: true }
+        ? EventCallback.Factory.Create(this, () => BetAsync(detector)) : default;
+
+    private async Task BetAsync(ComparedDetector detector)
+    {
+        if (TakesBets && _group is { } group)
+        {
+            _bet = detector;
+            _hasStarted = true;
+            _focusId = VerdictId; // The button disappears.
+            await group.ToggleAsync();
+        }
+    }
+
+    private async Task SeeChartAsync()
+    {
+        _choice = _choice with { ShowsResults = true };
+        _focusId = ResultsId;
+        await navigation.NavigateFromAsync(Js, PageRoutes.Compare, _choice.Link, replace: true);
+    }
+
+    private void Refresh()
+    {
+        if (_group is { IsReady: true } group)
+        {
+            _hasStarted |= group.IsPlaying || group.Now > group.From;
+            _hasEnded |= group.Now >= group.Until;
+        }
+
+        StateHasChanged();
     }
 
     private async Task ChooseAsync(DetectorChoice choice)
@@ -104,7 +165,8 @@ public sealed partial class CompareDetectors(
         var warmUp = ComparedDetector.All.Max(detector => choice.TrialOf(detector).WarmUp);
         var trials = choice.Detectors.Select(detector => choice.TrialOf(detector) with { WarmUp = warmUp }).ToArray();
         var outcomes = await runs.AnswerAsync(_ => Array.ConvertAll(trials, trial => trial.Run()));
-        var until = outcomes.Max(outcome => outcome.End);
+        var race = new DetectorRace(
+            [.. choice.Detectors.Select((detector, place) => new RaceLane(detector, trials[place], outcomes[place]))]);
         var speed = _group?.Speed ?? 1;
         _group?.Dispose();
         var shown = new List<Lab>();
@@ -115,7 +177,7 @@ public sealed partial class CompareDetectors(
                 _labs.Add(new PageLab(labs, visitor));
             }
 
-            var scene = new Scene(trial.Scenario) { End = until, Subject = StageSubject.Of(trials[0].Victim) };
+            var scene = new Scene(trial.Scenario) { End = race.End, Subject = StageSubject.Of(trials[0].Victim) };
             if (await _labs[place].ShowAsync(scene, LabStart.Paused) is not { } lab)
             {
                 return _labs[place].Refusal;
@@ -124,16 +186,19 @@ public sealed partial class CompareDetectors(
             shown.Add(lab);
         }
 
-        _shown = [.. choice.Detectors.Zip(outcomes.Zip(trials, DetectorText.Outcome))];
-        _group = new LabGroup(shown, until)
+        _race = race;
+        _bet = null;
+        _hasStarted = false;
+        _hasEnded = false;
+        _group = new LabGroup(shown, race.End)
         {
-            From = trials[0].FaultAt - Lead,
-            PlaysAtOnce = !Preferences.IsMotionReduced,
+            From = race.FaultAt - Lead,
+            PlaysAtOnce = choice.ShowsResults && !Preferences.IsMotionReduced,
         };
         await _group.SetSpeedAsync(speed);
         if (!_isDisposed)
         {
-            _group.Watch(() => InvokeAsync(StateHasChanged), visitor);
+            _group.Watch(() => InvokeAsync(Refresh), visitor);
             PrepareAsync(_group).Observe();
         }
 

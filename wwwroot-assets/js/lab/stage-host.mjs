@@ -15,14 +15,14 @@ if (hubOfPage) connectEarly(hubOfPage);
 /**
  * @param {StageElement} root    the element in which the stage draws
  * @param {HTMLElement} frame    the element around it that also contains the list of nodes
- * @param {{watchId: string, hub: string, isStill: boolean}} options
+ * @param {{watchId: string, hub: string, isStill: boolean, isRow?: boolean}} options
  * @param {object} component implements NodePressed, FlightPressed, GroundPressed, MenuWanted, FlightMenuWanted,
  * MarksDrawn and StageShown
  */
 export function create(root, frame, options, component) {
   const tell = (method, ...values) => component.invokeMethodAsync(method, ...values).catch(() => {});
   const motion = options.isStill ? { reducedMotion: true } : {};
-  const stage = createStage(root, motion, {
+  const stage = createStage(root, { ...motion, layout: options.isRow ? "row" : "auto" }, {
     onSelect: (index) => (index === null ? tell("GroundPressed") : tell("NodePressed", index)),
     onFlight: (id) => tell("FlightPressed", id),
     onMarks: (marks) => tell("MarksDrawn", marks),

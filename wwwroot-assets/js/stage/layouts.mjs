@@ -25,7 +25,7 @@ const MinRadiusOfRing = 12;
 const MinWidthWithNote = 620;
 
 /**
- * @param {string} name auto | ring | squares | cloud
+ * @param {string} name auto | ring | squares | row | cloud
  * @param {number} n
  * @param {Size} size
  * @param {number[] | null} zones
@@ -35,6 +35,7 @@ export function layOut(name, n, size, zones = null) {
   if (name === 'cloud' || (name === 'auto' && n > MaxLabeled)) return cloud(n, size, zones);
   const order = byZone(n, zones);
   if (name === 'squares') return squares(n, size, order);
+  if (name === 'row') return row(n, size);
   const round = ring(n, size, order);
   const rows = name === 'auto' && round.r < MinRadiusOfRing ? squares(n, size, order) : round;
   return rows.r > round.r ? rows : round;
@@ -140,6 +141,20 @@ function squares(n, size, order) {
     layout.ly[index] = 1;
   });
   layout.r = Math.max(2, Math.min(40, across * 0.38, (down - name - 6) / 2));
+  return layout;
+}
+
+/** Returns squares in one row, with room for a name below each disc and a badge at its upper right. */
+function row(n, size) {
+  const layout = empty('squares', n, size);
+  const [name, badgeHeight, badgeWidth] = [15, 8, 10];
+  const across = Math.max(4, size.width - badgeWidth) / Math.max(1, n);
+  layout.r = Math.max(2, Math.min(across * 0.35, (size.height - name - badgeHeight) / 2));
+  for (let index = 0; index < n; index++) {
+    layout.x[index] = (index + 0.5) * across;
+    layout.y[index] = (size.height - name + badgeHeight) / 2;
+    layout.ly[index] = 1;
+  }
   return layout;
 }
 

@@ -66,6 +66,11 @@ export class Renderer {
       || arePartitionsMoving(this.#picture.partitions, this.#picture.wallMs);
   }
 
+  /** In a row, the line between two nodes would run through those between them. */
+  get #hasLines() {
+    return this.#layoutName !== 'row';
+  }
+
   /** @param {...('ground'|'nodes'|'front')} layers none: all */
   invalidate(...layers) {
     for (const layer of layers.length > 0 ? layers : ['ground', 'nodes', 'front']) this.#dirty[layer] = true;
@@ -188,7 +193,7 @@ export class Renderer {
     else paintGround(ctx, this.#picture);
     if (this.mode !== 'ring' || !this.#picture.labels) return;
     this.#picture.board = this.#picture.labels.board.copy();
-    drawTree(ctx, this.#picture, this.#picture.board);
+    if (this.#hasLines) drawTree(ctx, this.#picture, this.#picture.board);
   }
 
   #drawNodes(changed) {
@@ -218,8 +223,8 @@ export class Renderer {
     const ctx = this.#cleared(isCloud ? 'overlay' : 'messages');
     camera.apply(ctx, dpr);
     const legend = new Set();
-    drawEndings(ctx, picture, legend);
-    const symbols = isCloud ? [] : drawFlights(ctx, picture, legend);
+    if (this.#hasLines) drawEndings(ctx, picture, legend);
+    const symbols = isCloud || !this.#hasLines ? [] : drawFlights(ctx, picture, legend);
     const { marks, share } = isCloud ? drawStreaks(ctx, picture, legend) : { marks: symbols, share: 1 };
     this.marks = marks;
     const oneIn = Math.max(1, cluster.flightsTotal / Math.max(1, cluster.flightsSent)) / share;
@@ -229,7 +234,7 @@ export class Renderer {
     const top = isCloud ? ctx : this.#cleared('overlay');
     camera.apply(top, dpr);
     const isMoving = drawOverlay(top, picture);
-    if (!isCloud) drawNote(top, picture);
+    if (!isCloud && this.#hasLines) drawNote(top, picture);
     if (!isCloud && !picture.isPlaying) drawHovered(top, picture, symbols);
     top.setTransform(dpr, 0, 0, dpr, 0, 0);
     if (isCloud) drawCloudLabels(top, picture);

@@ -22,7 +22,7 @@ const ThemeSettlesMs = 300;
 /**
  * @typedef {object} StageOptions
  * @property {boolean} [reducedMotion]  default: the system setting
- * @property {string} [layout]          auto | ring | squares | cloud | heat
+ * @property {string} [layout]          auto | ring | squares | row | cloud | heat
  * @typedef {object} StageCallbacks
  * @property {(index: number | null, additive: boolean) => void} [onSelect]
  * @property {(index: number | null, clientX: number, clientY: number, flight: number | null) => void} [onContext]

@@ -1,0 +1,67 @@
+using GossipLab.Analysis.Detectors;
+using GossipLab.Labs.Clusters;
+using GossipLab.Web.Features.Compare;
+
+namespace GossipLab.Tests.Web.Features;
+
+/// <summary>The race of failure detectors tells at each moment what has happened, and nothing that comes later.</summary>
+public sealed class DetectorRaceTests
+{
+    private static readonly TimeSpan Microsecond = TimeSpan.FromMicroseconds(1);
+
+    [Fact]
+    public void A_lane_tells_of_a_suspicion_and_of_the_first_and_last_death_when_they_happen()
+    {
+        var lane = RaceOf(pause: null).Lanes[0];
+        var faultAt = lane.Trial.FaultAt;
+        var suspicion = faultAt + lane.Outcome.FirstSuspicion!.Value;
+        var first = faultAt + lane.Outcome.FirstDeath!.Value;
+        var last = faultAt + lane.Outcome.LastDeath!.Value;
+
+        Assert.Empty(lane.StatusAt(suspicion - Microsecond).Text);
+        Assert.StartsWith("suspected at", lane.StatusAt(suspicion).Text);
+        Assert.Equal(Tone.Suspect, lane.StatusAt(first - Microsecond).Tone);
+        Assert.StartsWith("first at", lane.StatusAt(first).Text);
+        Assert.DoesNotContain("all at", lane.StatusAt(last - Microsecond).Text);
+        Assert.Contains("all at", lane.StatusAt(last).Text);
+    }
+
+    [Fact]
+    public void Nobody_has_won_before_a_node_believes_the_killed_one_dead()
+    {
+        var race = RaceOf(pause: null);
+        var first = race.FaultAt + race.Lanes[1].Outcome.FirstDeath!.Value;
+
+        Assert.Null(race.WinnerAt(first - Microsecond));
+        Assert.Equal(ComparedDetector.Akka, race.WinnerAt(first));
+        Assert.Equal(ComparedDetector.Akka, race.WinnerAt(race.End));
+    }
+
+    [Fact]
+    public void Taking_a_paused_node_for_dead_is_a_false_death_and_wins_nothing()
+    {
+        var race = RaceOf(TimeSpan.FromSeconds(10));
+
+        Assert.All(race.Lanes, lane => Assert.StartsWith("false death at", lane.StatusAt(race.End).Text));
+        Assert.Null(race.WinnerAt(race.End));
+    }
+
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData("kill", true)]
+    [InlineData("6", true)]
+    public void Only_an_address_that_names_the_fault_shows_the_results_at_once(string? pause, bool showsResults)
+    {
+        var (choice, _) = DetectorChoice.Read(clusters: null, pause, seed: "2");
+
+        Assert.Equal(showsResults, choice.ShowsResults);
+        Assert.Equal(showsResults, choice.Link.Contains($"pause={pause}", StringComparison.Ordinal));
+    }
+
+    private static DetectorRace RaceOf(TimeSpan? pause) => new(
+    [
+        .. from detector in new[] { ComparedDetector.Swim, ComparedDetector.Akka }
+           let trial = new DetectorTrial(detector.Node, pause)
+           select new RaceLane(detector, trial, trial.Run()),
+    ]);
+}
