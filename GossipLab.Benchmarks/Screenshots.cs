@@ -3,17 +3,29 @@ using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Benchmarks;
 
-/// <summary>Takes the screenshots of the documents from a running dashboard and writes them to docs/images.</summary>
+/// <summary>Takes the screenshots of the documents, and the preview of links, from a running dashboard.</summary>
 internal static class Screenshots
 {
     private const string FalseDeath = "/lab?s=stall-false-death&clock=manual&t=11000&sel=n7&tab=";
 
+    private static readonly (int Width, int Height) Phone = (390, 844);
     private static readonly LocatorAssertionsToHaveAttributeOptions Patient = new() { Timeout = 120_000 };
 
     private static readonly Shot[] All =
     [
         new("home-desktop-light", "/", async page => await page.WaitForFunctionAsync(
             "() => document.querySelector('[data-testid=lab]')?.dataset.informed === '15'")),
+        new("link-preview", "/embed?s=hello&clock=manual&t=6000", page => page.Locator("[data-shown]").WaitForAsync())
+        {
+            Size = (1200, 630),
+            Folder = "wwwroot-assets/img",
+        },
+        new("race-phone", "/compare?pair=who-notices", async page =>
+        {
+            await page.GetByTestId("bet-swim").ClickAsync();
+            await page.GetByTestId("duo-play").ClickAsync();
+            await page.GetByTestId("duo-track").FillAsync("126500");
+        }) { Size = Phone },
         new("story-light", "/story/one-value/8", async page =>
         {
             await page.GetByTestId("story-action").ClickAsync();
@@ -67,7 +79,7 @@ internal static class Screenshots
         }),
         new("lesson-rumour", "/learn/rumour/1", page => AnswerAsync(page, "4")),
         new("lesson-two-truths-dark", "/learn/two-truths/1", page => AnswerAsync(page, "1")) { IsDark = true },
-        new("lesson-phone", "/learn/why-swim/1", page => page.GetByTestId("lesson").WaitForAsync()) { IsPhone = true },
+        new("lesson-phone", "/learn/why-swim/1", page => page.GetByTestId("lesson").WaitForAsync()) { Size = Phone },
         new("lesson-curve", "/learn/rumour/6", async page =>
         {
             for (var point = 1; point < 8; point++)
@@ -94,7 +106,7 @@ internal static class Screenshots
         {
             await using var context = await browser.NewContextAsync(new()
             {
-                ViewportSize = new() { Width = shot.IsPhone ? 390 : 1440, Height = shot.IsPhone ? 844 : 900 },
+                ViewportSize = new() { Width = shot.Size.Width, Height = shot.Size.Height },
                 ColorScheme = shot.IsDark ? ColorScheme.Dark : ColorScheme.Light,
             });
             var page = await context.NewPageAsync();
@@ -103,8 +115,9 @@ internal static class Screenshots
             await shot.Prepare(page);
             await page.WaitForFunctionAsync("() => !document.querySelector('[data-connection]:not([data-shown])')");
             await page.WaitForTimeoutAsync(2_000); // The last frame arrives, and transitions end.
-            await page.ScreenshotAsync(new() { Path = Path.Combine("docs", "images", shot.Name + ".png") });
-            Console.WriteLine($"docs/images/{shot.Name}.png");
+            var path = $"{shot.Folder}/{shot.Name}.png";
+            await page.ScreenshotAsync(new() { Path = path });
+            Console.WriteLine(path);
         }
 
         if (LabAnimation.Name.Contains(only, StringComparison.OrdinalIgnoreCase))
@@ -139,6 +152,8 @@ internal static class Screenshots
     {
         public bool IsDark { get; init; }
 
-        public bool IsPhone { get; init; }
+        public (int Width, int Height) Size { get; init; } = (1440, 900);
+
+        public string Folder { get; init; } = "docs/images";
     }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using AngleSharp.Html.Parser;
 using GossipLab.Tests.TestKit;
 using Microsoft.AspNetCore.Components.Server;
 using Microsoft.Extensions.DependencyInjection;
@@ -34,6 +35,23 @@ public sealed class EndpointTests(LabServer server)
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         Assert.Equal(type, answer.Content.Headers.ContentType?.MediaType);
         Assert.NotEmpty(await answer.Content.ReadAsByteArrayAsync(_cancel));
+    }
+
+    /// <summary>Messengers read the Open Graph protocol (https://ogp.me) and run no scripts.</summary>
+    [Theory]
+    [InlineData("/", "GossipLab", "Watch a cluster spread a value")]
+    [InlineData("/lab?s=crash-detection&t=14000", "Lab", "n3 crashes, and the other 31 nodes find out")]
+    [InlineData("/lab?s=crash-detection&n=8", "Lab", "A simulated cluster of 8 nodes")]
+    [InlineData("/compare?pair=who-notices", "A node dies. Who notices first?", "Simulated clusters of six nodes")]
+    public async Task A_shared_link_has_a_title_a_description_and_a_picture(string path, string title, string words)
+    {
+        var page = await new HtmlParser().ParseDocumentAsync(await _client.GetStringAsync(path, _cancel), _cancel);
+        string? Read(string property) => page.QuerySelector($"meta[property='og:{property}']")?.GetAttribute("content");
+
+        Assert.Equal(title, Read("title"));
+        Assert.StartsWith(words, Read("description"));
+        using var picture = await _client.GetAsync(new Uri(Read("image") ?? "", UriKind.Absolute), _cancel);
+        Assert.Equal("image/png", picture.Content.Headers.ContentType?.MediaType);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using GossipLab.Web.Pages.Labs;
+using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Pages;
 
@@ -32,6 +33,9 @@ internal static class PageText
     public const string GlossaryName = "Glossary";
     public const string GlossaryIntro = "Terms used in GossipLab. Each page links a term where the term first appears.";
     public const string GlossarySee = "See also";
+
+    public static string LinkedRun(int nodes) =>
+        $"A simulated cluster of {Numbers.Of(nodes)} {(nodes == 1 ? "node" : "nodes")}. The link repeats its run.";
 
     public static string SavePicture(string format) => $"Save the stage as {format.ToUpperInvariant()}";
 

@@ -25,6 +25,11 @@ public sealed partial class LabPage(
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
 
+    // The description of a built-in scenario is false once the link has changed anything in it.
+    private string Description => ScenarioLibrary.Find(_link.Scenario.Name) is { } known
+        && ScenarioJson.Write(known.Scenario) == ScenarioJson.Write(_link.Scenario)
+            ? known.Description : PageText.LinkedRun(_link.Scenario.Nodes);
+
     public void Dispose() => navigation.LocationChanged -= OnLocationChanged;
 
     protected override Task OnInitializedAsync()
