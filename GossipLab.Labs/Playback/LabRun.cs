@@ -169,6 +169,8 @@ public sealed class LabRun : IStageSource
 
     int IStageSource.SentMessageCount => Flights.Total;
 
+    IReadOnlyList<GaugeMark> IStageSource.Gauges() => GaugeMark.AllOf(this);
+
     /// <inheritdoc/>
     public NodeMark MarkOf(NodeId id) => NodeMark.Of(this, id, Lens, Cue);
 

@@ -70,6 +70,11 @@ public abstract class FailureDetectorNode : INode, IFailureDetector
     /// <inheritdoc/>
     public virtual IReadOnlyList<NodeFact> Inspect() => [];
 
+    /// <summary>Returns the gauge that decides next about a member; null for none. It changes nothing.</summary>
+    /// <param name="member">A known member; the node itself for a gauge that is about no single member.</param>
+    /// <param name="now">The current time.</param>
+    public virtual GaugeReading? ReadGauge(NodeId member, Instant now) => null;
+
     /// <summary>Lists the node itself and the known members as alive. An override calls it first.</summary>
     /// <inheritdoc/>
     public virtual void Start(in Turn<DriverEffects> turn, ReadOnlySpan<NodeId> known)

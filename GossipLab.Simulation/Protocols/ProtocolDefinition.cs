@@ -42,6 +42,9 @@ public class ProtocolDefinition(string name, string label, Func<NodeContext, INo
     /// <summary>The words for the states of members, on the stage and in captions. Default: those of SWIM.</summary>
     public MemberWords Words { get; init; } = MemberWords.Default;
 
+    /// <summary>All that <see cref="FailureDetectorNode.ReadGauge"/> returns; at most 255. Default none.</summary>
+    public IReadOnlyList<Gauge> Gauges { get; init; } = [];
+
     /// <summary>The protocol's own timers. Default none.</summary>
     public IReadOnlyList<TimerType> Timers { get; init; } = [];
 

@@ -52,7 +52,8 @@ public sealed class FrameDecoderTests(BrowserFixture browser)
                 { "id": 77, "from": 1, "to": 2, "departsMs": 988, "arrivesMs": 1030.5, "kind": 8, "color": 5, "pips": 3,
                   "fate": 2, "fateAt": 0.2, "traits": 4, "member": 300 }
               ],
-              "flightsTotal": 1
+              "flightsTotal": 1,
+              "gauges": [{ "index": 2, "type": 1, "value": 2.75, "limit": 8 }]
             }
             """);
         Assert.Equal(expected?.ToJsonString(), read[0]?["frame"]?.ToJsonString());
@@ -152,5 +153,7 @@ public sealed class FrameDecoderTests(BrowserFixture browser)
         public IReadOnlyList<FlightMark> MessagesInFlight() => [Flight];
 
         public IEnumerable<SuspicionArc> SuspicionArcs() => [new(new(2), new(1), new(900_000), new(2_000_000))];
+
+        public IReadOnlyList<GaugeMark> Gauges() => [new(new(2), Gauge: 1, Value: 2.75, Limit: 8)];
     }
 }

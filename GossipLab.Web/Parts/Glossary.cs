@@ -72,6 +72,10 @@ public static class Glossary
             [], "SWIM", "local health", "confirmation"),
         new("heartbeat", "a message that a node sends regularly to show that it runs; it replaces probes",
             ["heartbeats"], "probe"),
+        new("phi",
+            "how unusual a member's silence is: at phi 1, a running member would be silent so long in 1 of 10 cases, "
+                + "at phi 8 in 1 of 100 million. It is an estimate from earlier heartbeats",
+            [], "heartbeat"),
         new("false verdict", "a running node is declared dead", ["false verdicts"], "suspicion", "Lifeguard"),
     ];
 

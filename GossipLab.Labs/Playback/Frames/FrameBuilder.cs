@@ -77,11 +77,13 @@ public sealed class FrameBuilder
         }
 
         Select(last);
-        Header(source, Delta, whole.Span, missed.Length);
+        var gauges = source.Gauges();
+        Header(source, Delta, whole.Span, missed.Length, hasGauges: gauges.Count > 0);
         Nodes(_changed);
         Labels(source, _changed);
         Arcs(source);
         Flights(whole);
+        Gauges(gauges);
         return _writer.ToArray();
     }
 
@@ -95,12 +97,14 @@ public sealed class FrameBuilder
             _changed.Add(index);
         }
 
-        Header(source, Snapshot, span, missed: 0);
+        var gauges = source.Gauges();
+        Header(source, Snapshot, span, missed: 0, hasGauges: gauges.Count > 0);
         Nodes(_changed);
         Labels(source, _changed);
         Arcs(source);
         var inFlight = source.MessagesInFlight();
         Flights(new PastFrame(span, Sample(source, inFlight, MaxFlights), inFlight.Count));
+        Gauges(gauges);
         return _writer.ToArray();
     }
 
@@ -180,9 +184,10 @@ public sealed class FrameBuilder
         }
     }
 
-    private void Header(IStageSource source, byte kind, in FrameSpan span, int missed)
+    private void Header(IStageSource source, byte kind, in FrameSpan span, int missed, bool hasGauges)
     {
-        var flags = (span.IsPlaying ? 1 : 0) | (source.Lens is null ? 0 : 2) | (span.IsJump ? 4 : 0);
+        var flags = (span.IsPlaying ? 1 : 0) | (source.Lens is null ? 0 : 2) | (span.IsJump ? 4 : 0)
+            | (hasGauges ? 8 : 0);
         _writer.Clear();
         _writer.WriteByte(kind);
         _writer.WriteByte(Version);
@@ -252,6 +257,23 @@ public sealed class FrameBuilder
         }
 
         _writer.SetCount(place, count);
+    }
+
+    private void Gauges(IReadOnlyList<GaugeMark> gauges)
+    {
+        if (gauges.Count == 0)
+        {
+            return;
+        }
+
+        _writer.WriteUInt32(gauges.Count);
+        foreach (var (node, gauge, value, limit) in gauges)
+        {
+            _writer.WriteUInt16(node.Index);
+            _writer.WriteUInt16(gauge);
+            _writer.WriteDouble(value);
+            _writer.WriteDouble(limit);
+        }
     }
 
     private void Flights(in PastFrame frame)

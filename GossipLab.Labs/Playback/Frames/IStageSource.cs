@@ -31,6 +31,9 @@ public interface IStageSource
 
     /// <summary>Returns the running suspicions, at most one for each member.</summary>
     IEnumerable<SuspicionArc> SuspicionArcs();
+
+    /// <summary>Returns the gauges, at most one for each node. Default none: a real cluster does not tell them.</summary>
+    IReadOnlyList<GaugeMark> Gauges() => [];
 }
 
 /// <summary>The timer of a suspicion.</summary>

@@ -49,6 +49,7 @@ public static class SceneText
             isHollow = type.Mark.IsHollow,
             isUpright = type.Mark.IsUpright,
         }),
+        gauges = (scene.Protocol?.Gauges ?? []).Select(gauge => new { kind = (int)gauge.Kind, name = gauge.Name }),
         generation = scene.Generation,
         hasGenerations = scene.Protocol is not Simulation.UserNodes.UserNodeProtocol,
         hasInitialValue = scene.Protocol is null,

@@ -151,6 +151,9 @@ internal sealed class AkkaNode(NodeContext context) : FailureDetectorNode(contex
             $"{_state.Current.Count(member => _seen[member.Index])} of {_state.Count} members")),
     ];
 
+    public override GaugeReading? ReadGauge(NodeId member, Instant now) =>
+        member == Self ? _resolver.ReadWait(_state, now) : _monitor.ReadPhi(member, now);
+
     private void ScheduleTick(in Turn<DriverEffects> turn, TimeSpan delay)
     {
         _nextTick = turn.Now + delay;

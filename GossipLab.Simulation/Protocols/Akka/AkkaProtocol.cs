@@ -100,6 +100,10 @@ public static class AkkaProtocol
             Code = new(LeaderLines, [4, 5]) { Section = "akka-cluster" },
         };
 
+    internal static Gauge Phi { get; } = new(GaugeKind.Level, "phi", "how unusual the silence of {subject} is");
+
+    internal static Gauge Stability { get; } = new(GaugeKind.Timer, "leader", "waits, then downs the unreachable");
+
     /// <summary><c>failure-detector.acceptable-heartbeat-pause</c>; 0 to 10 minutes, default 3 s.</summary>
     public static RunSetting<GossipNodeOptions> AcceptablePause { get; } =
         ProtocolSetting.Time("AkkaAcceptablePause", usualMs: 3_000, minMs: 0, maxMs: 600_000) with
@@ -145,6 +149,7 @@ public static class AkkaProtocol
         ],
         Timers =
             [AkkaMessages.HeartbeatTick, AkkaMessages.ClusterTick, AkkaMessages.SpeedupTick, AkkaMessages.ResolverTick],
+        Gauges = [Phi, Stability],
         Rules = [Unreachable, Reachable, Heard, Downed, Removed, Admitted, Restarted, ShutDown],
         Words = new()
         {

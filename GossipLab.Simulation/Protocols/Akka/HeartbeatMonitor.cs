@@ -88,6 +88,23 @@ internal sealed class HeartbeatMonitor(NodeId self, GossipNodeOptions options)
     public NodeId[] FindUnavailable(Instant now) =>
         [.. _detectors.Where(detector => !IsAvailable(detector, now)).Select(detector => detector.Member).Order()];
 
+    /// <summary>Returns the phi of a member; null if it is not observed.</summary>
+    public GaugeReading? ReadPhi(NodeId member, Instant now)
+    {
+        foreach (var detector in _detectors)
+        {
+            if (detector.Member == member)
+            {
+                // The logarithm of 1 + e^x, in a form that cannot overflow.
+                var exponent = ExponentOf(detector, now);
+                var phi = (Math.Max(0, exponent) + Math.Log(1 + Math.Exp(-Math.Abs(exponent)))) / Ln10;
+                return AkkaProtocol.Phi.Read(phi, _threshold);
+            }
+        }
+
+        return null;
+    }
+
     public void SyncState(StateSerializer state) => _detectors = state.SyncArray(_detectors);
 
     // Akka orders the ring by a random number of each process.
@@ -95,12 +112,14 @@ internal sealed class HeartbeatMonitor(NodeId self, GossipNodeOptions options)
 
     // Akka's logistic approximation of the normal distribution, solved for the exponent. It needs no logarithm, whose
     // last digit differs between machines.
-    private bool IsAvailable(in Detector detector, Instant now)
+    private bool IsAvailable(in Detector detector, Instant now) => ExponentOf(detector, now) < _threshold * Ln10;
+
+    private double ExponentOf(in Detector detector, Instant now)
     {
         var deviation = Math.Sqrt(Math.Max(0, detector.MeanOfSquares - detector.Mean * detector.Mean));
         var y = ((now - detector.Last).TotalMilliseconds - detector.Mean - _pauseMs)
             / Math.Max(MinDeviationMs, deviation);
-        return y * (1.5976 + 0.070566 * y * y) < _threshold * Ln10;
+        return y * (1.5976 + 0.070566 * y * y);
     }
 
     // Times in milliseconds. Akka keeps the last 1,000 intervals; here a new one replaces an average one.

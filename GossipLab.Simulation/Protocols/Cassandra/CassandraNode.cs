@@ -16,7 +16,7 @@ internal sealed class CassandraNode(NodeContext context) : FailureDetectorNode(c
     private static readonly TimeSpan MaxInterval = 2 * Interval;
     private static readonly TimeSpan MaxLocalPause = TimeSpan.FromSeconds(5);
 
-    private readonly double _maxIntervals = CassandraProtocol.ThresholdOf(context.Options) * Ln10;
+    private readonly int _threshold = CassandraProtocol.ThresholdOf(context.Options);
     private EndpointState[] _states = [];
     private ArrivalWindow[] _windows = [];
     private NodeId[] _seeds = [];
@@ -111,6 +111,19 @@ internal sealed class CassandraNode(NodeContext context) : FailureDetectorNode(c
         new("Seeds", _seeds.Length == 0 ? "itself" : string.Join(", ", _seeds)),
     ];
 
+    public override GaugeReading? ReadGauge(NodeId member, Instant now)
+    {
+        if (member == Self)
+        {
+            var remaining = _judgesFrom - now;
+            return remaining > TimeSpan.Zero
+                ? CassandraProtocol.Grace.Read(MaxLocalPause - remaining, MaxLocalPause) : null;
+        }
+
+        var phi = SilenceOf(member, now) / _windows[member.Index].Mean / Ln10;
+        return StateOf(member) == MemberState.Left ? null : CassandraProtocol.Phi.Read(phi, _threshold);
+    }
+
     private void SendDigests(in Turn<DriverEffects> turn)
     {
         var syn = CassandraMessages.Syn.Create(
@@ -161,7 +174,7 @@ internal sealed class CassandraNode(NodeContext context) : FailureDetectorNode(c
         {
             var member = new NodeId(place);
             if (member != Self && StateOf(member) == MemberState.Alive
-                && SilenceOf(member, turn.Now) > _maxIntervals * _windows[place].Mean)
+                && SilenceOf(member, turn.Now) > _threshold * Ln10 * _windows[place].Mean)
             {
                 Believe(turn, member, MemberState.Dead, CassandraProtocol.Convicted.Id, Self);
             }

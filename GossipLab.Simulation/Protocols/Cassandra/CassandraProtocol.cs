@@ -55,6 +55,10 @@ public static class CassandraProtocol
             Code = CodeOf(1),
         };
 
+    internal static Gauge Phi { get; } = new(GaugeKind.Level, "phi", "how unusual the silence of {subject} is");
+
+    internal static Gauge Grace { get; } = new(GaugeKind.Timer, "grace", "judges nobody after its own pause");
+
     /// <summary><c>phi_convict_threshold</c>; 5 to 16 as in Cassandra, default 8.</summary>
     public static RunSetting<GossipNodeOptions> Threshold { get; } =
         ProtocolSetting.Count("CassandraPhiThreshold", usual: 8, min: 5, max: 16) with
@@ -76,6 +80,7 @@ public static class CassandraProtocol
                 CassandraMessages.EchoReply,
             ],
             Timers = [CassandraMessages.Round],
+            Gauges = [Phi, Grace],
             Rules = [Convicted, Echoed, LocalPause, Decommissioned],
             Words = new()
             {

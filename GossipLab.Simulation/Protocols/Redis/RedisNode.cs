@@ -149,6 +149,32 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         new("Majority", string.Create(CultureInfo.InvariantCulture, $"{Quorum} of {Members.Count} primaries")),
     ];
 
+    public override GaugeReading? ReadGauge(NodeId member, Instant now)
+    {
+        if (member == Self || !TryFind(member, out var known))
+        {
+            return null;
+        }
+
+        var isWaiting = _links[member.Index].IsWaiting;
+        return known.State switch
+        {
+            MemberState.Alive when isWaiting => RedisProtocol.Silence.Read(UnansweredFor(member, now), _timeout),
+            MemberState.Suspect => RedisProtocol.Votes.Read(1 + (_reports[member.Index]?.CountValid(now) ?? 0), Quorum),
+
+            // The age of the flag decides nothing until the member answers again.
+            MemberState.Dead when _links[member.Index].HasAnsweredSinceFail =>
+                RedisProtocol.FlagAge.Read(now - known.Since, 2 * _timeout),
+            _ => null,
+        };
+    }
+
+    private TimeSpan UnansweredFor(NodeId member, Instant now)
+    {
+        var sincePing = now - _links[member.Index].PingSent;
+        return sincePing < SilenceOf(member, now) ? sincePing : SilenceOf(member, now);
+    }
+
     private void PingRandomMember(in Turn<DriverEffects> turn)
     {
         var rng = turn.Draw(DrawPurpose.PeerChoice, salt: 1);
@@ -177,8 +203,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             Ping(turn, member);
         }
 
-        var sincePing = turn.Now - link.PingSent;
-        var silence = sincePing < SilenceOf(member, turn.Now) ? sincePing : SilenceOf(member, turn.Now);
+        var silence = UnansweredFor(member, turn.Now);
         link.IsClosed = silence > _timeout / 2 && turn.Now - link.Opened > _timeout;
         if (silence > _timeout && StateOf(member) == MemberState.Alive)
         {

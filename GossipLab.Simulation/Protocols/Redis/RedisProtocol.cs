@@ -81,6 +81,12 @@ public static class RedisProtocol
         Code = new(Lines, [7]) { Section = "redis-cluster" },
     };
 
+    internal static Gauge Silence { get; } = new(GaugeKind.Timer, "ping", "a ping to {subject} is unanswered");
+
+    internal static Gauge Votes { get; } = new(GaugeKind.Count, "votes", "reports against {subject}, with its own");
+
+    internal static Gauge FlagAge { get; } = new(GaugeKind.Timer, "flag", "age of the flag \"fail\" on {subject}");
+
     /// <summary><c>cluster-node-timeout</c>; 500 ms to 10 minutes, default 15 s.</summary>
     public static RunSetting<GossipNodeOptions> NodeTimeout { get; } =
         ProtocolSetting.Time("RedisNodeTimeout", usualMs: 15_000, minMs: 500, maxMs: 600_000) with
@@ -106,6 +112,7 @@ public static class RedisProtocol
             Settings = [NodeTimeout, RequiresFullCoverage],
             Messages = [RedisMessages.Ping, RedisMessages.Pong, RedisMessages.Meet, RedisMessages.Fail],
             Timers = [RedisMessages.Tick],
+            Gauges = [Silence, Votes, FlagAge],
             Rules = [TimedOut, Answered, Majority, FailReceived, Cleared, FailKept, ClusterDown, ClusterOk],
             Words = new()
             {

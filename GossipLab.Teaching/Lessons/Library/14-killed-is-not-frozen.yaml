@@ -21,6 +21,7 @@ steps:
     text: >-
       Six Redis primaries ping each other. The node timeout is 5 seconds. A node whose ping stays unanswered that long
       flags the other as "fail?". When a majority agrees, the flag becomes "fail". Now n3 is killed.
+    hint: Each disc shows how long its ping has waited, and then the votes that it has heard.
     show:
       subject: 3
       count:

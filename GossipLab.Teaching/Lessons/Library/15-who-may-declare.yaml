@@ -19,8 +19,8 @@ from: now >= 2.5
 steps:
   - title: "Akka: one is enough"
     text: >-
-      In Akka, nodes send each other heartbeats. A node that misses the responses records the other as unreachable, and
-      gossip spreads the record. Now the link between n3 and n4 is cut. All other links work.
+      In Akka, nodes send each other heartbeats. Phi measures how unusual a silence is. At phi 8 a node records the
+      other as unreachable, and gossip spreads the record. Now only the link between n3 and n4 is cut.
     change: { membership: { kind: akka } }
     show:
       subject: 3
@@ -100,7 +100,7 @@ steps:
   - title: "Cassandra: each for itself"
     text: >-
       Each Cassandra node raises its version once a second, and gossip spreads the versions. A node marks another as
-      DOWN when that version has stood still for too long. It never tells anybody. Now n3 is killed.
+      DOWN when that version has stood still until its own phi reaches 8. It never tells anybody. Now n3 is killed.
     change:
       membership: { kind: cassandra }
       commands: [ { atMs: 20000, do: kill-node, node: 3 } ]

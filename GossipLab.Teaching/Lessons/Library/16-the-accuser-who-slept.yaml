@@ -19,9 +19,9 @@ from: now >= 2.5
 steps:
   - title: Akka wakes up
     text: >-
-      An Akka node lists another as unreachable when no heartbeat response has come for 4.5 seconds. Now n3 stands still
-      for 8 seconds.
-    hint: The stage shows what n3 believes.
+      An Akka node lists another as unreachable at phi 8: when no heartbeat response has come for 4.5 seconds. Now n3
+      stands still for 8 seconds.
+    hint: The stage shows what n3 believes, and its phi for each of the others.
     show:
       lens: 3
       node: 3
@@ -55,8 +55,8 @@ steps:
         percent: 80
   - title: Cassandra wakes up
     text: >-
-      A Cassandra node marks another as DOWN after a silence of 20 seconds or so. It checks that once a second. Now n3
-      stands still for 30 seconds.
+      A Cassandra node marks another as DOWN at phi 8, a silence of 20 seconds or so. It checks that once a second. Now
+      n3 stands still for 30 seconds.
     change:
       membership: { kind: cassandra }
       commands: [ { atMs: 20000, do: pause-node, node: 3, durationMs: 30000 } ]

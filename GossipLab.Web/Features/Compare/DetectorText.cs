@@ -17,6 +17,7 @@ internal static class DetectorText
     public const string Suspect = "suspected";
     public const string Dead = "believed dead";
     public const string Removed = "removed";
+    public const string Gauge = "the timer, votes or phi that decide";
 
     public const string TradeOff = "A detector that notices a crash quickly also takes a short pause for one. Move the "
         + "slider to choose how long n3 pauses.";

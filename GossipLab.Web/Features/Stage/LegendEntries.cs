@@ -63,7 +63,8 @@ internal static class LegendEntries
         var protocol = view.Membership as ProtocolDefinition;
         return
         [
-            .. Values(view), .. Beliefs(view, protocol?.Words ?? MemberWords.Default), .. Rings(view), .. Messages,
+            .. Values(view), .. Beliefs(view, protocol?.Words ?? MemberWords.Default), .. Rings(view),
+            .. Gauges(view, protocol?.Gauges ?? []), .. Messages,
             .. from type in protocol?.Messages ?? []
                select Of($"own-{type.Number}", type.Name, type.Kind) with { Shape = type.Mark },
             .. Others,
@@ -72,6 +73,14 @@ internal static class LegendEntries
 
     private static LegendEntry Of(string mark, string text, params MessageKind[] kinds) =>
         new(mark, text, StageFilter.OfKinds([.. kinds.Select(kind => (int)kind)]));
+
+    private static IEnumerable<LegendEntry> Gauges(ClusterView view, IReadOnlyList<Gauge> gauges)
+    {
+        var observer = view.Lens is { } lens ? view.Names.Of(lens) : null;
+        var subject = view is { Lens: null, Subject.Member: { } member } ? view.Names.Of(member) : StageText.ThisNode;
+        return gauges.Select(
+            (gauge, place) => new LegendEntry($"gauge-{place}", StageText.Gauge(gauge, subject, observer)));
+    }
 
     private static LegendEntry[] Rings(ClusterView view) =>
     [
@@ -104,7 +113,7 @@ internal static class LegendEntries
         foreach (var state in Enum.GetValues<MemberState>())
         {
             var text = words.Of(state).Verb(1, name);
-            yield return new($"believes-{(int)state}", text);
+            yield return LegendEntry.Of(state, text);
             if (state != MemberState.Alive)
             {
                 yield return new($"heard-{(int)state}", text);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Web.Features.Stage;
 
@@ -46,6 +47,7 @@ internal static class StageText
     public const string Member = "member";
     public const string Left = "believed to have left";
     public const string Timer = "time left to refute";
+    public const string ThisNode = "this node";
     public const string Tree = "who told whom first";
     public const string Sampled = "only some of the messages are drawn";
     public const string Redundant = "redundant message";
@@ -81,6 +83,14 @@ internal static class StageText
     public static string BelievedByObserver(string belief) => $"believed {belief} by the selected observer";
 
     public static string Holds(long value) => string.Create(CultureInfo.InvariantCulture, $"has {value}");
+
+    /// <summary>Returns the legend of a gauge.</summary>
+    /// <param name="gauge">The gauge.</param>
+    /// <param name="subject">The observed member.</param>
+    /// <param name="observer">The node whose gauges all discs show; null if each shows its own.</param>
+    public static string Gauge(Gauge gauge, string subject, string? observer) =>
+        $"{gauge.Name}{(observer is null ? "" : $" at {observer}")}: "
+        + gauge.Meaning.Replace("{subject}", subject, StringComparison.Ordinal);
 
     public static string DoesNotList(string node) => $"does not list {node}";
 

@@ -33,6 +33,7 @@ public sealed partial class CompareDetectors(
         LegendEntry.Of(MemberState.Suspect, DetectorText.Suspect),
         LegendEntry.Of(MemberState.Dead, DetectorText.Dead),
         LegendEntry.Of(MemberState.Left, DetectorText.Removed),
+        new("timer", DetectorText.Gauge),
     ];
 
     private readonly List<PageLab> _labs = [];

@@ -3,6 +3,7 @@
  * that caused it arrives, if the frame contains that message; otherwise at the end of the frame.
  */
 import { Badge, Fill, FillMask, Ring } from './frame-format.mjs';
+import { toGauge } from './gauges.mjs';
 import { EmptyScene, toScene } from './scene.mjs';
 
 /** Maximum number of frames that wait to be applied; above it the oldest ones are applied at once. */
@@ -33,6 +34,8 @@ export class ClusterState {
   flightsSent = 0;
   /** @type {import('./frame-decoder.mjs').Arc[]} */
   arcs = [];
+  /** By node. @type {Map<number, import('./gauges.mjs').Gauge>} */
+  gauges = new Map();
   /** @type {(Omit<import('./frame-decoder.mjs').NodeLabel, 'index' | 'value'> & { text: string } | undefined)[]} */
   labels = [];
   fill = new Uint8Array(0);
@@ -67,6 +70,7 @@ export class ClusterState {
     this.#batches.length = 0;
     this.#resize(0);
     this.arcs = [];
+    this.gauges = new Map();
     this.informed = 0;
     this.changed.push(-1);
   }
@@ -157,10 +161,24 @@ export class ClusterState {
     for (const label of frame.labels) this.#applyLabel(label, wallMs);
     this.informed = frame.informed;
     this.arcs = frame.arcs;
+    this.#applyGauges(frame.gauges);
     this.lensIsNode = frame.lensIsNode;
     if (frame.flights.length === 0) return;
     this.flightsTotal = frame.flightsTotal;
     this.flightsSent = frame.flights.length;
+  }
+
+  /** @param {import('./frame-decoder.mjs').GaugeRecord[]} records all gauges of a frame */
+  #applyGauges(records) {
+    const before = this.gauges;
+    if (records.length === 0 && before.size === 0) return;
+    const known = records.filter(record => record.type < this.scene.gauges.length);
+    this.gauges = new Map(known.map(record => [record.index, toGauge(record)]));
+    for (const index of new Set([...before.keys(), ...this.gauges.keys()])) {
+      const isSame = ['type', 'value', 'limit'].every(
+        part => before.get(index)?.[part] === this.gauges.get(index)?.[part]);
+      if (!isSame) this.changed.push(index);
+    }
   }
 
   #applyNode(frame, k, wallMs) {

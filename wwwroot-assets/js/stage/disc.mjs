@@ -6,6 +6,7 @@
 import { drawSign, Signs } from './belief-badges.mjs';
 import { shortValue } from './cluster-state.mjs';
 import { Badge, Fill, FillBit, FillMask, Ring } from './frame-format.mjs';
+import { drawGaugeArc, drawGaugeText, hasRoomForGauge, hasRoomForGaugeText } from './gauges.mjs';
 
 /** From this radius on, a disc has room for two lines. */
 const MinRadiusWithLines = 19;
@@ -44,6 +45,7 @@ export const isUnseen = (fill, ring) => ring === Ring.Unknown && (fill & FillBit
  * @property {string} text        the value, or ''
  * @property {number} generation
  * @property {boolean} [holdsNothing] whether the node is known to have no value
+ * @property {import('./gauges.mjs').ShownGauge} [gauge]
  */
 
 /**
@@ -66,6 +68,7 @@ export function drawDisc(ctx, palette, disc) {
     ctx.globalAlpha = base * disc.blend;
     drawBody(ctx, palette, disc, disc.fill);
     ctx.globalAlpha = base;
+    if (disc.gauge && hasRoomForGauge(disc.r)) drawGaugeArc(ctx, palette, disc, disc.gauge);
     if (disc.r >= MinRadiusWithText) drawTexts(ctx, palette, disc);
   }
 }
@@ -208,6 +211,8 @@ function drawTexts(ctx, palette, disc) {
     // The node has not reported a value. That it answers is known unless its ring says otherwise.
     const isUp = disc.ring === Ring.None || disc.ring === Ring.Alive;
     write(ctx, palette, isUp ? 'up' : '?', wordStyle);
+  } else if (disc.holdsNothing && disc.gauge && hasRoomForGaugeText(r)) {
+    drawGaugeText(ctx, palette, disc, disc.gauge);
   } else if (disc.holdsNothing) {
     write(ctx, palette, 'up', wordStyle);
   } else if (disc.text !== '') {

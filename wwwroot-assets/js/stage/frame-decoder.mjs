@@ -3,7 +3,7 @@
  * with a request to resynchronize.
  */
 import {
-  ArcBytes, FlightBytes, FormatVersion, FrameFlag, FrameKind, HeaderBytes, LabelBytes, Limits, NodeBytes,
+  ArcBytes, FlightBytes, FormatVersion, FrameFlag, FrameKind, GaugeBytes, HeaderBytes, LabelBytes, Limits, NodeBytes,
 } from './frame-format.mjs';
 
 /**
@@ -21,6 +21,12 @@ import {
  * @property {number} observer
  * @property {number} startMs
  * @property {number} endMs
+ *
+ * @typedef {object} GaugeRecord
+ * @property {number} index  the node in whose disc it is drawn
+ * @property {number} type   its place in the list of the scene
+ * @property {number} value
+ * @property {number} limit
  *
  * @typedef {object} FlightRecord
  * @property {number} id
@@ -53,6 +59,7 @@ import {
  * @property {Arc[]} arcs
  * @property {FlightRecord[]} flights
  * @property {number} flightsTotal  before the server's sampling
+ * @property {GaugeRecord[]} gauges
  *
  * @typedef {{ frame: Frame } | { scene: import('./scene.mjs').Scene } | { error: string }} Decoded
  */
@@ -108,6 +115,7 @@ function readHeader(view) {
     arcs: [],
     flights: [],
     flightsTotal: 0,
+    gauges: [],
   };
 }
 
@@ -127,7 +135,9 @@ function readSections(view, frame) {
   if (error) return error;
   if (cursor.at + 4 > view.byteLength) return 'short-total';
   frame.flightsTotal = view.getUint32(cursor.at, true);
-  return cursor.at + 4 === view.byteLength ? null : 'trailing-bytes';
+  cursor.at += 4;
+  const gaugeError = view.getUint8(2) & FrameFlag.HasGauges ? readGauges(view, cursor, frame) : null;
+  return gaugeError ?? (cursor.at === view.byteLength ? null : 'trailing-bytes');
 }
 
 /**
@@ -188,6 +198,23 @@ function readArcs(view, cursor, frame) {
     if (arc.subject >= frame.nodes) return 'arc-subject';
     if (!Number.isFinite(arc.startMs) || !Number.isFinite(arc.endMs)) return 'arc-times';
     frame.arcs.push(arc);
+  }
+  return null;
+}
+
+function readGauges(view, cursor, frame) {
+  const count = openSection(view, cursor, GaugeBytes, Limits.labels);
+  if (count < 0) return 'short-gauges';
+  for (let i = 0; i < count; i++, cursor.at += GaugeBytes) {
+    const gauge = {
+      index: view.getUint16(cursor.at, true),
+      type: view.getUint16(cursor.at + 2, true),
+      value: view.getFloat64(cursor.at + 4, true),
+      limit: view.getFloat64(cursor.at + 12, true),
+    };
+    if (gauge.index >= frame.nodes) return 'gauge-index';
+    if (!Number.isFinite(gauge.value) || !(gauge.limit > 0)) return 'gauge-numbers';
+    frame.gauges.push(gauge);
   }
   return null;
 }

@@ -7,13 +7,14 @@ export const FormatVersion = 2;
 
 export const FrameKind = Object.freeze({ Snapshot: 0, Delta: 1, Scene: 2 });
 
-export const FrameFlag = Object.freeze({ Playing: 1, LensIsNode: 2, Jump: 4 });
+export const FrameFlag = Object.freeze({ Playing: 1, LensIsNode: 2, Jump: 4, HasGauges: 8 });
 
 export const HeaderBytes = 40;
 export const NodeBytes = 8;
 export const LabelBytes = 24;
 export const ArcBytes = 20;
 export const FlightBytes = 28;
+export const GaugeBytes = 20;
 
 /** Maximum sizes in a frame. A frame that exceeds them is invalid. */
 export const Limits = Object.freeze({ nodes: 200_000, labels: 4_096, arcs: 1_024, flights: 20_000 });

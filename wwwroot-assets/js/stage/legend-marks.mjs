@@ -1,6 +1,7 @@
 /** Knows which marks the stage draws, so that the legend lists exactly those. The names are in LegendEntries.cs. */
 import { Badge, FillBit, FillMask, Ring } from './frame-format.mjs';
 import { haltOf, isUnseen, MinRadiusWithWord } from './disc.mjs';
+import { hasRoomForGauge } from './gauges.mjs';
 import { treeOf } from './tree-painter.mjs';
 
 /** A message stays in the legend for this time after it was drawn, so that the legend does not flicker. */
@@ -100,6 +101,7 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
     if (badges & Badge.Slow && mode !== 'grid') marks.add('slow');
     if (badges & Badge.Lossy && isRing) marks.add('lossy');
   }
+  if (isRing && hasRoomForGauge(layout.r)) cluster.gauges.forEach(gauge => marks.add(`gauge-${gauge.type}`));
   if (isRing && treeOf(cluster).length > 0) marks.add('tree');
   if (partitions.some(partition => partition.endedAt === null)) marks.add('partition');
   if (scene.cuts.length > 0 && mode !== 'grid') marks.add('cut');

@@ -5,6 +5,7 @@ import { drawBadges } from './badges.mjs';
 import { drawBeliefs } from './belief-badges.mjs';
 import { drawDisc, drawNotStarted } from './disc.mjs';
 import { Fill, FillMask, Ring } from './frame-format.mjs';
+import { gaugeOf } from './gauges.mjs';
 import { drawHealthRing } from './health-rings.mjs';
 import { clamp01, easeOut, Lasts, swell } from './motion.mjs';
 import { drawNames, planLabels } from './node-labels.mjs';
@@ -32,6 +33,7 @@ export function discOf(picture, index, place) {
     holdsNothing: !hasValue,
     generation: cluster.scene.hasGenerations ? label?.generation ?? 0 : null,
     hasArc: false,
+    gauge: gaugeOf(cluster, index),
   };
 }
 

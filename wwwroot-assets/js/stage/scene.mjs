@@ -17,6 +17,7 @@
  * @property {number | null} lens
  * @property {{ slot: number, text: string }[]} values
  * @property {Map<number, import('./message-marks.mjs').Mark>} marks the symbols of a protocol's own messages, by kind
+ * @property {{ kind: number, name: string }[]} gauges those that the protocol declares
  * @property {number} generation     of the values
  * @property {boolean} hasGenerations false for a user node
  * @property {boolean} hasInitialValue false if the nodes hold no value until one reaches them
@@ -39,6 +40,7 @@ export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
   zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
   generation: 0, hasGenerations: true, hasInitialValue: true, member: null, words: Words, pastMessages: [],
+  gauges: [],
 });
 
 /**
@@ -69,6 +71,7 @@ export function toScene(raw) {
     marks: new Map(list(raw.marks)
       .filter(mark => list(mark?.points).length > 2 && mark.points.every(point => areNumbers(point, 2)))
       .map(mark => [mark.kind, toMark(mark)])),
+    gauges: list(raw.gauges).map(gauge => ({ kind: Number(gauge?.kind) || 0, name: String(gauge?.name ?? '') })),
     generation: Number(raw.generation) || 0,
     hasGenerations: raw.hasGenerations !== false,
     hasInitialValue: raw.hasInitialValue !== false,
