@@ -173,6 +173,7 @@ internal sealed class CommandRunner
         if ((followUp.EndsProcess ? node.Life : node.Interruptions) == followUp.Token && node.IsUp)
         {
             ClusterCommand effect = followUp.EndsProcess ? new KillNode(node.Id) : new ResumeNode(node.Id);
+            node.HasShutDown = followUp.EndsProcess;
             _cluster.Recorder.RecordCommand(Now, node.Id, effect);
             Apply(effect);
         }
@@ -245,6 +246,7 @@ internal sealed class CommandRunner
 
         node.IsUp = true;
         node.HasLeft = false;
+        node.HasShutDown = false;
         _cluster.Start(node, command.KeepDisk ? node.Disk : null, ContactsOf(node.Id));
     }
 

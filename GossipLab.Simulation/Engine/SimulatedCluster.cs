@@ -137,6 +137,9 @@ public sealed partial class SimulatedCluster
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual((uint)id.Index, (uint)NodeCount, nameof(id));
         return Nodes.FindMachine(id.Index) is { } node
             ? new NodeCondition(node.IsUp, node.HasLeft, node.IsPaused, node.ProcessingDelay, node.Life)
+            {
+                HasShutDown = node.HasShutDown,
+            }
             : new NodeCondition { IsUp = true };
     }
 

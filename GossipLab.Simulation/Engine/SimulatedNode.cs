@@ -28,6 +28,9 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
     /// <summary>Whether the node left on purpose.</summary>
     public bool HasLeft { get; set => Note(ref field, value); }
 
+    /// <inheritdoc cref="NodeCondition.HasShutDown"/>
+    public bool HasShutDown { get; set => Note(ref field, value); }
+
     /// <summary>Number of restarts. Timers of an earlier life are ignored.</summary>
     public int Life { get; set => Note(ref field, value); }
 
@@ -83,6 +86,7 @@ internal sealed class SimulatedNode(NodeId id, NodeArray nodes)
         Interruptions = state.Sync(Interruptions);
         IsPaused = state.Sync(IsPaused);
         HasLeft = state.Sync(HasLeft);
+        HasShutDown = state.Sync(HasShutDown);
         IsUp = state.Sync(IsUp);
     }
 

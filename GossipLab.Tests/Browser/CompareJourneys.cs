@@ -35,6 +35,7 @@ public sealed class CompareJourneys(BrowserFixture browser)
 
         await visit.Page.EvaluateAsync("Blazor.navigateTo('/compare?pair=who-notices')");
         await visit.Find("see-chart").ClickAsync();
+        await Expect(visit.Find("pause-chart")).ToBeInViewportAsync(new() { Ratio = 1 });
         await Expect(visit.Find("outcome-akka")).ToContainTextAsync("\"unreachable\" after");
         await visit.Page.EvaluateAsync("Blazor.navigateTo('/compare?pair=suspicion')");
 

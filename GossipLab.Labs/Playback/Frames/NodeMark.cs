@@ -13,7 +13,7 @@ public readonly record struct NodeMark(
     byte Fill, byte Ring, byte Badges, byte RingAux, long Value, uint Generation,
     uint Incarnation)
 {
-    internal const byte Stale = 4, Hot = 8, Quiet = 16, Tie = 32, NoValue = 64;
+    internal const byte Stale = 4, Hot = 8, Quiet = 16, Tie = 32, NoValue = 64, ShutDown = 128;
     internal const byte Alive = 1, Suspect = 2, Dead = 3, Left = 4, Unknown = 6;
     internal const byte Down = 1, Paused = 2, Slow = 4, Crown = 8, Lossy = 16, HasLeft = 32, Cue = 64;
     internal const byte NotStarted = 128;
@@ -104,7 +104,8 @@ public readonly record struct NodeMark(
         var slot = condition.IsUp ? census.SlotOf(node.Store) : 0;
         if (slot == 0)
         {
-            return node.Store.IsWritten ? Stale : (byte)0;
+            var outdated = node.Store.IsWritten ? Stale : (byte)0;
+            return condition.HasShutDown ? (byte)(outdated | ShutDown) : outdated;
         }
 
         var fill = (byte)slot;

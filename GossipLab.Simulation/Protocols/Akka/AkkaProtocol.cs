@@ -15,7 +15,7 @@ public static class AkkaProtocol
     private static readonly string[] Lines =
     [
         "each second:",
-        "  send heartbeats to 9 members",
+        "  heartbeat to at most 9 members",
         "  if phi of one reaches the threshold:",
         "    record it as unreachable",
         "  if it answers again: lift my record",

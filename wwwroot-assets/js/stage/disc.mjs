@@ -162,7 +162,8 @@ function drawHalted(ctx, palette, disc, halt) {
   if (hasValue && r >= MinRadiusWithLines) {
     drawValue(ctx, palette, disc, halt.word);
   } else if (r >= MinRadiusWithWord) {
-    write(ctx, palette, halt.word, { x, y, size: Math.max(9.5, r * 0.44), weight: 700, maxWidth: r * 1.75 });
+    const word = halt.badge === Badge.Down && disc.fill & FillBit.ShutDown ? 'exited' : halt.word;
+    write(ctx, palette, word, { x, y, size: Math.max(9.5, r * 0.44), weight: 700, maxWidth: r * 1.75 });
   } else if (r >= MinRadiusWithSign) {
     drawSign(ctx, halt.sign, { x, y, size: r * 0.42 }, palette.ink(halt.color));
   }

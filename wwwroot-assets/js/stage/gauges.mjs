@@ -62,7 +62,7 @@ export function gaugeText({ value, limit, kind }, between) {
  * @param {ShownGauge} gauge
  */
 export function drawGaugeArc(ctx, palette, { x, y, r }, { value, limit, kind }) {
-  const width = Math.max(2.5, r * 0.13);
+  const width = Math.max(2, r * 0.11);
   const parts = kind === GaugeKind.Count && limit <= MaxSegments ? limit : 1;
   const gap = parts > 1 ? 0.06 : 0; // A share of one part, at each of its ends.
   const reached = Math.min(1, value / limit);
@@ -91,7 +91,7 @@ export function drawGaugeText(ctx, palette, { x, y, r }, gauge) {
   ctx.textBaseline = 'middle';
   ctx.fillStyle = palette.css('text');
   ctx.font = `700 ${Math.max(10.5, r * 0.34).toFixed(1)}px ${palette.font}`;
-  ctx.fillText(gaugeText(gauge, r >= MinRadiusWithWords ? ' of ' : '/'), x, y - r * 0.1, r * 1.55);
+  ctx.fillText(gaugeText(gauge, r >= MinRadiusWithWords ? ' of ' : '/'), x, y - r * 0.1, r * 1.5);
   ctx.fillStyle = palette.css('text2');
   ctx.font = `500 ${Math.max(9, r * 0.3).toFixed(1)}px ${palette.font}`;
   ctx.fillText(gauge.name, x, y + r * 0.37, r * 1.25);

@@ -60,7 +60,7 @@ function placeNames(ctx, picture, board) {
     /** @type {[number, number][]} */
     const directions = layout.name === 'ring' && layout.x.length <= MaxRoomy
       ? [upright, [lx, ly]] : [[lx, ly], upright, [-lx, -ly]];
-    const radius = layout.name === 'squares' ? layout.r + 3 : clearOf(layout);
+    const radius = layout.name === 'squares' && !layout.isRow ? layout.r + 3 : clearOf(layout);
     const boxes = directions.map(direction => beside(centerOf(layout, index), direction, radius, size));
     names[index] = board.place(layout.name === 'squares' ? boxes.slice(0, 1) : boxes);
   }

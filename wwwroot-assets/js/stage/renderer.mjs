@@ -68,7 +68,7 @@ export class Renderer {
 
   /** In a row, the line between two nodes would run through those between them. */
   get #hasLines() {
-    return this.#layoutName !== 'row';
+    return !this.#picture.layout.isRow;
   }
 
   /** @param {...('ground'|'nodes'|'front')} layers none: all */

@@ -19,7 +19,7 @@ import { drawNames, planLabels } from './node-labels.mjs';
 export function discOf(picture, index, place) {
   const { cluster } = picture;
   const label = cluster.labels[index];
-  const hasValue = cluster.scene.hasInitialValue || label?.generation > 0;
+  const hasValue = (cluster.scene.hasInitialValue && !picture.layout.isRow) || label?.generation > 0;
   return {
     ...place,
     fill: cluster.fill[index],

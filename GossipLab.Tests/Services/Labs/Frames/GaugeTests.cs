@@ -76,6 +76,22 @@ public sealed class GaugeTests
         Assert.Equal(5, ofVictim.Count(gauge => gauge.Value > gauge.Limit));
     }
 
+    [Fact]
+    public void A_node_that_shuts_itself_down_is_not_drawn_as_killed_until_it_restarts_and_is_killed()
+    {
+        const int ShutDown = 128;
+        var trial = TrialOf("akka", TimeSpan.FromSeconds(30));
+        var run = Open(trial);
+
+        run.RunWhile(trial.FaultAt + TimeSpan.FromSeconds(40), static () => true);
+        var exited = run.MarkOf(Victim);
+        run.RunWhile(run.Post(new RestartNode(Victim, KeepDisk: true)), static () => true);
+        run.RunWhile(run.Post(new KillNode(Victim)), static () => true);
+
+        Assert.Equal(ShutDown, exited.Fill & ShutDown);
+        Assert.Equal(0, run.MarkOf(Victim).Fill & ShutDown);
+    }
+
     [Theory]
     [InlineData("redis5")]
     [InlineData("akka")]
