@@ -15,7 +15,8 @@ internal static class Screenshots
     [
         new("home-desktop-light", "/", async page => await page.WaitForFunctionAsync(
             "() => document.querySelector('[data-testid=lab]')?.dataset.informed === '15'")),
-        new("link-preview", "/embed?s=hello&clock=manual&t=6000", page => page.Locator("[data-shown]").WaitForAsync())
+        new("link-preview", "/embed?s=hello&clock=manual&t=5000", page => page.GetByTestId("embed-play")
+            .EvaluateAsync("button => button.parentElement.remove()"))
         {
             Size = (1200, 630),
             Folder = "wwwroot-assets/img",
@@ -23,8 +24,8 @@ internal static class Screenshots
         new("race-phone", "/compare?pair=who-notices", async page =>
         {
             await page.GetByTestId("bet-swim").ClickAsync();
+            await page.GetByTestId("lane-status-swim").GetByText("first at").WaitForAsync();
             await page.GetByTestId("duo-play").ClickAsync();
-            await page.GetByTestId("duo-track").FillAsync("126500");
         }) { Size = Phone },
         new("story-light", "/story/one-value/8", async page =>
         {
