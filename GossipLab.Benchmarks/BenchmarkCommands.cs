@@ -3,6 +3,7 @@ using GossipLab.Benchmarks.Classes;
 using GossipLab.Benchmarks.Detectors;
 using GossipLab.Benchmarks.Inputs;
 using GossipLab.Benchmarks.LiveClusters;
+using GossipLab.Benchmarks.Pictures;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Benchmarks.Trust;
 using GossipLab.Benchmarks.Tuning;
@@ -25,11 +26,11 @@ internal static class BenchmarkCommands
         var root = new RootCommand("Measures the speed of GossipLab and checks its guarantees.")
         {
             WalkBenchmark.CreateCommand(), FirstFrameBenchmark.CreateCommand(), TuningCommands.Create(),
-            Engine(), Stage(), Design(), Pictures(), Models(), Metrics(), Papers(), Logs(), Nodes(), Watch(),
+            Engine(), Stage(), Design(), Shots(), Models(), Metrics(), Papers(), Logs(), Nodes(), Watch(),
             Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
             LiveClusterCommands.Verdicts(), LessonBandBenchmark.CreateCommand(), ClassBenchmark.CreateCommand(),
             DetectorBenchmark.CreateCommand(), AkkaCluster.CreateNodeCommand(),
-            Challenges.ChallengeBenchmark.CreateCommand(),
+            Challenges.ChallengeBenchmark.CreateCommand(), PictureBenchmark.CreateCommand(),
         };
         return root.Parse(words).InvokeAsync();
     }
@@ -118,7 +119,7 @@ internal static class BenchmarkCommands
         return command;
     }
 
-    private static Command Pictures()
+    private static Command Shots()
     {
         var address = Address();
         var only = new Option<string>("--only") { Description = "Part of the names", DefaultValueFactory = _ => "" };

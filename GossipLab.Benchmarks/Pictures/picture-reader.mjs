@@ -1,0 +1,116 @@
+// Reads the nodes of a stage from the pixels of its canvas. The stage says only where each node is; the colors are
+// those of the style sheet. The characters in a disc are taken from the calls that drew them.
+async (stage, count) => {
+  await new Promise(requestAnimationFrame);
+  const canvas = stage.querySelector("[data-layer=nodes]");
+  const scale = canvas.width / stage.clientWidth;
+  const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d", { willReadFrequently: true });
+  copy.drawImage(canvas, 0, 0);
+  const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
+  const { mode } = stage.report();
+
+  const style = getComputedStyle(stage);
+  const token = (name) =>
+    [...style.getPropertyValue(name).matchAll(/[0-9a-f]{2}/gi)].map(([hex]) => parseInt(hex, 16));
+  const surface = token("--surface");
+  const pale = (color, share) => color.map((part, channel) => surface[channel] + (part - surface[channel]) * share);
+  const fills = [
+    ["plain", token("--surface-sunken")], ["plain", pale(token("--data-none"), 0.7)],
+    ["value 1", token("--data-a")], ["value 2", token("--data-b")], ["value 3", token("--data-c")],
+    ["older value", pale(token("--data-a"), 0.3)],
+    ["killed", token("--fault-down")], ["paused", token("--fault-paused")], ["left", token("--data-none")],
+    ["the color of a belief", token("--word-dead")], ["the color of a belief", token("--word-suspect")],
+    ["the color of a belief", token("--health-dead")], ["the color of a belief", token("--health-suspect")],
+  ];
+  const badges = [
+    ["alive", token("--word-alive")], ["suspect", token("--word-suspect")], ["dead", token("--word-dead")],
+  ];
+  const grayBadges = [["not a member", token("--health-left")]];
+  const dots = [["suspect", token("--health-suspect")], ["gone", token("--health-heard")]];
+  const rings = [
+    ["alive", token("--health-alive")], ["suspect", token("--health-suspect")], ["dead", token("--health-dead")],
+  ];
+
+  function pixelAt(x, y) {
+    const at = 4 * (Math.floor(y) * canvas.width + Math.floor(x));
+    return pale([data[at], data[at + 1], data[at + 2]], data[at + 3] / 255);
+  }
+
+  function pixelsAround({ x, y }, radius, isWanted = () => true) {
+    const pixels = [];
+    for (let row = Math.floor(y - radius); row <= y + radius; row++) {
+      for (let column = Math.floor(x - radius); column <= x + radius; column++) {
+        const right = column + 0.5 - x;
+        const down = row + 0.5 - y;
+        if (Math.hypot(right, down) <= radius && isWanted(right, down)) pixels.push(pixelAt(column, row));
+      }
+    }
+    return pixels;
+  }
+
+  const isSame = (pixel, color) => pixel.every((part, channel) => Math.abs(part - color[channel]) <= 4);
+
+  // A thin line covers only a part of its pixels.
+  const isMostly = (pixel, color) => [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.79, 0.76, 0.73, 0.7]
+    .some((share) => isSame(pixel, pale(color, share)));
+
+  function mostFrequent(pixels, colors, matches, least) {
+    const counts = colors.map(([, color]) => pixels.filter((pixel) => matches(pixel, color)).length);
+    const most = Math.max(...counts);
+    return most >= least ? colors[counts.indexOf(most)][0] : "nothing";
+  }
+
+  // The upper right is left out, because a dot may cover it.
+  function readFill(place) {
+    const ofCell = Math.max(1.5, place.r * 0.6);
+    const ofDisc = Math.max(0.8, Math.min(place.r * 0.85, place.r - 1.6 * scale));
+    const pixels = pixelsAround(place, mode === "grid" ? ofCell : ofDisc, (right, down) => right < 0 || down > 0);
+    return mostFrequent(pixels, fills, isSame, 1);
+  }
+
+  // A badge covers the rim. The soft edges of texts, signs and discs can be as gray as a badge, so they are left out.
+  function readBadge(place) {
+    const colored = mostFrequent(pixelsAround(place, place.r), badges, isMostly, 2);
+    if (colored !== "nothing") return colored;
+    const own = textsIn(place);
+    const isText = (x, y) => own.some((text) =>
+      Math.abs(x - text.x) < text.width / 2 + 2 && Math.abs(y - text.y) < text.height / 2 + 2);
+    const isBare = (right, down) =>
+      Math.hypot(right, down) > 0.68 * place.r && !isText(place.x + right, place.y + down);
+    return mostFrequent(pixelsAround(place, place.r - scale, isBare), grayBadges, isMostly, 2);
+  }
+
+  function readBelief(place) {
+    const { x, y, r } = place;
+    if (mode === "ring") return readBadge(place);
+    const dot = mode === "grid" ? pixelAt(x + 0.3 * r, y - 0.45 * r) : pixelAt(x + 0.68 * r, y - 0.68 * r);
+    return mostFrequent([dot], dots, isMostly, 1);
+  }
+
+  function readRing(place) {
+    if (mode !== "ring") return "nothing";
+    const reach = place.r + Math.max(3.5 * scale, Math.min(7 * scale, place.r * 0.2));
+    const pixels = pixelsAround(place, reach, (right, down) => Math.hypot(right, down) > place.r + scale);
+    return mostFrequent(pixels, rings, isMostly, place.r / 2);
+  }
+
+  const origin = stage.getBoundingClientRect();
+  const texts = (mode === "ring" ? stage.textBoxes() : []).map(({ text, left, right, top, bottom }) => ({
+    text, x: ((left + right) / 2 - origin.left) * scale, y: ((top + bottom) / 2 - origin.top) * scale,
+    width: (right - left) * scale, height: (bottom - top) * scale,
+  }));
+  const textsIn = ({ x, y, r }) => texts.filter((text) => Math.hypot(text.x - x, text.y - y) < 0.55 * r);
+  const readNumber = (place) => textsIn(place).find(({ text }) => /^−?[\d.]+[kMGTPE]?$/.test(text))?.text ?? "";
+
+  const nodes = [];
+  for (let index = 0; index < count && stage.placeOf(index); index++) {
+    const place = stage.placeOf(index);
+    const onCanvas = { x: place.x * scale, y: place.y * scale, r: place.r * scale };
+    if (mode === "cloud") Object.assign(onCanvas, { x: Math.round(onCanvas.x), y: Math.round(onCanvas.y) });
+    nodes.push({
+      radius: place.r, fill: readFill(onCanvas), number: readNumber(onCanvas), belief: readBelief(onCanvas),
+      ring: readRing(onCanvas),
+    });
+  }
+  return JSON.stringify({ hasLabels: mode === "ring", nodes });
+}

@@ -1,0 +1,102 @@
+using GossipLab.Benchmarks.Pictures;
+using GossipLab.Labs.Playback;
+using GossipLab.Tests.TestKit;
+using Microsoft.Extensions.DependencyInjection;
+using static Microsoft.Playwright.Assertions;
+
+namespace GossipLab.Tests.Browser;
+
+/// <summary>
+/// The pixels of the stage agree with the run. <c>GossipLab.Benchmarks -- pictures</c> checks all steps and scenarios.
+/// </summary>
+[RealTime]
+public sealed class PictureTests(BrowserFixture browser)
+{
+    private static readonly VisitOptions Phone = VisitOptions.Phone with { HasReducedMotion = true };
+
+    [Theory]
+    [InlineData("s=crash-detection", 14_000)]
+    [InlineData("s=stall-false-death", 6_400)]
+    [InlineData("s=partition-heal", 20_000)]
+    [InlineData("s=crash-detection&n=200", 20_000)]
+    [InlineData("s=crash-detection&n=1100", 7_000)]
+    public async Task A_paused_lab_shows_who_runs_holds_and_believes_what(string query, int timeMs)
+    {
+        await using var visit = await browser.VisitAsync(Phone);
+
+        await OpenLabAsync(visit, query, timeMs);
+
+        await AssertAgreesAsync(visit);
+    }
+
+    [Fact]
+    public async Task The_end_of_a_lesson_shows_beliefs_and_no_value_for_a_protocol_without_one()
+    {
+        await using var visit = await browser.VisitAsync(Phone with { IsDark = true });
+        await visit.GoAsync("/learn/who-may-declare/4");
+
+        await visit.Find("lesson-no-idea").ClickAsync();
+        await visit.SkipAsync();
+        await visit.Find("lesson-outcome").WaitForAsync();
+
+        await AssertAgreesAsync(visit);
+        await Expect(visit.Find("node-n0")).ToHaveTextAsync("n0, running");
+    }
+
+    [Fact]
+    public async Task The_story_shows_the_values_beside_the_beliefs()
+    {
+        await using var visit = await browser.VisitAsync(Phone);
+        await visit.GoAsync("/story/one-value/9?chose=7");
+
+        await visit.SkipStoryStepAsync();
+
+        await AssertAgreesAsync(visit);
+    }
+
+    [Fact]
+    public async Task The_oracle_reports_a_running_node_that_is_painted_like_a_killed_one()
+    {
+        await using var visit = await browser.VisitAsync(Phone);
+        await OpenLabAsync(visit, "s=crash-detection", 14_000);
+        Faults.AssertNone(await OracleWith(Patience.Max).FindDisagreementsAsync(visit.Page));
+
+        // Each drawing of the nodes ends with the false disc, so that a later one cannot remove it.
+        await visit.Find("stage").EvaluateAsync("""
+            stage => {
+              const ctx = stage.querySelector("[data-layer=nodes]").getContext("2d");
+              const { x, y, r } = stage.placeOf(5);
+              ctx.fill = () => {
+                CanvasRenderingContext2D.prototype.fill.call(ctx);
+                ctx.save();
+                ctx.fillStyle = getComputedStyle(stage).getPropertyValue("--fault-down");
+                ctx.fillRect(x - r, y - r, 2 * r, 2 * r);
+                ctx.restore();
+              };
+              stage.textBoxes();
+            }
+            """);
+        var found = await OracleWith(TimeSpan.Zero).FindDisagreementsAsync(visit.Page);
+
+        Assert.Contains(found, problem => problem.Contains("n5 is drawn as (killed", StringComparison.Ordinal));
+    }
+
+    private static async Task OpenLabAsync(Visit visit, string query, int timeMs)
+    {
+        await visit.GoAsync($"/lab?{query}&play=0&t={timeMs}");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", $"{timeMs}");
+    }
+
+    private async Task AssertAgreesAsync(Visit visit)
+    {
+        var oracle = OracleWith(Patience.Max);
+        var onPhone = await oracle.FindDisagreementsAsync(visit.Page);
+        await visit.Page.SetViewportSizeAsync(1440, 900);
+        var onLaptop = await oracle.FindDisagreementsAsync(visit.Page);
+
+        Faults.AssertNone([.. onPhone, .. onLaptop, .. visit.Errors]);
+    }
+
+    private PictureOracle OracleWith(TimeSpan patience) =>
+        new(browser.Server.Services.GetRequiredService<LabDirectory>(), patience);
+}
