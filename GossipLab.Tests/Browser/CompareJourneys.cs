@@ -49,23 +49,23 @@ public sealed class CompareJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);
         await visit.GoAsync("/compare?pair=who-notices");
         await ReadyAsync(visit);
-        foreach (var part in new[] { "stopwatch", "lane-swim", "lane-cassandra", "race-verdict", "duo-play" })
+        foreach (var part in new[] { "stopwatch", "entry-swim", "entry-cassandra", "race-verdict", "duo-play" })
         {
             await Expect(visit.Find(part)).ToBeInViewportAsync(new() { Ratio = 1 });
         }
 
         await Expect(visit.Find("stopwatch")).ToHaveTextAsync("0.0 s n3 will be killed");
-        await Expect(visit.Find("lane-status-akka")).ToBeEmptyAsync();
+        await Expect(visit.Find("entry-status-akka")).ToBeEmptyAsync();
         await Expect(visit.Find("pause-chart")).ToHaveCountAsync(0);
         Faults.AssertNone(await Axe.FindBarriersAsync(visit));
 
         await visit.Find("bet-akka").TapAsync();
-        await Expect(visit.Find("lane-akka")).ToContainTextAsync("your bet");
+        await Expect(visit.Find("entry-akka")).ToContainTextAsync("your bet");
         await Expect(visit.Find("bet-swim")).ToHaveCountAsync(0);
         await visit.Find("duo-speed-quick").TapAsync();
 
         await Expect(visit.Find("race-verdict")).ToHaveTextAsync("You win: Akka was first in this run.");
-        await Expect(visit.Find("lane-status-cassandra")).ToContainTextAsync("all at");
+        await Expect(visit.Find("entry-status-cassandra")).ToContainTextAsync("all at");
         await Expect(visit.Find("outcome-cassandra")).ToContainTextAsync("\"DOWN\" after");
         Assert.Equal(0, await visit.OverflowAsync());
         Faults.AssertNone(visit.Errors);

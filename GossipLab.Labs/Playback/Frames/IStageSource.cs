@@ -32,7 +32,7 @@ public interface IStageSource
     /// <summary>Returns the running suspicions, at most one for each member.</summary>
     IEnumerable<SuspicionArc> SuspicionArcs();
 
-    /// <summary>Returns the gauges, at most one for each node. Default none: a real cluster does not tell them.</summary>
+    /// <summary>Returns the gauges, at most one for each node. Default none, as for a real cluster.</summary>
     IReadOnlyList<GaugeMark> Gauges() => [];
 }
 

@@ -79,7 +79,7 @@ internal sealed class SplitBrainResolver(NodeId self, TimeSpan stableAfter)
             members, member => partlyConnected.Contains(member) || cutOff.Contains(member) == hasMajority);
     }
 
-    /// <summary>Returns how long the leader has waited for a decision; null at other nodes, and if all is well.</summary>
+    /// <summary>Returns how long the leader has waited to decide; null at other nodes, or if all is well.</summary>
     public GaugeReading? ReadWait(MembershipState state, Instant now) => _unreachable.Length > 0 && state.IsLeader(self)
         ? AkkaProtocol.Stability.Read(now - _lastChange, stableAfter) : null;
 

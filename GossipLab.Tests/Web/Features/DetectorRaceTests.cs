@@ -4,33 +4,33 @@ using GossipLab.Web.Features.Compare;
 
 namespace GossipLab.Tests.Web.Features;
 
-/// <summary>The race of failure detectors tells at each moment what has happened, and nothing that comes later.</summary>
+/// <summary>The race of failure detectors tells at each moment what has happened, and nothing later.</summary>
 public sealed class DetectorRaceTests
 {
     private static readonly TimeSpan Microsecond = TimeSpan.FromMicroseconds(1);
 
     [Fact]
-    public void A_lane_tells_of_a_suspicion_and_of_the_first_and_last_death_when_they_happen()
+    public void A_cluster_tells_of_a_suspicion_and_of_the_first_and_last_death_when_they_happen()
     {
-        var lane = RaceOf(pause: null).Lanes[0];
-        var faultAt = lane.Trial.FaultAt;
-        var suspicion = faultAt + lane.Outcome.FirstSuspicion!.Value;
-        var first = faultAt + lane.Outcome.FirstDeath!.Value;
-        var last = faultAt + lane.Outcome.LastDeath!.Value;
+        var entry = RaceOf(pause: null).Entries[0];
+        var faultAt = entry.Trial.FaultAt;
+        var suspicion = faultAt + entry.Outcome.FirstSuspicion!.Value;
+        var first = faultAt + entry.Outcome.FirstDeath!.Value;
+        var last = faultAt + entry.Outcome.LastDeath!.Value;
 
-        Assert.Empty(lane.StatusAt(suspicion - Microsecond).Text);
-        Assert.StartsWith("suspected at", lane.StatusAt(suspicion).Text);
-        Assert.Equal(Tone.Suspect, lane.StatusAt(first - Microsecond).Tone);
-        Assert.StartsWith("first at", lane.StatusAt(first).Text);
-        Assert.DoesNotContain("all at", lane.StatusAt(last - Microsecond).Text);
-        Assert.Contains("all at", lane.StatusAt(last).Text);
+        Assert.Empty(entry.StatusAt(suspicion - Microsecond).Text);
+        Assert.StartsWith("suspected at", entry.StatusAt(suspicion).Text);
+        Assert.Equal(Tone.Suspect, entry.StatusAt(first - Microsecond).Tone);
+        Assert.StartsWith("first at", entry.StatusAt(first).Text);
+        Assert.DoesNotContain("all at", entry.StatusAt(last - Microsecond).Text);
+        Assert.Contains("all at", entry.StatusAt(last).Text);
     }
 
     [Fact]
     public void Nobody_has_won_before_a_node_believes_the_killed_one_dead()
     {
         var race = RaceOf(pause: null);
-        var first = race.FaultAt + race.Lanes[1].Outcome.FirstDeath!.Value;
+        var first = race.FaultAt + race.Entries[1].Outcome.FirstDeath!.Value;
 
         Assert.Null(race.WinnerAt(first - Microsecond));
         Assert.Equal(ComparedDetector.Akka, race.WinnerAt(first));
@@ -42,7 +42,7 @@ public sealed class DetectorRaceTests
     {
         var race = RaceOf(TimeSpan.FromSeconds(10));
 
-        Assert.All(race.Lanes, lane => Assert.StartsWith("false death at", lane.StatusAt(race.End).Text));
+        Assert.All(race.Entries, entry => Assert.StartsWith("false death at", entry.StatusAt(race.End).Text));
         Assert.Null(race.WinnerAt(race.End));
     }
 
@@ -62,6 +62,6 @@ public sealed class DetectorRaceTests
     [
         .. from detector in new[] { ComparedDetector.Swim, ComparedDetector.Akka }
            let trial = new DetectorTrial(detector.Node, pause)
-           select new RaceLane(detector, trial, trial.Run()),
+           select new RaceEntry(detector, trial, trial.Run()),
     ]);
 }

@@ -8,7 +8,7 @@ namespace GossipLab.Web.Features.Compare;
 /// <param name="Detector">Its failure detector.</param>
 /// <param name="Trial">Its run.</param>
 /// <param name="Outcome">What happens in that run.</param>
-public sealed record RaceLane(ComparedDetector Detector, DetectorTrial Trial, DetectorOutcome Outcome)
+public sealed record RaceEntry(ComparedDetector Detector, DetectorTrial Trial, DetectorOutcome Outcome)
 {
     /// <summary>Returns what the cluster has noticed until a moment, and nothing that comes later.</summary>
     public (string Text, Tone Tone) StatusAt(Instant now)
@@ -29,20 +29,20 @@ public sealed record RaceLane(ComparedDetector Detector, DetectorTrial Trial, De
 }
 
 /// <summary>Clusters with different failure detectors that get the same fault at the same moment.</summary>
-/// <param name="Lanes">The clusters; at least one.</param>
-public sealed record DetectorRace(IReadOnlyList<RaceLane> Lanes)
+/// <param name="Entries">The clusters; at least one.</param>
+public sealed record DetectorRace(IReadOnlyList<RaceEntry> Entries)
 {
     /// <summary>The moment of the fault.</summary>
-    public Instant FaultAt => Lanes[0].Trial.FaultAt;
+    public Instant FaultAt => Entries[0].Trial.FaultAt;
 
     /// <summary>The length of the pause; null for a kill.</summary>
-    public TimeSpan? Pause => Lanes[0].Trial.Pause;
+    public TimeSpan? Pause => Entries[0].Trial.Pause;
 
     /// <summary>The moment at which all clusters have settled.</summary>
-    public Instant End => Lanes.Max(lane => lane.Outcome.End);
+    public Instant End => Entries.Max(entry => entry.Outcome.End);
 
     /// <summary>Returns the detector that noticed a kill first; null before that moment, and for a pause.</summary>
-    public ComparedDetector? WinnerAt(Instant now) => Lanes
-        .Where(lane => Pause is null && lane.Outcome.FirstDeath <= now - FaultAt)
-        .MinBy(lane => lane.Outcome.FirstDeath)?.Detector;
+    public ComparedDetector? WinnerAt(Instant now) => Entries
+        .Where(entry => Pause is null && entry.Outcome.FirstDeath <= now - FaultAt)
+        .MinBy(entry => entry.Outcome.FirstDeath)?.Detector;
 }

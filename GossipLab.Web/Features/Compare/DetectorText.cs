@@ -134,8 +134,8 @@ internal static class DetectorTestIds
     public const string Stopwatch = "stopwatch";
     public const string Verdict = "race-verdict";
     public const string SeeChart = "see-chart";
-    public const string LanePrefix = "lane-";
-    public const string StatusPrefix = "lane-status-";
+    public const string EntryPrefix = "entry-";
+    public const string StatusPrefix = "entry-status-";
     public const string BetPrefix = "bet-";
     public const string Chart = "pause-chart";
     public const string Slider = "pause-length";

@@ -33,7 +33,7 @@ public sealed partial class CompareDetectors(
         LegendEntry.Of(MemberState.Suspect, DetectorText.Suspect),
         LegendEntry.Of(MemberState.Dead, DetectorText.Dead),
         LegendEntry.Of(MemberState.Left, DetectorText.Removed),
-        new("timer", DetectorText.Gauge),
+        new("gauge-0", DetectorText.Gauge),
     ];
 
     private readonly List<PageLab> _labs = [];
@@ -167,7 +167,7 @@ public sealed partial class CompareDetectors(
         var trials = choice.Detectors.Select(detector => choice.TrialOf(detector) with { WarmUp = warmUp }).ToArray();
         var outcomes = await runs.AnswerAsync(_ => Array.ConvertAll(trials, trial => trial.Run()));
         var race = new DetectorRace(
-            [.. choice.Detectors.Select((detector, place) => new RaceLane(detector, trials[place], outcomes[place]))]);
+            [.. choice.Detectors.Select((detector, place) => new RaceEntry(detector, trials[place], outcomes[place]))]);
         var speed = _group?.Speed ?? 1;
         _group?.Dispose();
         var shown = new List<Lab>();

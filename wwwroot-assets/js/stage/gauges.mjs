@@ -1,6 +1,6 @@
 /**
  * Draws a gauge inside a disc: an arc that closes when the value reaches the limit, the two numbers, and a word. The
- * protocol of the run declares its gauges in the scene.
+ * protocol of the run declares its gauges in the scene. The arc has no color, because a gauge is no belief.
  * @typedef {object} Gauge
  * @property {number} type   its place in the list of the scene
  * @property {number} value  rounded down to what is shown, so that it never reaches the limit early
@@ -74,7 +74,7 @@ export function drawGaugeArc(ctx, palette, { x, y, r }, { value, limit, kind }) 
       if (end <= from) continue;
       ctx.beginPath();
       ctx.arc(x, y, r - 1.5 - width / 2, Top + Turn * from, Top + Turn * end);
-      ctx.strokeStyle = palette.css('suspect', alpha);
+      ctx.strokeStyle = palette.css('text2', alpha);
       ctx.stroke();
     }
   }

@@ -10,7 +10,7 @@
  * @property {{ zone: number, x: number, y: number, rx: number, ry: number }[]} zones
  * @property {number} width
  * @property {number} height
- * @property {boolean} [isRow] whether the stage is a lane of a race, which shows only members and beliefs
+ * @property {boolean} [isRow] whether the stage is one cluster of a race, which shows only members and beliefs
  *
  * @typedef {{ width: number, height: number, surround?: number }} Size
  */
@@ -148,7 +148,9 @@ function squares(n, size, order) {
 /** Returns squares in one row, with room for a name below each disc and a badge at its upper right. */
 function row(n, size) {
   const layout = { ...empty('squares', n, size), isRow: true };
-  const [name, badgeHeight, badgeWidth] = [19, 8, 10];
+  const name = 19;
+  const badgeHeight = 8;
+  const badgeWidth = 10;
   const across = Math.max(4, size.width - badgeWidth) / Math.max(1, n);
   layout.r = Math.max(2, Math.min(across * 0.38, (size.height - name - badgeHeight) / 2));
   for (let index = 0; index < n; index++) {
