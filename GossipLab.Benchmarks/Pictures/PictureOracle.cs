@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using Microsoft.Playwright;
@@ -131,6 +132,11 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
     // suspicion, and without such a node a ring sums up many beliefs.
     private static string? RingOf(LabRun run, NodeId id)
     {
+        if (run.Lens == id && NodeMark.Believed(run, id, id) == MemberState.Alive)
+        {
+            return Nothing; // That it is alive in its own view is not drawn.
+        }
+
         if (run.Lens is not { } observer || !run.Options.Node.MembershipKind.DetectsFailures)
         {
             return null;

@@ -24,6 +24,9 @@ public interface IClusterFacts
     /// <summary>Whether generations belong to the protocol. For a user node they only order the colors.</summary>
     bool HasGenerations => true;
 
+    /// <inheritdoc cref="ClusterView.HasInitialValue"/>
+    bool HasInitialValue => true;
+
     /// <summary>Whether it is known that all nodes with the newest value have stopped pushing it.</summary>
     bool HasPushingStopped => false;
 

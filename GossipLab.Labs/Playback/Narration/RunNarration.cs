@@ -55,6 +55,9 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public bool DetectsFailures => _scenario.Node.MembershipKind.DetectsFailures;
 
     /// <inheritdoc/>
+    public bool HasInitialValue => _scenario.Protocol is null;
+
+    /// <inheritdoc/>
     public TieBreak? TieBreak => _scenario.Node.Value.TieBreak;
 
     /// <inheritdoc/>

@@ -300,6 +300,11 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             return StageSentence.None;
         }
 
+        if (!facts.HasInitialValue)
+        {
+            return new($"The cluster has {Quantity.Of(facts.NodeCount, "node")}.", Tone.Plain);
+        }
+
         return new(known == running ? All(running, value) : $"{Quantity.Holders(known, value)}.", Tone.Plain);
     }
 

@@ -21,13 +21,12 @@ steps:
     text: >-
       An Akka node lists another as unreachable at phi 8: when no heartbeat response has come for 4.5 seconds. Now n3
       stands still for 8 seconds.
-    hint: The stage shows what n3 believes, and its phi for each of the others.
     show:
       lens: 3
       node: 3
       count:
         Accused by n3: count_at('Akka.Unreachable', n3)
-    until: now >= 11.5
+    until: count_at('Akka.Unreachable', n3) > 0 || now >= 11.5
     at_most: 40
     ask:
       kind: number

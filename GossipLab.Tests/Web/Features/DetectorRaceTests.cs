@@ -21,7 +21,7 @@ public sealed class DetectorRaceTests
         Assert.Empty(entry.StatusAt(suspicion - Microsecond).Text);
         Assert.StartsWith("suspected at", entry.StatusAt(suspicion).Text);
         Assert.Equal(Tone.Suspect, entry.StatusAt(first - Microsecond).Tone);
-        Assert.StartsWith("first at", entry.StatusAt(first).Text);
+        Assert.StartsWith("dead at", entry.StatusAt(first).Text);
         Assert.DoesNotContain("all at", entry.StatusAt(last - Microsecond).Text);
         Assert.Contains("all at", entry.StatusAt(last).Text);
     }

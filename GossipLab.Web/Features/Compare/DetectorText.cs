@@ -8,7 +8,7 @@ internal static class DetectorText
     public const string Title = "A node dies. Who notices first?";
 
     public const string Question = "Simulated clusters of six nodes get the same fault.";
-    public const string AskForBet = "Bet on a cluster to start the race.";
+    public const string AskForBet = "Bet: who declares n3 dead first?";
     public const string Bet = "Bet";
     public const string YourBet = "your bet";
     public const string SeeChart = "See the chart";
@@ -17,7 +17,7 @@ internal static class DetectorText
     public const string Suspect = "suspected";
     public const string Dead = "believed dead";
     public const string Removed = "removed";
-    public const string Gauge = "the timer, votes or phi that decide";
+    public const string Gauge = "timer, votes or phi: acts at the next check when full";
 
     public const string TradeOff = "A detector that notices a crash quickly also takes a short pause for one. Move the "
         + "slider to choose how long n3 pauses.";
@@ -55,7 +55,7 @@ internal static class DetectorText
 
     public static string Suspected(TimeSpan after) => $"suspected at {Tenths(after)}";
 
-    public static string First(TimeSpan after) => $"first at {Tenths(after)}";
+    public static string First(TimeSpan after) => $"dead at {Tenths(after)}";
 
     public static string FirstAndLast(TimeSpan first, TimeSpan last) => $"{First(first)}, all at {Tenths(last)}";
 
@@ -67,8 +67,8 @@ internal static class DetectorText
     public static string Verdict(ComparedDetector? winner, ComparedDetector? bet) => winner switch
     {
         null => "",
-        _ when winner == bet => $"You win: {winner.Name} was first in this run.",
-        _ => $"{winner.Name} was first in this run.",
+        _ when winner == bet => $"You win: in this run {winner.Name} declared n3 dead first.",
+        _ => $"In this run {winner.Name} declared n3 dead first.",
     };
 
     public static string Runs(int done) => done < PauseCurve.Seeds

@@ -92,6 +92,8 @@ internal static class StageText
         $"{gauge.Name}{(observer is null ? "" : $" at {observer}")}: "
         + gauge.Meaning.Replace("{subject}", subject, StringComparison.Ordinal);
 
+    public static string LensNote(string observer) => $"The rings show only what {observer} believes.";
+
     public static string DoesNotList(string node) => $"does not list {node}";
 
     public static string SubjectMemberHint(string node) => $"Show what each node believes about {node}";

@@ -184,7 +184,9 @@ export class ClusterState {
   #applyNode(frame, k, wallMs) {
     const index = frame.nodeIndex[k];
     const [fill, rings, badges, observers] = frame.nodeState.subarray(k * 4, k * 4 + 4);
-    const ring = rings & 15;
+    // A node always believes itself alive. A ring for that would read as the belief of the others.
+    const isOwnView = (badges & Badge.Crown) !== 0 && (rings & 15) === Ring.Alive;
+    const ring = isOwnView ? Ring.None : rings & 15;
     const belief = rings >> 4;
     if (fill === this.fill[index] && ring === this.ring[index] && badges === this.badges[index]
       && observers === this.observers[index] && belief === this.belief[index]) return;

@@ -124,6 +124,12 @@ public sealed class GaugeTests
         Assert.Equal(unread.HashText, read.HashText);
     }
 
+    [Theory]
+    [InlineData("swim", "All 6 nodes have 42.")]
+    [InlineData("redis5", "The cluster has 6 nodes.")]
+    public void The_first_caption_names_a_value_only_if_the_discs_show_one(string key, string caption) =>
+        Assert.Equal(caption, new LabRun(TrialOf(key, pause: null).Scenario).Narrator.Describe().Sentence.Text);
+
     [Fact]
     public void The_name_of_every_gauge_fits_into_a_disc() => Assert.All(
         ProtocolCatalog.All.SelectMany(protocol => protocol.Gauges), gauge => Assert.InRange(gauge.Name.Length, 1, 6));

@@ -129,6 +129,7 @@ internal sealed class CaptionJudge
 
     private void AddValues()
     {
+        Add($"The cluster has {Count} nodes?", n => n[0] == Cluster.NodeCount);
         Add($"{Share} (?:nodes? )?(?:has|have) {Count}",
             n => IsShare(n[..^1], Holders(n[^1]), Members.Count()));
         Add($"{Count} (?:nodes? )?(?:has|have) (?:the value )?{Count} from {Node}",
