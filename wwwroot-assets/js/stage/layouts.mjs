@@ -148,7 +148,7 @@ function squares(n, size, order) {
 /** Returns squares in one row, with room for a name below each disc and a badge at its upper right. */
 function row(n, size) {
   const layout = { ...empty('squares', n, size), isRow: true };
-  const name = 19;
+  const name = 22;
   const badgeHeight = 8;
   const badgeWidth = 10;
   const across = Math.max(4, size.width - badgeWidth) / Math.max(1, n);
