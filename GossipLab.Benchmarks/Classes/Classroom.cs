@@ -11,7 +11,7 @@ public sealed class Classroom(IBrowser browser) : IAsyncDisposable
 {
     public const float PatienceMs = 90_000;
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("gossiplab-class-");
+    private readonly ServerFolder _folder = new();
     private readonly List<IBrowserContext> _profiles = [];
     private readonly List<string> _errors = [];
     private DashboardProcess? _server;
@@ -30,7 +30,7 @@ public sealed class Classroom(IBrowser browser) : IAsyncDisposable
     /// <summary>Starts the server, and a class from the page with a path.</summary>
     public async Task StartAsync(string path, params string[] settings)
     {
-        _server = await DashboardProcess.StartAsync([$"--key-folder={_folder.FullName}", .. settings]);
+        _server = await DashboardProcess.StartAsync([_folder.Argument, .. settings]);
         Teacher = await OpenAsync(1440, 900);
         await Teacher.GotoAsync(new Uri(Server.Address, path).ToString());
         await Teacher.Locator("main[data-interactive]").WaitForAsync();
@@ -46,7 +46,7 @@ public sealed class Classroom(IBrowser browser) : IAsyncDisposable
         Server.Dispose();
         _server = null;
         await meanwhile();
-        _server = await DashboardProcess.StartAsync($"--key-folder={_folder.FullName}", $"--urls={address}");
+        _server = await DashboardProcess.StartAsync(_folder.Argument, $"--urls={address}");
         await Teacher.Locator("body:not([data-old]) [data-testid=class]").WaitForAsync();
     }
 
@@ -80,6 +80,6 @@ public sealed class Classroom(IBrowser browser) : IAsyncDisposable
     {
         await Task.WhenAll(_profiles.Select(profile => profile.CloseAsync()));
         _server?.Dispose();
-        _folder.Delete(recursive: true);
+        _folder.Dispose();
     }
 }

@@ -46,7 +46,8 @@ internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
     private static async Task<bool> RunAsync(string only)
     {
         // The server is in this process, because the oracle reads its runs.
-        await using var server = new Server();
+        using var folder = new ServerFolder();
+        await using var server = new Server(folder);
         server.UseKestrel(0);
         server.StartServer();
         using var playwright = await Playwright.CreateAsync();
@@ -148,13 +149,14 @@ internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
         }
     }
 
-    private sealed class Server : WebApplicationFactory<App>
+    private sealed class Server(ServerFolder folder) : WebApplicationFactory<App>
     {
         protected override void ConfigureWebHost(IWebHostBuilder builder)
         {
             builder.UseContentRoot(AppContext.BaseDirectory);
             builder.UseEnvironment("Production");
             builder.UseSetting("sweeps", "memory");
+            builder.UseSetting(ServerFolder.Setting, folder.Path);
             builder.ConfigureLogging(logging => logging.AddFilter("Microsoft", LogLevel.Error));
         }
     }

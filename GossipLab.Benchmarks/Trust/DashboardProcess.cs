@@ -18,11 +18,13 @@ public sealed class DashboardProcess : IDisposable
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly Process _process;
+    private readonly ServerFolder _folder;
     private readonly ConcurrentQueue<string> _errors = new();
 
-    private DashboardProcess(Process process, Uri address)
+    private DashboardProcess(Process process, ServerFolder folder, Uri address)
     {
         _process = process;
+        _folder = folder;
         Address = address;
         ReadLogAsync(process.StandardOutput).Observe(); // Ends with the process.
     }
@@ -51,7 +53,10 @@ public sealed class DashboardProcess : IDisposable
     }
 
     /// <summary>Starts a dashboard and waits until it listens.</summary>
-    /// <param name="settings">Command-line arguments of the dashboard. Sweeps are kept in memory.</param>
+    /// <param name="settings">
+    /// Command-line arguments of the dashboard. By default, sweeps are kept in memory, and keys and classes in a
+    /// <see cref="ServerFolder"/> of this process.
+    /// </param>
     /// <exception cref="OperationCanceledException">The dashboard did not listen within two minutes.</exception>
     /// <exception cref="InvalidOperationException">
     /// The process ended during startup; the message contains the exit code.
@@ -64,8 +69,9 @@ public sealed class DashboardProcess : IDisposable
     /// <param name="settings">Command-line arguments of the dashboard.</param>
     public static async Task<DashboardProcess> StartProgramAsync(string program, params string[] settings)
     {
+        var folder = new ServerFolder();
         var start = new ProcessStartInfo(
-            "dotnet", [program, "--urls=http://127.0.0.1:0", "--sweeps=memory", .. settings])
+            "dotnet", [program, "--urls=http://127.0.0.1:0", "--sweeps=memory", folder.Argument, .. settings])
         {
             WorkingDirectory = Path.GetDirectoryName(program),
             RedirectStandardOutput = true,
@@ -83,7 +89,7 @@ public sealed class DashboardProcess : IDisposable
             {
                 if (line.IndexOf(ListensAt, StringComparison.Ordinal) is >= 0 and var at)
                 {
-                    return new DashboardProcess(process, new Uri(line[(at + ListensAt.Length)..]));
+                    return new DashboardProcess(process, folder, new Uri(line[(at + ListensAt.Length)..]));
                 }
             }
 
@@ -93,6 +99,7 @@ public sealed class DashboardProcess : IDisposable
         catch
         {
             End(process);
+            folder.Dispose();
             throw;
         }
     }
@@ -126,7 +133,11 @@ public sealed class DashboardProcess : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => End(_process);
+    public void Dispose()
+    {
+        End(_process);
+        _folder.Dispose();
+    }
 
     // Each entry is one line that begins with its level. Blazor logs the exceptions of components as warnings.
     private async Task ReadLogAsync(StreamReader log)

@@ -1,4 +1,5 @@
 using System.Text;
+using GossipLab.Benchmarks;
 using GossipLab.Benchmarks.Trust;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
@@ -15,7 +16,8 @@ public sealed class ServerRestartJourneys(BrowserFixture browser)
     [Fact]
     public async Task Teacher_viewer_and_operator_continue_under_their_links_after_the_server_was_killed()
     {
-        using var first = await DashboardProcess.StartAsync();
+        using var folder = new ServerFolder();
+        using var first = await DashboardProcess.StartAsync(folder.Argument);
         await using var teacher = await browser.VisitAsync(first.Address);
         await using var viewer = await browser.VisitAsync(first.Address);
         await using var tuner = await browser.VisitAsync(first.Address);
@@ -28,7 +30,7 @@ public sealed class ServerRestartJourneys(BrowserFixture browser)
 
         first.Kill();
         await tuner.Find("tune-text").FillAsync("# typed while the server was down");
-        using var second = await DashboardProcess.StartAsync($"--urls={first.Address}");
+        using var second = await DashboardProcess.StartAsync(folder.Argument, $"--urls={first.Address}");
         foreach (var visit in new[] { viewer, tuner })
         {
             try

@@ -1,3 +1,4 @@
+using GossipLab.Benchmarks;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -6,10 +7,11 @@ using Microsoft.Extensions.Logging;
 
 namespace GossipLab.Tests.TestKit;
 
-/// <summary>The complete server with a real port, as users run it.</summary>
+/// <summary>The complete server with a real port, as users run it. It shares no stored data with others.</summary>
 public sealed class LabServer : WebApplicationFactory<Program>
 {
     private readonly Action<IWebHostBuilder> _configure;
+    private readonly ServerFolder _folder = new();
 
     public LabServer()
         : this(_ => { })
@@ -27,12 +29,19 @@ public sealed class LabServer : WebApplicationFactory<Program>
     /// <summary>The address of the server.</summary>
     public Uri Address => ClientOptions.BaseAddress;
 
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _folder.Dispose();
+    }
+
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         builder.UseEnvironment("Production");
         builder.ConfigureLogging(logging => logging.AddFilter("Microsoft", LogLevel.Error));
         builder.ConfigureServices(services => services.Configure<HostOptions>(StopAtOnce));
         builder.UseSetting("sweeps", "memory");
+        builder.UseSetting(ServerFolder.Setting, _folder.Path);
         _configure(builder);
     }
 

@@ -15,11 +15,23 @@ public sealed class ClassNetworkTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task A_server_of_a_test_does_not_find_the_class_of_an_earlier_one()
+    {
+        string code;
+        await using (var earlier = new LabServer())
+        {
+            code = (await StartAsync(earlier.Services.GetRequiredService<ClassDirectory>(), "one")).Code;
+        }
+
+        await using var later = new LabServer();
+
+        Assert.Null(later.Services.GetRequiredService<ClassDirectory>().Find(code, isFromNetwork: false));
+    }
+
+    [Fact]
     public async Task The_local_network_reaches_only_the_classes_that_were_opened_to_it_and_only_while_they_last()
     {
-        var folder = Directory.CreateTempSubdirectory("gossiplab-keys-");
-        await using var server = new LabServer(host => host.UseSetting("classes-port", "0")
-            .UseSetting("key-folder", folder.FullName));
+        await using var server = new LabServer(host => host.UseSetting("classes-port", "0"));
         var classes = server.Services.GetRequiredService<ClassDirectory>();
         var network = server.Services.GetRequiredService<ClassNetwork>();
         var (open, other) = (await StartAsync(classes, "one"), await StartAsync(classes, "other"));
@@ -50,7 +62,6 @@ public sealed class ClassNetworkTests
         await classes.CloseAsync(other);
         await network.UpdateAsync();
         Assert.Null(network.Port);
-        folder.Delete(recursive: true);
     }
 
     private static async Task<LiveClass> StartAsync(ClassDirectory classes, string teacher)

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Claims;
 using System.Text.RegularExpressions;
+using GossipLab.Benchmarks;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Hosting;
@@ -15,6 +16,7 @@ public sealed partial class SignInTests : IDisposable
 {
     private const string Password = "correct horse";
 
+    private readonly ServerFolder _folder = new();
     private readonly string _file = Path.GetTempFileName();
     private readonly SocketsHttpHandler _connections = new() { UseProxy = false };
     private readonly HttpClient _browser;
@@ -30,6 +32,7 @@ public sealed partial class SignInTests : IDisposable
     {
         _browser.Dispose();
         _connections.Dispose();
+        _folder.Dispose();
         File.Delete(_file);
     }
 
@@ -158,8 +161,8 @@ public sealed partial class SignInTests : IDisposable
         Assert.Equal(isTeacher, await HasRealNodesAsync(server));
     }
 
-    private LabServer WithPassword(string? keyFolder = null) => new(builder =>
-        builder.UseSetting("teacher-password-file", _file).UseSetting("key-folder", keyFolder ?? ""));
+    private LabServer WithPassword(string? keyFolder = null) => new(builder => builder
+        .UseSetting("teacher-password-file", _file).UseSetting(ServerFolder.Setting, keyFolder ?? _folder.Path));
 
     private async Task<bool> HasRealNodesAsync(LabServer server)
     {
