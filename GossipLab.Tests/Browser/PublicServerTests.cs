@@ -11,7 +11,8 @@ namespace GossipLab.Tests.Browser;
 
 /// <summary>
 /// On a public server no visitor can make the server connect to an address or start a process. Every route is requested
-/// with an address in every possible place; new routes are included automatically.
+/// with an address in every possible place; new routes are included automatically. Scripts are turned off, because the
+/// processes of their sandbox are allowed (docs/guide/SERVER.md).
 /// </summary>
 [RealTime]
 public sealed partial class PublicServerTests(BrowserFixture browser)
@@ -33,7 +34,7 @@ public sealed partial class PublicServerTests(BrowserFixture browser)
     public async Task No_route_connects_to_an_address_or_starts_a_process()
     {
         using var named = new Listener();
-        using var dashboard = await DashboardProcess.StartAsync("--public=true");
+        using var dashboard = await DashboardProcess.StartAsync("--public=true", "--scripts-max-processes=0");
         await using var twin = new LabServer(builder => builder.UseSetting("public", "true"));
         var endpoints = RoutesOf(twin);
 
