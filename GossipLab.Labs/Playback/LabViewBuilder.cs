@@ -132,7 +132,7 @@ public sealed class LabViewBuilder
             Starts = 1 + condition.Life / 2,
             Slowness = condition.ProcessingDelay,
             IsObserved = true,
-            Value = node.Store.IsWritten || run.Options.UserCode is null ? node.Store.Current : null,
+            Value = node.Store.IsWritten || run.Narration.HasInitialValue ? node.Store.Current : null,
             Slot = condition.IsUp ? run.Cluster.Census.SlotOf(node.Store) : 0,
             Incarnation = node.Detector?.Incarnation.Number,
             Suspecting = run.Beliefs.Suspecting(id),

@@ -1,4 +1,5 @@
 using Bunit;
+using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -51,6 +52,24 @@ public sealed class InspectorTests : MudContext
         Assert.Contains("7", text, StringComparison.Ordinal);
         Assert.Contains("generation 1", text, StringComparison.Ordinal);
         Assert.Contains("0.400 s, from itself", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("swim", true)]
+    [InlineData("redis5", false)]
+    [InlineData("akka", false)]
+    [InlineData("cassandra", false)]
+    public async Task Table_and_inspector_show_the_initial_value_only_if_the_protocol_has_one(string key, bool hasValue)
+    {
+        var node = ComparedDetector.All.Single(detector => detector.Key == key).Node;
+        await using var lab = LabRig.Open(new DetectorTrial(node, null).Scenario);
+
+        var table = Find(RenderInspector(lab.View), "node-table").TextContent;
+        await lab.SelectAsync(new NodeId(0));
+        var titles = Find(RenderInspector(lab.View), "node-store").QuerySelectorAll(".title");
+
+        Assert.Equal(hasValue, table.Contains("42", StringComparison.Ordinal));
+        Assert.Equal(hasValue, titles.Any(title => title.TextContent == "42"));
     }
 
     [Theory]

@@ -8,6 +8,7 @@ internal static class InspectorText
     public const string NoneChosen = "Select a node on the stage, or enter its name.";
     public const string Pick = "Node";
     public const string State = "State";
+    public const string NoValue = "none";
     public const string Value = "Value";
     public const string Generation = "Generation";
     public const string Received = "reached this node in a message";

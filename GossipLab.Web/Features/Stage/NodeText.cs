@@ -9,19 +9,16 @@ internal static class NodeText
     /// <summary>
     /// Returns the description, for example <c>n7, informed, value 42 generation 3, suspected by 2</c>.
     /// </summary>
-    /// <param name="node">The node.</param>
-    /// <param name="hasInitialValue">Whether a node holds a value before one is set.</param>
-    public static string Of(ClusterNode node, bool hasInitialValue = true)
+    public static string Of(ClusterNode node)
     {
-        var held = hasInitialValue || node.Value?.Generation.Number > 0 ? node.Value : null;
         var words = new List<string> { node.Name ?? node.Id.ToString() };
-        if (node.IsUp && held is { } value)
+        if (node.IsUp && node.Value is { } value)
         {
             words.Add(node.IsInformed ? StageText.Informed : StageText.DoesNotKnow);
             words.Add(StageText.Value(value.Value, value.Generation.Number));
         }
 
-        if (held is null || node.Process != ProcessState.Running || node.Slowness > TimeSpan.Zero)
+        if (node.Value is null || node.Process != ProcessState.Running || node.Slowness > TimeSpan.Zero)
         {
             words.Add(ProcessText.Of(node));
         }
