@@ -223,6 +223,30 @@ public sealed class ClickTests(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_button_that_a_click_renames_looks_disabled_while_it_drops_the_second_click()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/glossary");
+
+        var opacities = await visit.Page.EvaluateAsync<string[]>("""
+            async () => {
+              const button = document.body.appendChild(document.createElement("button"));
+              button.textContent = "Kill";
+              button.dispatchEvent(new MouseEvent("click", { bubbles: true, detail: 1 }));
+              const before = getComputedStyle(button).opacity;
+              button.textContent = "Restart";
+              await Promise.resolve();
+              const [dimming] = button.getAnimations();
+              const renamed = getComputedStyle(button).opacity;
+              dimming?.finish();
+              return [before, renamed, getComputedStyle(button).opacity];
+            }
+            """);
+
+        Assert.Equal(["1", "0.4", "1"], opacities);
+    }
+
+    [Fact]
     public async Task Each_click_of_a_double_click_on_a_step_button_counts()
     {
         using var network = new DelayedNetwork(browser.Server.Address, Latency);

@@ -4,6 +4,9 @@
 /** Of a longer series of quick clicks, one counts in this time. */
 const SeriesMs = 1_000;
 
+/** The usual time within which a second click makes a double click. */
+const DoubleClickMs = 500;
+
 /** The last click that counted. @type {{ at: number, repeater: Element | null }} */
 let counted = { at: 0, repeater: null };
 
@@ -28,12 +31,31 @@ export function drop(event) {
   event.stopImmediatePropagation();
 }
 
+/**
+ * Lets a button look disabled while it drops a second click, if the first one gives it another meaning: "Kill" becomes
+ * "Restart".
+ * @param {Element} button
+ */
+function dimIfRenamed(button) {
+  const end = performance.now() + DoubleClickMs;
+  const label = button.textContent;
+  const changes = new MutationObserver(() => {
+    if (button.textContent === label) return;
+    changes.disconnect();
+    button.animate({ opacity: [0.4, 0.4] }, Math.max(0, end - performance.now()));
+  });
+  changes.observe(button, { characterData: true, childList: true, subtree: true });
+  setTimeout(() => changes.disconnect(), DoubleClickMs);
+}
+
 addEventListener("click", (event) => {
   if (isEcho(event)) {
     drop(event);
     return;
   }
   counted = { at: event.timeStamp, repeater: repeaterOf(event) };
+  const button = event.target instanceof Element ? event.target.closest("button") : null;
+  if (button !== null && event.detail > 0 && counted.repeater === null) dimIfRenamed(button);
 }, { capture: true });
 
 // A select opens and closes when the button goes down.
