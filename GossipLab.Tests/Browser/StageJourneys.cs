@@ -7,6 +7,22 @@ namespace GossipLab.Tests.Browser;
 [RealTime]
 public sealed class StageJourneys(BrowserFixture browser)
 {
+    // Collects the different places of the button, and the different heights of the stage.
+    private const string RecordPlaces = """
+        () => {
+          window.places = new Set();
+          window.heights = new Set();
+          const stage = document.querySelector("[data-testid=stage]");
+          const button = document.querySelector("[data-testid=home-kill]");
+          const record = () => {
+            places.add(`${button.offsetLeft}, ${button.offsetTop}`);
+            heights.add(stage.clientHeight);
+          };
+          record();
+          new MutationObserver(record).observe(document, { childList: true, subtree: true, characterData: true });
+        }
+        """;
+
     // Returns the texts of the canvas that are cut by its edge or overlap another one.
     private const string FindBadTexts = """
         stage => {
@@ -77,5 +93,24 @@ public sealed class StageJourneys(BrowserFixture browser)
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-status", "live");
         await Expect(visit.Find("caption")).Not.ToContainTextAsync("Cause");
         Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task On_a_phone_the_ring_and_the_button_stay_in_place_while_a_node_dies_and_returns()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/");
+        await visit.Page.WaitForSelectorAsync("[data-shown]");
+        await visit.Page.EvaluateAsync(RecordPlaces);
+
+        await visit.Find("home-kill").TapAsync();
+        await visit.Find("home-why").WaitForAsync();
+        await visit.Find("home-kill").TapAsync();
+        await Expect(visit.Find("node-n5")).ToHaveAttributeAsync("data-up", "true");
+        await Expect(visit.Find("node-n5")).ToHaveAttributeAsync("data-burying", "0");
+
+        await Expect(visit.Find("home-why")).ToHaveCountAsync(0);
+        Assert.Single(await visit.Page.EvaluateAsync<string[]>("() => [...places]"));
+        Assert.InRange(await visit.Page.EvaluateAsync<int>("() => heights.size"), 1, 2); // A rare fifth row of legend.
     }
 }

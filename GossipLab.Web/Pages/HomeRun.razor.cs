@@ -81,8 +81,16 @@ public sealed partial class HomeRun(
             _death = new DeathBelief(rule.Node, member, _view.Now);
         }
 
+        if (_tour is null && _death is { } death && IsCleared(death.Member))
+        {
+            _death = null;
+        }
+
         StateHasChanged();
     }
+
+    private bool IsCleared(NodeId member) =>
+        _view.NodeRows.ElementAtOrDefault(member.Index) is { IsUp: true, BelievingDead: 0 };
 
     private string KillText(NodeId node) => _commands.IsUp(node) ? HomeText.Kill(node) : HomeText.Restart(node);
 

@@ -53,6 +53,7 @@ export function create(root, frame, options, component) {
   root.report = () => stage.report();
   root.toDrawing = () => stage.toDrawing();
   const showActions = followActions(root, frame, stage);
+  const legendSizes = keepLegendHeight(frame);
   return {
     select(indexes) {
       stage.select(indexes);
@@ -66,6 +67,7 @@ export function create(root, frame, options, component) {
     zoom: (factor) => stage.zoom(factor),
     dispose() {
       themes.disconnect();
+      legendSizes.disconnect();
       dark.removeEventListener("change", onTheme);
       document.fonts.removeEventListener("loadingdone", onFont);
       list.dispose();
@@ -73,6 +75,19 @@ export function create(root, frame, options, component) {
       stage.dispose();
     },
   };
+}
+
+/** Tells the style sheet the greatest height that the legend has had at its present width. */
+function keepLegendHeight(frame) {
+  let width = 0;
+  const sizes = new ResizeObserver(([{ contentRect }]) => {
+    const tallest = contentRect.width === width ? contentRect.height : 0;
+    width = contentRect.width;
+    // A change of size within this callback would be reported as an error.
+    requestAnimationFrame(() => frame.style.setProperty("--tallest", `${tallest}px`));
+  });
+  sizes.observe(frame.querySelector("[data-testid=legend]"));
+  return sizes;
 }
 
 /**
