@@ -70,37 +70,15 @@ public sealed class DashboardProcess : IDisposable
     public static async Task<DashboardProcess> StartProgramAsync(string program, params string[] settings)
     {
         var folder = new ServerFolder();
-        var start = new ProcessStartInfo(
-            "dotnet", [program, "--urls=http://127.0.0.1:0", "--sweeps=memory", folder.Argument, .. settings])
-        {
-            WorkingDirectory = Path.GetDirectoryName(program),
-            RedirectStandardOutput = true,
-            Environment =
-            {
-                ["Logging__Console__FormatterName"] = "simple",
-                ["Logging__Console__FormatterOptions__SingleLine"] = "true",
-            },
-        };
-        var process = Process.Start(start)!; // A new process is always started, so the result is not null.
         try
         {
-            using var patience = new CancellationTokenSource(Patience);
-            while (await process.StandardOutput.ReadLineAsync(patience.Token) is { } line)
-            {
-                if (line.IndexOf(ListensAt, StringComparison.Ordinal) is >= 0 and var at)
-                {
-                    return new DashboardProcess(process, folder, new Uri(line[(at + ListensAt.Length)..]));
-                }
-            }
-
-            await process.WaitForExitAsync(patience.Token);
-            throw new InvalidOperationException($"the dashboard ended with code {process.ExitCode}");
+            var dashboard = await StartInAsync(folder, program, settings);
+            folder = null; // The dashboard owns it.
+            return dashboard;
         }
-        catch
+        finally
         {
-            End(process);
-            folder.Dispose();
-            throw;
+            folder?.Dispose();
         }
     }
 
@@ -137,6 +115,41 @@ public sealed class DashboardProcess : IDisposable
     {
         End(_process);
         _folder.Dispose();
+    }
+
+    private static async Task<DashboardProcess> StartInAsync(ServerFolder folder, string program, string[] settings)
+    {
+        var start = new ProcessStartInfo(
+            "dotnet", [program, "--urls=http://127.0.0.1:0", "--sweeps=memory", folder.Argument, .. settings])
+        {
+            WorkingDirectory = Path.GetDirectoryName(program),
+            RedirectStandardOutput = true,
+            Environment =
+            {
+                ["Logging__Console__FormatterName"] = "simple",
+                ["Logging__Console__FormatterOptions__SingleLine"] = "true",
+            },
+        };
+        var process = Process.Start(start)!; // A new process is always started, so the result is not null.
+        try
+        {
+            using var patience = new CancellationTokenSource(Patience);
+            while (await process.StandardOutput.ReadLineAsync(patience.Token) is { } line)
+            {
+                if (line.IndexOf(ListensAt, StringComparison.Ordinal) is >= 0 and var at)
+                {
+                    return new DashboardProcess(process, folder, new Uri(line[(at + ListensAt.Length)..]));
+                }
+            }
+
+            await process.WaitForExitAsync(patience.Token);
+            throw new InvalidOperationException($"the dashboard ended with code {process.ExitCode}");
+        }
+        catch
+        {
+            End(process);
+            throw;
+        }
     }
 
     // Each entry is one line that begins with its level. Blazor logs the exceptions of components as warnings.
