@@ -140,7 +140,7 @@ public sealed class LabRun : IStageSource
     public Narrator Narrator => Narration.Narrator;
 
     /// <inheritdoc/>
-    public NodeId? Lens { get => FindNode(field); set; }
+    public NodeId? Lens { get => FindNode(Narration.Lens); set => Narration.Lens = value; }
 
     /// <summary>The node that is selected for the inspector; null also while it does not exist.</summary>
     public NodeId? Selected { get => FindNode(field); set; }

@@ -125,7 +125,7 @@ public sealed class CaptionWriter
     private List<Remark> FindWaiting(Narrator narrator) =>
     [
         .. narrator.Log.Remarks.Where(remark => remark.Number > _said && remark.Rank != RemarkRank.Routine
-            && (remark.Rank != RemarkRank.Notable || narrator.Now - remark.At <= MaxAge) && narrator.IsTrue(remark)),
+            && (remark.Rank != RemarkRank.Notable || narrator.Now - remark.At <= MaxAge) && narrator.CanSay(remark)),
     ];
 
     // If time has not waited, a command replaces any sentence, and an ending one that matters less.
@@ -158,7 +158,7 @@ public sealed class CaptionWriter
         {
             RefreshState(narrator);
         }
-        else if (narrator.Log.Remarks.Find(one => one.Number == _remark.Number) is { } same && narrator.IsTrue(same))
+        else if (narrator.Log.Remarks.Find(one => one.Number == _remark.Number) is { } same && narrator.CanSay(same))
         {
             Show(same, narrator, wall); // It may have been amended.
         }

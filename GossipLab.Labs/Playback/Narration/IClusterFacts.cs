@@ -18,6 +18,9 @@ public interface IClusterFacts
     /// <summary>The newest generation, its values, and the numbers of running nodes that hold one and in all.</summary>
     (Generation Newest, IReadOnlyList<ValueCensus.HeldValue> Values, int Informed, int Running) Holders { get; }
 
+    /// <inheritdoc cref="ClusterView.Lens"/>
+    NodeId? Lens { get; }
+
     /// <summary>Whether nodes have beliefs about each other.</summary>
     bool DetectsFailures { get; }
 

@@ -239,8 +239,11 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 
     private RemarkRank RankOf(RemarkRank rank) => IsRoutine ? RemarkRank.Routine : rank;
 
-    private void SayEnding(Instant at, StageSentence sentence, string label, RemarkLog log) =>
-        log.Add(new Remark(at, RankOf(RemarkRank.Essential), sentence, Stays(facts, member)), label);
+    private void SayEnding(Instant at, StageSentence sentence, string label, RemarkLog log)
+    {
+        var ending = new Remark(at, RankOf(RemarkRank.Essential), sentence, Stays(facts, member)) { Member = member };
+        log.Add(ending, label);
+    }
 
     private void SayContact(Remark start, NodeId contact, RemarkLog log)
     {

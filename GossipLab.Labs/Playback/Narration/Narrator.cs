@@ -82,9 +82,12 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     /// <summary>The present time of the cluster.</summary>
     public Instant Now => facts.Now;
 
-    /// <summary>The latest remark, if it is true and nothing has happened to the subject since.</summary>
+    /// <summary>
+    /// The latest remark, if it is true and nothing has happened to the subject since. Where the view of one node is
+    /// described, only a remark of this moment.
+    /// </summary>
     public Remark? Remark => Log.IsAtRemark && (Subject == Followed || Subject.IsAllMessages)
-        && Log.Last is { } last && IsTrue(last) ? last : null;
+        && Log.Last is { } last && CanSay(last) && (Viewer is null || last.At == Now) ? last : null;
 
     /// <summary>The messages that stay on the stage besides the infection tree.</summary>
     public IEnumerable<PastMessage> PastMessages => Subject == Followed ? _member?.Messages ?? [] : [];
@@ -94,14 +97,23 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         ? new RunningRule(stamp.Node, stamp.NameOf(rule), code, tone)
         : null;
 
-    /// <summary>Returns whether the sentence of a remark of <see cref="Log"/> is true now.</summary>
-    public bool IsTrue(Remark remark) => !remark.IsEnded && remark.Condition.Holds(facts);
+    private StageSubject Described => Subject.IsAllMessages ? Followed : Subject;
 
-    /// <summary>Returns the present state of the subject.</summary>
+    // The node whose member list is described in place of the subject.
+    private NodeId? Viewer => Described.Member is null ? null : facts.Lens;
+
+    /// <summary>Returns whether a remark of <see cref="Log"/> is true now, and about what the stage shows.</summary>
+    public bool CanSay(Remark remark) => !remark.IsEnded && IsOnStage(remark) && remark.Condition.Holds(facts);
+
+    /// <summary>Returns the present state of the subject, or the member list of the node whose view is shown.</summary>
     public StateSentence Describe()
     {
-        var subject = Subject.IsAllMessages ? Followed : Subject;
-        if (subject.Member is not { } member)
+        if (Viewer is { } viewer && ViewNarrator.Describe(facts, words, viewer) is { } view)
+        {
+            return view;
+        }
+
+        if (Described.Member is not { } member)
         {
             return _value.Describe();
         }
@@ -243,6 +255,21 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
 
     private static Pseudocode? CodeOf(in TraceStamp stamp, Rule rule) =>
         stamp.Protocol?.FindRule(rule) is { } own ? own.Code : BuiltInCode.Find(rule);
+
+    private bool IsOnStage(Remark remark)
+    {
+        if (remark.Member is not { } member)
+        {
+            return true;
+        }
+
+        if (facts.Lens is { } lens)
+        {
+            return remark.Observer == lens;
+        }
+
+        return Subject == Followed || Subject.Member is null || Subject.Member == member;
+    }
 
     // The clients of a failure detector ask all the time.
     private void OnRequest(Instant at, SendRequest request)

@@ -38,6 +38,11 @@ public sealed record RemarkCondition(Func<IClusterFacts, bool> Holds)
     internal static RemarkCondition ProcessStays(IClusterFacts present, NodeId node) =>
         ProcessIs(node, ProcessOf(present, node));
 
+    /// <summary>Returns whether an event is about another member than the node that reports it.</summary>
+    internal static bool IsAboutOther(in TraceStamp stamp, in NodeEvent what) =>
+        what.Kind is not (NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored)
+        && what.Subject.IsValid && what.Subject != stamp.Node;
+
     /// <summary>Returns the condition of the sentence that a rule has for an event.</summary>
     internal static RemarkCondition Of(IClusterFacts present, ProtocolRule rule, TraceStamp stamp, NodeEvent what)
     {
@@ -49,8 +54,7 @@ public sealed record RemarkCondition(Func<IClusterFacts, bool> Holds)
 
         // SWIM lets a silent member wait for seconds. One that runs may answer at once, and of other protocols the
         // narrator knows nothing.
-        var isAboutOther = what.Kind is not (NodeEventKind.ValueChanged or NodeEventKind.ValueIgnored)
-            && what.Subject.IsValid && what.Subject != node;
+        var isAboutOther = IsAboutOther(stamp, what);
         var condition = ProcessStays(present, node) with
         {
             IsFleeting = stamp.Protocol?.FindRule(what.Rule) is not null

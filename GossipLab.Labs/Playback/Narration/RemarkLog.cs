@@ -34,6 +34,12 @@ public sealed record Remark(Instant At, RemarkRank Rank, StageSentence Sentence,
     /// <summary>Whether a later command or event has made the sentence false.</summary>
     public bool IsEnded { get; init; }
 
+    /// <summary>The member about which the sentence tells the opinion of others; null if it tells none.</summary>
+    public NodeId? Member { get; init; }
+
+    /// <summary>The node that has this opinion; null if the sentence counts several.</summary>
+    public NodeId? Observer { get; init; }
+
     /// <summary>Counts the remarks of a run from 1.</summary>
     public int Number { get; init; }
 
@@ -92,7 +98,11 @@ public sealed class RemarkLog
             ? new StageSentence($"{lead}:", tone, $"{detail}.")
             : new StageSentence($"{parts[0]}.", tone);
         var condition = RemarkCondition.Of(facts, rule, stamp, what);
-        return new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }, condition);
+        return new Remark(stamp.At, RemarkRank.Notable, sentence with { Node = stamp.Node }, condition)
+        {
+            Member = RemarkCondition.IsAboutOther(stamp, what) ? what.Subject : null,
+            Observer = stamp.Node,
+        };
     }
 
     internal static ProtocolRule? RuleOf(in TraceStamp stamp, Rule rule) =>

@@ -52,6 +52,9 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
         (Cluster.Census.Newest, Cluster.Census.Values, Cluster.Census.Informed, Cluster.Census.Running);
 
     /// <inheritdoc/>
+    public NodeId? Lens { get => field?.Index < NodeCount ? field : null; set; }
+
+    /// <inheritdoc/>
     public bool DetectsFailures => _scenario.Node.MembershipKind.DetectsFailures;
 
     /// <inheritdoc/>

@@ -47,6 +47,9 @@ public sealed class ObservedNarration : IClusterFacts
         (_cluster.Census.Newest, _cluster.Census.Values, _cluster.Census.Informed, _cluster.Census.Running);
 
     /// <inheritdoc/>
+    public NodeId? Lens => _cluster.Lens;
+
+    /// <inheritdoc/>
     public bool DetectsFailures => true;
 
     /// <inheritdoc/>

@@ -36,6 +36,7 @@ internal sealed class CaptionJudge
     public CaptionJudge(LabRun run)
     {
         _run = run;
+        AddViews(run.Options.Protocol?.Words ?? MemberWords.Default);
         AddCommands();
         AddValues();
         AddEvents();
@@ -99,6 +100,28 @@ internal sealed class CaptionJudge
     // The present tense is false once the value has been spreading for a while.
     private bool IsSetRecent() => Cluster.Census.Informed <= 3 || Cluster.Scenario.Commands.Any(
         timed => timed.Command is SetValue && (Cluster.Now - timed.At).TotalSeconds is >= 0 and <= 3.5);
+
+    // These sentences begin with the node whose view is shown.
+    private void AddViews(MemberWords words)
+    {
+        foreach (var state in Enum.GetValues<MemberState>())
+        {
+            const string Start = @"(?:(?<=^n\d+ lists )|, and )";
+            var label = $@"as ""?{Regex.Escape(words.Of(state).Label)}""?(?=[.,])";
+            Add($"{Start}{Node}(?: and {Node})? {label}", n => InView(state).SequenceEqual(n));
+            Add($"{Start}all {Count} others {label}",
+                n => InView(state).Count() == n[0] && n[0] == Cluster.NodeCount - 1);
+            Add($"{Start}{Count} of {Count} others {label}",
+                n => InView(state).Count() == n[0] && n[1] == Cluster.NodeCount - 1);
+        }
+
+        Add($"^{Node} lists ", n => _run.Lens?.Index == n[0]);
+        Add($"{Node} is paused, so its view does not change", n => Process(n[0]) is { IsUp: true, IsPaused: true });
+        Add($"But these {Count} still run", n => InView(MemberState.Dead).Count(Runs) == n[0]);
+    }
+
+    private IEnumerable<int> InView(MemberState state) => Enumerable.Range(0, Cluster.NodeCount)
+        .Where(node => _run.Lens is { Index: var lens } && node != lens && Belief(lens, node) == state);
 
     private void AddCommands()
     {
@@ -199,7 +222,8 @@ internal sealed class CaptionJudge
         }
 
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
-        Add(@"But (?:it|n\d+) still runs", _ => Runs(_member));
+        Add("But it still runs", _ => Runs(_member));
+        Add($"But {Node} still runs", n => Runs(n[0]));
         Add("The others have not heard yet",
             _ => Up.Where(node => node != _member).DistinctBy(node => Belief(node, _member)).Count() > 1);
         Add($"No other node is known to list {Node}",

@@ -112,6 +112,18 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
     private static IEnumerable<Instant> TimesOf(TimedCommand timed) =>
         timed.Command is PauseNode { Duration: { } pause } ? [timed.At, timed.At + pause] : [timed.At];
 
+    // The view of one node shows no opinions of all, and the badges name only the subject.
+    private static bool IsOnStage(string caption, Scene scene)
+    {
+        var opinions = Opinions().Match(caption);
+        if (!opinions.Success)
+        {
+            return true;
+        }
+
+        return scene.Lens is null && (scene.Subject?.Member is not { } shown || opinions.Groups[1].Value == $"{shown}");
+    }
+
     private List<string> FaultsOf(string name, Scene scene)
     {
         var player = new LabPlayer(scene, new LabStart());
@@ -130,6 +142,11 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
             if (now != before && judge.FindFalse(now.Text) is { } words)
             {
                 faults.Add($"{name} {line} [false: {words}]");
+            }
+
+            if (!IsOnStage(now.Text, scene))
+            {
+                faults.Add($"{name} {line} [not on the stage]");
             }
 
             if (now.Count != before.Count || now.Now == scene.End)
@@ -166,6 +183,9 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
     [GeneratedRegex(@"^(A client|Clients|A partition|The (partition|network|link)|\d+ nodes (are killed|start)"
         + @"|n\d+ (is killed|is paused|is fast|resumes|starts|restarts|leaves|becomes slow|now loses))")]
     private static partial Regex CommandWords();
+
+    [GeneratedRegex(@"^(?:All \d+|\d+ of \d+) (?:list|suspect|believe|know|flag|mark|have no flag)\D*(n\d+)")]
+    private static partial Regex Opinions();
 
     [GeneratedRegex(@"^\d+ (of \d+|nodes? ha|ha)")]
     private static partial Regex RunningCount();
