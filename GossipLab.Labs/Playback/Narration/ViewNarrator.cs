@@ -20,10 +20,17 @@ internal static class ViewNarrator
 
         var accused = listed.Where(group => group.Key != MemberState.Alive).OrderBy(group => RankOf(group.Key));
         var told = accused.Any() ? accused.ToList() : [.. listed];
-        var parts = told.Select(group => $"{NameOf([.. group], facts.NodeCount - 1)} as {LabelOf(words, group.Key)}");
-        var lead = $"{observer} lists {string.Join(", and ", parts)}.";
+        var lead = new List<ColoredText>();
+        foreach (var (place, group) in told.Index())
+        {
+            var start = place == 0 ? $"{observer} lists" : "and";
+            var end = place == told.Count - 1 ? "." : ",";
+            var text = $"{start} {NameOf([.. group], facts.NodeCount - 1)} as {LabelOf(words, group.Key)}{end}";
+            lead.Add(new ColoredText(text, MemberNarrator.ToneOf(group.Key)));
+        }
+
         var detail = DetailOf(facts, observer, [.. listed[MemberState.Dead]]);
-        var sentence = new StageSentence(lead, MemberNarrator.ToneOf(told[^1].Key), detail) { Node = observer };
+        var sentence = new StageSentence(lead, detail) { Node = observer };
 
         // Only a count may change without a new claim.
         var kinds = told.Select(group => $"{group.Key} {string.Join(' ', group.Take(MaxNames + 1))}");
