@@ -32,6 +32,26 @@ public sealed class VisitorActionTests : MudContext
     }
 
     [Fact]
+    public async Task An_action_in_the_past_names_the_later_ones_that_its_branch_repeats_and_can_remove_them()
+    {
+        await using var lab = await LabRig.OpenAtAsync(LabRig.Rumour(), Instant.FromMilliseconds(8_000));
+        var notices = Render<MudSnackbarProvider>();
+        await notices.InvokeAsync(() => CommandsOf(lab).PostAsync(new KillNode(new NodeId(15))));
+        Assert.Empty(notices.FindAll(".mud-snackbar"));
+        await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(200)));
+
+        await notices.InvokeAsync(() => CommandsOf(lab).PostAsync(new KillNode(new NodeId(14))));
+        var notice = notices.Find(".mud-snackbar").TextContent;
+        await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(9_000)) { ExtendsBranch = true });
+        await notices.InvokeAsync(() => notices.Find(".mud-snackbar-action-button").ClickAsync(new()));
+        await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(9_000)) { ExtendsBranch = true });
+
+        Assert.Contains("repeats your later action: kill n15 at 8.000 s", notice, StringComparison.Ordinal);
+        Assert.Equal([new NodeId(14)], lab.View.NodeRows.Where(node => !node.IsUp).Select(node => node.Id));
+        Assert.True(lab.View.IsWritten, "The set of the scenario stays.");
+    }
+
+    [Fact]
     public async Task A_selected_message_can_be_dropped()
     {
         await using var lab = LabRig.Open();

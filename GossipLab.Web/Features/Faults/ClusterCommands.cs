@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Parts;
 using MudBlazor;
@@ -96,13 +97,19 @@ public sealed class ClusterCommands(IClusterSession session, IDialogService dial
     /// <returns>Whether the command was accepted.</returns>
     public async Task<bool> PostAsync(ClusterCommand command)
     {
-        if (await session.PostAsync(command) is not { } refusal)
+        var branch = (session.View as LabView)?.Timeline.Branch.Id;
+        if (await session.PostAsync(command) is { } refusal)
         {
-            return true;
+            await WarnAsync(refusal.Text);
+            return false;
         }
 
-        await WarnAsync(refusal.Text);
-        return false;
+        if (session is Lab lab && lab.View.Timeline.Branch.Id != branch)
+        {
+            LaterActions.Announce(lab, snackbar);
+        }
+
+        return true;
     }
 
     private Task WarnAsync(string error)

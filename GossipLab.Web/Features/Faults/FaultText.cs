@@ -1,4 +1,7 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Faults;
 
@@ -23,6 +26,7 @@ internal static class FaultText
     public const string Leave = "Leave";
     public const string CutLink = "Cut link…";
     public const string AddNode = "Add node";
+    public const string RemoveLater = "Remove";
     public const string Partition = "Partition…";
     public const string Heal = "Heal network";
     public const string HealHint =
@@ -60,6 +64,16 @@ internal static class FaultText
 
     public static string NotAnotherNode(NodeId node, int nodes) =>
         $"Enter a node from n0 to n{nodes - 1}, other than {node}.";
+
+    public static string WithoutLater(Instant at) => $"no actions after {TimeText.Of(at)}";
+
+    public static string StillToCome(IReadOnlyList<TimedCommand> actions)
+    {
+        var first = $"{CommandText.Of(actions[0].Command)} at {TimeText.Of(actions[0].At)}";
+        return actions.Count == 1
+            ? $"This new branch repeats your later action: {first}."
+            : $"This new branch repeats your {actions.Count} later actions. The first is: {first}.";
+    }
 
     public static string TakesNoValue(NodeId node) =>
         $"{node} is stopped or paused. Set the value at a node that is running.";
