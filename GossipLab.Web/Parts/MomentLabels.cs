@@ -13,6 +13,10 @@ internal sealed record MomentPlace(Moment Moment, double Share, int? Fits)
 
     /// <summary>Returns the center of the label on a bar of a width, both in em. Labels stay inside.</summary>
     public double CenterOn(double bar) => Math.Max(Width / 2, Math.Min(bar - Width / 2, Share * bar));
+
+    /// <summary>Returns whether two labels overlap on a bar of a width in em.</summary>
+    public bool Overlaps(MomentPlace other, double bar) =>
+        Math.Abs(other.CenterOn(bar) - CenterOn(bar)) < (other.Width + Width) / 2;
 }
 
 /// <summary>
@@ -37,20 +41,26 @@ internal static class MomentLabels
             .Select(moment => new MomentPlace(
                 moment, (moment.At.Seconds - fromSeconds) / (toSeconds - fromSeconds), Fits: null))
             .ToArray();
+        AddLabels(places, isMinor: false);
+        AddLabels(places, isMinor: true);
+        return places;
+    }
+
+    private static void AddLabels(MomentPlace[] places, bool isMinor)
+    {
         for (var size = 0; size < Widths.Length; size++)
         {
-            foreach (var index in Enumerable.Range(0, places.Length).OrderBy(index => places[index].Moment.IsMinor))
+            foreach (var (index, place) in places.Index())
             {
-                var place = places[index];
-                var bar = Widths[size];
-                if (place.Fits is null && place.Width <= bar && !places.Any(other => other.Fits is not null
-                    && Math.Abs(other.CenterOn(bar) - place.CenterOn(bar)) < (other.Width + place.Width) / 2))
+                if (place.Fits is null && place.Moment.IsMinor == isMinor && HasRoom(place, size, places))
                 {
                     places[index] = place with { Fits = size };
                 }
             }
         }
-
-        return places;
     }
+
+    // Two labels are closest on the narrowest bar that shows both.
+    private static bool HasRoom(MomentPlace place, int size, MomentPlace[] places) => place.Width <= Widths[size]
+        && !places.Any(other => other.Fits is { } from && place.Overlaps(other, Widths[Math.Max(size, from)]));
 }

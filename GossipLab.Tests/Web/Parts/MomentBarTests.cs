@@ -50,6 +50,21 @@ public sealed class MomentBarTests : MudContext
     }
 
     [Fact]
+    public void A_round_on_a_narrow_bar_does_not_take_the_place_of_a_kill_on_a_wide_one()
+    {
+        Moment[] moments =
+        [
+            new(Instant.FromMilliseconds(2_000), "set 7", Tone.Value),
+            new(Instant.FromMilliseconds(4_000), "kill n15", Tone.Dead),
+            new(Instant.FromMilliseconds(4_500), "round 4", Tone.Value, IsMinor: true),
+        ];
+
+        var places = MomentLabels.Place(moments, 0, 10);
+
+        Assert.Equal([0, 2, null], places.Select(place => place.Fits));
+    }
+
+    [Fact]
     public async Task The_rule_box_marks_the_running_lines_and_links_to_their_section()
     {
         await using var before = LabRig.Open();
