@@ -26,7 +26,7 @@ steps:
       panel: traffic
       count:
         Messages per second: rounded(messages / now)
-    until: now >= 20.5
+    until: now >= 20
     at_most: 60
     ask:
       kind: number
@@ -55,7 +55,7 @@ steps:
       count:
         Nodes: nodes
         Messages per second: rounded(messages / now)
-    until: now >= 4.5
+    until: now >= 4
     at_most: 60
     ask:
       kind: curve
