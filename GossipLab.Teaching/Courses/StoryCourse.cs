@@ -97,6 +97,8 @@ public abstract class StoryCourse : Course
             {
                 null => "",
                 { Problem: { } problem } => LessonText.Stories.Failed(problem),
+                _ when slide is { Scene: not null, HasSceneEnded: false } =>
+                    LessonText.Stories.AtTheEnd(outcome.State.Fill(Step.Result)),
                 _ => outcome.State.Fill(Step.Result),
             },
             Places = Step.Chapter == 0 ? Story.Places : 0,

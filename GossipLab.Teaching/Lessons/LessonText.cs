@@ -162,6 +162,8 @@ internal static class LessonText
         public static string Preparing(int step, int steps, string title) =>
             $"The processes go through the earlier steps first. {step} of {steps}: {title}";
 
+        public static string AtTheEnd(string result) => $"At the end of this step: {result}";
+
         public static string Failed(string problem) => $"This run went differently: {problem.TrimEnd('.')}.";
 
         public static string Meta(int minutes, int chapters) =>

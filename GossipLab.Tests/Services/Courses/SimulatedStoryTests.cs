@@ -21,6 +21,21 @@ public sealed class SimulatedStoryTests
     private static readonly Story Story = Lesson.Story!;
 
     [Fact]
+    public async Task Over_a_rewound_run_the_result_says_that_it_is_about_the_end()
+    {
+        await using var lab = LabRig.Open();
+        var player = Open(lab);
+        await FinishAsync(player, KillStep);
+        var atEnd = player.Slide.Result;
+
+        await lab.SendAsync(new JumpTo(lab.View.Now - TimeSpan.FromMilliseconds(100)));
+        await player.UpdateAsync();
+
+        Assert.Equal("n3 answered no ping, so it is suspected.", atEnd);
+        Assert.Equal($"At the end of this step: {atEnd}", player.Slide.Result);
+    }
+
+    [Fact]
     public async Task Every_step_shows_its_terminal_lines_and_its_measured_result()
     {
         await using var lab = LabRig.Open();
