@@ -35,6 +35,15 @@ export function The_arrangement_follows_the_number_of_nodes() {
   equal([16, 64].map(n => layOut('auto', n, Phone).name), ['ring', 'squares']);
 }
 
+export function Squares_keep_their_rows_when_the_stage_becomes_a_little_lower() {
+  const before = layOut('squares', 32, Phone);
+  const lower = { width: Phone.width, height: 330 };
+
+  equal([before.columns, layOut('squares', 32, lower).columns], [6, 7]);
+  equal(layOut('squares', 32, lower, null, before).x, before.x);
+  isTrue(layOut('squares', 32, { ...lower, height: 120 }, null, before).columns > 6, 'a flat stage keeps 6 rows');
+}
+
 export function A_ring_begins_at_the_top_and_runs_clockwise() {
   const { x, y } = layOut('ring', 16, Stage);
 

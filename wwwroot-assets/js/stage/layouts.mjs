@@ -10,6 +10,7 @@
  * @property {{ zone: number, x: number, y: number, rx: number, ry: number }[]} zones
  * @property {number} width
  * @property {number} height
+ * @property {number} [columns] of squares
  * @property {boolean} [isRow] whether the stage is one cluster of a race, which shows only members and beliefs
  *
  * @typedef {{ width: number, height: number, surround?: number }} Size
@@ -22,6 +23,8 @@ const MaxLabeled = 64;
 const MaxRadius = 50;
 /** A ring with smaller discs could not show their values; rows have room for larger ones. */
 const MinRadiusOfRing = 12;
+/** Squares get other rows if their discs would be smaller than this share of the possible size. */
+const MinShareOfKept = 0.75;
 /** A narrower stage has no room for the timer of a suspicion beside the discs, CSS px. */
 const MinWidthWithNote = 620;
 
@@ -30,15 +33,16 @@ const MinWidthWithNote = 620;
  * @param {number} n
  * @param {Size} size
  * @param {number[] | null} zones
+ * @param {Layout | null} before the layout on the stage, whose rows are kept if only the height has changed
  * @returns {Layout}
  */
-export function layOut(name, n, size, zones = null) {
+export function layOut(name, n, size, zones = null, before = null) {
   if (name === 'cloud' || (name === 'auto' && n > MaxLabeled)) return cloud(n, size, zones);
   const order = byZone(n, zones);
-  if (name === 'squares') return squares(n, size, order);
+  if (name === 'squares') return steadySquares(n, size, order, before);
   if (name === 'row') return row(n, size);
   const round = ring(n, size, order);
-  const rows = name === 'auto' && round.r < MinRadiusOfRing ? squares(n, size, order) : round;
+  const rows = name === 'auto' && round.r < MinRadiusOfRing ? steadySquares(n, size, order, before) : round;
   return rows.r > round.r ? rows : round;
 }
 
@@ -128,11 +132,18 @@ function nearestGap(layout) {
   return gap;
 }
 
+/** Returns squares in which no node changes its row when text beside the stage grows or shrinks. */
+function steadySquares(n, size, order, before) {
+  const best = squares(n, size, order, Math.max(1, Math.round(Math.sqrt((n * size.width * 1.25) / size.height))));
+  if (!before?.columns || before.x.length !== n || before.width !== size.width) return best;
+  const kept = squares(n, size, order, before.columns);
+  return kept.r >= best.r * MinShareOfKept ? kept : best;
+}
+
 /** @returns {Layout} */
-function squares(n, size, order) {
-  const layout = empty('squares', n, size);
+function squares(n, size, order, columns) {
+  const layout = { ...empty('squares', n, size), columns };
   const name = 12;
-  const columns = Math.max(1, Math.round(Math.sqrt((n * size.width * 1.25) / size.height)));
   const rows = Math.max(1, Math.ceil(n / columns));
   const across = Math.max(4, size.width - 12) / columns;
   const down = Math.max(4, size.height - 8) / rows;

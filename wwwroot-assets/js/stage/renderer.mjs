@@ -153,7 +153,7 @@ export class Renderer {
     const room = { width: size.width, height: size.height, surround: picture.palette.surround };
     const { drawing } = cluster.scene;
     this.#target = drawing && this.#layoutName === 'auto'
-      ? layOutDrawn(count, room, drawing, zones) : layOut(name, count, room, zones);
+      ? layOutDrawn(count, room, drawing, zones) : layOut(name, count, room, zones, old);
     const isGrown = old.width === size.width && old.height === size.height && old.x.length !== count;
     const mayMove = isGrown && !picture.isReduced && old.x.length > 0 && this.mode === 'ring';
     this.#move = mayMove ? { old, since: picture.wallMs } : null;
