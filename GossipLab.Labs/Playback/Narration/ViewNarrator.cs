@@ -18,8 +18,8 @@ internal static class ViewNarrator
             return null;
         }
 
-        var accused = listed.Where(group => group.Key != MemberState.Alive).OrderBy(group => RankOf(group.Key));
-        var told = accused.Any() ? accused.ToList() : [.. listed];
+        var told = listed.Where(group => group.Key != MemberState.Alive || listed.Count == 1)
+            .OrderBy(group => RankOf(group.Key)).ToList();
         var lead = new List<ColoredText>();
         foreach (var (place, group) in told.Index())
         {
