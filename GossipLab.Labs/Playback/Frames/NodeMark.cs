@@ -53,8 +53,16 @@ public readonly record struct NodeMark(
     [MethodImpl(MethodImplOptions.AggressiveInlining)] // Once per node and frame; a call copies the mark twice.
     internal NodeMark WithSubject(NodeId id, Narrator narrator, IClusterFacts facts, NodeId? lens)
     {
+        var subject = narrator.Subject.Member;
+
+        // An old arrow to the member that is the subject would look like a part of its failure.
+        if (subject == id && !narrator.Trees.IsValueRecent(id))
+        {
+            return this;
+        }
+
         var (sender, round) = narrator.Trees.OfValue(id);
-        if (narrator.Subject.Member is not { } member || member == id || lens is not null || !facts.DetectsFailures)
+        if (subject is not { } member || member == id || lens is not null || !facts.DetectsFailures)
         {
             return this with { InformedBy = sender, Round = round };
         }

@@ -13,6 +13,7 @@ public sealed class InfectionTrees
 
     private (byte Sender, byte Round)[] _values = new (byte, byte)[Max];
     private byte[]? _beliefs;
+    private ulong _recentValues; // One bit for each node.
 
     /// <summary>Approximate memory use in bytes.</summary>
     internal int Bytes => 2 * Max + (_beliefs?.Length ?? 0);
@@ -25,13 +26,25 @@ public sealed class InfectionTrees
         _beliefs is not null && IsKept(observer) && IsKept(member) ? _beliefs[member.Index * Max + observer.Index]
         : (byte)0;
 
-    internal InfectionTrees Copy() => new() { _values = [.. _values], _beliefs = (byte[]?)_beliefs?.Clone() };
+    /// <summary>Returns whether a node has learned its value since the last <see cref="AgeValues"/>.</summary>
+    internal bool IsValueRecent(NodeId node) => IsKept(node) && (_recentValues & (1UL << node.Index)) != 0;
+
+    /// <summary>Counts all values that were learned so far as old.</summary>
+    internal void AgeValues() => _recentValues = 0;
+
+    internal InfectionTrees Copy() => new()
+    {
+        _values = [.. _values],
+        _beliefs = (byte[]?)_beliefs?.Clone(),
+        _recentValues = _recentValues,
+    };
 
     internal void OnValue(NodeId node, NodeId sender, int round)
     {
         if (IsKept(node))
         {
             _values[node.Index] = (Encode(sender, node), (byte)Math.Clamp(round, 0, byte.MaxValue));
+            _recentValues |= 1UL << node.Index;
         }
     }
 

@@ -297,6 +297,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         }
 
         _member.IsRoutine = _adopted > MaxNotableMembers;
+        Trees.AgeValues();
         _followedAt = at;
         return _member;
     }
