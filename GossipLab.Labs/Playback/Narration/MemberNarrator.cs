@@ -188,8 +188,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         else if ((_startedAt is not null || Has(Milestones.Accused)) && !_isFailing
             && facts.ProcessOf(member) == ProcessState.Running && AllBelieve(isAlive: true))
         {
-            var sentence = Describe(facts, words, member, MemberState.Alive).Sentence with { Detail = WhyAlive(at) };
-            SayEnding(at, sentence, _startedAt is null ? "cleared" : $"{member} joined", log);
+            var (sentence, label) = DescribeUnaccused(at);
+            SayEnding(at, sentence, label, log);
             _said = Milestones.None;
             _startedAt = null;
             _probe = null;
@@ -340,6 +340,21 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         }
 
         return isListed;
+    }
+
+    // An accusation also ends when those who believed it remove the member from their lists.
+    private (StageSentence Sentence, string Label) DescribeUnaccused(Instant at)
+    {
+        var (counts, others) = Count(facts, member);
+        var unlisting = others - counts[(int)MemberState.Alive];
+        if (unlisting > 0)
+        {
+            var lead = $"{Share(unlisting, others)} {(unlisting == 1 ? "does" : "do")} not list {member}.";
+            return (new(lead, Tone.Plain, "But it still runs.") { Node = member }, "not listed");
+        }
+
+        var sentence = Describe(facts, words, member, MemberState.Alive).Sentence with { Detail = WhyAlive(at) };
+        return (sentence, _startedAt is null ? "cleared" : $"{member} joined");
     }
 
     private (StageSentence Sentence, string Label) DescribeGone(Instant at)

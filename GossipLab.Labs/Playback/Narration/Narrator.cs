@@ -209,6 +209,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         {
             Trees.OnBelief(stamp.Node, what.Subject, sender);
             AdoptIfAccused(stamp, what);
+            _isChanged |= what.Rule == Rule.MemberReaped && what.Subject == _member?.Member;
         }
 
         if (stamp.Protocol?.FindRule(what.Rule) is { EndsProcess: true })

@@ -68,14 +68,32 @@ internal static class ViewNarrator
     {
         if (facts.ProcessOf(observer) == ProcessState.Paused)
         {
-            return $"{observer} is paused, so its view does not change.";
+            return $"{observer} is paused, so it decides nothing.";
         }
 
-        if (dead.Count == 0 || dead.Exists(member => facts.ProcessOf(member) != ProcessState.Running))
+        if (dead.Count == 0)
+        {
+            return DescribeUnlisted(facts, observer);
+        }
+
+        if (dead.Exists(member => facts.ProcessOf(member) != ProcessState.Running))
         {
             return "";
         }
 
         return dead is [var only] ? $"But {only} still runs." : $"But these {Quantity.Of(dead.Count)} still run.";
+    }
+
+    private static string DescribeUnlisted(IClusterFacts facts, NodeId observer)
+    {
+        var count = Enumerable.Range(0, facts.NodeCount).Select(index => new NodeId(index))
+            .Count(member => member != observer && facts.ProcessOf(member) == ProcessState.Running
+                && facts.BeliefOf(observer, member) == ObservedBelief.Absent);
+        return count switch
+        {
+            0 => "",
+            1 => "1 running node is not in its list.",
+            _ => $"{Quantity.Of(count)} running nodes are not in its list.",
+        };
     }
 }

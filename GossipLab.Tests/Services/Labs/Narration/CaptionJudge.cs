@@ -116,11 +116,12 @@ internal sealed class CaptionJudge
         }
 
         Add($"^{Node} lists ", n => _run.Lens?.Index == n[0]);
-        Add($"{Node} is paused, so its view does not change", n => Process(n[0]) is { IsUp: true, IsPaused: true });
+        Add($"{Node} is paused, so it decides nothing", n => Process(n[0]) is { IsUp: true, IsPaused: true });
         Add($"But these {Count} still run", n => InView(MemberState.Dead).Count(Runs) == n[0]);
+        Add($"{Count} running nodes? (?:is|are) not in its list", n => InView(null).Count(Runs) == n[0]);
     }
 
-    private IEnumerable<int> InView(MemberState state) => Enumerable.Range(0, Cluster.NodeCount)
+    private IEnumerable<int> InView(MemberState? state) => Enumerable.Range(0, Cluster.NodeCount)
         .Where(node => _run.Lens is { Index: var lens } && node != lens && Belief(lens, node) == state);
 
     private void AddCommands()
@@ -221,6 +222,7 @@ internal sealed class CaptionJudge
             Add($"{Share} (?:{string.Join('|', verbs)})", n => AreBelieving(n, state));
         }
 
+        Add($"{Share} do(?:es)? not list {Node}", n => AreBelieving(n, state: null));
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
         Add("But it still runs", _ => Runs(_member));
         Add($"But {Node} still runs", n => Runs(n[0]));
@@ -230,7 +232,7 @@ internal sealed class CaptionJudge
             n => Up.All(node => node == n[0] || Belief(node, n[0]) is null));
     }
 
-    private bool AreBelieving(int[] numbers, MemberState state)
+    private bool AreBelieving(int[] numbers, MemberState? state)
     {
         _member = numbers[^1];
         var others = Up.Where(node => node != _member).ToList();

@@ -1,0 +1,49 @@
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
+
+namespace GossipLab.Tests.Services.Labs.Narration;
+
+/// <summary>Captions and moments for nodes whose views differ.</summary>
+public sealed class ViewCaptionTests
+{
+    private static readonly Scenario Wall = new LessonCatalog().Find("the-wall")!.FirstScenario; // In the library.
+
+    [Fact]
+    public void A_view_without_the_other_side_of_a_partition_does_not_read_as_healthy() => Assert.Equal(
+        "n0 lists 7 of 15 others as alive. 8 running nodes are not in its list.", CaptionOf(Wall, seconds: 130));
+
+    [Fact]
+    public void A_member_that_its_accusers_have_removed_is_not_marked_as_cleared()
+    {
+        var run = new LabRun(Wall);
+
+        run.RunWhile(At(130), static () => true);
+
+        var labels = run.Narration.Moments.Select(moment => moment.Label).ToList();
+        Assert.DoesNotContain("cleared", labels);
+        Assert.Contains("not listed", labels);
+    }
+
+    // Levels such as phi grow with the silence, so the stage does change.
+    [Fact]
+    public void The_view_of_a_paused_node_is_not_said_to_stand_still()
+    {
+        var paused = Wall with { Commands = [new TimedCommand(At(1), new PauseNode(new NodeId(0), null))] };
+
+        Assert.Equal("n0 lists all 15 others as alive. n0 is paused, so it decides nothing.", CaptionOf(paused, 3));
+    }
+
+    private static string CaptionOf(Scenario scenario, int seconds)
+    {
+        var run = new LabRun(scenario) { Lens = new NodeId(0) };
+        run.RunWhile(At(seconds), static () => true);
+        run.Narrator.Choose(StageSubject.Of(new NodeId(15)));
+        return run.Narrator.Describe().Sentence.Text;
+    }
+
+    private static Instant At(int seconds) => Instant.Zero + TimeSpan.FromSeconds(seconds);
+}
