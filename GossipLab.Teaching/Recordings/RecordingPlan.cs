@@ -1,4 +1,5 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
@@ -19,19 +20,24 @@ public sealed record RecordingPlan(string Name, string Title, IEnumerable<Record
     /// <summary>The summary that follows the last part; empty for none.</summary>
     public string KeyPoint { get; init; } = "";
 
-    /// <summary>Returns the current branch of a lab, to its end and at least 10 s past its last command.</summary>
-    public static RecordingPlan Of(LabView view) => Of(view.Scenario, view.Timeline.Branch.Edge);
+    /// <summary>
+    /// Returns the current branch of a lab from its point of view, to its end and at least 10 s past its last command.
+    /// </summary>
+    public static RecordingPlan Of(LabView view) => Of(view.Scenario, view.Timeline.Branch.Edge, view.Lens);
 
     /// <summary>Returns a run without its branches, up to a moment and at least 10 s past its last command.</summary>
-    public static RecordingPlan Of(Scenario run, Instant edge)
+    /// <param name="run">The run.</param>
+    /// <param name="edge">The moment up to which it was played.</param>
+    /// <param name="lens">The node whose view is shown. Default: the actual state.</param>
+    public static RecordingPlan Of(Scenario run, Instant edge, NodeId? lens = null)
     {
         var scenario = run with { Branches = [] };
         var last = (scenario.Commands is [.., var command] ? command.At : Instant.Zero) + AfterLastCommand;
         var end = edge > last ? edge : last;
         var title = ScenarioLibrary.All.FirstOrDefault(entry => entry.Name == scenario.Name)?.Title ?? scenario.Name;
         var text = FormattableString.Invariant($"{Quantity.Of(scenario.Nodes, "node")}, seed {scenario.Seed}.");
-        return new(scenario.Name, title,
-            [new RecordingPart(title, text, new Scene(scenario) { Start = Instant.Zero, End = end })]);
+        var scene = new Scene(scenario) { Start = Instant.Zero, End = end, Lens = lens };
+        return new(scenario.Name, title, [new RecordingPart(title, text, scene)]);
     }
 
     /// <summary>Returns a story, or a lesson with its answers. Each run of a step is a part.</summary>

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using GossipLab.Benchmarks.Classes;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.Features.Stage;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -85,7 +86,7 @@ public sealed class ClassJourneys(BrowserFixture browser)
         var path = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid()}.html");
         await using var visit = await browser.VisitFirstTimeAsync();
         var page = visit.Page;
-        await visit.GoAsync("/lab?s=hello&t=30000");
+        await visit.GoAsync("/lab?s=hello&t=30000&lens=2");
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "30000");
         await visit.Find("more").ClickAsync();
         await (await page.RunAndWaitForDownloadAsync(() => visit.Find("save-recording").ClickAsync()))
@@ -100,6 +101,7 @@ public sealed class ClassJourneys(BrowserFixture browser)
         await page.GetByRole(AriaRole.Slider).PressAsync("End");
         await Expect(visit.Find("time")).ToHaveTextAsync("30.00 s");
         await Expect(visit.Find("caption")).ToContainTextAsync("All 16");
+        await Expect(page.GetByText(StageText.LensNote("n2"))).ToBeVisibleAsync();
         var picture = await page.RunAndWaitForDownloadAsync(() => page.GetByText("Save as SVG").ClickAsync());
 
         Assert.InRange(bytes, 1, 1_000_000);

@@ -13,6 +13,7 @@ import { readPalette } from './palette.mjs';
 import { Picker } from './picker.mjs';
 import { Picture } from './picture.mjs';
 import { Renderer } from './renderer.mjs';
+import { nameOf } from './scene-names.mjs';
 import { Surface } from './surface.mjs';
 import { recordSvg } from './svg-recorder.mjs';
 import { Timeline } from './timeline.mjs';
@@ -28,6 +29,7 @@ const ThemeSettlesMs = 300;
  * @property {(index: number | null, clientX: number, clientY: number, flight: number | null) => void} [onContext]
  * @property {(id: number) => void} [onFlight]
  * @property {(marks: string[]) => void} [onMarks]  called when other marks are drawn, for the legend
+ * @property {(observer: string | null) => void} [onObserver]  called with the name of the node whose view is shown
  * @property {() => void} [onShown]  called once, when the first frame is drawn
  */
 
@@ -219,8 +221,10 @@ class Stage {
     const cueBefore = this.#cluster.scene.cue;
     const { isNewRun } = this.#cluster.setScene(raw);
     if (isNewRun) this.#flights.clear();
-    if (this.#cluster.scene.cue !== cueBefore) this.#picture.cueSince = wallMs;
+    const { scene } = this.#cluster;
+    if (scene.cue !== cueBefore) this.#picture.cueSince = wallMs;
     this.#renderer.rebuild();
+    this.#callbacks.onObserver?.(scene.lens === null ? null : nameOf(scene, scene.lens));
   }
 
   #takeFrame(frame, wallMs) {

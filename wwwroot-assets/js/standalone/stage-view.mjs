@@ -7,12 +7,13 @@ export class StageView {
   stage = null;
   #canvas = el("div.canvas", { "data-testid": "stage", role: "img", "aria-label": "The cluster" });
   #caption = el("p.sentence", { "data-testid": "caption" });
+  #observer = el("p.observer");
   #callbacks;
-  element = el("div.stage-view", {}, this.#canvas, this.#caption);
+  element = el("div.stage-view", {}, this.#observer, this.#canvas, this.#caption);
 
   /** @param {import("../stage/stage.mjs").StageCallbacks} callbacks */
   constructor(callbacks = {}) {
-    this.#callbacks = callbacks;
+    this.#callbacks = { ...callbacks, onObserver: (name) => this.#showObserver(name) };
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.stage?.setTheme());
     document.fonts.addEventListener("loadingdone", () => this.stage?.redraw());
     Object.assign(this.#canvas, { report: () => this.stage?.report() }); // For tests.
@@ -38,5 +39,10 @@ export class StageView {
     const classOf = (tone) => `word-${tone.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`;
     update(this.#caption, sentence, () => el("span", {},
       sentence.lead.map(({ text, tone }) => [el(`b.${classOf(tone)}`, {}, text), " "]), sentence.detail));
+  }
+
+  /** @param {string | null} name the node whose view is shown */
+  #showObserver(name) {
+    this.#observer.textContent = name === null ? "" : `The rings show only what ${name} believes.`;
   }
 }
