@@ -38,8 +38,7 @@ public sealed partial class MomentBar
 
     private static string Percent(double share) => Invariant($"{100 * share:0.##}%");
 
-    private static string StyleOf(MomentPlace place) =>
-        Invariant($"--at: {Percent(place.Share)}; --half: {place.Width / 2:0.##}em");
+    private static string StyleOf(MomentPlace place) => Invariant($"--at: {100 * place.Share:0.##}cqw");
 
     private double ShareOf(Instant at) => Math.Clamp((at - Start) / (Last - Start), 0, 1);
 
