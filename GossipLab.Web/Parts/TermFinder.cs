@@ -7,6 +7,10 @@ internal static class TermFinder
     private static readonly string[] Words =
         [.. Glossary.All.SelectMany(term => term.Forms.Append(term.Word)).OrderByDescending(word => word.Length)];
 
+    // "Run" is a term only as a noun, which follows one of these words. In "all nodes run" it is a verb.
+    private static readonly string[] Determiners =
+        ["a", "another", "each", "every", "many", "most", "of", "other", "same", "the", "these", "this"];
+
     /// <summary>
     /// Splits a text into pieces. A piece that is a glossary term carries the term; each term is marked once.
     /// </summary>
@@ -21,7 +25,7 @@ internal static class TermFinder
                 continue;
             }
 
-            if (Glossary.Find(word) is { } term && seen.Add(term))
+            if (Glossary.Find(word) is { } term && !IsVerb(term, text[..at]) && seen.Add(term))
             {
                 yield return (text[start..at], null);
                 yield return (word, term);
@@ -33,6 +37,9 @@ internal static class TermFinder
 
         yield return (text[start..], null);
     }
+
+    private static bool IsVerb(GlossaryTerm term, string before) => term.Word == "run"
+        && !Determiners.Contains(before.TrimEnd().Split(' ')[^1], StringComparer.OrdinalIgnoreCase);
 
     // A name with a dot is the name of a rule.
     private static string? FindWord(string text, int at) =>

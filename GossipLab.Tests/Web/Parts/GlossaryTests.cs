@@ -43,6 +43,8 @@ public sealed class GlossaryTests
     [InlineData("Push-pull pushes.", "Push-pull|push")]
     [InlineData("Two nodes tell another node.", "nodes")]
     [InlineData("n3 refuted by Swim.Alive.Refuted", "refuted")]
+    [InlineData("All 16 run, and n3 still runs.", "")]
+    [InlineData("It runs. This run is short.", "run")]
     [InlineData("The rounded peerless valued nothing", "")]
     public void A_text_links_each_term_once(string text, string words)
     {
