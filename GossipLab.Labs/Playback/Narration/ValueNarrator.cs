@@ -259,7 +259,8 @@ internal sealed class ValueNarrator(IClusterFacts facts)
     {
         if (generation != _generation.Number)
         {
-            var detail = Invariant($"It gets generation {generation}, but a newer one exists.");
+            var set = _sets.Count > 1 ? "One" : "It";
+            var detail = Invariant($"{set} gets generation {generation}, but a newer one exists.");
             var isBehind = Requested(facts.Now).And(facts => facts.Holders.Newest.Number > generation);
             log.Amend(request with { Detail = detail }, isBehind);
             return;

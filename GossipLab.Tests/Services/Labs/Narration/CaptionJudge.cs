@@ -163,7 +163,7 @@ internal sealed class CaptionJudge
             n => Newest == n[0]);
         Add("Most messages are redundant now", _ => !_run.IsPushMode || Members.Any(IsPushing));
         Add("They have all stopped pushing it", _ => !Members.Any(IsPushing));
-        Add($"It gets generation {Count}, but a newer one exists", n => Newest > n[0]);
+        Add($"(?:It|One) gets generation {Count}, but a newer one exists", n => Newest > n[0]);
         Add($"It won the tie-break, and {Count} is lost", n => Holders(n[0]) == 0);
         Add("The generations are equal, so this stays until the next set",
             _ => Members.All(node => GenerationOf(node) == Newest));

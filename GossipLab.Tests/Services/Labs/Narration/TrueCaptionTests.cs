@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Scenarios;
@@ -37,6 +38,11 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
     public void A_run_at_a_fixed_speed_shows_true_captions_and_no_command_late(string name, double speed) =>
         Faults.AssertNone(FaultsOf(name, MinuteOf(name, speed)));
 
+    /// <summary>Several faults at once, actions that follow each other at once, and some that change nothing.</summary>
+    [Fact]
+    public void The_actions_of_a_visitor_in_any_order_show_true_captions() =>
+        Faults.AssertNone(Enumerable.Range(1, 40).SelectMany(FalseCaptionsOf));
+
     /// <summary>Views are fewer than frames. Only a running count may wait for the next one.</summary>
     [Theory]
     [MemberData(nameof(RunsAndSpeeds))]
@@ -59,6 +65,48 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         }
 
         Faults.AssertNone(faults);
+    }
+
+    private static IEnumerable<string> FalseCaptionsOf(int seed)
+    {
+        var player = new LabPlayer(RandomVisit(seed), new LabStart());
+        var judge = new CaptionJudge(player.Run);
+        return from tick in Play(player)
+               let text = tick.Captions.Sentence.Text
+               let words = judge.FindFalse(text)
+               where words is not null
+               select $"seed {seed}, {player.Run.Cluster.Now.Seconds} s: {text} [false: {words}]";
+    }
+
+    private static Scene RandomVisit(int seed)
+    {
+        int[] gapsMs = [0, 50, 400, 2_000, 6_000, 15_000, 45_000];
+        var rng = new KeyedRandom((ulong)seed, 0).Draw(DrawPurpose.Scenario, Instant.Zero);
+        var nodes = 3 + rng.Below(6);
+        var at = Instant.FromMilliseconds(500);
+        var commands = new List<TimedCommand>();
+        while (commands.Count < 10)
+        {
+            at += TimeSpan.FromMilliseconds(gapsMs[rng.Below(gapsMs.Length)]);
+            var node = new NodeId(rng.Below(nodes));
+            commands.Add(new TimedCommand(at, rng.Below(7) switch
+            {
+                0 => new SetValue(node, commands.Count),
+                1 => new KillNode(node),
+                2 => new RestartNode(node, KeepDisk: rng.Below(2) == 0),
+                3 => new PauseNode(node, Duration: null),
+                4 => new ResumeNode(node),
+                5 => new CreatePartition("wall", [node]),
+                _ => new RemovePartition("wall"),
+            }));
+        }
+
+        var hello = ScenarioLibrary.Find("hello")!.Scenario; // It exists.
+        return new Scene(hello with { Nodes = nodes, Seed = (ulong)seed, Commands = [.. commands] })
+        {
+            End = at + TimeSpan.FromSeconds(50),
+            Lens = seed % 5 == 0 ? new NodeId(0) : null,
+        };
     }
 
     private static Scene MinuteOf(string name, double speed) => new(ScenarioLibrary.Find(name)!.Scenario) // It exists.
