@@ -174,7 +174,7 @@ steps:
       subject: 3
       node: 4
       count:
-        Pings of n3 without an answer: count_about('Swim.Probe.Indirect', n3)
+        Pings to n3 without an answer: count_about('Swim.Probe.Indirect', n3)
         Verdicts on n3: count_about('Swim.Probe.Failed', n3)
     until: now >= 100
     at_most: 200

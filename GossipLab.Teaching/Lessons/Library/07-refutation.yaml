@@ -27,7 +27,7 @@ steps:
     from: "!up(n3)"
     show:
       count:
-        Seconds of suspicion: now - first_about('Swim.Suspect.Accepted', n3)
+        Seconds since suspected: now - first_about('Swim.Suspect.Accepted', n3)
         Believe n3 dead: burying(n3)
     until: burying(n3) == running
     at_most: 120
@@ -257,11 +257,11 @@ steps:
     at_most: 60
     ask:
       kind: choice
-      text: Does this rule help n3?
+      text: Does n3 stay in control of its incarnation?
       options:
-        - text: yes, the suspicion ends sooner, and nothing else changes
+        - text: yes, nodes believe only incarnations that n3 has announced
           when: holds('only-owner-raises-incarnation')
-        - text: no, others now announce incarnations that n3 never had
+        - text: no, nodes believe incarnations that n3 never had
           when: "!holds('only-owner-raises-incarnation')"
     explain: >-
       Nodes believed an incarnation that n3 had never announced. Its own statements are then outdated: it must raise its
@@ -277,7 +277,7 @@ steps:
       - text: only n3 may
         change: { membership: { accusersRaiseIncarnation: false } }
         explain: >-
-          The rule holds: no node uses an incarnation before n3 has announced it, and n3's ended at {incarnation(n3)}.
+          Without the new rule, no node uses an incarnation before n3 has announced it, up to {incarnation(n3)}.
         claims:
-          - says: The rule holds
+          - says: Without the new rule, no node uses
             when: holds('only-owner-raises-incarnation')

@@ -93,17 +93,15 @@ steps:
         when: count_at('Swim.Suspicion.Timeout', n7) < count_at('Swim.Probe.Failed', n7) && suspicions > 0
   - title: The health score
     text: >-
-      With Lifeguard a node rates itself. Each unanswered ping raises its health score, from 0 (healthy) to 7; each
-      answer lowers it. It waits score + 1 times as long.
+      With Lifeguard a node rates itself, from 0 (healthy) to 7. An unanswered ping raises this score by up to
+      {helpers}; an answer lowers it by 1. It waits score + 1 times as long.
     show:
-      lens: 7
       subject: all
       count:
         Health score of n7: health(n7)
         Unanswered pings of n7: count_at('Swim.Probe.Failed', n7)
     change: { membership: { healthAwareProbe: true, dynamicSuspicion: true, buddySystem: true } }
     from: now >= 5
-    hint: The stage shows the cluster as n7 sees it.
     until: now >= 15
     at_most: 60
     ask:

@@ -113,11 +113,11 @@ steps:
     at_most: 240
     ask:
       kind: choice
-      text: What do these few random links change?
+      text: How long does the value need to reach all nodes?
       options:
-        - text: Nearly nothing, because four in five links still lead to near nodes.
+        - text: More than 32 rounds, because it moves along the ring.
           when: rounds_to(1) > 32
-        - text: The value needs much less time, because it jumps to other parts of the ring.
+        - text: At most 32 rounds, because it jumps to other parts of the ring.
           when: rounds_to(1) <= 32
     explain: >-
       {rounds_to(1)} rounds, much less than without shortcuts. Each shortcut starts a new informed part, which grows at
