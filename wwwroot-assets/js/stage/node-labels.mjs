@@ -102,10 +102,14 @@ const longer = (a, b) => (b.length > a.length ? b : a);
 function noteLines({ cluster }, left, observer) {
   const { member } = cluster.scene;
   const incarnation = cluster.labels[member]?.incarnation ?? 0;
+  const name = nameOf(cluster.scene, member); // On a small stage, the note may be nearer to another disc.
   return [
-    ...incarnation > FirstIncarnation ? [{ text: `incarnation ${incarnation}`, color: 'alive' }] : [],
+    ...incarnation > FirstIncarnation ? [{ text: `${name}: incarnation ${incarnation}`, color: 'alive' }] : [],
     ...cluster.ring[member] === Ring.Suspect && left !== null
-      ? [{ text: `${left} to refute`, color: 'suspect' }, { text: `on the clock of ${observer}`, color: 'text2' }] : [],
+      ? [
+        { text: `${name}: ${left} to refute`, color: 'suspect' },
+        { text: `on the clock of ${observer}`, color: 'text2' },
+      ] : [],
   ];
 }
 
