@@ -81,7 +81,7 @@ internal static class ViewNarrator
             return "";
         }
 
-        return dead is [var only] ? $"But {only} still runs." : $"But these {Quantity.Of(dead.Count)} still run.";
+        return dead is [var only] ? $"But {only} is running." : $"But these {Quantity.Of(dead.Count)} are running.";
     }
 
     private static string DescribeUnlisted(IClusterFacts facts, NodeId observer)

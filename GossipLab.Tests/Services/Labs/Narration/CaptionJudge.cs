@@ -117,7 +117,7 @@ internal sealed class CaptionJudge
 
         Add($"^{Node} lists ", n => _run.Lens?.Index == n[0]);
         Add($"{Node} is paused, so it decides nothing", n => Process(n[0]) is { IsUp: true, IsPaused: true });
-        Add($"But these {Count} still run", n => InView(MemberState.Dead).Count(Runs) == n[0]);
+        Add($"But these {Count} are running", n => InView(MemberState.Dead).Count(Runs) == n[0]);
         Add($"{Count} running nodes? (?:is|are) not in its list", n => InView(null).Count(Runs) == n[0]);
     }
 
@@ -225,7 +225,7 @@ internal sealed class CaptionJudge
         Add($"{Share} do(?:es)? not list {Node}", n => AreBelieving(n, state: null));
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
         Add("But it still runs", _ => Runs(_member));
-        Add($"But {Node} still runs", n => Runs(n[0]));
+        Add($"But {Node} is running", n => Runs(n[0]));
         Add("The others have not heard yet",
             _ => Up.Where(node => node != _member).DistinctBy(node => Belief(node, _member)).Count() > 1);
         Add($"No other node is known to list {Node}",
