@@ -106,12 +106,6 @@
     if (detail === 2 && !target.closest("[data-repeats]")) doubledClick = labelOf(target.closest(controls) ?? target);
   }, true);
 
-  // "Stop" exists only during a step or a jump. If that has ended by itself, the click has nothing left to do.
-  function readLostClick() {
-    if (lostClick === "cancel-run" && isInteractive() && byId("cancel-run") === null) lostClick = null;
-    return lostClick;
-  }
-
   window.pageReader = {
     read: () => JSON.stringify({
       path: location.pathname,
@@ -124,7 +118,7 @@
       hasDraft: byId("parameter-apply") !== null,
       settings: readSettings(),
       refusals: takeRefusals(),
-      lostClick: readLostClick(),
+      lostClick,
       doubledClick,
       controls: [...usable()].map(([name, element]) => ({ name, kind: kindOf(element) })),
     }),

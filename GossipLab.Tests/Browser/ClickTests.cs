@@ -59,6 +59,22 @@ public sealed class ClickTests(BrowserFixture browser)
         Faults.AssertNone(visit.Errors);
     }
 
+    [Fact]
+    public async Task A_button_that_comes_and_goes_with_the_run_is_not_offered_before_the_page_is_interactive()
+    {
+        await using var visit = await browser.VisitFirstTimeAsync();
+        await visit.GoAsync("/lab?s=crash-detection&t=14000");
+        await Expect(visit.Find("caption-node")).ToBeVisibleAsync();
+        var connect = await HoldConnectionAsync(visit);
+
+        await visit.Page.ReloadAsync();
+
+        await Expect(visit.Find("caption-node")).ToBeAttachedAsync();
+        await Expect(visit.Find("caption-node")).ToBeHiddenAsync();
+        connect.SetResult();
+        await Expect(visit.Find("caption-node")).ToBeVisibleAsync();
+    }
+
     [Theory]
     [InlineData("/")]
     [InlineData("/lab")]
