@@ -8,6 +8,11 @@ namespace GossipLab.Simulation.Protocols;
 /// <param name="Plural">What several nodes do, for example <c>suspect {subject}</c>.</param>
 public sealed record StateWords(string Label, string Singular, string Plural)
 {
+    /// <summary>
+    /// A sentence about why some nodes do not share this belief yet. Default: <see cref="MemberWords.Undecided"/>.
+    /// </summary>
+    public string? Undecided { get; init; }
+
     /// <summary>Returns what a number of nodes do, for example <c>suspect n3</c>.</summary>
     /// <param name="count">The number of nodes.</param>
     /// <param name="subject">The name of the member.</param>
@@ -37,7 +42,7 @@ public sealed record MemberWords
     /// <summary>A sentence about what can end a suspicion; may be empty.</summary>
     public string SuspicionEnd { get; init; } = "It can refute until a timer runs out.";
 
-    /// <summary>A sentence about why some nodes do not share a belief yet.</summary>
+    /// <summary>A sentence about why some nodes do not share a belief yet, for states without their own.</summary>
     public string Undecided { get; init; } = "The others have not heard yet.";
 
     /// <summary>Returns the words for a state.</summary>

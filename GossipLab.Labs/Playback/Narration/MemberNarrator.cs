@@ -104,7 +104,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         var detail = (state, facts.ProcessOf(member)) switch
         {
             (MemberState.Dead, ProcessState.Running) => $"But {member} is running.",
-            _ when count < others && (spreading is not null || state != MemberState.Alive) => words.Undecided,
+            _ when count < others && (spreading is not null || state != MemberState.Alive) =>
+                words.Of(state).Undecided ?? words.Undecided,
             (MemberState.Suspect, _) => words.SuspicionEnd,
             _ => "",
         };

@@ -60,9 +60,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     internal (StageSubject Subject, int? Commands)? Choice { get; set; }
 
     /// <summary>The subject: a visitor's choice until the next command, or else that of the last command.</summary>
-    public StageSubject Subject =>
-        Choice is var (chosen, commands) && (commands ?? Commands) == Commands
-        && !(chosen.Member?.Index >= facts.NodeCount) ? chosen : Followed;
+    public StageSubject Subject => Chosen ?? Followed;
 
     /// <summary>The subject of the last command, or a member that was accused since.</summary>
     public StageSubject Followed => _member is null ? StageSubject.Value : StageSubject.Of(_member.Member);
@@ -96,6 +94,10 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     public RunningRule? RunningRule => _rule is var (stamp, rule, tone) && CodeOf(stamp, rule) is { } code
         ? new RunningRule(stamp.Node, stamp.NameOf(rule), code, tone)
         : null;
+
+    private StageSubject? Chosen =>
+        Choice is var (chosen, commands) && (commands ?? Commands) == Commands
+        && !(chosen.Member?.Index >= facts.NodeCount) ? chosen : null;
 
     private StageSubject Described => Subject.IsAllMessages ? Followed : Subject;
 
@@ -269,7 +271,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             return remark.Observer == lens;
         }
 
-        return Subject == Followed || Subject.Member is null || Subject.Member == member;
+        return Chosen?.Member is not { } shown || shown == member;
     }
 
     // The clients of a failure detector ask all the time.

@@ -75,7 +75,11 @@ public static class HeartbeatProtocol
             Messages = [Heartbeat],
             Timers = [Tick],
             Rules = [Missed, Returned],
-            Words = new() { Undecided = "Each node waits for its own timeout." },
+            Words = new()
+            {
+                Alive = MemberWords.Default.Alive with { Undecided = "Each node decides for itself." },
+                Undecided = "Each node waits for its own timeout.",
+            },
             Invariants =
             [
                 new EventInvariant("no-node-believes-itself-dead", "No node believes itself dead.",

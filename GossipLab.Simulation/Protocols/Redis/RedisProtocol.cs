@@ -116,11 +116,16 @@ public static class RedisProtocol
             Rules = [TimedOut, Answered, Majority, FailReceived, Cleared, FailKept, ClusterDown, ClusterOk],
             Words = new()
             {
-                Alive = new("ok", "has no flag on {subject}", "have no flag on {subject}"),
-                Suspect = new("fail?", "flags {subject} as \"fail?\"", "flag {subject} as \"fail?\""),
+                Alive = new("ok", "has no flag on {subject}", "have no flag on {subject}")
+                {
+                    Undecided = "Each node decides for itself.",
+                },
+                Suspect = new("fail?", "flags {subject} as \"fail?\"", "flag {subject} as \"fail?\"")
+                {
+                    Undecided = "Each node waits for its own timeout.",
+                },
                 Dead = new("fail", "flags {subject} as \"fail\"", "flag {subject} as \"fail\""),
                 SuspicionEnd = "These are opinions, until one node has heard a majority.",
-                Undecided = "Each node waits for its own timeout.",
             },
             Invariants =
             [

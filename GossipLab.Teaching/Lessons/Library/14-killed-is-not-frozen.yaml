@@ -27,7 +27,7 @@ steps:
       count:
         Flag "fail?": suspecting(n3)
         Flag "fail": burying(n3)
-    until: burying(n3) == 5
+    until: burying(n3) == running
     at_most: 40
     ask:
       kind: number

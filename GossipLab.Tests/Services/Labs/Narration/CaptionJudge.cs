@@ -23,7 +23,7 @@ internal sealed class CaptionJudge
     private const string Timeless = @"Nobody is told about a crash|To the others this looks like a crash"
         + @"|It tells the others before it stops|No message crosses it|They reach only each other"
         + @"|Lost messages stay lost|That took .*|The restart was too quick to be noticed|The higher incarnation won"
-        + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+|Each node waits for its own timeout"
+        + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
         + @"|It can refute until a timer runs out|, and so on";
 
@@ -226,6 +226,7 @@ internal sealed class CaptionJudge
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
         Add("But it still runs", _ => Runs(_member));
         Add($"But {Node} is running", n => Runs(n[0]));
+        Add("Each node waits for its own timeout", _ => Up.Any(node => node != _member && ListsAsAlive(node, _member)));
         Add("The others have not heard yet",
             _ => Up.Where(node => node != _member).DistinctBy(node => Belief(node, _member)).Count() > 1);
         Add($"No other node is known to list {Node}",

@@ -130,11 +130,12 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         }
     }
 
-    private static IEnumerable<(string Name, Scene Scene)> ScenesOf(LessonStep step, string name)
-    {
-        var attempt = new LessonAttempt(step, step.Scenario);
-        return attempt.SceneNames.Select((option, index) => ($"{name} {option}".Trim(), attempt.SceneAt(index)));
-    }
+    // With the variations.
+    private static IEnumerable<(string Name, Scene Scene)> ScenesOf(LessonStep step, string name) =>
+        from run in step.Variations.Prepend(new LessonExperiment("", step.Scenario))
+        let attempt = new LessonAttempt(step, run.Scenario)
+        from scene in attempt.SceneNames.Index()
+        select ($"{name} {run.Text} {scene.Item}".Trim(), attempt.SceneAt(scene.Index));
 
     // Plays as a recording does, with a virtual wall clock, and stops after each tick.
     private static IEnumerable<(TimeSpan Wall, CaptionWriter Captions)> Play(LabPlayer player)
