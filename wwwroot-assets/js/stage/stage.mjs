@@ -265,6 +265,12 @@ class Stage {
     this.#redraw();
   }
 
+  /** Style sheets put things beside a ring, where other layouts have nodes. */
+  #publishLayout() {
+    const { name } = this.#picture.layout;
+    if (this.#hasFrame && this.#root.dataset.layout !== name) this.#root.dataset.layout = name;
+  }
+
   #redraw(...layers) {
     this.#renderer.invalidate(...layers);
     this.#schedule();
@@ -287,6 +293,7 @@ class Stage {
     if (this.#camera.advance(wallMs)) this.#renderer.invalidate();
     this.#interaction.allowScroll(this.#camera.isFit);
     this.#renderer.draw({ isMoving });
+    this.#publishLayout();
     if (this.#hasFrame && !this.#isShown) {
       this.#isShown = true;
       this.#callbacks.onShown?.();
