@@ -44,21 +44,25 @@ public sealed record RecordingPlan(string Name, string Title, IEnumerable<Record
     /// <param name="lesson">The lesson or story.</param>
     /// <param name="choices">The <see cref="Course.Choices"/> of a story's reader; empty for the suggested run.</param>
     /// <param name="steps">The indexes of the steps to include; null for all.</param>
-    public static RecordingPlan Of(Lesson lesson, string choices = "", IReadOnlyCollection<int>? steps = null) =>
-        new(lesson.Slug, lesson.Title, SlidesOf(lesson, choices, steps).Select(RecordingPart.Of))
+    /// <param name="shown">The reader's position. If it is at a variation, that replaces the run of its step.</param>
+    public static RecordingPlan Of(
+        Lesson lesson, string choices = "", IReadOnlyCollection<int>? steps = null, CoursePosition? shown = null) =>
+        new(lesson.Slug, lesson.Title, SlidesOf(lesson, choices, steps, shown).Select(RecordingPart.Of))
         {
             KeyPoint = steps is null || steps.Count == lesson.StepCount ? lesson.Takeaway : "",
         };
 
     // Presses "next" through each step, and returns the slide at the end of each scene.
-    private static IEnumerable<Slide> SlidesOf(Lesson lesson, string choices, IReadOnlyCollection<int>? steps)
+    private static IEnumerable<Slide> SlidesOf(
+        Lesson lesson, string choices, IReadOnlyCollection<int>? steps, CoursePosition? shown)
     {
         var course = Course.Of(lesson);
         var cursor = new CourseCursor(course);
         course.Choices = choices;
         foreach (var step in (steps ?? Enumerable.Range(0, lesson.StepCount)).Where(step => !course.IsLeftOut(step)))
         {
-            cursor.Apply(new CourseRequest.GoTo(new CoursePosition(step)));
+            var variation = shown?.Step == step ? shown.Variation : null;
+            cursor.Apply(new CourseRequest.GoTo(new CoursePosition(step) { Variation = variation }));
             while (cursor.Describe().Next is { Kind: not SlideActionKind.NextStep } next)
             {
                 cursor.Apply(new CourseRequest.Next(next.Id));

@@ -1,3 +1,5 @@
+using GossipLab.Teaching.Courses;
+
 namespace GossipLab.Web.Resources;
 
 /// <summary>Paths of pages and endpoints.</summary>
@@ -31,6 +33,9 @@ internal static class PageRoutes
     public const string SignIn = "/sign-in";
     public const string SignInWithAccount = "/sign-in/account";
     public const string ChoicesKey = "chose";
+
+    /// <summary>The query key for the number of a variation of a lesson step, from 1.</summary>
+    public const string VariationKey = "try";
     public const string WatchedLab = "/watch/{Id}";
     public const string StageHub = "/hub/stage";
 
@@ -87,11 +92,13 @@ internal static class PageRoutes
     /// <summary>Returns the path that shows a step of a lesson or story on another page than its own.</summary>
     /// <param name="page"><see cref="Present"/> or <see cref="Embed"/>.</param>
     /// <param name="slug">The slug of the lesson.</param>
-    /// <param name="index">The zero-based index of the step.</param>
-    /// <param name="choices">The nodes and optional steps that the reader chose; empty for the suggested ones.</param>
-    public static string LessonOn(string page, string slug, int index, string choices = "") =>
-        FormattableString.Invariant(
-            $"{page}?lesson={slug}&step={index + 1}{(choices is "" ? "" : $"&{ChoicesKey}={choices}")}");
+    /// <param name="position">The step, with the choices in a story or the variation in a lesson.</param>
+    public static string LessonOn(string page, string slug, CoursePosition position)
+    {
+        var choices = string.IsNullOrEmpty(position.Choices) ? "" : $"&{ChoicesKey}={position.Choices}";
+        var variation = position.Variation is { } index ? $"&{VariationKey}={index + 1}" : "";
+        return FormattableString.Invariant($"{page}?lesson={slug}&step={position.Step + 1}{choices}{variation}");
+    }
 
     /// <summary>Returns the path that opens a built-in scenario in a lab.</summary>
     public static string Scenario(string name) => $"{Lab}?s={name}";

@@ -2,8 +2,11 @@ using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Courses;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Recordings;
+using GossipLab.Web.Pages.Learn;
+using GossipLab.Web.Resources;
 
 namespace GossipLab.Tests.Services.Lessons;
 
@@ -19,6 +22,22 @@ public sealed class RecorderTests
         Assert.Equal("n3 answered no ping, so it is suspected.", recording.Parts[6].Result);
         Assert.Contains("kill n3", recording.Parts[6].Moments.Select(moment => moment.Label));
         Assert.All(recording.Parts, part => Assert.True(part.Frames[0] is { Scene: not null, Sentence: not null }));
+    }
+
+    [Fact]
+    public void The_variation_on_the_screen_is_also_in_its_recording_and_in_its_links()
+    {
+        var catalog = new LessonCatalog();
+        var lesson = catalog.Find("killed-is-not-frozen")!; // In the library.
+        var shown = new CoursePosition(0) { Choices = "", Variation = 0 };
+        var address = new Uri("http://localhost" + PageRoutes.LessonOn(PageRoutes.Embed, lesson.Slug, shown));
+
+        var parts = RecordingPlan.Of(lesson, shown: shown).Parts.Take(2).ToList();
+
+        Assert.Equal("A crash: 30 primaries", parts[0].Title);
+        Assert.Equal([30, 6], parts.Select(part => part.Scene.Scenario.Nodes));
+        Assert.Equal(shown, LessonLink.Read(address, catalog)?.Position);
+        Assert.Equal(shown with { Variation = null }, LessonLink.Read(new Uri($"{address}9"), catalog)?.Position);
     }
 
     [Theory]

@@ -29,8 +29,7 @@ public sealed class LessonPath(IReadOnlyDictionary<string, int[]> done)
         : PageRoutes.StoryStep(slide.Lesson.Slug, index, slide.Position.Choices ?? "");
 
     /// <summary>Returns the address of a slide on the presenter's page or on the embedded one.</summary>
-    public static string On(string page, Slide slide) =>
-        PageRoutes.LessonOn(page, slide.Lesson.Slug, slide.Index, slide.Position.Choices ?? "");
+    public static string On(string page, Slide slide) => PageRoutes.LessonOn(page, slide.Lesson.Slug, slide.Position);
 
     /// <summary>Returns the number of answered steps of a lesson.</summary>
     public int CountOf(Lesson lesson)

@@ -9,7 +9,7 @@ namespace GossipLab.Web.Pages.Learn;
 
 /// <summary>The step that an address names, for example <c>lesson=rumor&amp;step=2</c>.</summary>
 /// <param name="Lesson">The lesson or story.</param>
-/// <param name="Position">The step, and the choices in a story.</param>
+/// <param name="Position">The step, with the choices in a story or the variation in a lesson.</param>
 internal sealed record LessonLink(Lesson Lesson, CoursePosition Position)
 {
     /// <summary>Reads the lesson step from an address.</summary>
@@ -22,10 +22,14 @@ internal sealed record LessonLink(Lesson Lesson, CoursePosition Position)
             return null;
         }
 
-        var isNumber = int.TryParse(values.GetValueOrDefault(LinkKeys.Step), NumberStyles.None,
-            CultureInfo.InvariantCulture, out var step);
-        var index = isNumber ? Math.Clamp(step, 1, lesson.StepCount) - 1 : 0;
+        var index = Math.Clamp(NumberOf(values.GetValueOrDefault(LinkKeys.Step)), 1, lesson.StepCount) - 1;
+        var variation = NumberOf(values.GetValueOrDefault(PageRoutes.VariationKey));
+        var hasVariation = lesson.Story is null && variation > 0 && variation <= lesson.Steps[index].Variations.Count;
         var choices = values.GetValueOrDefault(PageRoutes.ChoicesKey).ToString();
-        return new LessonLink(lesson, new CoursePosition(index) { Choices = choices });
+        var position = new CoursePosition(index) { Choices = choices, Variation = hasVariation ? variation - 1 : null };
+        return new LessonLink(lesson, position);
     }
+
+    private static int NumberOf(string? text) =>
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 }
