@@ -87,6 +87,25 @@ public sealed class StepLayoutJourneys(BrowserFixture browser)
         await ExpectFoldAsync(visit, "story-terminal", isFolded);
     }
 
+    /// <summary>The browser reports a new size later than a check can read it, but before it paints.</summary>
+    [Fact]
+    public async Task The_texts_of_a_stage_that_has_just_shrunk_are_read_as_they_will_be_painted()
+    {
+        await using var visit = await browser.VisitAsync(new() { HasReducedMotion = true });
+        await visit.GoAsync("/learn/churn/1");
+        await visit.Page.Locator("[data-shown]").WaitForAsync();
+
+        var cut = await visit.Find("stage").EvaluateAsync<string[]>("""
+            stage => {
+              stage.style.maxHeight = `${stage.clientHeight - 100}px`;
+              const { bottom } = stage.getBoundingClientRect();
+              return stage.textBoxes().filter(box => box.bottom > bottom + 2).map(box => box.text);
+            }
+            """);
+
+        Assert.Empty(cut);
+    }
+
     [Fact]
     public async Task The_controls_of_the_home_page_are_large_enough_for_a_finger()
     {

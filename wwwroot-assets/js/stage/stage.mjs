@@ -151,6 +151,7 @@ class Stage {
 
   /** Draws the stage and returns all its texts with their edges in the window, CSS px. For tests. */
   textBoxes() {
+    this.#surface.remeasure();
     const origin = this.#root.getBoundingClientRect();
     const { dpr } = this.#picture;
     this.#renderer.invalidate();

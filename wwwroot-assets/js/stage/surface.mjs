@@ -43,6 +43,11 @@ export class Surface {
   /** The element that receives pointer events. */
   get top() { return this.#canvases[this.#canvases.length - 1]; }
 
+  /** Takes the present size of the element. The browser reports a new one only just before it paints. */
+  remeasure() {
+    if (this.#measure()) this.#onChange.onResize();
+  }
+
   dispose() {
     for (const stop of this.#watchers) stop();
     for (const canvas of this.#canvases) canvas.remove();
@@ -74,9 +79,7 @@ export class Surface {
   }
 
   #watch() {
-    const remeasure = () => {
-      if (this.#measure()) this.#onChange.onResize();
-    };
+    const remeasure = () => this.remeasure();
     const resize = new ResizeObserver(remeasure);
     resize.observe(this.#root);
     const seen = new IntersectionObserver(entries => {
