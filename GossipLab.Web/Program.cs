@@ -50,6 +50,7 @@ builder.Services.AddRazorComponents().AddInteractiveServerComponents(circuits =>
 builder.Services.AddScoped<CircuitHandler, OrderedCircuit>();
 builder.Services.AddSignalR().AddMessagePackProtocol();
 builder.Services.AddMudServices();
+builder.Services.AddScoped<LateDialogs>();
 builder.Services.AddScoped<ContentSecurity>();
 builder.Services.AddSingleton<AssetBundles>();
 builder.Services.AddSingleton(TimeProvider.System);

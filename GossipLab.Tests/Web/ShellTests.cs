@@ -1,8 +1,10 @@
 using Bunit;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.Features.Keyboard;
 using GossipLab.Web.Shell;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
+using MudBlazor;
 
 namespace GossipLab.Tests.Web;
 
@@ -22,6 +24,24 @@ public sealed class ShellTests : MudContext
 
         bar.WaitForAssertion(
             () => Assert.Equal(names, string.Join(", ", bar.FindAll("nav a").Select(link => link.TextContent))));
+    }
+
+    [Fact]
+    public async Task A_dialog_is_cancelled_only_after_its_page_has_gone()
+    {
+        var dialogs = Services.GetRequiredService<IDialogService>();
+        var late = new LateDialogs(dialogs);
+        late.AddLayout();
+        var provider = Render<MudDialogProvider>();
+        var shown = await provider.InvokeAsync(() => dialogs.ShowAsync<ShortcutDialog>());
+        Assert.False(shown.Result.IsCompleted);
+        provider.Instance.Dispose();
+        late.RemoveLayout();
+
+        var afterwards = await dialogs.ShowAsync<ShortcutDialog>();
+
+        Assert.True(afterwards.Result.IsCompleted);
+        Assert.True((await afterwards.Result)?.Canceled);
     }
 
     [Fact]

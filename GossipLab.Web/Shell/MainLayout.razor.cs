@@ -7,7 +7,7 @@ namespace GossipLab.Web.Shell;
 /// <summary>
 /// The layout of every page: the app bar, the menu on phones, and an error boundary around the content.
 /// </summary>
-public sealed partial class MainLayout(NavigationManager navigation)
+public sealed partial class MainLayout(NavigationManager navigation, LateDialogs lateDialogs) : IDisposable
 {
     internal const string ContentId = "content";
 
@@ -17,6 +17,10 @@ public sealed partial class MainLayout(NavigationManager navigation)
     private string? _currentPage;
     private ErrorBoundary? _boundary;
     private ElementReference _content;
+
+    public void Dispose() => lateDialogs.RemoveLayout();
+
+    protected override void OnInitialized() => lateDialogs.AddLayout();
 
     protected override void OnParametersSet()
     {

@@ -2,6 +2,7 @@ using Bunit;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
+using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
@@ -26,6 +27,19 @@ public sealed class LabScreenTests : MudContext
     {
         Services.AddSingleton(TimeProvider.System);
         Services.AddScoped<Visitor>();
+    }
+
+    [Fact]
+    public async Task Why_opens_no_dialog_on_a_page_to_which_the_visitor_has_gone_since()
+    {
+        await using var lab = LabRig.Open();
+        var provider = Render<MudDialogProvider>();
+        var visit = VisitOf(lab);
+        Services.GetRequiredService<NavigationManager>().NavigateTo("/glossary");
+
+        await provider.InvokeAsync(() => visit.WhyAsync(CauseQuestion.OfValue(new NodeId(0))));
+
+        Assert.Empty(provider.FindAll(".mud-dialog"));
     }
 
     [Fact]

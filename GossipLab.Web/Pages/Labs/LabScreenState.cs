@@ -140,7 +140,12 @@ public sealed class LabScreenState(
     public async Task WhyAsync(CauseQuestion question)
     {
         await lab.SendAsync(new Pause());
-        await WhyDialog.ShowAsync(Dialogs, lab, question, (scenario, at) => LabLinkWriter.Share(scenario, at));
+
+        // The pause waits for a running step, and the visitor may have gone to another page since.
+        if (navigation.CurrentPath() == _page)
+        {
+            await WhyDialog.ShowAsync(Dialogs, lab, question, (scenario, at) => LabLinkWriter.Share(scenario, at));
+        }
     }
 
     /// <summary>Explains a cell of the matrix.</summary>
