@@ -263,7 +263,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     private string WhyAlive(Instant at) => _startedAt switch
     {
         { } start when at > start => $"That took {Quantity.Of(at - start)}.",
-        not null => "The restart was too quick to be noticed.",
+        not null => "So far, no node suspects it.", // A probe that began before the restart can still fail.
         null when Has(Milestones.Refuted) => "The higher incarnation won.",
         null => "",
     };

@@ -22,7 +22,7 @@ internal sealed class CaptionJudge
     // Explanations and reports of the past, which no later state contradicts.
     private const string Timeless = @"Nobody is told about a crash|To the others this looks like a crash"
         + @"|It tells the others before it stops|No message crosses it|They reach only each other"
-        + @"|Lost messages stay lost|That took .*|The restart was too quick to be noticed|The higher incarnation won"
+        + @"|Lost messages stay lost|That took .*|The higher incarnation won"
         + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
         + @"|It can refute until a timer runs out|, and so on";
@@ -223,6 +223,7 @@ internal sealed class CaptionJudge
         }
 
         Add($"{Share} do(?:es)? not list {Node}", n => AreBelieving(n, state: null));
+        Add("So far, no node suspects it", _ => Up.All(node => Belief(node, _member) != MemberState.Suspect));
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
         Add("But it still runs", _ => Runs(_member));
         Add($"But {Node} is running", n => Runs(n[0]));
