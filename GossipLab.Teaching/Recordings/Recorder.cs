@@ -69,6 +69,7 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
         }
 
         var captions = new CaptionWriter();
+        var pausedCaptions = new CaptionWriter();
         var builder = new FrameBuilder();
         var frames = new List<RecordedFrame>();
         captions.Skip(run.Narrator);
@@ -79,12 +80,14 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
             var wall = FrameInterval * frames.Count;
             var scene = StageScene.Of(run, epoch);
             var sentence = captions.Sentence;
+            var pausedSentence = pausedCaptions.Sentence;
             captions.Update(run.Narrator, wall, isPaused: !player.IsPlaying);
+            pausedCaptions.Update(run.Narrator, wall, isPaused: true);
             var frame = Capture(run, builder, span) with
             {
                 Scene = scene.Equals(shown) ? null : SceneText.Of(scene),
-                Sentence = frames.Count > 0 && captions.Sentence.Text == sentence.Text
-                    ? null : PlainSentence.Of(captions.Sentence.With(run.Names)),
+                Sentence = ChangeOf(sentence, captions),
+                PausedSentence = ChangeOf(pausedSentence, pausedCaptions),
             };
             shown = scene;
             frames.Add(frame);
@@ -106,6 +109,10 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
         {
             ContinuesStep = part.ContinuesStep,
         };
+
+        PlainSentence? ChangeOf(StageSentence before, CaptionWriter writer) =>
+            frames.Count > 0 && writer.Sentence.Text == before.Text
+                ? null : PlainSentence.Of(writer.Sentence.With(run.Names));
     }
 
     private bool GoesOn(LabRun run) =>
@@ -151,4 +158,7 @@ public sealed record RecordedFrame(double Ms, ReadOnlyMemory<byte> Delta, ReadOn
 
     /// <summary>The sentence of the narrator; null if it has not changed.</summary>
     public PlainSentence? Sentence { get; init; }
+
+    /// <summary>The sentence about this very moment, for a pause or a jump; null if it has not changed.</summary>
+    public PlainSentence? PausedSentence { get; init; }
 }

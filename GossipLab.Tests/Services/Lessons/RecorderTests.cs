@@ -24,6 +24,20 @@ public sealed class RecorderTests
         Assert.All(recording.Parts, part => Assert.True(part.Frames[0] is { Scene: not null, Sentence: not null }));
     }
 
+    /// <summary>While time runs, a sentence may wait until the previous one has been read.</summary>
+    [Fact]
+    public void A_jump_to_a_moment_of_a_recording_shows_the_sentence_about_that_moment()
+    {
+        var lesson = new LessonCatalog().Find("refutation")!; // In the library.
+        var plan = RecordingPlan.Of(lesson, steps: [0], shown: new CoursePosition(0) { Variation = 0 });
+
+        var part = Assert.Single(new Recorder(() => false).Record(plan).Parts);
+
+        var moment = part.Moments.First(one => one.Label == "ping lost");
+        var shown = part.Frames.Take(moment.Frame + 1).Last(frame => frame.PausedSentence is not null).PausedSentence;
+        Assert.Contains(shown!.Lead, phrase => phrase.Text.Contains("gets no answer", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void The_variation_on_the_screen_is_also_in_its_recording_and_in_its_links()
     {

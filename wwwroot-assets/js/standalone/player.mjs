@@ -105,7 +105,7 @@ class Player {
     const { parts, keyPoint } = this.#recording;
     if (scene) this.#view.stage.push(Uint8Array.of(FrameKind.Scene, ...new TextEncoder().encode(scene)));
     this.#view.stage.push(toBytes(frame));
-    this.#view.say(this.#latest("sentence"));
+    this.#view.say(this.#latest(this.#timer ? "sentence" : "pausedSentence"));
     this.#slider.value = `${this.#index}`;
     this.#time.textContent = formatTime(this.#frame.ms);
     this.#slider.setAttribute("aria-valuetext", `${this.#time.textContent}. ${this.#view.sentence}`);
