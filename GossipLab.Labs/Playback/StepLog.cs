@@ -16,6 +16,9 @@ internal sealed class StepLog(LabRun run)
 
     private static readonly TimeSpan MaxStepLength = TimeSpan.FromHours(1);
 
+    // A settled cluster never changes again, and an hour would shrink its history to a point of the timeline.
+    private static readonly TimeSpan MaxWaitForChange = TimeSpan.FromMinutes(1);
+
     private readonly Stack<CompletedStep> _steps = new();
 
     private RunHistory History => run.History;
@@ -41,7 +44,7 @@ internal sealed class StepLog(LabRun run)
             StepKind.Event => new(Latest, () => run.Cluster.EventCount == events, Remember),
             StepKind.Round => new(Pacing.EndOfRound(from.At, Interval, InLockStep), static () => true, Remember),
             StepKind.Period => new(LatestProbeOf(prober), () => History.ProbesOf(prober) == probes, Remember),
-            _ => new(Latest, () => History.Changes == changes, Remember),
+            _ => new(run.Cluster.Now + MaxWaitForChange, () => History.Changes == changes, Remember),
         };
 
         void Remember()

@@ -11,6 +11,16 @@ namespace GossipLab.Tests.Services.Labs;
 public sealed class LabTests
 {
     [Fact]
+    public async Task The_step_to_the_next_change_gives_up_after_a_minute_in_a_settled_cluster()
+    {
+        await using var lab = await LabRig.OpenAtAsync(LabRig.Rumour(), Instant.FromMilliseconds(30_000));
+
+        await lab.SendAsync(new StepForward(StepKind.Belief));
+
+        Assert.Equal(90, lab.View.Now.Seconds);
+    }
+
+    [Fact]
     public async Task Two_labs_with_the_same_seed_have_equal_hashes_after_each_round()
     {
         await using var first = LabRig.Open();

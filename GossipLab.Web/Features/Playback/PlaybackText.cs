@@ -13,7 +13,7 @@ internal static class PlaybackText
     public const string EventHint = "Go to the next event (.)";
     public const string RoundHint = "Run until every running node has gossiped once more (r)";
     public const string PeriodHint = "Run until the selected node's next probe (p)";
-    public const string BeliefHint = "Run until a node changes its value or a belief (b)";
+    public const string BeliefHint = "Run until a node changes its value or a belief, for at most 1 minute (b)";
     public const string RunUntil = "Run until all informed";
     public const string RunUntilHint = "Run until every running node holds the newest value";
     public const string Cancel = "Stop";
