@@ -14,6 +14,9 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     // The end of a repeating run stays visible for this time.
     private static readonly TimeSpan RepeatPause = TimeSpan.FromSeconds(4);
 
+    // A stage that is scrolled out of view, or whose connection is blocked, never reports a first picture.
+    private static readonly TimeSpan MaxWaitForStage = TimeSpan.FromSeconds(8);
+
     private readonly LabHost _host;
     private readonly long _bornAt;
     private readonly bool _repeats;
@@ -27,6 +30,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     private TimeSpan _viewedAt;
     private TimeSpan _seenAt;
     private TimeSpan _movedAt;
+    private TimeSpan? _visibleSince;
     private string? _memoryError;
     private bool _isDirty = true;
 
@@ -112,6 +116,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
             NoteSeen();
         }
 
+        LimitWaitForStage();
         var isParked = IsParked;
         var wasActive = IsActive;
         var wasMoving = Player.IsMoving;
@@ -177,6 +182,22 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         Viewers.Restart();
         _captionWriter.Skip(Player.Run.Narrator);
         _isDirty = true;
+    }
+
+    // A tab that was opened in the background waits until somebody looks at it.
+    private void LimitWaitForStage()
+    {
+        if (!Player.WaitsForStage || !Subscribers.IsAnyVisible)
+        {
+            _visibleSince = null;
+            return;
+        }
+
+        _visibleSince ??= Wall;
+        if (Wall - _visibleSince >= MaxWaitForStage)
+        {
+            Player.StopWaitingForStage();
+        }
     }
 
     private FrameSpan Advance(TimeSpan wall, bool isParked)

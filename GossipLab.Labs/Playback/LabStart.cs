@@ -11,7 +11,7 @@ public sealed record LabStart
 
     /// <summary>
     /// Whether time waits until a stage shows the lab's first frame, so that nobody misses the start. It applies when
-    /// the lab is opened; a later run in the same lab does not wait again.
+    /// the lab is opened; a later run in the same lab does not wait again. A visible page waits at most 8 s.
     /// </summary>
     public bool WaitsForStage { get; init; }
 

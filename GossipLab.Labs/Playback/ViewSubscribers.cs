@@ -17,6 +17,11 @@ public sealed class ViewSubscribers
     public bool IsAnyConnected => Array.Exists(
         Volatile.Read(ref _subscriptions), subscription => subscription.Visitor is null or { IsConnected: true });
 
+    /// <summary>Whether any subscriber is connected and not in a hidden tab.</summary>
+    public bool IsAnyVisible => Array.Exists(
+        Volatile.Read(ref _subscriptions),
+        subscription => subscription.Visitor is null or { IsConnected: true, IsHidden: false });
+
     /// <summary>Adds a subscriber until the result is disposed.</summary>
     /// <param name="changed">Calls back when the view changed; completes when the page is drawn.</param>
     /// <param name="visitor">
