@@ -106,6 +106,9 @@ public sealed class LabPlayer
     /// <summary>Whether time waits until a stage shows the lab, or a request starts it.</summary>
     public bool WaitsForStage { get; private set; }
 
+    /// <inheritdoc cref="StepLog.Missed"/>
+    public MissedGoal? Missed => _steps.Missed;
+
     internal PlaybackState State { get; private set; } = new Paused();
 
     // The moment to which a request refers: during a jump, its destination.

@@ -76,6 +76,9 @@ public sealed record LabView : ClusterView
     /// <summary>Why the run cannot continue (no memory, or a closed lab), and what to do; null while it can.</summary>
     public string? Problem { get; init; }
 
+    /// <inheritdoc cref="StepLog.Missed"/>
+    public MissedGoal? Missed { get; init; }
+
     /// <summary>The trace hash of the run so far.</summary>
     public string TraceHash { get; init; } = "";
 

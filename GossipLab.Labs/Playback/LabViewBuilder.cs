@@ -39,6 +39,7 @@ public sealed class LabViewBuilder
             IsPlaying = player.IsPlaying,
             Scene = player.Scene,
             HasEnded = player.HasEnded,
+            Missed = player.Missed,
             IsManual = player.IsManual,
             Pace = player.Pace,
             CurrentSpeed = player.CurrentSpeed,

@@ -20,6 +20,12 @@ internal sealed class StepLog(LabRun run)
     private static readonly TimeSpan MaxWaitForChange = TimeSpan.FromMinutes(1);
 
     private readonly Stack<CompletedStep> _steps = new();
+    private (Branch Branch, RunPosition Position, MissedGoal Goal)? _missed;
+
+    /// <summary>What the step that led to the present position has not found; null if it has, or none did.</summary>
+    public MissedGoal? Missed =>
+        _missed is var (branch, position, goal) && branch == History.Branch && position == History.Position
+            ? goal : null;
 
     private RunHistory History => run.History;
 
@@ -44,7 +50,7 @@ internal sealed class StepLog(LabRun run)
             StepKind.Event => new(Latest, () => run.Cluster.EventCount == events, Remember),
             StepKind.Round => new(Pacing.EndOfRound(from.At, Interval, InLockStep), static () => true, Remember),
             StepKind.Period => new(LatestProbeOf(prober), () => History.ProbesOf(prober) == probes, Remember),
-            _ => new(run.Cluster.Now + MaxWaitForChange, () => History.Changes == changes, Remember),
+            _ => Search(new(StepGoal.Change, MaxWaitForChange), () => History.Changes == changes, Remember),
         };
 
         void Remember()
@@ -80,13 +86,28 @@ internal sealed class StepLog(LabRun run)
     }
 
     /// <summary>Returns the run until all running nodes know the newest value.</summary>
-    public Stepping UntilInformed() => new(Latest, () => !run.IsConverged, null) { IsRun = true };
+    public Stepping UntilInformed() =>
+        Search(new(StepGoal.Informed, MaxStepLength), () => !run.IsConverged) with { IsRun = true };
 
     /// <summary>Returns the run until a condition holds.</summary>
     public Stepping Until(Expression condition)
     {
         var evaluator = new Evaluator();
-        return new(Latest, () => !Holds(evaluator, condition), null) { IsRun = true };
+        return Search(new(StepGoal.Condition, MaxStepLength), () => !Holds(evaluator, condition)) with { IsRun = true };
+    }
+
+    // Returns a step that may not reach its goal, and notes that when it gives up.
+    private Stepping Search(MissedGoal miss, Func<bool> goesOn, Action? arrived = null)
+    {
+        var limit = run.Cluster.Now + miss.Waited;
+        return new Stepping(limit, goesOn, () =>
+        {
+            arrived?.Invoke();
+            if (run.Cluster.Now >= limit && goesOn())
+            {
+                _missed = (History.Branch, History.Position, miss);
+            }
+        });
     }
 
     private bool Holds(Evaluator evaluator, Expression condition)

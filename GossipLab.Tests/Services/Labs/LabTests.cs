@@ -18,6 +18,21 @@ public sealed class LabTests
         await lab.SendAsync(new StepForward(StepKind.Belief));
 
         Assert.Equal(90, lab.View.Now.Seconds);
+        Assert.Equal(new MissedGoal(StepGoal.Change, TimeSpan.FromMinutes(1)), lab.View.Missed);
+    }
+
+    [Fact]
+    public async Task A_run_to_a_goal_says_that_it_gave_up_only_until_something_happens()
+    {
+        await using var lab = LabRig.Open(LabRig.Rumour(nodes: 3) with { Commands = [] });
+        await lab.SendAsync(new RunUntilInformed());
+        Assert.Equal(new MissedGoal(StepGoal.Informed, TimeSpan.FromHours(1)), lab.View.Missed);
+
+        await lab.PostAsync(new SetValue(new NodeId(0), 7));
+        Assert.Null(lab.View.Missed);
+
+        await lab.SendAsync(new RunUntilInformed());
+        Assert.Null(lab.View.Missed);
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback;
 
 namespace GossipLab.Web.Features.Stage;
 
@@ -6,7 +7,6 @@ namespace GossipLab.Web.Features.Stage;
 internal static class CaptionText
 {
     public const string Quiet = "No change of values or beliefs right now.";
-
 
     public const string AttachQuiet = "No changes yet. What the nodes report appears here.";
 
@@ -28,6 +28,17 @@ internal static class CaptionText
     public static string Stopped(int missing) =>
         $"All have stopped sending it, so {Quantity.Of(missing, "node")} will never receive it.";
 
+    public static string Missed(MissedGoal missed)
+    {
+        var waited = Quantity.Of((int)missed.Waited.TotalMinutes, "minute");
+        return missed.Goal switch
+        {
+            StepGoal.Change => $"No value or belief has changed for {waited}.",
+            StepGoal.Informed => $"Stopped after {waited}: no new value has reached all nodes.",
+            _ => $"Stopped after {waited}: the condition is still not true.",
+        };
+    }
+
     public static string RealHeard(string heard, string running) => $"{heard} of {running} reporting";
 
     public static string RealUnknown(string count) => $"{count} unknown";
@@ -41,5 +52,6 @@ internal static class CaptionTestIds
     public const string Node = "caption-node";
     public const string SetValue = "caption-set-value";
     public const string StatusNote = "status-note";
+    public const string Missed = "caption-missed";
     public const string InformedCount = "informed-count";
 }
