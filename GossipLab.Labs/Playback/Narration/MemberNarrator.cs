@@ -89,7 +89,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     };
 
     /// <summary>Returns how many other nodes hold a belief about a member.</summary>
-    public static StateSentence Describe(IClusterFacts facts, MemberWords words, NodeId member, MemberState? spreading)
+    public static StateSentence Describe(
+        IClusterFacts facts, MemberWords words, NodeId member, MemberState? spreading, bool isRefuted = false)
     {
         var (counts, others) = Count(facts, member);
         var state = spreading is { } latest && counts[(int)latest] > 0 ? latest
@@ -104,6 +105,9 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         var detail = (state, facts.ProcessOf(member)) switch
         {
             (MemberState.Dead, ProcessState.Running) => $"But {member} is running.",
+
+            // Those that list it as alive include those that the accusation has yet to reach, so the count can fall.
+            (MemberState.Alive, _) when isRefuted && count < others => "Its refutation races the accusation.",
             _ when count < others && (spreading is not null || state != MemberState.Alive) =>
                 words.Of(state).Undecided ?? words.Undecided,
             (MemberState.Suspect, _) => words.SuspicionEnd,
@@ -113,7 +117,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         return new(new(lead, ToneOf(state), detail) { Node = member }, $"{member} {state} {detail}");
     }
 
-    public StateSentence Describe() => Describe(facts, words, member, IsOpen ? _spreading : null);
+    public StateSentence Describe() =>
+        Describe(facts, words, member, IsOpen ? _spreading : null, Has(Milestones.Refuted) && _startedAt is null);
 
     public MemberNarrator Copy() => (MemberNarrator)MemberwiseClone();
 

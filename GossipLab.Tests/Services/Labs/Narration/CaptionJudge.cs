@@ -228,6 +228,8 @@ internal sealed class CaptionJudge
         Add("But it still runs", _ => Runs(_member));
         Add($"But {Node} is running", n => Runs(n[0]));
         Add("Each node waits for its own timeout", _ => Up.Any(node => node != _member && ListsAsAlive(node, _member)));
+        Add("Its refutation races the accusation", _ => Times(RuleNames.Of(Rule.SelfRefuted), _member) > 0
+            && Up.Any(node => node != _member && !ListsAsAlive(node, _member)));
         Add("The others have not heard yet",
             _ => Up.Where(node => node != _member).DistinctBy(node => Belief(node, _member)).Count() > 1);
         Add($"No other node is known to list {Node}",
