@@ -29,7 +29,7 @@ steps:
       count:
         Seconds since suspected: now - first_about('Swim.Suspect.Accepted', n3)
         Believe n3 dead: burying(n3)
-    until: burying(n3) == running
+    until: burying(n3) > 0
     at_most: 120
     ask:
       kind: number
