@@ -104,8 +104,19 @@ public sealed class LessonAttempt
     /// <summary>
     /// The explanation of the misconception that leads to the prediction; null if there is none, and in a variation.
     /// </summary>
-    public string? Misconception => Prediction is { Values: [var given] } && Prediction != Answer
-        ? Misconceptions.FirstOrDefault(wrong => Math.Abs(wrong.Answer - given) < 1e-9).Text : null;
+    public string? Misconception
+    {
+        get
+        {
+            if (Prediction is not { Values: [var given] } || Prediction == Answer)
+            {
+                return null;
+            }
+
+            var reply = Misconceptions.FirstOrDefault(wrong => Math.Abs(wrong.Answer - given) < 1e-9).Text;
+            return reply is null ? null : LessonText.Reply(PredictionText, reply);
+        }
+    }
 
     /// <summary>The expected wrong answers with their explanations; none before the run, and in a variation.</summary>
     public IEnumerable<(double Answer, string Text)> Misconceptions

@@ -121,6 +121,8 @@ internal static class LessonText
 
     public static string Given(string answer) => $"Your answer: {answer}";
 
+    public static string Reply(string answer, string reply) => $"You said: {answer.TrimEnd('.')}. {reply}";
+
     public static string SeeInLab(string scenario) => $"In the lab: {scenario}";
 
     public static string SceneLabel(string name) => $"Run: {name}";
