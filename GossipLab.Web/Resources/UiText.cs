@@ -44,7 +44,7 @@ internal static class UiText
         public const string Document = "Protocol";
         public const string Hint = "Read this rule in the description of the protocol";
 
-        public static string Title(string node) => $"The rule that {node} just ran";
+        public static string Title(string node) => $"Latest rule, run by {node}";
     }
 
     public static class Labels
