@@ -7,7 +7,6 @@ using GossipLab.Simulation.Scenarios;
 using GossipLab.Web.Features.Curve;
 using GossipLab.Web.Features.Matrix;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Features.Why;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
@@ -22,6 +21,7 @@ public sealed class LabScreenState(
     : ClusterScreenState(lab, LayoutOf(link), dialogs, snackbar)
 {
     private readonly string _page = navigation.CurrentPath();
+    private readonly PageWhyDialog _why = new(dialogs, navigation);
     private Scenario? _presented;
     private string _presentAddress = "";
 
@@ -137,16 +137,7 @@ public sealed class LabScreenState(
     }
 
     /// <summary>Answers a question about the current simulated time. Pauses the run first.</summary>
-    public async Task WhyAsync(CauseQuestion question)
-    {
-        await lab.SendAsync(new Pause());
-
-        // The pause waits for a running step, and the visitor may have gone to another page since.
-        if (navigation.CurrentPath() == _page)
-        {
-            await WhyDialog.ShowAsync(Dialogs, lab, question, (scenario, at) => LabLinkWriter.Share(scenario, at));
-        }
-    }
+    public Task WhyAsync(CauseQuestion question) => _why.ShowAsync(lab, question);
 
     /// <summary>Explains a cell of the matrix.</summary>
     public Task WhyAsync(MatrixChoice choice) => WhyAsync(choice switch

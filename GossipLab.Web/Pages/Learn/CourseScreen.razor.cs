@@ -12,7 +12,6 @@ using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Stories;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Scenarios;
-using GossipLab.Web.Features.Why;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
@@ -202,8 +201,9 @@ public sealed partial class CourseScreen(
     {
         if (Question is { } question)
         {
+            var why = new PageWhyDialog(Dialogs, navigation);
             await SendAsync(new CourseRequest.Skip());
-            await WhyDialog.ShowAsync(Dialogs, Lab, question, (scenario, at) => LabLinkWriter.Share(scenario, at));
+            await why.ShowAsync(Lab, question);
         }
     }
 
