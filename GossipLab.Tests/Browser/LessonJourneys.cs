@@ -111,6 +111,25 @@ public sealed class LessonJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_variation_stays_after_a_reload_and_after_presenting_it()
+    {
+        await using var visit = await browser.VisitAsync();
+        var title = visit.Find("lesson").Locator("h1");
+        await visit.GoAsync("/learn/rumour/3");
+        await visit.Find("lesson-no-idea").ClickAsync();
+        await visit.SkipAsync();
+
+        await visit.Find("lesson-try-0").ClickAsync();
+        await visit.Page.WaitForURLAsync(address => address.EndsWith("/3?try=1", StringComparison.Ordinal));
+        await visit.Page.ReloadAsync();
+        await Expect(title).ToContainTextAsync("fan-out 1");
+
+        await visit.GoAsync("/present?lesson=rumour&step=3&try=1");
+        await Expect(visit.Find("present-leave")).ToHaveAttributeAsync("href", "/learn/rumour/3?try=1");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task A_curve_is_drawn_in_one_stroke_and_compared_with_the_runs()
     {
         await using var visit = await browser.VisitAsync(VisitOptions.Phone);

@@ -24,9 +24,17 @@ public sealed class LessonPath(IReadOnlyDictionary<string, int[]> done)
     }
 
     /// <summary>Returns the address of a step of the lesson or story of a slide, with the reader's choices.</summary>
-    public static string AddressOf(Slide slide, int index) => slide.Story is null
-        ? PageRoutes.Step(slide.Lesson.Slug, index)
-        : PageRoutes.StoryStep(slide.Lesson.Slug, index, slide.Position.Choices ?? "");
+    public static string AddressOf(Slide slide, int index)
+    {
+        if (slide.Story is not null)
+        {
+            return PageRoutes.StoryStep(slide.Lesson.Slug, index, slide.Position.Choices ?? "");
+        }
+
+        var step = PageRoutes.Step(slide.Lesson.Slug, index);
+        return index == slide.Index && slide.Position.Variation is { } variation
+            ? FormattableString.Invariant($"{step}?{PageRoutes.VariationKey}={variation + 1}") : step;
+    }
 
     /// <summary>Returns the address of a slide on the presenter's page or on the embedded one.</summary>
     public static string On(string page, Slide slide) => PageRoutes.LessonOn(page, slide.Lesson.Slug, slide.Position);

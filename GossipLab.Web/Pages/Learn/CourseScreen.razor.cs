@@ -43,7 +43,7 @@ public sealed partial class CourseScreen(
     private BeliefSnapshot? _beliefs;
     private IDisposable? _subscription;
     private string _path = "";
-    private string _written = "";
+    private (string Choices, int? Variation) _written;
 
     [Parameter, EditorRequired]
     public Lesson Lesson { get; set; } = null!;
@@ -64,10 +64,6 @@ public sealed partial class CourseScreen(
     [Parameter]
     public EventCallback<int> Finished { get; set; }
 
-    /// <inheritdoc cref="Course.Choices"/>
-    [SupplyParameterFromQuery(Name = PageRoutes.ChoicesKey)]
-    public string? Choices { get; set; }
-
     [Inject]
     private RealClusterDirectory Clusters { get; set; } = null!;
 
@@ -77,7 +73,11 @@ public sealed partial class CourseScreen(
     [Inject]
     private IJSRuntime Js { get; set; } = null!;
 
-    private string Chosen => _player?.Slide.Position.Choices ?? Choices ?? "";
+    // A shared lab repeats the step's own run, so it cannot show a variation.
+    private CoursePosition Linked =>
+        Lab.IsShared ? new CoursePosition(Index) : LessonLink.PositionIn(new Uri(navigation.Uri), Lesson, Index);
+
+    private string Chosen => (_player?.Slide.Position ?? Linked).Choices ?? "";
 
     private bool MayStartProcesses => Lesson.Story is not null && visitor.IsTeacher && Clusters.Limits.MaxClusters > 0;
 
@@ -103,10 +103,11 @@ public sealed partial class CourseScreen(
     protected override async Task OnParametersSetAsync()
     {
         _path = navigation.CurrentPath();
-        _written = Choices ?? "";
+        var linked = Linked;
+        _written = (linked.Choices ?? "", linked.Variation);
         if (_player.Slide.Index != Index)
         {
-            await SendAsync(new CourseRequest.GoTo(new CoursePosition(Index)));
+            await SendAsync(new CourseRequest.GoTo(linked with { Choices = null }));
         }
     }
 
@@ -137,7 +138,7 @@ public sealed partial class CourseScreen(
     {
         var previous = _real;
         var options = new LessonOptions { OtherSeeds = (catalog, watch), ShowsOneRun = Lab.IsShared };
-        var position = new CoursePosition(Index) { Choices = Chosen };
+        var position = Linked with { Choices = Chosen };
         _real = isReal ? new RealStory(Lesson, Clusters, visitor, time) : null;
         _player = new CoursePlayer(_real ?? Course.Of(Lesson, options), Lab, position) { SceneClock = time };
         _subscription?.Dispose();
@@ -171,16 +172,21 @@ public sealed partial class CourseScreen(
         }
     }
 
-    // The address keeps the reader's choices, so that a reload or a copy of it shows the same run.
+    // The address keeps the reader's choices and variation, so that a reload or a copy of it shows the same run.
     private void WriteAddress()
     {
-        if (Chosen == _written)
+        var variation = _player.Slide.Position.Variation;
+        if ((Chosen, variation) == _written)
         {
             return;
         }
 
-        _written = Chosen;
-        var address = navigation.GetUriWithQueryParameter(PageRoutes.ChoicesKey, Chosen is "" ? null : Chosen);
+        _written = (Chosen, variation);
+        var address = navigation.GetUriWithQueryParameters(new Dictionary<string, object?>
+        {
+            [PageRoutes.ChoicesKey] = Chosen is "" ? null : Chosen,
+            [PageRoutes.VariationKey] = variation + 1,
+        });
         navigation.NavigateFromAsync(Js, _path, address, replace: true).Observe();
     }
 

@@ -23,11 +23,20 @@ internal sealed record LessonLink(Lesson Lesson, CoursePosition Position)
         }
 
         var index = Math.Clamp(NumberOf(values.GetValueOrDefault(LinkKeys.Step)), 1, lesson.StepCount) - 1;
+        return new LessonLink(lesson, PositionIn(address, lesson, index));
+    }
+
+    /// <summary>Returns a step with the choices or the variation of an address. An unknown variation is none.</summary>
+    /// <param name="address">The address.</param>
+    /// <param name="lesson">The lesson or story.</param>
+    /// <param name="index">The index of an existing step, from 0.</param>
+    public static CoursePosition PositionIn(Uri address, Lesson lesson, int index)
+    {
+        var values = QueryHelpers.ParseQuery(address.Query);
         var variation = NumberOf(values.GetValueOrDefault(PageRoutes.VariationKey));
         var hasVariation = lesson.Story is null && variation > 0 && variation <= lesson.Steps[index].Variations.Count;
         var choices = values.GetValueOrDefault(PageRoutes.ChoicesKey).ToString();
-        var position = new CoursePosition(index) { Choices = choices, Variation = hasVariation ? variation - 1 : null };
-        return new LessonLink(lesson, position);
+        return new CoursePosition(index) { Choices = choices, Variation = hasVariation ? variation - 1 : null };
     }
 
     private static int NumberOf(string? text) =>
