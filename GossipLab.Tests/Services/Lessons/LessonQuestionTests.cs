@@ -68,6 +68,17 @@ public sealed class LessonQuestionTests
     }
 
     [Fact]
+    public void The_reply_to_an_expected_wrong_answer_names_that_answer()
+    {
+        var step = Catalog.Find("refutation")!.Steps[0];
+        var attempt = new LessonAttempt(step, step.Scenario);
+
+        attempt.Play(new LessonAnswer(4));
+
+        Assert.StartsWith("You said: 4 seconds. That leaves out", attempt.Misconception, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_range_that_contains_all_runs_says_so()
     {
         var attempt = Answered("rumour", 2, null);
