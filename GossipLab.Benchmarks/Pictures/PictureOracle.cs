@@ -87,7 +87,7 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
         var store = cluster.Node(id).Store;
         return cluster.Condition(id) switch
         {
-            { HasLeft: true } => "left",
+            { IsUp: false, HasLeft: true } => "left",
             { IsUp: false } => "killed",
             { IsPaused: true } => "paused",
             _ when cluster.Census.SlotOf(store) is > 0 and var slot => $"value {slot}",
@@ -99,7 +99,7 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
     {
         var condition = run.Cluster.Condition(id);
         var store = run.Cluster.Node(id).Store;
-        if (!condition.IsUp || condition.HasLeft || (run.Options.Protocol is not null && !store.IsWritten))
+        if (!condition.IsUp || (run.Options.Protocol is not null && !store.IsWritten))
         {
             return "";
         }

@@ -128,14 +128,11 @@ public readonly record struct NodeMark(
     private static byte BadgesOf(LabRun run, NodeId id, in NodeCondition condition, NodeId? lens, int? cue)
     {
         var badges = 0;
-        if (condition is { IsUp: false, HasLeft: false })
-        {
-            badges |= Down;
-        }
 
-        if (condition.HasLeft)
+        // A node that is leaving still runs, holds its value, and counts in the caption.
+        if (!condition.IsUp)
         {
-            badges |= HasLeft;
+            badges |= condition.HasLeft ? HasLeft : Down;
         }
 
         if (condition.IsPaused)
