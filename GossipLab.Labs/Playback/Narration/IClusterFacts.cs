@@ -50,4 +50,9 @@ public interface IClusterFacts
 
     /// <summary>Returns what a node believes about a member; null if its process does not exist.</summary>
     ObservedBelief? BeliefOf(NodeId observer, NodeId member);
+
+    /// <summary>
+    /// Returns the incarnation with which a node lists a member; null if it is unknown, or does not order beliefs.
+    /// </summary>
+    long? IncarnationOf(NodeId observer, NodeId member) => null;
 }

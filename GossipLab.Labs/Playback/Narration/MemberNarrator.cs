@@ -96,9 +96,11 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         var state = spreading is { } latest && counts[(int)latest] > 0 ? latest
             : (MemberState)Math.Max(0, Array.FindLastIndex(counts, count => count > 0));
         var count = counts[(int)state];
+        var dissent = new Dissent(facts, member, state);
         if (count == 0)
         {
-            var nobody = new StageSentence($"No other node is known to list {member}.", Tone.Plain) { Node = member };
+            var lists = dissent.IsUnlisted ? "lists" : "is known to list";
+            var nobody = new StageSentence($"No other node {lists} {member}.", Tone.Plain) { Node = member };
             return new StateSentence(nobody, nobody.Text);
         }
 
@@ -107,10 +109,12 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             (MemberState.Dead, ProcessState.Running) => $"But {member} is running.",
 
             // Those that list it as alive include those that the accusation has yet to reach, so the count can fall.
-            (MemberState.Alive, _) when isRefuted && count < others => "Its refutation races the accusation.",
-            _ when count < others && (spreading is not null || state != MemberState.Alive) =>
+            (MemberState.Alive, _) when isRefuted && dissent is { IsBehind: true, IsUnlisted: false } =>
+                "Its refutation races the accusation.",
+            _ when dissent.IsBehind && (spreading is not null || state != MemberState.Alive) =>
                 words.Of(state).Undecided ?? words.Undecided,
-            (MemberState.Suspect, _) => words.SuspicionEnd,
+            _ when dissent.IsUnlisted => "The others do not list it.",
+            (MemberState.Suspect, _) when count == others => words.SuspicionEnd,
             _ => "",
         };
         var lead = $"{Share(count, others)} {words.Of(state).Verb(count, member.ToString())}.";

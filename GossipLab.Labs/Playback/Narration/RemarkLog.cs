@@ -93,7 +93,7 @@ public sealed class RemarkLog
             return null;
         }
 
-        var parts = rule.Describe(stamp, what).Split(": ", 2);
+        var parts = Capitalize(rule.Describe(stamp, what)).Split(": ", 2);
         var sentence = parts is [var lead, var detail]
             ? new StageSentence($"{lead}:", tone, $"{detail}.")
             : new StageSentence($"{parts[0]}.", tone);
@@ -185,6 +185,10 @@ public sealed class RemarkLog
         IsAtRemark = false;
         ChangedAt = at;
     }
+
+    // The name of a node stays as it is.
+    private static string Capitalize(string text) =>
+        text is [] or ['n', >= '0' and <= '9', ..] ? text : $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
     private bool AwaitsRuleOf(NodeId node)
     {

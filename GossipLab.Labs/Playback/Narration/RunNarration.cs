@@ -96,6 +96,11 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public ObservedBelief? BeliefOf(NodeId observer, NodeId member) => Cluster.Condition(observer).IsUp
         ? ObservedBeliefs.Of(MemberBeliefs.StateOf(Cluster.Node(observer), member)) : null;
 
+    /// <inheritdoc/>
+    public long? IncarnationOf(NodeId observer, NodeId member) =>
+        Cluster.Node(observer) is { Swim: not null, Detector: { } detector } && detector.TryFind(member, out var entry)
+            ? entry.Incarnation.Number : null;
+
     /// <summary>Returns whether an update would change a belief of a node, or make it refute.</summary>
     public bool IsNewTo(NodeId receiver, in MemberUpdate update) => Cluster.Node(receiver) is var node
         && (node.Swim is null || PayloadItem.Compare(node, update).Effect is UpdateEffect.New or UpdateEffect.Refuted);

@@ -25,13 +25,14 @@ internal sealed class CaptionJudge
         + @"|Lost messages stay lost|That took .*|The higher incarnation won"
         + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
-        + @"|It can refute until a timer runs out|, and so on";
+        + @"|, and so on";
 
     private readonly LabRun _run;
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _claims = [];
 
-    // The member of the last claim, for "it".
+    // The member and the belief of the last claim, for "it" and "the others".
     private int _member;
+    private MemberState? _state;
 
     public CaptionJudge(LabRun run)
     {
@@ -50,9 +51,9 @@ internal sealed class CaptionJudge
 
     private IEnumerable<int> Up => Enumerable.Range(0, Cluster.NodeCount).Where(node => Process(node).IsUp);
 
-    private IEnumerable<int> Members => Up.Where(node => !Process(node).HasLeft);
+    private IEnumerable<int> Dissenters => Up.Where(node => node != _member && Belief(node, _member) != _state);
 
-    private long Newest => Members.Select(GenerationOf).DefaultIfEmpty().Max();
+    private long Newest => Up.Select(GenerationOf).DefaultIfEmpty().Max();
 
     /// <summary>Returns the words of a caption that are false now, or unknown; null if all are true.</summary>
     public string? FindFalse(string caption)
@@ -155,18 +156,18 @@ internal sealed class CaptionJudge
     {
         Add($"The cluster has {Count} nodes?", n => n[0] == Cluster.NodeCount);
         Add($"{Share} (?:nodes? )?(?:has|have) {Count}",
-            n => IsShare(n[..^1], Holders(n[^1]), Members.Count()));
+            n => IsShare(n[..^1], Holders(n[^1]), Up.Count()));
         Add($"{Count} (?:nodes? )?(?:has|have) (?:the value )?{Count} from {Node}",
-            n => Members.Count(node => ValueOf(node) == n[1] && StoredAt(node).Writer.Index == n[2]) == n[0]);
+            n => Up.Count(node => ValueOf(node) == n[1] && StoredAt(node).Writer.Index == n[2]) == n[0]);
         Add($"{Count} (?:nodes? )?(?:has|have) (?:the value )?{Count}", n => Holders(n[1]) == n[0]);
         Add($"(?:The generation rises to|(?:Both|All) get generation|They share generation) {Count}",
             n => Newest == n[0]);
-        Add("Most messages are redundant now", _ => !_run.IsPushMode || Members.Any(IsPushing));
-        Add("They have all stopped pushing it", _ => !Members.Any(IsPushing));
+        Add("Most messages are redundant now", _ => !_run.IsPushMode || Up.Any(IsPushing));
+        Add("They have all stopped pushing it", _ => !Up.Any(IsPushing));
         Add($"(?:It|One) gets generation {Count}, but a newer one exists", n => Newest > n[0]);
         Add($"It won the tie-break, and {Count} is lost", n => Holders(n[0]) == 0);
         Add("The generations are equal, so this stays until the next set",
-            _ => Members.All(node => GenerationOf(node) == Newest));
+            _ => Up.All(node => GenerationOf(node) == Newest));
         Add($"{Node} refuses {Count}: its own value has generation {Count}, too",
             n => ValueOf(n[0]) != n[1] && GenerationOf(n[0]) == n[2]);
         Add($@"{Node} takes {Count}: the generations are equal, and \d+ wins the tie-break",
@@ -195,6 +196,7 @@ internal sealed class CaptionJudge
         AddBelief($@"{Node} counts a majority against {Node} and flags it as ""fail""", MemberState.Dead);
         Add($"{Node} answers again: {Node} keeps the flag until it is two node timeouts old",
             n => Runs(n[0]) && Belief(n[1], n[0]) == MemberState.Dead);
+        AddBelief($@"{Node} flags {Node} as ""fail"" because n\d+ says so", MemberState.Dead);
         Add($"CLUSTERDOWN: {Node} refuses writes", n => RefusesWrites(n[0]));
         Add($"{Node} accepts writes again", n => !RefusesWrites(n[0]));
 
@@ -202,9 +204,12 @@ internal sealed class CaptionJudge
         Add($"{Node} believes what the gossip of {Node} says about {Node}",
             n => Belief(n[0], n[2]) == Belief(n[1], n[2]));
         Add($"Split-brain resolver: {Node} downs {Node} for good", n => n[0] == n[1] || !ListsAsAlive(n[0], n[1]));
+        AddBelief($"The leader {Node} moves {Node} to Up", MemberState.Alive);
+        Add($"The leader {Node} removes {Node}", n => !ListsAsAlive(n[0], n[1]));
         Add($"{Node} is no longer a member: it shuts down", n => !Process(n[0]).IsUp);
 
         AddBelief($"{Node} sees no new version of {Node} for too long and marks it DOWN", MemberState.Dead);
+        AddBelief($"{Node} learns that {Node} was decommissioned", MemberState.Left);
         Add($"{Node} notices that it was paused: it marks nobody DOWN for 5 s",
             n => Runs(n[0]) && Up.All(other => other == n[0] || ListsAsAlive(n[0], other)));
     }
@@ -225,20 +230,46 @@ internal sealed class CaptionJudge
         Add($"{Share} do(?:es)? not list {Node}", n => AreBelieving(n, state: null));
         Add("So far, no node suspects it", _ => Up.All(node => Belief(node, _member) != MemberState.Suspect));
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
+        Add("Without a refutation, it will be declared dead", _ => _state == MemberState.Suspect);
         Add("But it still runs", _ => Runs(_member));
         Add($"But {Node} is running", n => Runs(n[0]));
         Add("Each node waits for its own timeout", _ => Up.Any(node => node != _member && ListsAsAlive(node, _member)));
         Add("Its refutation races the accusation", _ => Times(RuleNames.Of(Rule.SelfRefuted), _member) > 0
             && Up.Any(node => node != _member && !ListsAsAlive(node, _member)));
-        Add("The others have not heard yet",
-            _ => Up.Where(node => node != _member).DistinctBy(node => Belief(node, _member)).Count() > 1);
-        Add($"No other node is known to list {Node}",
+        Add("The others have not heard yet", _ => Dissenters.Any() && Dissenters.All(HasOlderNews));
+        Add("The others do not list it",
+            _ => Dissenters.Any() && Dissenters.All(node => Belief(node, _member) is null));
+        Add($"No other node (?:is known to list|lists) {Node}",
             n => Up.All(node => node == n[0] || Belief(node, n[0]) is null));
+    }
+
+    // A node that has removed a dead member has heard of its death, and one with a higher incarnation knows more.
+    private bool HasOlderNews(int node)
+    {
+        if (Belief(node, _member) is not { } belief)
+        {
+            return _state == MemberState.Alive;
+        }
+
+        if (Cluster.Protocol is not null)
+        {
+            return _state == MemberState.Alive || belief < _state;
+        }
+
+        return Up.Any(other => other != _member && Belief(other, _member) == _state
+            && EntryOf(other).CompareTo(EntryOf(node)) > 0);
+    }
+
+    private (long Incarnation, MemberState State) EntryOf(int observer)
+    {
+        Assert.True(Cluster.Node(new NodeId(observer)).Detector!.TryFind(new NodeId(_member), out var entry));
+        return (entry.Incarnation.Number, entry.State);
     }
 
     private bool AreBelieving(int[] numbers, MemberState? state)
     {
         _member = numbers[^1];
+        _state = state;
         var others = Up.Where(node => node != _member).ToList();
         return IsShare(numbers[..^1], others.Count(node => Belief(node, _member) == state), others.Count);
     }
@@ -258,7 +289,7 @@ internal sealed class CaptionJudge
 
     // Of the newest generation. A node may keep several values of it.
     private int Holders(long value) => Newest == 0
-        ? Members.Count(node => ValueOf(node) == value)
+        ? Up.Count(node => ValueOf(node) == value)
         : Cluster.Census.Values.Where(held => held.Value == value).Sum(held => held.Holders);
 
     private bool IsWriting(int node) => Times("Value.Quorum.Asked", node)

@@ -1,6 +1,9 @@
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Detectors;
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Scenarios;
@@ -19,7 +22,15 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
     private static readonly TimeSpan MaxStepTime = TimeSpan.FromSeconds(90);
     private static readonly LessonCatalog Catalog = new();
 
+    private static readonly MembershipKind[] Kinds =
+    [
+        MembershipKind.Swim, ComparedDetector.Redis15.Node.MembershipKind, ComparedDetector.Akka.Node.MembershipKind,
+        ComparedDetector.Cassandra.Node.MembershipKind,
+    ];
+
     public static TheoryData<string> Courses => [.. Catalog.Stories.Concat(Catalog.All).Select(course => course.Slug)];
+
+    public static TheoryData<string> Protocols => [.. Kinds.Select(kind => kind.Name)];
 
     public static TheoryData<string, double> RunsAndSpeeds => new MatrixTheoryData<string, double>(
         ["simultaneous-sets", "false-suspicion", "stall-false-death", "partition-heal", "slow-node"], [1, 16, 100]);
@@ -42,6 +53,11 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
     [Fact]
     public void The_actions_of_a_visitor_in_any_order_show_true_captions() =>
         Faults.AssertNone(Enumerable.Range(1, 40).SelectMany(FalseCaptionsOf));
+
+    [Theory]
+    [MemberData(nameof(Protocols))]
+    public void A_run_that_is_paused_at_any_moment_shows_a_true_caption(string protocol) =>
+        Faults.AssertNone(Enumerable.Range(101, 40).SelectMany(seed => FalsePausedCaptionsOf(protocol, seed)));
 
     /// <summary>Views are fewer than frames. Only a running count may wait for the next one.</summary>
     [Theory]
@@ -67,6 +83,18 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         Faults.AssertNone(faults);
     }
 
+    [Theory]
+    [InlineData(61_000, "14 of 31 believe that n3 is dead. The others do not list it.")]
+    [InlineData(62_000, "No other node lists n3.")]
+    public async Task Nodes_that_have_removed_a_dead_member_are_not_called_uninformed(int timeMs, string caption)
+    {
+        var crash = ScenarioLibrary.Find("crash-detection")!.Scenario; // It exists.
+
+        await using var lab = await LabRig.OpenAtAsync(crash, Instant.FromMilliseconds(timeMs));
+
+        Assert.Equal(caption, lab.View.Sentence.Text);
+    }
+
     private static IEnumerable<string> FalseCaptionsOf(int seed)
     {
         var player = new LabPlayer(RandomVisit(seed), new LabStart());
@@ -78,7 +106,32 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
                select $"seed {seed}, {player.Run.Cluster.Now.Seconds} s: {text} [false: {words}]";
     }
 
-    private static Scene RandomVisit(int seed)
+    // Nodes also leave and join here, and some visitors stay with one member.
+    private static IEnumerable<string> FalsePausedCaptionsOf(string protocol, int seed)
+    {
+        var visit = RandomVisit(seed, kindsOfActions: 9);
+        var node = visit.Scenario.Node with { MembershipKind = Kinds.Single(kind => kind.Name == protocol) };
+        var scene = visit with
+        {
+            Scenario = visit.Scenario with { Node = node },
+            Subject = seed % 4 == 0 ? StageSubject.Of(new NodeId(1)) : null,
+        };
+        var run = new LabPlayer(scene, LabStart.Paused).Run;
+        var judge = new CaptionJudge(run);
+        var captions = new CaptionWriter();
+        var reported = new HashSet<string>();
+        for (var at = Instant.Zero; at < scene.End; at += 2 * Tick)
+        {
+            run.RunWhile(at, static () => true);
+            captions.Update(run.Narrator, TimeSpan.Zero, isPaused: true);
+            if (judge.FindFalse(captions.Sentence.Text) is { } words && reported.Add(words))
+            {
+                yield return $"seed {seed}, {at.Seconds} s: {captions.Sentence.Text} [false: {words}]";
+            }
+        }
+    }
+
+    private static Scene RandomVisit(int seed, int kindsOfActions = 7)
     {
         int[] gapsMs = [0, 50, 400, 2_000, 6_000, 15_000, 45_000];
         var rng = new KeyedRandom((ulong)seed, 0).Draw(DrawPurpose.Scenario, Instant.Zero);
@@ -89,7 +142,7 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         {
             at += TimeSpan.FromMilliseconds(gapsMs[rng.Below(gapsMs.Length)]);
             var node = new NodeId(rng.Below(nodes));
-            commands.Add(new TimedCommand(at, rng.Below(7) switch
+            commands.Add(new TimedCommand(at, rng.Below(kindsOfActions) switch
             {
                 0 => new SetValue(node, commands.Count),
                 1 => new KillNode(node),
@@ -97,7 +150,9 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
                 3 => new PauseNode(node, Duration: null),
                 4 => new ResumeNode(node),
                 5 => new CreatePartition("wall", [node]),
-                _ => new RemovePartition("wall"),
+                6 => new RemovePartition("wall"),
+                7 => new LeaveNode(node),
+                _ => new AddNode(node),
             }));
         }
 

@@ -1,0 +1,52 @@
+using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+
+namespace GossipLab.Labs.Playback.Narration;
+
+/// <summary>The nodes that do not share a belief about a member, and what can truly be said about all of them.</summary>
+internal sealed class Dissent
+{
+    private readonly ObservedBelief _belief;
+    private readonly List<Entry> _believers = [];
+    private readonly List<Entry> _others = [];
+
+    /// <summary>Reads the present beliefs of all running nodes except the member.</summary>
+    public Dissent(IClusterFacts facts, NodeId member, MemberState belief)
+    {
+        _belief = ObservedBeliefs.Of(belief);
+        for (var index = 0; index < facts.NodeCount; index++)
+        {
+            var observer = new NodeId(index);
+            if (observer != member && facts.BeliefOf(observer, member) is { } held)
+            {
+                var side = held == _belief ? _believers : _others;
+                side.Add(new Entry(held, facts.IncarnationOf(observer, member)));
+            }
+        }
+    }
+
+    /// <summary>Whether there are such nodes, and none of them lists the member.</summary>
+    public bool IsUnlisted => _others.Count > 0 && _others.TrueForAll(other => other.Belief == ObservedBelief.Absent);
+
+    /// <summary>Whether there are such nodes, and the belief would be news to each of them.</summary>
+    public bool IsBehind
+    {
+        get
+        {
+            var newest = _believers.Max(believer => believer.Incarnation);
+            return _others.Count > 0 && _others.TrueForAll(other => IsNewsTo(other, newest));
+        }
+    }
+
+    // A node that does not list a failed member may have removed it, long after it heard of the failure.
+    private bool IsNewsTo(Entry other, long? newest) => other switch
+    {
+        { Belief: ObservedBelief.Unknown } => false,
+        { Belief: ObservedBelief.Absent } => _belief == ObservedBelief.Alive,
+        { Incarnation: null } => _belief == ObservedBelief.Alive || other.Belief < _belief,
+        _ when other.Incarnation == newest => other.Belief < _belief,
+        _ => other.Incarnation < newest,
+    };
+
+    private readonly record struct Entry(ObservedBelief Belief, long? Incarnation);
+}
