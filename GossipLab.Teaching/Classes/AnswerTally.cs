@@ -40,21 +40,30 @@ public sealed class AnswerTally
 
     /// <summary>Returns the chart.</summary>
     /// <param name="right">The answer of the run; null while it is hidden.</param>
-    public AnswerChart ToChart(IReadOnlyList<double>? right)
+    /// <param name="isCorrect">Returns whether a student with an answer is told that it is correct.</param>
+    public AnswerChart ToChart(IReadOnlyList<double>? right, Func<IReadOnlyList<double>, bool> isCorrect)
     {
+        var accepted = right is null ? [] : FindAccepted(isCorrect);
         var places = _rounds.Select(round => round.Select(Place).OfType<BarPlace>().ToList()).ToList();
         var ofRight = right is null ? null : Place(right);
         var labels = EmptyBars().Concat(places.SelectMany(round => round)).Append(ofRight).OfType<BarPlace>()
             .OrderBy(place => place.Order).Select(place => place.Label).Distinct();
         var bars = labels.Select(label => new AnswerBar(
-            label, [.. places.Select(round => round.Count(place => place.Label == label))], label == ofRight?.Label));
+            label, [.. places.Select(round => round.Count(place => place.Label == label))], label == ofRight?.Label)
+        {
+            IsAccepted = accepted.Contains(label),
+        });
         var isCurve = _question.Kind == AnswerKind.Curve;
         return new AnswerChart([.. bars], [.. _rounds.Select(round => round.Count)])
         {
             Middle = isCurve ? MiddleOf([.. _rounds[^1].Where(values => values.Count > 0)]) : [],
             Run = isCurve ? right ?? [] : [],
+            Correct = right is null ? [] : [.. _rounds.Select(round => round.Count(isCorrect))],
         };
     }
+
+    private List<string?> FindAccepted(Func<IReadOnlyList<double>, bool> isCorrect) =>
+        [.. _all.GroupBy(BarOf).Where(bar => bar.All(isCorrect)).Select(bar => bar.Key)];
 
     // Options and ranges that nobody chose are a part of the picture.
     private IEnumerable<BarPlace?> EmptyBars()
@@ -124,7 +133,14 @@ public sealed record AnswerChart(IReadOnlyList<AnswerBar> Bars, IReadOnlyList<in
 
     /// <summary>The curve of the run; empty while it is hidden.</summary>
     public IReadOnlyList<double> Run { get; init; } = [];
+
+    /// <summary>Number of answers in each round that count as correct; empty while the run is hidden.</summary>
+    public IReadOnlyList<int> Correct { get; init; } = [];
 }
 
 /// <summary>A group of answers, their number in each round, and whether the answer of the run belongs to it.</summary>
-public sealed record AnswerBar(string Label, IReadOnlyList<int> Counts, bool IsRight);
+public sealed record AnswerBar(string Label, IReadOnlyList<int> Counts, bool IsRight)
+{
+    /// <summary>Whether it has answers and all count as correct, as an estimate near that of the run does.</summary>
+    public bool IsAccepted { get; init; }
+}

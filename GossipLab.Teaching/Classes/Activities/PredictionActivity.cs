@@ -167,7 +167,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cou
         {
             Phase = Poll.Phase,
             Question = question,
-            Chart = _tally?.ToChart(isOver ? Attempt.Answer?.Values : null),
+            Chart = _tally?.ToChart(isOver ? Attempt.Answer?.Values : null, IsCorrect),
             Facts = !isOver || question.Kind == AnswerKind.Curve ? [] :
             [
                 new(LessonText.ThisRun, slide.Answer),
@@ -201,6 +201,8 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cou
             seat.IsStale = true;
         }
     }
+
+    private bool IsCorrect(IReadOnlyList<double> values) => VerdictOf(values).Mark == "right";
 
     private GivenVerdict VerdictOf(IReadOnlyList<double> values)
     {

@@ -33,6 +33,20 @@ public sealed class AnswerTallyTests
     }
 
     [Fact]
+    public void An_estimate_that_counts_as_correct_is_marked_but_only_after_the_run()
+    {
+        var tally = new AnswerTally(Question(AnswerKind.Number), [[[4], [4.8], [4.8], []]]);
+
+        var before = tally.ToChart(right: null, values => values is [4.8]);
+        var after = tally.ToChart([4.82], values => values is [4.8]);
+
+        Assert.DoesNotContain(before.Bars, bar => bar.IsAccepted);
+        Assert.Empty(before.Correct);
+        Assert.Equal("4.8", Assert.Single(after.Bars, bar => bar.IsAccepted).Label);
+        Assert.Equal([2], after.Correct);
+    }
+
+    [Fact]
     public void Phones_get_the_middle_half_of_the_curves()
     {
         var chart = Tally(AnswerKind.Curve, [[0, 0, 9], [1, 2, 9], [2, 4, 9], [3, 6, 9], [9, 9, 9], []]);
@@ -63,5 +77,5 @@ public sealed class AnswerTallyTests
     private static ClassQuestion Question(AnswerKind kind) => new("", kind, "", "", ["a", "b", "c"], 50, "");
 
     private static AnswerChart Tally(AnswerKind kind, double[][] answers) =>
-        new AnswerTally(Question(kind), [answers]).ToChart(right: null);
+        new AnswerTally(Question(kind), [answers]).ToChart(right: null, isCorrect: _ => true);
 }

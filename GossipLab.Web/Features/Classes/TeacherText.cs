@@ -40,6 +40,7 @@ internal static class TeacherText
     public const string Right = "Right or close";
     public const string Distribution = "Answers of the class";
     public const string OfRun = "this run";
+    public const string Correct = "correct";
 
     public const string JoinTitle = "Join the class";
     public const string Open = "Open";

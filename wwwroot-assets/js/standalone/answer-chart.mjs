@@ -23,8 +23,10 @@ export function answerChart(question, chart, answers) {
   const most = Math.max(1, ...chart.bars.flatMap((bar) => bar.counts));
   const rounds = chart.totals.length;
   const classOf = (round) => (round + 1 < rounds ? "earlier" : "latest");
-  const bars = chart.bars.map((bar) => el(`div.${bar.isRight ? "right" : ""}`, {},
-    el("dt", {}, bar.label, bar.isRight && el("b", {}, " ✓ this run")),
+  const isMarked = (bar) => bar.isRight || bar.isAccepted;
+  const correctIn = (round) => (round < chart.correct.length ? `, ${chart.correct[round]} correct` : "");
+  const bars = chart.bars.map((bar) => el(`div.${isMarked(bar) ? "right" : ""}`, {},
+    el("dt", {}, bar.label, isMarked(bar) && el("b", {}, bar.isRight ? " ✓ this run" : " ✓ correct")),
     bar.counts.map((count, round) => el(`dd.${classOf(round)}`, {},
       el("span.bar", { style: `--share: ${count / most}` }), el("span.spoken", {}, `Vote ${round + 1}: `), count,
       answers[round]?.bar === bar.label && el("span.you", { "data-testid": "you" }, "you")))));
@@ -33,7 +35,7 @@ export function answerChart(question, chart, answers) {
     bars.length > 0 && el("dl.bars", {}, bars),
     el("figcaption.row.note", {}, chart.totals.map((total, round) => el(
       question.kind === "curve" ? "span" : `span.key.${classOf(round)}`, {},
-      `${rounds > 1 ? `Vote ${round + 1}: ` : ""}${total} ${total === 1 ? "answer" : "answers"}`))));
+      `${rounds > 1 ? `Vote ${round + 1}: ` : ""}${total} ${total === 1 ? "answer" : "answers"}${correctIn(round)}`))));
 }
 
 function curves(question, { middle, run }, own) {
