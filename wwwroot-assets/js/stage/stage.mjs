@@ -29,7 +29,8 @@ const ThemeSettlesMs = 300;
  * @property {(index: number | null, clientX: number, clientY: number, flight: number | null) => void} [onContext]
  * @property {(id: number) => void} [onFlight]
  * @property {(marks: string[]) => void} [onMarks]  called when other marks are drawn, for the legend
- * @property {(observer: string | null) => void} [onObserver]  called with the name of the node whose view is shown
+ * @property {(observer: string | null, subject: string | null) => void} [onBeliefs]  called with the names of the node
+ *   whose view is shown, and of the member that the badges are about
  * @property {() => void} [onShown]  called once, when the first frame is drawn
  */
 
@@ -225,7 +226,8 @@ class Stage {
     const { scene } = this.#cluster;
     if (scene.cue !== cueBefore) this.#picture.cueSince = wallMs;
     this.#renderer.rebuild();
-    this.#callbacks.onObserver?.(scene.lens === null ? null : nameOf(scene, scene.lens));
+    const nameOrNull = index => (index === null ? null : nameOf(scene, index));
+    this.#callbacks.onBeliefs?.(nameOrNull(scene.lens), nameOrNull(scene.member));
   }
 
   #takeFrame(frame, wallMs) {

@@ -13,7 +13,7 @@ export class StageView {
 
   /** @param {import("../stage/stage.mjs").StageCallbacks} callbacks */
   constructor(callbacks = {}) {
-    this.#callbacks = { ...callbacks, onObserver: (name) => this.#showObserver(name) };
+    this.#callbacks = { ...callbacks, onBeliefs: (observer, subject) => this.#explainBeliefs(observer, subject) };
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.stage?.setTheme());
     document.fonts.addEventListener("loadingdone", () => this.stage?.redraw());
     Object.assign(this.#canvas, { report: () => this.stage?.report() }); // For tests.
@@ -41,8 +41,14 @@ export class StageView {
       sentence.lead.map(({ text, tone }) => [el(`b.${classOf(tone)}`, {}, text), " "]), sentence.detail));
   }
 
-  /** @param {string | null} name the node whose view is shown */
-  #showObserver(name) {
-    this.#observer.textContent = name === null ? "" : `The rings show only what ${name} believes.`;
+  /**
+   * These pages have no legend, and a small badge has no room for a name.
+   * @param {string | null} observer the node whose view is shown
+   * @param {string | null} subject the member that the badges are about
+   */
+  #explainBeliefs(observer, subject) {
+    if (observer !== null) this.#observer.textContent = `The rings show only what ${observer} believes.`;
+    else if (subject !== null) this.#observer.textContent = `Small marks: what each node believes about ${subject}.`;
+    else this.#observer.textContent = "";
   }
 }
