@@ -35,6 +35,7 @@ internal sealed record ClusterSummary(string Figure, string Text)
             return new(Numbers.Of(alive), UiText.Caption.BelievedAlive(Numbers.Of(view.Nodes)));
         }
 
+        var paused = view.NodeRows.Count(node => node.Process == ProcessState.Paused);
         return view.Beliefs switch
         {
             { BelievedDead: > 1 and var several } =>
@@ -43,7 +44,7 @@ internal sealed record ClusterSummary(string Figure, string Text)
                 Numbers.Of(view.Beliefs.Observers), Numbers.Of(view.Observers))),
             { Forgotten: > 0 and var forgotten } =>
                 new(Numbers.Of(forgotten), UiText.Caption.AreForgotten(Numbers.Of(view.Nodes))),
-            _ => new(Numbers.Of(view.Running), UiText.Caption.AreRunning(Numbers.Of(view.Nodes))),
+            _ => new(Numbers.Of(view.Running - paused), UiText.Caption.AreRunning(Numbers.Of(view.Nodes))),
         };
     }
 

@@ -90,6 +90,15 @@ public sealed class ClusterSummaryTests
         "8 of 8 nodes running", await LineAtAsync(new Scenario { Nodes = 8, Node = GossipNodeOptions.Swim }, 5));
 
     [Fact]
+    public async Task A_paused_node_does_not_count_as_running()
+    {
+        var pause = new TimedCommand(Instant.FromMilliseconds(4_000), new PauseNode(new NodeId(3), Duration: null));
+        var scenario = new Scenario { Nodes = 8, Node = GossipNodeOptions.Swim, Commands = [pause] };
+
+        Assert.Equal("7 of 8 nodes running", await LineAtAsync(scenario, seconds: 5));
+    }
+
+    [Fact]
     public void Without_a_value_real_nodes_are_counted_by_their_beliefs()
     {
         var view = new ClusterView
