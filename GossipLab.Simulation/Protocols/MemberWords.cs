@@ -40,7 +40,7 @@ public sealed record MemberWords
     public StateWords Left { get; init; } = new("left", "knows that {subject} left", "know that {subject} left");
 
     /// <summary>A sentence about what can end a suspicion; may be empty.</summary>
-    public string SuspicionEnd { get; init; } = "Without a refutation, it will be declared dead.";
+    public string SuspicionEnd { get; init; } = "Unless a refutation arrives, it will be declared dead.";
 
     /// <summary>A sentence about why some nodes do not share a belief yet, for states without their own.</summary>
     public string Undecided { get; init; } = "The others have not heard yet.";

@@ -97,6 +97,11 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             : (MemberState)Math.Max(0, Array.FindLastIndex(counts, count => count > 0));
         var count = counts[(int)state];
         var dissent = new Dissent(facts, member, state);
+        if (isRefuted && state == MemberState.Alive && count < others && !dissent.IsBehind)
+        {
+            return Describe(facts, words, member, spreading: null); // What spreads is still an accusation.
+        }
+
         if (count == 0)
         {
             var lists = dissent.IsUnlisted ? "lists" : "is known to list";

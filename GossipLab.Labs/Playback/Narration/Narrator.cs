@@ -34,6 +34,9 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     // For this time an event of a protocol hides less important ones.
     private static readonly TimeSpan MaxLead = TimeSpan.FromSeconds(1);
 
+    // After this time, "n3 answers after all" gives way to what the nodes believe now.
+    private static readonly TimeSpan MaxEventAge = TimeSpan.FromSeconds(10);
+
     private ValueNarrator _value = new(facts);
     private MemberNarrator? _member;
     private (TraceStamp Stamp, Rule Rule, Tone Tone)? _rule;
@@ -85,7 +88,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     /// described, only a remark of this moment.
     /// </summary>
     public Remark? Remark => Log.IsAtRemark && (Subject == Followed || Subject.IsAllMessages)
-        && Log.Last is { } last && CanSay(last) && (Viewer is null || last.At == Now) ? last : null;
+        && Log.Last is { } last && CanSay(last) && !IsOld(last) && (Viewer is null || last.At == Now) ? last : null;
 
     /// <summary>The messages that stay on the stage besides the infection tree.</summary>
     public IEnumerable<PastMessage> PastMessages => Subject == Followed ? _member?.Messages ?? [] : [];
@@ -258,6 +261,9 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
 
     private static Pseudocode? CodeOf(in TraceStamp stamp, Rule rule) =>
         stamp.Protocol?.FindRule(rule) is { } own ? own.Code : BuiltInCode.Find(rule);
+
+    private bool IsOld(Remark remark) =>
+        remark is { Rank: RemarkRank.Notable, Member: not null, Sentence.At: null } && Now - remark.At > MaxEventAge;
 
     private bool IsOnStage(Remark remark)
     {

@@ -230,7 +230,7 @@ internal sealed class CaptionJudge
         Add($"{Share} do(?:es)? not list {Node}", n => AreBelieving(n, state: null));
         Add("So far, no node suspects it", _ => Up.All(node => Belief(node, _member) != MemberState.Suspect));
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
-        Add("Without a refutation, it will be declared dead", _ => _state == MemberState.Suspect);
+        Add("Unless a refutation arrives, it will be declared dead", _ => _state == MemberState.Suspect);
         Add("But it still runs", _ => Runs(_member));
         Add($"But {Node} is running", n => Runs(n[0]));
         Add("Each node waits for its own timeout", _ => Up.Any(node => node != _member && ListsAsAlive(node, _member)));

@@ -95,6 +95,16 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         Assert.Equal(caption, lab.View.Sentence.Text);
     }
 
+    [Fact]
+    public async Task An_answered_probe_is_no_news_a_minute_later()
+    {
+        var cutLink = Catalog.Find("ask-a-friend")!.Steps[3].Scenario; // From the catalog.
+
+        await using var lab = await LabRig.OpenAtAsync(cutLink, Instant.FromMilliseconds(60_000));
+
+        Assert.EndsWith("list n3 as alive.", lab.View.Sentence.Text, StringComparison.Ordinal);
+    }
+
     private static IEnumerable<string> FalseCaptionsOf(int seed)
     {
         var player = new LabPlayer(RandomVisit(seed), new LabStart());
