@@ -52,6 +52,5 @@ internal static class CaptionTestIds
     public const string Node = "caption-node";
     public const string SetValue = "caption-set-value";
     public const string StatusNote = "status-note";
-    public const string Missed = "caption-missed";
     public const string InformedCount = "informed-count";
 }
