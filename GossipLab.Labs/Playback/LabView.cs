@@ -76,6 +76,9 @@ public sealed record LabView : ClusterView
     /// <summary>Why the run cannot continue (no memory, or a closed lab), and what to do; null while it can.</summary>
     public string? Problem { get; init; }
 
+    /// <summary>Whether no node pushes the newest value any more, and no message can still deliver it.</summary>
+    public bool HasSpreadEnded { get; init; }
+
     /// <inheritdoc cref="StepLog.Missed"/>
     public MissedGoal? Missed { get; init; }
 

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Runs;
+using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -52,6 +53,7 @@ public sealed class LabViewBuilder
             Informed = run.InformedShown,
             Newest = cluster.Census.Newest,
             IsConverged = run.IsConverged,
+            HasSpreadEnded = HasSpreadEnded(run),
             Values = [.. cluster.Census.Values],
             Mode = FrameBuilder.ModeFor(cluster.NodeCount),
             Lens = run.Lens,
@@ -99,6 +101,9 @@ public sealed class LabViewBuilder
             SelectedFlight = run.SelectedFlight is { } flight ? FindFlight(run, flight) : null,
         };
     }
+
+    private static bool HasSpreadEnded(LabRun run) => run.Options.Node.Dissemination.Stop != StopRule.Never
+        && run.Cluster.Counters.InFlight == 0 && run.Narration.HasPushingStopped;
 
     private static bool IsRunning(SimulatedCluster cluster, NodeId node) =>
         node.IsValid && cluster.Condition(node).IsUp;

@@ -32,7 +32,8 @@ public sealed class StatusNoteTests
 
         var view = await ViewAfter(script, rounds: 2);
 
-        Assert.StartsWith("n0 stopped before it sent the value.", StatusNote.Of(view), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "No running node has the value that was set at n0.", StatusNote.Of(view), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -66,6 +67,23 @@ public sealed class StatusNoteTests
         var view = await ViewAfter(script, rounds: 40);
 
         Assert.Contains("All have stopped sending it", StatusNote.Of(view), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_rumor_whose_messages_are_lost_has_not_stopped()
+    {
+        var rumor = LabRig.Rumour(nodes: 4);
+        var stopping = rumor.Node.Dissemination with { Stop = StopRule.AfterRounds, StopAfter = 64 };
+        var script = rumor with
+        {
+            Node = rumor.Node with { Dissemination = stopping },
+            Commands = [new(Set, new SetNodeLoss(new NodeId(3), new Ratio(1, 1))), .. rumor.Commands],
+        };
+
+        var view = await ViewAfter(script, rounds: 20);
+
+        Assert.Equal(3, view.Informed);
+        Assert.Null(StatusNote.Of(view));
     }
 
     [Fact]

@@ -20,7 +20,7 @@ internal static class CaptionText
     public static string Inspect(string node) => $"Inspect {node}";
 
     public static string ValueLost(string node) =>
-        $"{node} stopped before it sent the value. Restart {node}, or set the value elsewhere.";
+        $"No running node has the value that was set at {node}. Restart {node}, or set it elsewhere.";
 
     public static string Partitioned(int missing) =>
         $"{Quantity.Of(missing, "node is", "nodes are")} behind the partition and cannot receive it.";

@@ -1,5 +1,3 @@
-using GossipLab.Core.Dissemination;
-using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
@@ -49,9 +47,7 @@ internal static class StatusNote
             }
         }
 
-        var isOver = view.Scenario.Node.Dissemination is { Stop: not StopRule.Never, Mode: DisseminationMode.Push }
-            && view.Counters.InFlight == 0 && HasBeenQuiet(view);
-        return isOver ? CaptionText.Stopped(view.Running - view.Informed) : null;
+        return view.HasSpreadEnded ? CaptionText.Stopped(view.Running - view.Informed) : null;
     }
 
     // Returns the number of uninformed nodes on one side if all nodes on the other side are informed; otherwise 0.
@@ -67,19 +63,5 @@ internal static class StatusNote
         }
 
         return informedOutside == outside.Count && informedInside == 0 ? inside.Count : 0;
-    }
-
-    private static bool HasBeenQuiet(LabView view) =>
-        view.Now - LastChange(view.Curve) > view.Scenario.Node.Dissemination.Interval * 4;
-
-    private static Instant LastChange(IReadOnlyList<CurvePoint> curve)
-    {
-        var place = curve.Count - 1;
-        while (place > 0 && curve[place - 1].Informed == curve[place].Informed)
-        {
-            place--;
-        }
-
-        return place < 0 ? Instant.Zero : curve[place].At;
     }
 }
