@@ -14,6 +14,26 @@ public sealed class LabJourneys(BrowserFixture browser)
     private const string ManualHello = "/lab?s=hello&seed=7&clock=manual";
 
     [Fact]
+    public async Task On_a_phone_the_actions_keep_their_places_and_no_notice_covers_them()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/lab?s=hello&t=20000");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "20000");
+        var kill = visit.Find("quick-kill");
+        var before = (await kill.BoundingBoxAsync())!;
+
+        await kill.ClickAsync();
+        await Expect(visit.Find("quick-restart")).ToBeEnabledAsync();
+        Assert.Equal(before.X, (await kill.BoundingBoxAsync())!.X);
+
+        await visit.Find("moment-slider").FillAsync("75");
+        await Expect(visit.Find("quick-restart")).ToBeDisabledAsync();
+        await kill.ClickAsync();
+        var notice = (await visit.Page.Locator(".mud-snackbar").BoundingBoxAsync())!;
+        Assert.InRange(notice.Y + notice.Height, 0, before.Y);
+    }
+
+    [Fact]
     public async Task A_visitor_who_touches_nothing_sees_all_nodes_informed()
     {
         await using var visit = await browser.VisitFirstTimeAsync();
