@@ -3,7 +3,7 @@ using GossipLab.Labs.Clusters;
 
 namespace GossipLab.Labs.Playback.Narration;
 
-/// <summary>The nodes that do not share a belief about a member, and what can truly be said about all of them.</summary>
+/// <summary>The nodes that do not share a belief about a member, and what can be said about all of them.</summary>
 internal sealed class Dissent
 {
     private readonly ObservedBelief _belief;
@@ -28,18 +28,18 @@ internal sealed class Dissent
     /// <summary>Whether there are such nodes, and none of them lists the member.</summary>
     public bool IsUnlisted => _others.Count > 0 && _others.TrueForAll(other => other.Belief == ObservedBelief.Absent);
 
-    /// <summary>Whether there are such nodes, and the belief would be news to each of them.</summary>
+    /// <summary>Whether there are such nodes, and the belief would be new to each of them.</summary>
     public bool IsBehind
     {
         get
         {
             var newest = _believers.Max(believer => believer.Incarnation);
-            return _others.Count > 0 && _others.TrueForAll(other => IsNewsTo(other, newest));
+            return _others.Count > 0 && _others.TrueForAll(other => IsOutdated(other, newest));
         }
     }
 
     // A node that does not list a failed member may have removed it, long after it heard of the failure.
-    private bool IsNewsTo(Entry other, long? newest) => other switch
+    private bool IsOutdated(Entry other, long? newest) => other switch
     {
         { Belief: ObservedBelief.Unknown } => false,
         { Belief: ObservedBelief.Absent } => _belief == ObservedBelief.Alive,

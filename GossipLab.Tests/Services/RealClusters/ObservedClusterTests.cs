@@ -192,7 +192,8 @@ public sealed class ObservedClusterTests
         Believe(cluster, 1, 2, MemberState.Dead, Rule.DeadAccepted);
         narrator.Settle(cluster.Now);
 
-        Assert.Equal("1 of 2 believes that n2 is dead. The others have not heard yet.", beforeLastReport);
+        // n1 had reported nothing, so it was unknown whether it had heard.
+        Assert.Equal("1 of 2 believes that n2 is dead.", beforeLastReport);
         Assert.Equal(
             [
                 "n2 is killed. Nobody is told about a crash.",

@@ -236,7 +236,7 @@ internal sealed class CaptionJudge
         Add("Each node waits for its own timeout", _ => Up.Any(node => node != _member && ListsAsAlive(node, _member)));
         Add("Its refutation races the accusation", _ => Times(RuleNames.Of(Rule.SelfRefuted), _member) > 0
             && Up.Any(node => node != _member && !ListsAsAlive(node, _member)));
-        Add("The others have not heard yet", _ => Dissenters.Any() && Dissenters.All(HasOlderNews));
+        Add("The others have not heard yet", _ => Dissenters.Any() && Dissenters.All(IsOutdated));
         Add("The others do not list it",
             _ => Dissenters.Any() && Dissenters.All(node => Belief(node, _member) is null));
         Add($"No other node (?:is known to list|lists) {Node}",
@@ -244,7 +244,7 @@ internal sealed class CaptionJudge
     }
 
     // A node that has removed a dead member has heard of its death, and one with a higher incarnation knows more.
-    private bool HasOlderNews(int node)
+    private bool IsOutdated(int node)
     {
         if (Belief(node, _member) is not { } belief)
         {

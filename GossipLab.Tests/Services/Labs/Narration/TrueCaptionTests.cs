@@ -96,7 +96,7 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task An_answered_probe_is_no_news_a_minute_later()
+    public async Task An_answered_probe_is_not_the_caption_a_minute_later()
     {
         var cutLink = Catalog.Find("ask-a-friend")!.Steps[3].Scenario; // From the catalog.
 
