@@ -12,8 +12,9 @@ public sealed class GossipRounds(DisseminationOptions options, Instant setAt)
 {
     private long Interval => options.Interval.Ticks / TimeSpan.TicksPerMicrosecond;
 
+    // A write comes before the tick of the same moment, which already sends it. There is no tick at time 0.
     private long FirstStart => options.Phase == TickPhase.LockStep
-        ? (setAt.Microseconds / Interval + 1) * Interval : setAt.Microseconds + 1;
+        ? Math.Max(1, (setAt.Microseconds + Interval - 1) / Interval) * Interval : setAt.Microseconds + 1;
 
     /// <summary>Returns the number of rounds that have begun by a time.</summary>
     /// <param name="at">A time that is not before the write.</param>

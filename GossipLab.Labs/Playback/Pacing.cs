@@ -42,6 +42,9 @@ public static class Pacing
     private const double WhileSkipping = 64;
     private const double MinOfLargeCluster = 0.25;
 
+    // Each command moves the clock by 1 µs, so one at the end of a round begins the next. That round is still to come.
+    private const long RoundStartMicroseconds = 1_000;
+
     // After the first time without a change the run skips ahead. After the second no ending is expected any more.
     private static readonly TimeSpan SkipAfter = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan GiveUpAfter = TimeSpan.FromMinutes(5);
@@ -104,7 +107,8 @@ public static class Pacing
         }
 
         var micros = interval.Ticks / TimeSpan.TicksPerMicrosecond;
-        var nextTick = (now.Microseconds / micros + 1) * micros;
+        var before = Math.Max(0, now.Microseconds - Math.Min(RoundStartMicroseconds, micros / 2));
+        var nextTick = (before / micros + 1) * micros;
         return new Instant(nextTick + micros - 1);
     }
 

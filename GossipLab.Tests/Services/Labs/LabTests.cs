@@ -35,6 +35,26 @@ public sealed class LabTests
         Assert.Null(lab.View.Missed);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public async Task A_value_that_is_set_between_two_steps_takes_as_many_rounds_as_steps(int stepsBefore)
+    {
+        await using var lab = LabRig.Open(LabRig.Rumour() with { Commands = [] });
+        var round = new StepForward(StepKind.Round);
+        await lab.SendAsync([.. Enumerable.Repeat(round, stepsBefore)]);
+
+        await lab.SendAsync(new PostCommand(new SetValue(new NodeId(0), 7)), round);
+        Assert.Equal(3, lab.View.Informed);
+        var steps = 1;
+        for (; lab.View.Informed < 16; steps++)
+        {
+            await lab.SendAsync(round);
+        }
+
+        Assert.StartsWith($"That took {steps} rounds", lab.View.Sentence.Detail, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Two_labs_with_the_same_seed_have_equal_hashes_after_each_round()
     {

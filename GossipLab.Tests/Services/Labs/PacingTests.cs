@@ -57,7 +57,8 @@ public sealed class PacingTests
     [Theory]
     [InlineData(0, 3_999_999)]
     [InlineData(1_999_999, 3_999_999)]
-    [InlineData(2_000_000, 5_999_999)]
+    [InlineData(2_000_000, 3_999_999)]
+    [InlineData(2_001_000, 5_999_999)]
     [InlineData(3_999_999, 5_999_999)]
     public void A_round_in_lock_step_ends_just_before_the_tick_after_the_next(long now, long end)
     {
