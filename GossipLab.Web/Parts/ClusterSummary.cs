@@ -20,7 +20,7 @@ internal sealed record ClusterSummary(string Figure, string Text)
     {
         if (view.Values.Count > 1)
         {
-            return OfValues(view.Values);
+            return OfValues(view);
         }
 
         if (view.ExpectsValue && (view.IsWritten || view.Beliefs.BelievedDead == 0))
@@ -48,10 +48,16 @@ internal sealed record ClusterSummary(string Figure, string Text)
         };
     }
 
-    private static ClusterSummary OfValues(IReadOnlyList<ValueCensus.HeldValue> values)
+    /// <summary>Returns " from n3" if another node has set the same number, which is another value; else "".</summary>
+    public static string WriterOf(ValueCensus.HeldValue held, ClusterView view) =>
+        view.Values.Any(other => other.Value == held.Value && other.Writer != held.Writer)
+            ? UiText.Caption.From(view.Names.Of(held.Writer)) : "";
+
+    private static ClusterSummary OfValues(ClusterView view)
     {
+        var values = view.Values;
         var parts = values.Take(MaxValues)
-            .Select(held => Quantity.Holders(held.Holders, held.Value));
+            .Select(held => Quantity.Holders(held.Holders, held.Value) + WriterOf(held, view));
         return new(UiText.Caption.Values(values.Count),
             string.Join(", ", parts) + (values.Count > MaxValues ? ", …" : ""));
     }

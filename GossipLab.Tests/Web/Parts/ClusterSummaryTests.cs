@@ -90,6 +90,21 @@ public sealed class ClusterSummaryTests
         "8 of 8 nodes running", await LineAtAsync(new Scenario { Nodes = 8, Node = GossipNodeOptions.Swim }, 5));
 
     [Fact]
+    public async Task Two_sets_of_the_same_number_are_told_apart_by_their_writers()
+    {
+        var at = Instant.FromMilliseconds(1_000);
+        var scenario = new Scenario
+        {
+            Nodes = 2,
+            Commands = [new(at, new SetValue(new NodeId(0), 7)), new(at, new SetValue(new NodeId(1), 7))],
+        };
+
+        await using var lab = await LabRig.OpenAtAsync(scenario, at);
+
+        Assert.Contains("the value 7 from n1", ClusterSummary.Of(lab.View).Line, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_paused_node_does_not_count_as_running()
     {
         var pause = new TimedCommand(Instant.FromMilliseconds(4_000), new PauseNode(new NodeId(3), Duration: null));

@@ -2,6 +2,7 @@ using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Protocols;
+using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Features.Stage;
@@ -130,7 +131,8 @@ internal static class LegendEntries
         .. from held in view.IsWritten ? view.Values.DistinctBy(held => held.Slot) : []
            orderby held.Slot
            let slot = Math.Clamp(held.Slot, 1, 3)
-           select new LegendEntry(SlotMarks[slot], StageText.Holds(held.Value), StageFilter.OfSlot(slot)),
+           let text = StageText.Holds(held.Value) + ClusterSummary.WriterOf(held, view)
+           select new LegendEntry(SlotMarks[slot], text, StageFilter.OfSlot(slot)),
         new("stale", StageText.Stale, StageFilter.OfSlot(StaleFill)),
     ];
 }
