@@ -66,6 +66,9 @@ public sealed record StageSentence(IReadOnlyList<ColoredText> Lead, string Detai
     /// <summary>The time of a single event that it describes; null if it describes a state.</summary>
     public Instant? At { get; init; }
 
+    /// <summary>Whether the statement is a sentence without its explanation, unlike one before a comma.</summary>
+    public bool HasWholeLead => Lead is [.., { Text: [.., '.'] }];
+
     /// <summary>The complete text.</summary>
     public string Text => string.Join(' ', Lead.Select(phrase => phrase.Text).Append(Detail)).TrimEnd();
 
