@@ -14,6 +14,9 @@ public sealed class WaitingTestsFirst : ITestCollectionOrderer
 {
     private const string Browser = "GossipLab.Tests.Browser.";
 
+    // One of these classes plays all steps in five places, which takes two minutes.
+    private const string Pages = "GossipLab.Tests.Web.Pages.";
+
     // These tests run last. They keep the syntax trees of all files, which make every full garbage collection slow.
     private const string Conventions = "GossipLab.Tests.Conventions.";
 
@@ -38,6 +41,16 @@ public sealed class WaitingTestsFirst : ITestCollectionOrderer
         bool IsIn(string space) => collection.TestCollectionDisplayName.Contains(space, StringComparison.Ordinal);
 
         var place = Array.FindIndex(Waiting, IsIn);
-        return place >= 0 ? place : Waiting.Length + (IsIn(Browser) ? 0 : IsIn(Conventions) ? 2 : 1);
+        if (place >= 0)
+        {
+            return place;
+        }
+
+        if (IsIn(Browser) || IsIn(Pages))
+        {
+            return Waiting.Length;
+        }
+
+        return Waiting.Length + (IsIn(Conventions) ? 2 : 1);
     }
 }
