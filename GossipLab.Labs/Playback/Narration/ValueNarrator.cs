@@ -321,9 +321,15 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             return "";
         }
 
-        return facts.RoundOf(_setAt, at) is { } rounds && facts.ValueMessages - _messagesAtSet is { } messages
-            ? $"That took {Quantity.Of(rounds, "round")} and {Quantity.Of(messages, "message")}."
-            : $"That took {Quantity.Of(at - _setAt)}.";
+        if (facts.RoundOf(_setAt, at) is not { } rounds || facts.ValueMessages - _messagesAtSet is not { } messages)
+        {
+            return $"That took {Quantity.Of(at - _setAt)}.";
+        }
+
+        // For a later value, the count would include the messages that still carry an earlier one.
+        return _generation.Number > 1
+            ? $"That took {Quantity.Of(rounds, "round")}."
+            : $"That took {Quantity.Of(rounds, "round")} and {Quantity.Of(messages, "message")}.";
     }
 
     private void Begin(Generation generation)

@@ -105,6 +105,17 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         Assert.EndsWith("list n3 as alive.", lab.View.Sentence.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_messages_of_the_first_value_do_not_count_as_the_cost_of_the_second()
+    {
+        var hello = ScenarioLibrary.Find("hello")!.Scenario; // It exists.
+        await using var lab = await LabRig.OpenAtAsync(hello, Instant.FromMilliseconds(13_000));
+
+        await lab.SendAsync(new PostCommand(new SetValue(new NodeId(0), 8)), new RunUntilInformed());
+
+        Assert.Equal("All 16 nodes have 8. That took 5 rounds.", lab.View.Sentence.Text);
+    }
+
     private static IEnumerable<string> FalseCaptionsOf(int seed)
     {
         var player = new LabPlayer(RandomVisit(seed), new LabStart());
