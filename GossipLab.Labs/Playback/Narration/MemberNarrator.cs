@@ -329,13 +329,18 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 
         _said |= milestone;
         var what = cause.What.From.IsValid ? cause.What : cause.What with { From = cause.Stamp.Node };
-        if (RemarkLog.RemarkOf(facts, cause.Stamp, what, tone) is { } remark)
+        var isLate = milestone is Milestones.Suspected or Milestones.Declared && HasSpread(cause.Stamp.Node, what);
+        if (!isLate && RemarkLog.RemarkOf(facts, cause.Stamp, what, tone) is { } remark)
         {
             log.Add(remark with { Rank = RankOf(RemarkRank.Notable) }, label);
         }
 
         return true;
     }
+
+    // A member can become the subject when more nodes than the accuser and this one know. "n2 declares" is past then.
+    private bool HasSpread(NodeId observer, in NodeEvent what) =>
+        what.From != observer && Count(facts, member).ByState[(int)what.State] > 2;
 
     // Called after each change, so it must not read all nodes unless nearly all agree.
     private bool AllBelieve(bool isAlive)

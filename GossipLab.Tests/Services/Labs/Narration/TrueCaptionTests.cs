@@ -116,6 +116,18 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         Assert.Equal("All 16 nodes have 8. That took 5 rounds.", lab.View.Sentence.Text);
     }
 
+    /// <summary>At 4.93 s, n30 becomes the subject, when most nodes already believe it dead.</summary>
+    [Fact]
+    public async Task A_verdict_that_has_spread_is_not_announced_as_new()
+    {
+        var lossy = Catalog.Find("ask-a-friend")!.Steps[0].Scenario; // From the catalog.
+
+        await using var lab = await LabRig.OpenAtAsync(lossy, Instant.FromMilliseconds(4_950));
+
+        Assert.Equal(new NodeId(30), lab.View.Subject.Member);
+        Assert.DoesNotContain(lab.View.Moments, moment => moment is { At.Seconds: > 4, Label: "declared dead" });
+    }
+
     private static IEnumerable<string> FalseCaptionsOf(int seed)
     {
         var player = new LabPlayer(RandomVisit(seed), new LabStart());
