@@ -13,6 +13,25 @@ public sealed class LabJourneys(BrowserFixture browser)
 {
     private const string ManualHello = "/lab?s=hello&seed=7&clock=manual";
 
+    /// <summary>On a slow connection, a reload can come before the address of a new run.</summary>
+    [Fact]
+    public async Task An_address_from_before_a_restart_is_replaced_by_that_of_the_run()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync(ManualHello);
+        await visit.Page.WaitForFunctionAsync("() => location.search.includes('lab=')");
+        var outdated = await visit.Page.EvaluateAsync<string>("location.href");
+        await visit.Find("scenario-menu").GetByRole(AriaRole.Button).ClickAsync();
+        await visit.Find("scenario-push-pull-64").ClickAsync();
+        await visit.Page.WaitForFunctionAsync("() => location.search.includes('s=push-pull-64')");
+
+        await visit.GoAsync(outdated);
+
+        await visit.Page.WaitForFunctionAsync("() => location.search.includes('s=push-pull-64')");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-seed", "5");
+        Faults.AssertNone(visit.Errors);
+    }
+
     [Fact]
     public async Task On_a_phone_the_actions_keep_their_places_and_no_notice_covers_them()
     {

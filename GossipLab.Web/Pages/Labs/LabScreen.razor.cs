@@ -74,6 +74,15 @@ public sealed partial class LabScreen(
         _subscription = Lab.Subscribe(() => InvokeAsync(Refresh), visitor);
     }
 
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        // The first run of a lab is the one of its address.
+        if (!IsEmbedded && _view.Epoch > 1)
+        {
+            await _state.CorrectAddressAsync();
+        }
+    }
+
     private static string Invariant(double number) => number.ToString("0.###", CultureInfo.InvariantCulture);
 
     private void Refresh()

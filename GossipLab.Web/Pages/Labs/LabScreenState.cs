@@ -22,6 +22,7 @@ public sealed class LabScreenState(
 {
     private readonly string _page = navigation.CurrentPath();
     private readonly PageWhyDialog _why = new(dialogs, navigation);
+    private Scenario _addressed = link.Scenario;
     private Scenario? _presented;
     private string _presentAddress = "";
 
@@ -103,6 +104,25 @@ public sealed class LabScreenState(
         if (await ShowAsync(next, standAt: null))
         {
             OfferUndo(before, await whole);
+        }
+    }
+
+    /// <summary>
+    /// Corrects an address that names another run: after a restart in another tab, or one just before a reload.
+    /// </summary>
+    public async Task CorrectAddressAsync()
+    {
+        var before = _addressed;
+        _addressed = lab.View.Scene.Scenario;
+        if (ReferenceEquals(before, _addressed))
+        {
+            return;
+        }
+
+        var address = LabLinkWriter.Open(link with { Scenario = _addressed }, lab.Id);
+        if (address != LabLinkWriter.Open(link with { Scenario = before }, lab.Id))
+        {
+            await navigation.NavigateFromAsync(Js, PageRoutes.Lab, address, replace: true);
         }
     }
 
@@ -188,7 +208,8 @@ public sealed class LabScreenState(
             return false;
         }
 
-        var address = LabLinkWriter.Open(next with { Scenario = lab.View.Scene.Scenario }, lab.Id);
+        _addressed = lab.View.Scene.Scenario;
+        var address = LabLinkWriter.Open(next with { Scenario = _addressed }, lab.Id);
         await navigation.NavigateFromAsync(Js, _page, address, replace: true);
         return true;
     }
