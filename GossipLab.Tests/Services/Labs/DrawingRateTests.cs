@@ -37,6 +37,31 @@ public sealed class DrawingRateTests
         Assert.Equal(33, _rate.FrameInterval.TotalMilliseconds);
     }
 
+    [Fact]
+    public void Pauses_of_the_garbage_collector_do_not_lower_the_rate_of_a_server_that_keeps_up()
+    {
+        for (var pause = 0; pause < 20; pause++)
+        {
+            _clock.Now += TimeSpan.FromMilliseconds(200);
+            _rate.RecordLateness(TimeSpan.FromMilliseconds(200));
+            Tick(late: 1, seconds: 1);
+        }
+
+        Assert.Equal(0, _rate.Load);
+    }
+
+    [Fact]
+    public void Panels_slow_down_before_the_stage_falls_below_15_frames_a_second()
+    {
+        while (_rate.ViewInterval < TimeSpan.FromSeconds(1))
+        {
+            _clock.Now += TimeSpan.FromMilliseconds(33);
+            _rate.RecordLateness(TimeSpan.FromMilliseconds(40));
+        }
+
+        Assert.InRange(_rate.FrameInterval.TotalMilliseconds, 33, 1_000 / 15.0);
+    }
+
     private void Tick(int late, int seconds)
     {
         for (var tick = 0; tick < 30 * seconds; tick++)
