@@ -29,6 +29,26 @@ public sealed class PanelTests : MudContext
     }
 
     [Fact]
+    public async Task The_list_of_nodes_is_rendered_again_only_when_a_node_or_the_selection_changes()
+    {
+        await using var lab = LabRig.Open();
+        var list = Render<NodeList>(parameters => parameters.Add(one => one.View, lab.View));
+        void Show() => list.Render(parameters => parameters.Add(one => one.View, lab.View));
+        await lab.SelectAsync(new NodeId(3));
+        Show();
+        Assert.Equal("true", Find(list, "node-n3").GetAttribute("aria-pressed"));
+        var renders = list.RenderCount;
+
+        await lab.SendAsync(new SetPace(Pace.At(2)));
+        Show();
+        Assert.Equal(renders, list.RenderCount);
+
+        await lab.PostAsync(new KillNode(new NodeId(5)));
+        Show();
+        Assert.Equal("false", Find(list, "node-n5").GetAttribute("data-up"));
+    }
+
+    [Fact]
     public async Task Selecting_a_node_in_the_list_reports_it()
     {
         await using var lab = LabRig.Open();
