@@ -1,3 +1,4 @@
+using GossipLab.Simulation.UserNodes;
 using GossipLab.Tests.TestKit;
 using GossipLab.UserNodes;
 using static Microsoft.Playwright.Assertions;
@@ -21,6 +22,10 @@ public sealed class BuildJourneys(BrowserFixture browser)
 
         await Expect(visit.Find("build-verdict")).ToContainTextAsync("Line 3: The script runs more than");
         await Expect(visit.Page.Locator(".cm-lintRange-error").First).ToBeVisibleAsync();
+        await TypeAsync(visit, "//" + new string('x', UserNodeOptions.MaxScriptLength));
+        await visit.Find("build-run").ClickAsync();
+        await Expect(visit.Page.Locator(".mud-snackbar")).ToBeVisibleAsync();
+        await Expect(visit.Page.GetByText("This verdict is for the code before.")).ToBeVisibleAsync();
         await TypeAsync(visit, ExampleNodes.SolutionOf("echo"));
         await visit.ReloadAsync();
         await visit.Find("build-run").ClickAsync();

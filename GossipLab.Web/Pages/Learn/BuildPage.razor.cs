@@ -136,8 +136,15 @@ public sealed partial class BuildPage(
     private async Task RunAsync(Scenario? replay)
     {
         var challenge = _challenge;
-        _isEdited = false;
-        if (await Editor.ReadAsync() is not { } code || challenge != _challenge
+        var wasEdited = _isEdited;
+        _isEdited = false; // Before the code is read, because it can be edited again meanwhile.
+        if (await Editor.ReadAsync() is not { } code)
+        {
+            _isEdited |= wasEdited;
+            return;
+        }
+
+        if (challenge != _challenge
             || await CheckAsync(() => sandbox.Open(code), new CheckOptions { Replay = replay }) is not { } report)
         {
             return;
