@@ -1,11 +1,11 @@
 using System.Reflection;
 using System.Runtime.Loader;
-using GossipLab.Labs.Playback;
 
 namespace GossipLab.Benchmarks;
 
 /// <summary>
-/// Loads another build of the simulator beside the current one, and a second copy of the benchmarks that uses it.
+/// Loads another build of the simulator beside the current one, with its own benchmarks: ours may call types that it
+/// does not have.
 /// </summary>
 internal sealed class OtherBuild : AssemblyLoadContext
 {
@@ -15,15 +15,16 @@ internal sealed class OtherBuild : AssemblyLoadContext
         : base("other build") => _folder = Path.GetFullPath(folder);
 
     /// <summary>The file that the folder of a build must contain.</summary>
-    public static string RequiredFile { get; } = typeof(LabRun).Assembly.GetName().Name + ".dll";
+    public static string RequiredFile { get; } = typeof(Workloads).Assembly.GetName().Name + ".dll";
 
     /// <summary>Returns <see cref="Workloads.Measure"/> for another build.</summary>
     /// <param name="folder">The folder with the other build's <see cref="RequiredFile"/>.</param>
     public static Func<string, int, (TimeSpan Cpu, long Bytes, long Result)> Measure(string folder)
     {
-        var benchmarks = new OtherBuild(folder).LoadFromAssemblyPath(typeof(Workloads).Assembly.Location);
+        var build = new OtherBuild(folder);
+        var benchmarks = build.LoadFromAssemblyPath(Path.Combine(build._folder, RequiredFile));
         var method = benchmarks.GetType(typeof(Workloads).FullName!, throwOnError: true)!
-            .GetMethod(nameof(Workloads.Measure))!; // The copy has the same types and methods.
+            .GetMethod(nameof(Workloads.Measure))!; // Every build has this type and method.
         return method.CreateDelegate<Func<string, int, (TimeSpan, long, long)>>();
     }
 
