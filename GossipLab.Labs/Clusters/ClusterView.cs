@@ -18,8 +18,11 @@ public record ClusterView
     /// <summary>Number of nodes.</summary>
     public int Nodes { get; init; }
 
-    /// <summary>Number of running nodes.</summary>
+    /// <summary>Number of running nodes, including the paused ones.</summary>
     public int Running { get; init; }
+
+    /// <summary>Number of paused nodes.</summary>
+    public int Paused { get; init; }
 
     /// <summary>The first node that runs and is not paused; null if there is none.</summary>
     public NodeId? FirstAwake

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Observers;
 
 namespace GossipLab.Labs.Clusters;
 
@@ -44,6 +45,12 @@ public sealed partial class MemberNames
 
     /// <summary>Returns the name of a node for a label.</summary>
     public string Of(NodeId node) => NameIn(_short, node);
+
+    /// <summary>Returns " from n3" if another node has set the same number, which is another value; else "".</summary>
+    /// <param name="held">One of the values.</param>
+    /// <param name="values">The values that are shown together.</param>
+    public string WriterOf(ValueCensus.HeldValue held, IReadOnlyList<ValueCensus.HeldValue> values) =>
+        values.Any(other => other.Value == held.Value && other.Writer != held.Writer) ? $" from {Of(held.Writer)}" : "";
 
     /// <summary>Replaces the numbers of nodes in a text, such as n3, by their names.</summary>
     /// <param name="text">A text of this program. Texts of other programs may contain other words like n3.</param>

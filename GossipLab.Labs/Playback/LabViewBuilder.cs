@@ -49,6 +49,7 @@ public sealed class LabViewBuilder
             Nodes = cluster.NodeCount,
             Names = run.Names,
             Running = cluster.Census.Running,
+            Paused = CountPaused(cluster),
             FirstAwake = FindAwake(cluster),
             Informed = run.InformedShown,
             Newest = cluster.Census.Newest,
@@ -107,6 +108,9 @@ public sealed class LabViewBuilder
 
     private static bool IsRunning(SimulatedCluster cluster, NodeId node) =>
         node.IsValid && cluster.Condition(node).IsUp;
+
+    private static int CountPaused(SimulatedCluster cluster) => Enumerable.Range(0, cluster.NodeCount)
+        .Count(index => cluster.Condition(new NodeId(index)) is { IsUp: true, IsPaused: true });
 
     private static NodeId? FindAwake(SimulatedCluster cluster) => Enumerable.Range(0, cluster.NodeCount)
         .Select(index => (NodeId?)new NodeId(index))

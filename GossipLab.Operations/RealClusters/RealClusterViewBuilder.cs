@@ -46,6 +46,7 @@ internal sealed class RealClusterViewBuilder(RealClusterOptions options, TimePro
             Nodes = nodes.Count,
             NodeRows = nodes,
             Running = census.Running,
+            Paused = nodes.Count(node => node.Process == ProcessState.Paused),
             Informed = census.Informed,
             Unknown = census.Unknown,
             ObservedNodes = nodes.Count(node => node.IsObserved),

@@ -1,5 +1,4 @@
 using GossipLab.Labs.Clusters;
-using GossipLab.Simulation.Observers;
 using GossipLab.Web.Resources;
 
 namespace GossipLab.Web.Parts;
@@ -35,7 +34,6 @@ internal sealed record ClusterSummary(string Figure, string Text)
             return new(Numbers.Of(alive), UiText.Caption.BelievedAlive(Numbers.Of(view.Nodes)));
         }
 
-        var paused = view.NodeRows.Count(node => node.Process == ProcessState.Paused);
         return view.Beliefs switch
         {
             { BelievedDead: > 1 and var several } =>
@@ -44,20 +42,15 @@ internal sealed record ClusterSummary(string Figure, string Text)
                 Numbers.Of(view.Beliefs.Observers), Numbers.Of(view.Observers))),
             { Forgotten: > 0 and var forgotten } =>
                 new(Numbers.Of(forgotten), UiText.Caption.AreForgotten(Numbers.Of(view.Nodes))),
-            _ => new(Numbers.Of(view.Running - paused), UiText.Caption.AreRunning(Numbers.Of(view.Nodes))),
+            _ => new(Numbers.Of(view.Running - view.Paused), UiText.Caption.AreRunning(Numbers.Of(view.Nodes))),
         };
     }
-
-    /// <summary>Returns " from n3" if another node has set the same number, which is another value; else "".</summary>
-    public static string WriterOf(ValueCensus.HeldValue held, ClusterView view) =>
-        view.Values.Any(other => other.Value == held.Value && other.Writer != held.Writer)
-            ? UiText.Caption.From(view.Names.Of(held.Writer)) : "";
 
     private static ClusterSummary OfValues(ClusterView view)
     {
         var values = view.Values;
         var parts = values.Take(MaxValues)
-            .Select(held => Quantity.Holders(held.Holders, held.Value) + WriterOf(held, view));
+            .Select(held => Quantity.Holders(held.Holders, held.Value) + view.Names.WriterOf(held, values));
         return new(UiText.Caption.Values(values.Count),
             string.Join(", ", parts) + (values.Count > MaxValues ? ", …" : ""));
     }

@@ -36,8 +36,6 @@ internal static class UiText
 
         public static string AreRunning(string nodes) => $"of {nodes} nodes running";
 
-        public static string From(string writer) => $" from {writer}";
-
         public static string Values(int count) => $"{count} values:";
     }
 

@@ -236,13 +236,10 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         return
         [
             .. camps.Take(MaxNamed).Select((held, place) => new ColoredText(
-                NameCamp(held, place) + NameWriter(held, camps) + MarkAfter(place, camps.Count), ToneOf(held.Slot))),
+                NameCamp(held, place) + MemberNames.None.WriterOf(held, camps) + MarkAfter(place, camps.Count),
+                ToneOf(held.Slot))),
         ];
     }
-
-    // Two sets of the same number are two values.
-    private static string NameWriter(ValueCensus.HeldValue held, IReadOnlyList<ValueCensus.HeldValue> values) =>
-        values.Count(other => other.Value == held.Value) > 1 ? $" from {held.Writer}" : "";
 
     private static string NameCamp(ValueCensus.HeldValue held, int place) => place == 0
         ? Quantity.Holders(held.Holders, held.Value)

@@ -104,13 +104,15 @@ public sealed class ClusterSummaryTests
         Assert.Contains("the value 7 from n1", ClusterSummary.Of(lab.View).Line, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_paused_node_does_not_count_as_running()
+    [Theory]
+    [InlineData(8, "7 of 8 nodes running")]
+    [InlineData(100, "99 of 100 nodes running")]
+    public async Task A_paused_node_does_not_count_as_running(int nodes, string line)
     {
         var pause = new TimedCommand(Instant.FromMilliseconds(4_000), new PauseNode(new NodeId(3), Duration: null));
-        var scenario = new Scenario { Nodes = 8, Node = GossipNodeOptions.Swim, Commands = [pause] };
+        var scenario = new Scenario { Nodes = nodes, Node = GossipNodeOptions.Swim, Commands = [pause] };
 
-        Assert.Equal("7 of 8 nodes running", await LineAtAsync(scenario, seconds: 5));
+        Assert.Equal(line, await LineAtAsync(scenario, seconds: 5));
     }
 
     [Fact]

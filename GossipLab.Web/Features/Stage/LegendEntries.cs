@@ -131,7 +131,7 @@ internal static class LegendEntries
         .. from held in view.IsWritten ? view.Values.DistinctBy(held => held.Slot) : []
            orderby held.Slot
            let slot = Math.Clamp(held.Slot, 1, 3)
-           let text = StageText.Holds(held.Value) + ClusterSummary.WriterOf(held, view)
+           let text = StageText.Holds(held.Value) + view.Names.WriterOf(held, view.Values)
            select new LegendEntry(SlotMarks[slot], text, StageFilter.OfSlot(slot)),
         new("stale", StageText.Stale, StageFilter.OfSlot(StaleFill)),
     ];
