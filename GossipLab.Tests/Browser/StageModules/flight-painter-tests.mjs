@@ -12,9 +12,9 @@ import { frame } from './frames.mjs';
 const FlightMs = 50;
 
 /** Returns the labels of ping requests between 16 nodes on a phone, for each millisecond of their flight. */
-function labelsOverTime(ways) {
+function labelsOverTime(ways, pastMessages = []) {
   const cluster = new ClusterState();
-  cluster.setScene({ n: 16 });
+  cluster.setScene({ n: 16, pastMessages });
   const flights = new Flights();
   const sent = ways.map(([from, to], id) => ({ id, from, to, kind: 8, departs: 0, arrives: FlightMs }));
   flights.add(decode(frame({ count: 16, flights: sent })).frame);
@@ -38,6 +38,13 @@ export function A_moving_label_never_covers_another_label() {
   moments.forEach((boxes, ms) => boxes.forEach((box, place) =>
     isTrue(!boxes.slice(0, place).some(other => covers(box, other)), `two labels overlap at ${ms} ms`)));
   isTrue(moments.some(boxes => boxes.length > 1), 'no two labels are ever shown together');
+}
+
+export function A_message_on_its_own_arrow_has_no_second_label() {
+  const arrow = { from: 0, to: 8, text: 'ping n0 for me', isDirect: false };
+
+  isTrue(labelsOverTime([[0, 8]]).moments.flat().length > 0, 'without the arrow it has no label');
+  isTrue(labelsOverTime([[0, 8]], [arrow]).moments.flat().length === 0, 'it has a second label');
 }
 
 export function A_moving_label_never_covers_a_node() {

@@ -55,7 +55,8 @@ export function drawFlights(ctx, picture, legend) {
   const useful = marks.filter(mark => !isRedundant(mark.flight));
   if (useful.length <= maxLabeled(picture.layout) * (picture.isPlaying ? 1 : 2)) {
     const board = picture.board?.copy();
-    for (const mark of useful) if (mark.flight.isSlow) placeLabel(ctx, picture, mark, board);
+    const labeled = useful.filter(({ flight }) => flight.isSlow && !isOnItsArrow(picture.cluster, flight));
+    for (const mark of labeled) placeLabel(ctx, picture, mark, board);
   }
   const ofMany = marks.length <= MaxLettered ? useful : [];
   const withWays = marks.length <= MaxWithAllWays ? marks : ofMany;
@@ -104,6 +105,12 @@ function collect(picture) {
     marks.push({ id: flight.id, flight, link, share, drawnShare, ...pointOn(link, drawnShare) });
   }
   return marks;
+}
+
+/** A message that stays as an arrow has its label there. A second one would look like a second message. */
+function isOnItsArrow(cluster, flight) {
+  return flight.fate !== Fate.Held && cluster.scene.pastMessages.some(({ from, to, text }) =>
+    from === flight.from && to === flight.to && text === labelOf(cluster, flight));
 }
 
 /** A label that would cover another text or a disc is dropped, and the message is drawn as a symbol. */
