@@ -15,7 +15,7 @@ public readonly record struct NodeMark(
 {
     internal const byte Stale = 4, Hot = 8, Quiet = 16, Tie = 32, NoValue = 64, ShutDown = 128;
     internal const byte Alive = 1, Suspect = 2, Dead = 3, Left = 4, Unknown = 6;
-    internal const byte Down = 1, Paused = 2, Slow = 4, Crown = 8, Lossy = 16, HasLeft = 32, Cue = 64;
+    internal const byte Down = 1, Paused = 2, Slow = 4, Observer = 8, Lossy = 16, HasLeft = 32, Cue = 64;
     internal const byte NotStarted = 128;
 
     /// <summary>What the node believes about the subject of the stage, as a ring; 0 for nothing.</summary>
@@ -147,7 +147,7 @@ public readonly record struct NodeMark(
 
         if (lens == id)
         {
-            badges |= Crown;
+            badges |= Observer;
         }
 
         if (run.Cluster.Network.NodeLoss.ContainsKey(id.Index))

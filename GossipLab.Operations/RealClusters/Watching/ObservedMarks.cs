@@ -67,7 +67,7 @@ public static class ObservedMarks
 
         if (cluster.Lens == node.Id)
         {
-            badges |= NodeMark.Crown;
+            badges |= NodeMark.Observer;
         }
 
         if (cluster.Network.LossOf(node.Id) > 0)

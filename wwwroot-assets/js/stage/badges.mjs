@@ -1,4 +1,4 @@
-/** Small round badges at the rim of a disc: faults (the true state), and the crown of the selected observer. */
+/** Small round badges at the rim of a disc: faults (the true state), and the eye of the selected observer. */
 import { Badge } from './frame-format.mjs';
 
 /**
@@ -8,7 +8,7 @@ import { Badge } from './frame-format.mjs';
  */
 export function drawBadges(ctx, palette, disc) {
   faultsOf(disc).forEach(({ icon }, rank) => drawIcon(ctx, palette, place(disc, ...Spots[rank]), 'paused', icon));
-  if (disc.badges & Badge.Crown) drawCrown(ctx, palette, disc);
+  if (disc.badges & Badge.Observer) drawEye(ctx, palette, disc);
 }
 
 /**
@@ -54,20 +54,19 @@ function drawIcon(ctx, palette, spot, color, icon) {
   ctx.restore();
 }
 
-function drawCrown(ctx, palette, { x, y, r }) {
-  const wide = Math.max(6, r * 0.3);
-  const base = y - r + wide * 0.5; // On the rim, because the name of the node may be above it.
-  ctx.beginPath();
-  const points = [[-1, 0], [-1.05, -0.95], [-0.48, -0.5], [0, -1.2], [0.48, -0.5], [1.05, -0.95], [1, 0]];
-  points.forEach(([px, py], i) => ctx[i ? 'lineTo' : 'moveTo'](x + px * wide, base + py * wide * 0.8));
-  ctx.closePath();
-  ctx.lineJoin = 'round';
-  ctx.lineWidth = 3;
-  ctx.strokeStyle = palette.css('canvas');
-  ctx.stroke();
-  ctx.fillStyle = palette.css('accent');
+/** On the rim, because the name of the node may be above it. */
+function drawEye(ctx, palette, { x, y, r }) {
+  drawIcon(ctx, palette, { x, y: y - r, size: Math.max(5, r * 0.24) }, 'accent', eye);
+}
+
+function eye(ctx) {
+  ctx.lineWidth = 0.15;
+  ctx.arc(0, 0, 0.22, 0, 2 * Math.PI);
   ctx.fill();
-  ctx.lineJoin = 'miter';
+  ctx.beginPath();
+  ctx.moveTo(-0.72, 0);
+  ctx.quadraticCurveTo(0, -0.9, 0.72, 0);
+  ctx.quadraticCurveTo(0, 0.9, -0.72, 0);
 }
 
 function snail(ctx) {

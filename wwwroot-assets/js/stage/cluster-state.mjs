@@ -185,7 +185,7 @@ export class ClusterState {
     const index = frame.nodeIndex[k];
     const [fill, rings, badges, observers] = frame.nodeState.subarray(k * 4, k * 4 + 4);
     // A node always believes itself alive. A ring for that would read as the belief of the others.
-    const isOwnView = (badges & Badge.Crown) !== 0 && (rings & 15) === Ring.Alive;
+    const isOwnView = (badges & Badge.Observer) !== 0 && (rings & 15) === Ring.Alive;
     const ring = isOwnView ? Ring.None : rings & 15;
     const belief = rings >> 4;
     if (fill === this.fill[index] && ring === this.ring[index] && badges === this.badges[index]

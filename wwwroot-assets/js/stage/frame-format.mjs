@@ -30,7 +30,7 @@ export const FillBit = Object.freeze({ Hot: 8, Quiet: 16, Tie: 32, NoValue: 64, 
 export const Ring = Object.freeze({ None: 0, Alive: 1, Suspect: 2, Dead: 3, Left: 4, Joining: 5, Unknown: 6 });
 
 export const Badge = Object.freeze({
-  Down: 1, Paused: 2, Slow: 4, Crown: 8, Lossy: 16, Left: 32, Cue: 64, NotStarted: 128,
+  Down: 1, Paused: 2, Slow: 4, Observer: 8, Lossy: 16, Left: 32, Cue: 64, NotStarted: 128,
 });
 
 /** The named kinds of messages. Higher numbers belong to the protocol of the run; the scene has their symbols. */

@@ -118,7 +118,8 @@ export function drawCloudLabels(ctx, picture) {
   named.delete(-1);
   for (let index = 0; index < cluster.count && named.size < MaxLabels; index++) {
     const ring = cluster.ring[index];
-    const isOdd = ring === Ring.Suspect || ring === Ring.Dead || cluster.badges[index] & (Badge.Crown | Badge.Paused);
+    const isOdd = ring === Ring.Suspect || ring === Ring.Dead
+      || cluster.badges[index] & (Badge.Observer | Badge.Paused);
     if (isOdd) named.add(index);
   }
   const taken = [];
