@@ -38,6 +38,10 @@ internal sealed class Dissent
         }
     }
 
+    /// <summary>Whether a node holds the belief only for an older incarnation than another that holds it.</summary>
+    public bool HasOutdatedBeliever =>
+        _believers.Min(believer => believer.Incarnation) < _believers.Max(believer => believer.Incarnation);
+
     // A node that does not list a failed member may have removed it, long after it heard of the failure.
     private bool IsOutdated(Entry other, long? newest) => other switch
     {

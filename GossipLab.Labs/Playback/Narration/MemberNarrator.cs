@@ -21,11 +21,15 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 {
     private const int MaxHelpers = 3;
 
+    // With less time left after a confirmation, a reader sees the timer jump to its end.
+    private const long MinVisibleWaitMicroseconds = 1_000_000;
+
     private readonly string _name = member.ToString();
     private ImmutableList<NodeId> _helpers = [];
     private (NodeId Node, Instant At)? _probe;
     private NodeId? _contact;
     private NodeId? _accuser;
+    private ImmutableHashSet<NodeId> _cutShort = [];
     private Instant? _killedAt;
     private Instant? _startedAt;
     private MemberState _spreading = MemberState.Alive;
@@ -97,7 +101,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             : (MemberState)Math.Max(0, Array.FindLastIndex(counts, count => count > 0));
         var count = counts[(int)state];
         var dissent = new Dissent(facts, member, state);
-        if (isRefuted && state == MemberState.Alive && count < others && !dissent.IsBehind)
+        if (spreading == MemberState.Alive && state == MemberState.Alive && count < others && !dissent.IsBehind)
         {
             return Describe(facts, words, member, spreading: null); // What spreads is still an accusation.
         }
@@ -116,6 +120,9 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             // Those that list it as alive include those that the accusation has yet to reach, so the count can fall.
             (MemberState.Alive, _) when isRefuted && dissent is { IsBehind: true, IsUnlisted: false } =>
                 "Its refutation races the accusation.",
+            (MemberState.Alive, ProcessState.Running)
+                when dissent is { HasOutdatedBeliever: true, IsBehind: true, IsUnlisted: false } =>
+                "Its new incarnation races the accusation.",
             _ when dissent.IsBehind && (spreading is not null || state != MemberState.Alive) =>
                 words.Of(state).Undecided ?? words.Undecided,
             _ when dissent.IsUnlisted => "The others do not list it.",
@@ -157,6 +164,11 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     /// <summary>Takes an event about the member, and returns whether it is a step worth showing as a rule.</summary>
     public bool OnReported(in TraceStamp stamp, in NodeEvent what, RemarkLog log)
     {
+        if (what is { Rule: Rule.SuspectConfirmed, Value: < MinVisibleWaitMicroseconds })
+        {
+            _cutShort = _cutShort.Add(stamp.Node);
+        }
+
         switch (what.Rule)
         {
             case Rule.ProbeIndirect when AwaitsSuspicion:
@@ -308,6 +320,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             if (!Has(Milestones.Suspected))
             {
                 _accuser = what.From;
+                _cutShort = [];
             }
 
             SayOnce(Milestones.Suspected, (stamp, what), Tone.Suspect, "suspected", log);
@@ -332,7 +345,10 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         var isLate = milestone is Milestones.Suspected or Milestones.Declared && HasSpread(cause.Stamp.Node, what);
         if (!isLate && RemarkLog.RemarkOf(facts, cause.Stamp, what, tone) is { } remark)
         {
-            log.Add(remark with { Rank = RankOf(RemarkRank.Notable) }, label);
+            var isCutShort = what.Rule == Rule.SuspicionTimeout && _cutShort.Contains(cause.Stamp.Node);
+            var detail = isCutShort ? "a confirmation has cut its timer short." : remark.Sentence.Detail;
+            var sentence = remark.Sentence with { Detail = detail };
+            log.Add(remark with { Rank = RankOf(RemarkRank.Notable), Sentence = sentence }, label);
         }
 
         return true;

@@ -186,7 +186,8 @@ internal sealed class CaptionJudge
             n => Runs(n[0]) && Belief(n[1], n[0]) == MemberState.Alive);
         AddBelief($@"{Node} suspects {Node}: a timer starts, and n\d+ tells the others", MemberState.Suspect);
         Add($"{Node} confirms the suspicion: the wait gets shorter", _ => _run.Beliefs.Suspicions > 0);
-        AddBelief($"{Node} declares {Node} dead(?:: its timer ran out)?", MemberState.Dead);
+        AddBelief($"{Node} declares {Node} dead(?:: its timer ran out|: a confirmation has cut its timer short)?",
+            MemberState.Dead);
         Add($"{Node} refutes: it is alive, and raises its incarnation to {Count}",
             n => Runs(n[0]) && Cluster.Node(new NodeId(n[0])).Detector?.Incarnation.Number == n[1]);
         AddBelief($"{Node} tries to reconnect to {Node}, which it believes dead", MemberState.Dead);
@@ -236,6 +237,8 @@ internal sealed class CaptionJudge
         Add("Each node waits for its own timeout", _ => Up.Any(node => node != _member && ListsAsAlive(node, _member)));
         Add("Its refutation races the accusation", _ => Times(RuleNames.Of(Rule.SelfRefuted), _member) > 0
             && Up.Any(node => node != _member && !ListsAsAlive(node, _member)));
+        Add("Its new incarnation races the accusation",
+            _ => Runs(_member) && Dissenters.Any() && Dissenters.All(IsOutdated));
         Add("The others have not heard yet", _ => Dissenters.Any() && Dissenters.All(IsOutdated));
         Add("The others do not list it",
             _ => Dissenters.Any() && Dissenters.All(node => Belief(node, _member) is null));

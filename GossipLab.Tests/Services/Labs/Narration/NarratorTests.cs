@@ -64,6 +64,43 @@ public sealed class NarratorTests
     }
 
     [Fact]
+    public void A_timer_is_said_to_run_out_only_if_no_confirmation_has_just_ended_it()
+    {
+        var verdicts = from seed in Enumerable.Range(1, 12)
+                       let scenario = Small(4, TieBreak.KeepMine, (1, new KillNode(N(1)))) with { Seed = (ulong)seed }
+                       from sentence in Play(scenario, 30, Pace.Watchable).Said
+                       where sentence.Text.Contains("declares n1 dead: ", StringComparison.Ordinal)
+                       select sentence.Text.Split(": ")[1];
+
+        Assert.Equal(["a confirmation has cut its timer short.", "its timer ran out."], verdicts.Distinct().Order());
+    }
+
+    [Fact]
+    public void After_a_quick_restart_a_count_of_alive_that_falls_says_why()
+    {
+        foreach (var (seed, restart) in from seed in Enumerable.Range(1, 6)
+                                        from second in Enumerable.Range(2, 3)
+                                        select (seed, second))
+        {
+            var scenario = Small(
+                16, TieBreak.KeepMine, (1, new KillNode(N(5))), (restart, new RestartNode(N(5), KeepDisk: true)));
+            var run = new LabRun(scenario with { Seed = (ulong)seed });
+            var before = (Count: 0, Detail: "");
+            for (var now = At(restart); now < At(restart + 3); now += Tick)
+            {
+                run.Cluster.RunUntil(now);
+                var sentence = run.Narrator.Describe().Sentence;
+                var words = sentence.Text.Split(' ');
+                var count = words is [var first, "of", _, "list" or "lists", ..] ? int.Parse(first) : 0;
+                var hasFallen = count > 0 && count < before.Count;
+
+                Assert.True(!hasFallen || before.Detail.Contains("races"), $"seed {seed}, {now}: {sentence.Text}");
+                before = (count, sentence.Detail);
+            }
+        }
+    }
+
+    [Fact]
     public void With_a_tie_break_the_tie_is_explained_by_its_winner_whoever_hears_of_it_first()
     {
         foreach (var seed in Enumerable.Range(1, 8))
