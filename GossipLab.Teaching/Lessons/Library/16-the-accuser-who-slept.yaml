@@ -37,8 +37,8 @@ steps:
         - text: The others are healthy. But n3 sent no heartbeats, so no responses wait for it.
           when: nodes - running
     explain: >-
-      {count_at('Akka.Unreachable', n3)}. For n3, the last response of each is 8 seconds old. A second later it has new
-      responses, and lifts its records.
+      It accuses {count_at('Akka.Unreachable', n3)}. For n3, the last response of each is 8 seconds old. A second later
+      it has new responses, and lifts its records.
     claims:
       - says: "{count_at('Akka.Unreachable', n3)}. For n3"
         when: count_at('Akka.Unreachable', n3) >= 4
@@ -77,8 +77,8 @@ steps:
         - text: That would follow from the silence alone. But n3 notices that its own check is late.
           when: nodes - 1
     explain: >-
-      {count_at('Cassandra.Convicted', n3)}. n3 sees that its check comes 30 seconds late, and judges nobody for 5
-      seconds. By then gossip has brought new versions.
+      It accuses {count_at('Cassandra.Convicted', n3)}. n3 sees that its check comes 30 seconds late, and judges nobody
+      for 5 seconds. By then gossip has brought new versions.
     claims:
       - says: "{count_at('Cassandra.Convicted', n3)}. n3 sees ... new versions"
         when: count_at('Cassandra.LocalPause', n3) == 1 && count_at('Cassandra.Convicted', n3) == 0
@@ -103,7 +103,7 @@ steps:
       answer: count_at('Redis.TimedOut', n3)
       unit: nodes
     explain: >-
-      {count_at('Redis.TimedOut', n3)}. While it stood still, n3 sent no pings, so none is unanswered.
+      It accuses {count_at('Redis.TimedOut', n3)}. While it stood still, n3 sent no pings, so none is unanswered.
     claims:
       - says: "{count_at('Redis.TimedOut', n3)}. While it stood still ... is unanswered"
         when: count_at('Redis.TimedOut', n3) == 0
