@@ -15,6 +15,7 @@ public static class ProtocolCatalog
         Redis.RedisProtocol.Definition,
         Akka.AkkaProtocol.Definition,
         Cassandra.CassandraProtocol.Definition,
+        Manual.ManualProtocol.Definition,
     ];
 
     /// <summary>Everything that a scenario can name as its membership.</summary>

@@ -10,7 +10,7 @@ public abstract record ClusterCommand;
 /// <summary>Sets the value at a node, as a client does.</summary>
 public sealed record SetValue(NodeId Node, long Value) : ClusterCommand;
 
-/// <summary>Gives a node the request of a client, without latency. Only user nodes answer it.</summary>
+/// <summary>Gives a node the request of a client, without latency. Most protocols ignore it.</summary>
 /// <param name="Node">The node that receives the request.</param>
 /// <param name="Body">A JSON object with a type. The place of the command in the run becomes its <c>msg_id</c>.</param>
 public sealed record SendRequest(NodeId Node, string Body) : ClusterCommand

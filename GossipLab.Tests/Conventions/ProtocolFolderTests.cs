@@ -22,14 +22,18 @@ public sealed class ProtocolFolderTests
 
     /// <summary>The list is exact: a new use fails, and so does an entry that is no longer needed.</summary>
     [Fact]
-    public void Only_the_catalog_and_the_comparisons_use_the_types_of_a_protocol()
+    public void Only_the_catalog_the_comparisons_and_the_game_use_the_types_of_a_protocol()
     {
         string[] allowed =
         [
             "ComparedDetector.cs: Akka, Cassandra, Redis",
             "ComparePair.cs: Heartbeat",
             "DetectorConfiguration.cs: Akka, Cassandra, Redis",
+            "DetectorGame.cs: Akka, Manual",
             "DetectorTrial.cs: Akka, Cassandra, Redis",
+            "GameBoard.razor: Manual",
+            "GameScreen.razor.cs: Manual",
+            "GameText.cs: Manual",
         ];
         var folders = ProtocolCatalog.All.Select(ProtocolFolders.Of).Select(Path.GetFileName).Order().ToList();
 

@@ -9,6 +9,7 @@ internal static class PageRoutes
     public const string Lab = "/lab";
     public const string Learn = "/learn";
     public const string Story = "/story";
+    public const string Game = "/game";
     public const string Build = "/build";
     public const string Design = "/design";
     public const string Compare = "/compare";
@@ -45,6 +46,9 @@ internal static class PageRoutes
 
     /// <summary>Returns the path of a challenge for a node that the visitor writes.</summary>
     public static string Challenge(string name) => $"{Build}/{name}";
+
+    /// <summary>Returns the path of the game with the faults of a seed.</summary>
+    public static string GameOf(ulong seed) => FormattableString.Invariant($"{Game}?seed={seed}");
 
     /// <summary>Returns the path that shows a lab view-only.</summary>
     public static string Watch(string watchId) => $"/watch/{watchId}";

@@ -15,7 +15,7 @@ internal sealed record NavigationGroup(string Name, IReadOnlyList<NavigationPage
         new(ShellText.Learn,
         [
             new(PageRoutes.Learn, ShellText.Lessons), new(PageRoutes.Story, ShellText.Story),
-            new(PageRoutes.Build, UiText.PageNames.Build),
+            new(PageRoutes.Game, ShellText.Game), new(PageRoutes.Build, UiText.PageNames.Build),
             new(PageRoutes.Glossary, ShellText.Glossary), new(PageRoutes.Model, ShellText.Models),
         ]),
         new(ShellText.Lab,

@@ -14,6 +14,7 @@ internal static class ShellText
     public const string Lab = "Lab";
     public const string Operate = "Operate";
     public const string Story = "Story";
+    public const string Game = "Game";
     public const string Lessons = "Lessons";
     public const string Glossary = "Glossary";
     public const string Models = "Models";

@@ -8,6 +8,7 @@ using GossipLab.Simulation.Checks;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.Protocols.Manual;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.EventLog;
@@ -167,7 +168,22 @@ public sealed class ProtocolContractTests
         name == Guide ? CompiledProtocol.OfGuide : ProtocolCatalog.All.Single(protocol => protocol.Name == name);
 
     private static IEnumerable<Scenario> Scenarios(string name, int count) =>
-        Enumerable.Range(1, count).Select(number => RandomScenarios.Of((ulong)number, Find(name)));
+        Enumerable.Range(1, count).Select(number => WithDecisions(RandomScenarios.Of((ulong)number, Find(name))));
+
+    // The manual detector does nothing by itself, so a player asks about a member every second, and then declares it.
+    private static Scenario WithDecisions(Scenario scenario)
+    {
+        if (scenario.Protocol != ManualProtocol.Definition)
+        {
+            return scenario;
+        }
+
+        var decisions = from second in Enumerable.Range(1, 30)
+                        let member = new NodeId(second / 2 % scenario.Nodes)
+                        select new TimedCommand(Instant.FromMilliseconds(1_000 * second),
+                            second % 2 == 0 ? ManualProtocol.AskFriend(member) : ManualProtocol.DeclareDead(member));
+        return scenario with { Commands = [.. scenario.Commands.Concat(decisions).OrderBy(timed => timed.At)] };
+    }
 
     private static GossipNodeOptions Change(GossipNodeOptions node, RunSetting<GossipNodeOptions> setting) =>
         setting is { GetNumber: { } get, WithNumber: { } with }

@@ -25,6 +25,7 @@ internal static class HomeText
     public const string Tune = "Tune my cluster";
     public const string Diagnose = "Diagnose my logs";
     public const string Teach = "Teach a class";
+    public const string Game = "Play a game: you are the detector";
     public const string Detectors = "Race SWIM, Redis, Akka and Cassandra";
     public const string More = "More";
     public const string Play = "Play";
@@ -51,6 +52,7 @@ internal static class HomeTestIds
     public const string Design = "home-design";
     public const string Diagnose = "home-diagnose";
     public const string Detectors = "home-detectors";
+    public const string Game = "home-game";
     public const string Hero = "hero";
     public const string Story = "home-story";
     public const string Learn = "home-learn";
