@@ -13,7 +13,7 @@ public sealed class ShellTests : MudContext
 {
     [Theory]
     [InlineData("/", "Learn, Lab, Operate")]
-    [InlineData("/learn/rumour/2", "Learn, Lab, Operate, Lessons, Story, Write a node, Glossary, Models")]
+    [InlineData("/learn/rumour/2", "Learn, Lab, Operate, Lessons, Story, Game, Write a node, Glossary, Models")]
     [InlineData("/sweep?id=1", "Learn, Lab, Operate, Simulate, Draw, Compare, Sweep")]
     [InlineData("/tune", "Learn, Lab, Operate, Real cluster, Diagnose, Tune")]
     public void The_app_bar_links_to_three_groups_and_to_the_pages_of_the_current_one(string address, string names)
