@@ -168,6 +168,10 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         {
             _cutShort = _cutShort.Add(stamp.Node);
         }
+        else if (what.Rule == Rule.SuspectAccepted)
+        {
+            _cutShort = _cutShort.Remove(stamp.Node); // A new timer begins.
+        }
 
         switch (what.Rule)
         {
@@ -320,7 +324,6 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             if (!Has(Milestones.Suspected))
             {
                 _accuser = what.From;
-                _cutShort = [];
             }
 
             SayOnce(Milestones.Suspected, (stamp, what), Tone.Suspect, "suspected", log);

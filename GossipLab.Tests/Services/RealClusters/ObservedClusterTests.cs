@@ -232,6 +232,31 @@ public sealed class ObservedClusterTests
         Assert.Equal([new(N(2), N(0), Instant.Zero, Instant.FromMilliseconds(4_000))], cluster.SuspicionArcs());
     }
 
+    [Theory]
+    [InlineData(false, "a confirmation has cut its timer short.")]
+    [InlineData(true, "its timer ran out.")]
+    public void A_confirmation_explains_only_the_end_of_the_timer_that_it_has_shortened(bool isRefuted, string reason)
+    {
+        var cluster = Running(4);
+        var suspect = new NodeEvent(
+            NodeEventKind.BeliefChanged, Rule.SuspectAccepted, N(2), N(0), MemberState.Suspect, 1, 24_000_000);
+        var confirmed = suspect with { Kind = NodeEventKind.Upkeep, Rule = Rule.SuspectConfirmed, Value = 500_000 };
+        var alive = suspect with { Rule = Rule.AliveAccepted, State = MemberState.Alive, Number = 2 };
+        var dead = suspect with { Rule = Rule.SuspicionTimeout, State = MemberState.Dead, Number = 2 };
+        List<NodeEvent> events = [suspect, confirmed with { From = N(1) }];
+        if (isRefuted)
+        {
+            events.AddRange(alive, suspect with { Number = 2 });
+        }
+
+        foreach (var what in events.Append(dead))
+        {
+            cluster.OnEventReported(N(0), cluster.Now, what);
+        }
+
+        Assert.Equal($"n0 declares n2 dead: {reason}", cluster.Narration.Narrator.Log.Last?.Sentence.Text);
+    }
+
     private static NodeId N(int index) => new(index);
 
     private static ObservedCluster Running(int nodes)

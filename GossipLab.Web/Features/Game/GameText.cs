@@ -103,7 +103,7 @@ internal static class GameText
 
         return score.Verdicts.Count(verdict => verdict.Member == fault.Member) switch
         {
-            0 => "You let it live.",
+            0 => "You did not declare it dead.",
             1 => "You declared it dead: a false death.",
             var count => $"You declared it dead: {Quantity.Of(count, "false death")}.",
         };

@@ -186,8 +186,9 @@ internal sealed class CaptionJudge
             n => Runs(n[0]) && Belief(n[1], n[0]) == MemberState.Alive);
         AddBelief($@"{Node} suspects {Node}: a timer starts, and n\d+ tells the others", MemberState.Suspect);
         Add($"{Node} confirms the suspicion: the wait gets shorter", _ => _run.Beliefs.Suspicions > 0);
-        AddBelief($"{Node} declares {Node} dead(?:: its timer ran out|: a confirmation has cut its timer short)?",
-            MemberState.Dead);
+        Add($"{Node} declares {Node} dead: a confirmation has cut its timer short", n => Process(n[0]).IsUp
+            && Belief(n[0], n[1]) == MemberState.Dead && Times(RuleNames.Of(Rule.SuspectConfirmed), n[0]) > 0);
+        AddBelief($"{Node} declares {Node} dead(?:: its timer ran out)?", MemberState.Dead);
         Add($"{Node} refutes: it is alive, and raises its incarnation to {Count}",
             n => Runs(n[0]) && Cluster.Node(new NodeId(n[0])).Detector?.Incarnation.Number == n[1]);
         AddBelief($"{Node} tries to reconnect to {Node}, which it believes dead", MemberState.Dead);
