@@ -76,11 +76,14 @@ internal static class LessonText
     // A verdict says of other runs only what was counted.
     public static string InBand(string others) => $"Good estimate: this run differed, but {others}.";
 
-    public static string Close(string others) => $"Close: {others}.";
+    public static string Close(bool isLow, string others) => $"Close, but too {(isLow ? "low" : "high")}: {others}.";
 
     public static string OtherNode(string others) => $"It was another node in this run; {others}.";
 
     public static string OtherRuns(int count, int all, string answer) => $"{count} of {all} other runs gave {answer}";
+
+    public static string OtherRunsNear(int count, int all, string tolerance) =>
+        $"{count} of {all} other runs came within {tolerance} of your answer";
 
     public static string Between(string low, string high) => low == high ? low : $"{low} to {high}";
 

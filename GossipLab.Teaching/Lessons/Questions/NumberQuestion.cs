@@ -68,16 +68,18 @@ public sealed class NumberQuestion : LessonQuestion
         var (low, _, high) = attempt.Band.Range;
         var distance = Math.Max(low - given, given - high);
         var count = attempt.Band.Answers.Count(other => Math.Abs(other.Value - given) <= tolerance);
-        var others = LessonText.OtherRuns(count, attempt.Band.Answers.Count,
-            LessonText.Between(Phrase.FormatNumber(given - tolerance), Phrase.FormatNumber(given + tolerance)));
+        var others = tolerance > 0
+            ? LessonText.OtherRunsNear(count, attempt.Band.Answers.Count, Phrase.FormatNumber(tolerance))
+            : LessonText.OtherRuns(count, attempt.Band.Answers.Count, Phrase.FormatNumber(given));
         if (distance <= 0 && count > 0)
         {
             return new LessonVerdict("right", LessonText.InBand(others));
         }
 
         var nearest = given < low ? low : high;
+        var isLow = given < (attempt.Answer?.Value ?? nearest);
         return distance <= Math.Min(Math.Max(tolerance, high - low), Math.Abs(nearest) / 2)
-            ? new LessonVerdict("close", LessonText.Close(others))
+            ? new LessonVerdict("close", LessonText.Close(isLow, others))
             : base.JudgeDifference(prediction, attempt);
     }
 }

@@ -41,8 +41,10 @@ public sealed class LessonQuestionTests
     }
 
     [Theory]
-    [InlineData(1, 9, "right", "Good estimate: this run differed, but 5 of 40 other runs gave 8 to 10.")]
-    [InlineData(1, 11, "close", "Close: 0 of 40 other runs gave 10 to 12.")]
+    [InlineData(1, 9, "right",
+        "Good estimate: this run differed, but 5 of 40 other runs came within 1 of your answer.")]
+    [InlineData(1, 11, "close", "Close, but too high: 0 of 40 other runs came within 1 of your answer.")]
+    [InlineData(1, 4, "close", "Close, but too low: 0 of 40 other runs came within 1 of your answer.")]
     [InlineData(3, 9, "close", "It was another node in this run; 5 of 40 other runs gave n9.")]
     [InlineData(3, 0, "surprised", "It was another node in this run; 0 of 40 other runs gave n0.")]
     public void A_verdict_counts_the_runs_that_agree(int step, double prediction, string mark, string text)
