@@ -91,6 +91,28 @@ public sealed class CourseContractTests : MudContext
         Assert.Empty(recorded);
     }
 
+    [Fact]
+    public async Task The_speaker_notes_have_the_answer_of_the_variation_that_is_presented()
+    {
+        var lesson = Catalog.Find("rumour")!;
+        await using var lab = LabRig.Open(lesson.FirstScenario);
+        var player = new CoursePlayer(Course.Of(lesson), lab, new CoursePosition(2));
+        var talk = new PresentedCourse(player);
+        var answers = new List<string>();
+
+        foreach (var variation in new int?[] { 0, null })
+        {
+            var position = new CoursePosition(2) { Variation = variation, HasBegun = true };
+            await player.SendAsync(new CourseRequest.GoTo(position));
+            answers.Add(player.Slide.Answer);
+
+            Assert.Contains(new SpeakerNote(LessonText.PresenterAnswer, player.Slide.Answer), talk.Notes);
+            Assert.Contains(new SpeakerNote(LessonText.PresenterWhy, player.Slide.Result), talk.Notes);
+        }
+
+        Assert.Distinct(answers);
+    }
+
     private static void AssertSame(Shown expected, Shown actual)
     {
         static string TextOf(Slide slide) => string.Join('\n', slide.Position, slide.Phase, slide.Title, slide.Text,

@@ -77,13 +77,13 @@ public sealed class PresentedCourse(CoursePlayer player) : IPresentable
     // The notes contain the answer in advance, from an attempt of their own.
     private IReadOnlyList<SpeakerNote> AnswersOf(Slide slide)
     {
-        if (_answers is { } known && known.Index == slide.Index)
+        var shown = slide.Attempt!; // Every step of a lesson has one.
+        if (_answers is { } known && known.Shown == shown)
         {
             return known.Notes;
         }
 
-        var step = Lesson.Steps[slide.Index];
-        var attempt = new LessonAttempt(step, step.Scenario);
+        var attempt = new LessonAttempt(shown.Step, shown.Scenario);
         attempt.Play(null);
         IReadOnlyList<SpeakerNote> notes =
         [
@@ -93,9 +93,9 @@ public sealed class PresentedCourse(CoursePlayer player) : IPresentable
             .. attempt.Misconceptions.Select(wrong =>
                 new SpeakerNote(LessonText.PresenterIfSomebodySays(Phrase.FormatNumber(wrong.Answer)), wrong.Text)),
         ];
-        _answers = new StepNotes(slide.Index, notes);
+        _answers = new StepNotes(shown, notes);
         return notes;
     }
 
-    private sealed record StepNotes(int Index, IReadOnlyList<SpeakerNote> Notes);
+    private sealed record StepNotes(LessonAttempt Shown, IReadOnlyList<SpeakerNote> Notes);
 }
