@@ -110,9 +110,10 @@ public sealed class RealStory : StoryCourse, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    protected internal override void Open(int index, int? variation)
+    protected internal override void Open(CoursePosition position)
     {
-        base.Open(index, variation);
+        base.Open(position);
+        var index = position.Step;
         if (_played <= index && _wanted <= index)
         {
             LeaveOut();

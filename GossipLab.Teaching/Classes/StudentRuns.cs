@@ -25,10 +25,10 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, Func<Seat, Task
 
     /// <summary>Plays a run of an exercise for a student.</summary>
     /// <exception cref="LabLimitException">There is no room for another run.</exception>
-    public async Task WatchAsync(Seat seat, Course course, int step, int scene)
+    public async Task WatchAsync(Seat seat, Course course, CoursePosition position, int scene)
     {
-        var lab = Open(seat, course.Lesson.Steps[step].Scenario);
-        var player = new CoursePlayer(course, lab.Lab, new CoursePosition(step));
+        var lab = Open(seat, course.Lesson.Steps[position.Step].Scenario);
+        var player = new CoursePlayer(course, lab.Lab, position);
         Replace(seat, new StudentRun(lab, player));
         await Task.WhenAll(
             player.Opened,

@@ -52,9 +52,11 @@ public abstract class Course(Lesson lesson)
     public virtual bool IsLeftOut(int index) => false;
 
     /// <summary>Prepares a step, which has not begun then.</summary>
-    /// <param name="index">The index of an existing step.</param>
-    /// <param name="variation">The index of a variation of the step; null for its own run.</param>
-    protected internal abstract void Open(int index, int? variation);
+    /// <param name="position">An existing step, with its variation or seed.</param>
+    protected internal abstract void Open(CoursePosition position);
+
+    /// <summary>Returns the seed with which the open step is tried again; null if it has only one run.</summary>
+    protected internal virtual ulong? FindNextSeed() => null;
 
     /// <summary>Begins the open step.</summary>
     /// <param name="prediction">The answer to its question; null for none.</param>

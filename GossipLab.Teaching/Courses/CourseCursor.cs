@@ -62,6 +62,8 @@ public sealed class CourseCursor(Course course)
                 return waits ? Begin(null) : [new TogglePlay()];
             case Skip when !waits:
                 return SkipStep();
+            case TryAgain when Phase == SlidePhase.Done && course.FindNextSeed() is { } seed:
+                return Open(new CoursePosition(_position.Step) { Seed = seed });
             default:
                 return [];
         }
@@ -99,8 +101,11 @@ public sealed class CourseCursor(Course course)
         };
     }
 
-    private SlideAction ActionOf(SlideActionKind kind, string label) =>
-        new(kind, FormattableString.Invariant($"{_position.Step}/{_position.Variation}/{_sceneIndex}/{kind}"), label);
+    private SlideAction ActionOf(SlideActionKind kind, string label)
+    {
+        var run = FormattableString.Invariant($"{_position.Step}/{_position.Variation}/{_position.Seed}");
+        return new(kind, FormattableString.Invariant($"{run}/{_sceneIndex}/{kind}"), label);
+    }
 
     private List<PlaybackRequest> Do(SlideActionKind action) => action switch
     {
@@ -120,7 +125,7 @@ public sealed class CourseCursor(Course course)
         _position = position with { Step = Math.Clamp(position.Step, 0, course.Lesson.StepCount - 1) };
         _shown = SlidePhase.Waiting;
         Scene = null;
-        course.Open(_position.Step, position.Variation);
+        course.Open(_position);
         if (position.HasBegun || (course.Button is null && !position.Waits))
         {
             var begun = Begin(null);

@@ -32,6 +32,9 @@ public abstract record CourseRequest
 
     /// <summary>Jumps to the end of the last run of a step that has begun.</summary>
     public sealed record Skip : CourseRequest;
+
+    /// <summary>Asks the question of a step that is done again, for a run with another seed.</summary>
+    public sealed record TryAgain : CourseRequest;
 }
 
 /// <summary>A place in a lesson or story, as addresses and class files keep it.</summary>
@@ -43,6 +46,9 @@ public sealed record CoursePosition(int Step)
 
     /// <summary>The index of the variation of a lesson step; null for the step's own run.</summary>
     public int? Variation { get; init; }
+
+    /// <summary>The seed of the runs of a lesson step; null for that of its file. A variation keeps its own.</summary>
+    public ulong? Seed { get; init; }
 
     /// <summary>Whether the step has begun. Going to such a position shows the result of the step.</summary>
     public bool HasBegun { get; init; }

@@ -8,8 +8,8 @@ namespace GossipLab.Teaching.Courses;
 /// <summary>How the steps of a lesson are played.</summary>
 public sealed record LessonOptions
 {
-    /// <summary>The seed of all runs; null for those of the lesson's file.</summary>
-    public ulong? Seed { get; init; }
+    /// <summary>Whether a step that is done has no answer and no explanation, as in a graded exercise.</summary>
+    public bool HidesResults { get; init; }
 
     /// <summary>Whether a step that compares several runs shows only its own, as a shared lab does.</summary>
     public bool ShowsOneRun { get; init; }
@@ -32,15 +32,21 @@ internal sealed class LessonCourse(Lesson lesson, LessonOptions options) : Cours
     protected internal override IReadOnlyList<string> SceneNames =>
         _attempt.SceneNames.Count > 1 && !options.ShowsOneRun ? _attempt.SceneNames : [];
 
-    protected internal override void Open(int index, int? variation)
+    protected internal override void Open(CoursePosition position)
     {
-        var step = Lesson.Steps[index];
-        var scenario = step.ScenarioOf(variation);
-        var attempt = new LessonAttempt(step, options.Seed is { } seed ? scenario with { Seed = seed } : scenario);
-        _attempt = attempt;
-        _question = new Slide(Lesson, new CoursePosition(index), SlidePhase.Waiting)
+        var step = Lesson.Steps[position.Step];
+        var (scenario, title) = position switch
         {
-            Title = variation is { } number ? $"{step.Title}: {step.Variations[number].Text}" : step.Title,
+            { Variation: { } index } =>
+                (step.Variations[index].Scenario, $"{step.Title}: {step.Variations[index].Text}"),
+            { Seed: { } seed } => (step.Scenario with { Seed = seed }, LessonText.WithSeed(step.Title, seed)),
+            _ => (step.Scenario, step.Title),
+        };
+        var attempt = new LessonAttempt(step, scenario);
+        _attempt = attempt;
+        _question = new Slide(Lesson, position, SlidePhase.Waiting)
+        {
+            Title = title,
             Text = attempt.Text,
             Question = attempt.QuestionText,
             Options = attempt.Plot is null
@@ -51,6 +57,9 @@ internal sealed class LessonCourse(Lesson lesson, LessonOptions options) : Cours
             attempt.FollowBand(catalog, watch, Subscribers.Notify); // Runs while the reader thinks.
         }
     }
+
+    protected internal override ulong? FindNextSeed() =>
+        _attempt.Step.HasOtherRuns ? LessonVerifier.FindNextSeed(_attempt.Step, _attempt.Scenario.Seed) : null;
 
     protected internal override void Begin(LessonAnswer? prediction) => _attempt.Play(prediction);
 
@@ -68,6 +77,11 @@ internal sealed class LessonCourse(Lesson lesson, LessonOptions options) : Cours
             Options = _question.Options,
             Attempt = _attempt,
         };
+        if (options.HidesResults)
+        {
+            return asked;
+        }
+
         return slide.Phase == SlidePhase.Done ? AddResult(asked) : asked with { Plot = PlotSoFar(slide) };
     }
 

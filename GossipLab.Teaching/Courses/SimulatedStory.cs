@@ -25,11 +25,11 @@ internal sealed class SimulatedStory(Lesson lesson) : StoryCourse(lesson)
 
     protected override StoryOutcome? Outcome => _own?.Outcome;
 
-    protected internal override void Open(int index, int? variation)
+    protected internal override void Open(CoursePosition position)
     {
-        base.Open(index, variation);
+        base.Open(position);
         LeaveOut();
-        _before = Simulate(index);
+        _before = Simulate(position.Step);
         _own = null;
     }
 

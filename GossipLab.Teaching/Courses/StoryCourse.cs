@@ -68,7 +68,7 @@ public abstract class StoryCourse : Course
     public override bool IsLeftOut(int index) => !_isTaken[index];
 
     /// <inheritdoc/>
-    protected internal override void Open(int index, int? variation) => Index = index;
+    protected internal override void Open(CoursePosition position) => Index = position.Step;
 
     /// <inheritdoc/>
     protected internal override void Begin(LessonAnswer? prediction) => _isTaken[Index] = true;

@@ -117,9 +117,11 @@ public sealed record LessonStep
     /// <summary>The variations that the learner can try.</summary>
     public IReadOnlyList<LessonExperiment> Variations { get; init; } = [];
 
-    /// <summary>Returns the scenario of the step or of one of its variations.</summary>
-    /// <param name="change">The index of the variation; null for the step's own scenario.</param>
-    public Scenario ScenarioOf(int? change) => change is { } index ? Variations[index].Scenario : Scenario;
+    /// <summary>
+    /// Whether runs with other seeds pose the same question. Default true. If not, as for a question about one moment
+    /// of one run, answers are judged by that run alone.
+    /// </summary>
+    public bool HasOtherRuns { get; init; } = true;
 
     /// <summary>Returns the variation with a scenario; null for the step's own scenario.</summary>
     /// <param name="scenario">The scenario of the step or of one of its variations.</param>

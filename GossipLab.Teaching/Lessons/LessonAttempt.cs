@@ -15,10 +15,11 @@ public sealed class LessonAttempt
 
     private readonly Evaluator _evaluator = new();
     private readonly Scene?[] _scenes;
+    private bool? _claimsHold;
 
     /// <summary>Creates the step before its question is answered.</summary>
     /// <param name="step">The step.</param>
-    /// <param name="scenario">The scenario of the step, or a variation of it.</param>
+    /// <param name="scenario">The scenario of the step, also with another seed, or a variation of it.</param>
     public LessonAttempt(LessonStep step, Scenario scenario)
     {
         Step = step;
@@ -92,14 +93,19 @@ public sealed class LessonAttempt
     /// <summary>The answer of this run in words.</summary>
     public string AnswerText => Answer is null ? "–" : Question.Format(Answer, this);
 
-    /// <summary>The answers of runs with other seeds, in words.</summary>
-    public string BandText => Band.IsSignificant ? Question.FormatBand(this) : LessonText.Counting;
+    /// <summary>The answers of runs with other seeds, in words; empty if the step has no other runs.</summary>
+    public string BandText => this switch
+    {
+        { Step.HasOtherRuns: false } => "",
+        { Band.IsSignificant: true } => Question.FormatBand(this),
+        _ => LessonText.Counting,
+    };
 
     /// <summary>
-    /// The explanation of the result. The claims of a step hold for its own scenario only, so a variation without an
-    /// explanation shows that of the original run, with the numbers of that run.
+    /// The explanation of the result; empty before the run. A variation without an explanation, and a seed for which
+    /// the claims of the step do not hold, show that of the original run, with the numbers of that run.
     /// </summary>
-    public string Explanation { get; private set; } = "";
+    public string Explanation => Run is null ? "" : OwnExplanation;
 
     /// <summary>
     /// The explanation of the misconception that leads to the prediction; null if there is none, and in a variation.
@@ -118,12 +124,14 @@ public sealed class LessonAttempt
         }
     }
 
-    /// <summary>The expected wrong answers with their explanations; none before the run, and in a variation.</summary>
+    /// <summary>
+    /// The expected wrong answers with their explanations; none before the run, and where the claims may not hold.
+    /// </summary>
     public IEnumerable<(double Answer, string Text)> Misconceptions
     {
         get
         {
-            if (Run is not { } run || Step.FindVariation(Scenario) is not null)
+            if (Run is not { } run || !ClaimsHold)
             {
                 yield break;
             }
@@ -137,6 +145,16 @@ public sealed class LessonAttempt
             }
         }
     }
+
+    private bool ClaimsHold => _claimsHold ??= Step.FindVariation(Scenario) is null
+        && (Scenario.Seed == Step.Scenario.Seed || LessonVerifier.HoldsWith(Step, Scenario.Seed));
+
+    private string OwnExplanation => field ??= Step.FindVariation(Scenario) switch
+    {
+        { Explanation: { } own } => OwnRun.FormatOrDash(own),
+        _ when ClaimsHold => OwnRun.FormatOrDash(Step.Explanation),
+        _ => LessonText.OfOriginalRun(LessonRun.Play(Step, Step.Scenario, _evaluator).FormatOrDash(Step.Explanation)),
+    };
 
     private LessonRun OriginalStart => LessonRun.AtStart(Step, Step.Scenario, _evaluator);
 
@@ -157,22 +175,20 @@ public sealed class LessonAttempt
         Prediction = prediction;
         Run = OwnRun;
         Answer = Question.FindAnswer(Run);
-        Explanation = Step.FindVariation(Scenario) switch
-        {
-            null => Run.FormatOrDash(Step.Explanation),
-            { Explanation: { } own } => Run.FormatOrDash(own),
-            _ => LessonText.OfOriginalRun(
-                LessonRun.Play(Step, Step.Scenario, _evaluator).FormatOrDash(Step.Explanation)),
-        };
     }
 
-    /// <summary>Plays the step with other seeds, and updates <see cref="Band"/>.</summary>
+    /// <summary>Plays the step with other seeds if it has other runs, and updates <see cref="Band"/>.</summary>
     /// <param name="catalog">Stores the results, which all learners share.</param>
     /// <param name="watch">Watches the runs, and no longer those of the previous attempt.</param>
     /// <param name="changed">Called after every update and at the end.</param>
     public void FollowBand(LessonCatalog catalog, JobWatch watch, Action changed)
     {
-        var series = catalog.RunsOf(Step, Scenario);
+        if (!Step.HasOtherRuns)
+        {
+            return;
+        }
+
+        var series = catalog.RunsOf(Step, Step.FindVariation(Scenario)?.Scenario ?? Step.Scenario);
         watch.Start(series, () =>
         {
             Band = series.Summary ?? LessonBand.Empty;

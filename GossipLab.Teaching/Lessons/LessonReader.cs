@@ -119,9 +119,14 @@ internal sealed partial class LessonReader
     private LessonStep? ReadStep(YamlPart part, YamlPart shared)
     {
         if (!HasOnlyKeys(part, "title", "text", "hint", "change", "show", "from", "until", "at_most", "ask",
-            "explain", "claims", "try"))
+            "explain", "claims", "try", "other_runs"))
         {
             return null;
+        }
+
+        if (part["other_runs"] is { Text: not ("true" or "false") } otherRuns)
+        {
+            AddError(otherRuns, "other_runs must be true or false");
         }
 
         var changed = part["change"] is { } change ? ScenarioPatch.Merge(shared, change) : shared;
@@ -166,6 +171,7 @@ internal sealed partial class LessonReader
             Explanation = ReadPhrase(part, "explain"),
             Claims = ReadClaims(part, scenario),
             Variations = tries,
+            HasOtherRuns = part["other_runs"]?.Text != "false",
         };
     }
 

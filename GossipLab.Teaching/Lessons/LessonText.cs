@@ -42,6 +42,8 @@ internal static class LessonText
     public const string Pseudocode = "Pseudocode";
     public const string Counting = "counting…";
     public const string Try = "Try it yourself";
+    public const string TryAgain = "Try again";
+    public const string TryAgainHint = "The same question for a run with other random choices";
     public const string AsBefore = "original run";
     public const string SameInAll = "always the same";
     public const string NumberWanted = "Enter a number, for example 8, or choose \"I don't know\".";
@@ -86,6 +88,8 @@ internal static class LessonText
         $"{count} of {all} other runs came within {tolerance} of your answer";
 
     public static string Between(string low, string high) => low == high ? low : $"{low} to {high}";
+
+    public static string WithSeed(string title, ulong seed) => FormattableString.Invariant($"{title}: seed {seed}");
 
     public static string OfOriginalRun(string explanation) => $"In the original run: {explanation}";
 
@@ -223,6 +227,7 @@ internal static class LessonTestIds
     public const string OptionPrefix = "lesson-option-";
     public const string Check = "lesson-check";
     public const string NoIdea = "lesson-no-idea";
+    public const string TryAgain = "lesson-again";
     public const string Skip = "lesson-skip";
     public const string Embed = "lesson-embed";
     public const string Next = "lesson-next";

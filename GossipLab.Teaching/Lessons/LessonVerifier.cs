@@ -11,6 +11,8 @@ public static class LessonVerifier
     /// <summary>Number of seeds for which a lesson must be correct: its own seed and 50 more.</summary>
     public const int Seeds = 51;
 
+    private const int MaxCandidates = 8;
+
     /// <summary>
     /// Plays every step with the lesson's own seed and the following ones. Each run must end and have an answer, a
     /// choice or an order must always have the same answer, and all claims must hold.
@@ -30,7 +32,7 @@ public static class LessonVerifier
         for (var index = 0; index < seeds; index++)
         {
             var runs = new SharedRuns();
-            foreach (var (number, tally) in tallies.Index())
+            foreach (var (number, tally) in tallies.Index().Where(one => index == 0 || one.Item.HasOtherRuns))
             {
                 tally.Play(runs, index, FormattableString.Invariant($"step {number + 1}"));
             }
@@ -42,6 +44,59 @@ public static class LessonVerifier
             .. lesson.Steps.SelectMany(FindUntestedNumbers),
             .. tallies.SelectMany(tally => tally.FindErrors(seeds)),
         ];
+    }
+
+    /// <summary>
+    /// Returns whether the sentences of a step are known to be true with a seed: its run ends and has an answer, and
+    /// the claims hold that must hold for its own seed. False if that takes more than
+    /// <see cref="LessonTestRun.MaxEvents"/> events.
+    /// </summary>
+    public static bool HoldsWith(LessonStep step, ulong seed) => HoldsWith(step, seed, new SharedRuns());
+
+    /// <summary>
+    /// Returns a seed to try a step again: the first of the next 8 for which its sentences hold, or else the next one.
+    /// It is none of those that the step is compared with.
+    /// </summary>
+    /// <param name="step">The step.</param>
+    /// <param name="last">The seed of the last attempt.</param>
+    public static ulong FindNextSeed(LessonStep step, ulong last)
+    {
+        ArgumentNullException.ThrowIfNull(step);
+        var runs = new SharedRuns();
+        var next = Math.Max(last, step.Scenario.Seed + LessonBand.Seeds) + 1;
+        return Enumerable.Range(0, MaxCandidates).Select(index => next + (ulong)index)
+            .FirstOrDefault(seed => HoldsWith(step, seed, runs), next);
+    }
+
+    private static bool HoldsWith(LessonStep step, ulong seed, SharedRuns runs)
+    {
+        bool HasRoom() => runs.EventCount < LessonTestRun.MaxEvents;
+        var scenario = step.Scenario with { Seed = seed };
+        return HasRoom() && runs.Play(step, scenario) is { IsReached: true } run
+            && step.Question.FindAnswer(run) is not null
+            && step.Claims.Where(claim => claim.Share >= 0.5)
+                .All(claim => HasRoom() && ErrorOf(claim, step, scenario, runs) is null);
+    }
+
+    private static string? ErrorOf(LessonClaim claim, LessonStep step, Scenario scenario, SharedRuns runs)
+    {
+        var own = claim.IsAboutStart ? runs.PlayToStart(step, scenario) : runs.Play(step, scenario);
+        var asked = claim is { Change: null, Until: null } ? own : runs.Play(
+            step with { Until = claim.Until ?? step.Until }, claim.Change?.ApplyTo(scenario) ?? scenario);
+        if (claim.Until is { } until && !asked.IsReached)
+        {
+            return $"\"{until.Text}\" does not become true";
+        }
+
+        try
+        {
+            return claim.IsTrue(own, asked) ? null
+                : $"\"{asked.FormatOrDash(claim.Sentences)}\" is not true: {claim.When.Source}";
+        }
+        catch (ExpressionException noAnswer)
+        {
+            return $"\"{asked.FormatOrDash(claim.Sentences)}\" cannot be checked: {noAnswer.Message}";
+        }
     }
 
     private static IEnumerable<LessonError> FindUnclaimedInTakeaway(Lesson lesson)
@@ -83,6 +138,8 @@ public static class LessonVerifier
 
         private LessonAnswer? _answer;
 
+        public bool HasOtherRuns => step.HasOtherRuns;
+
         public void Play(SharedRuns runs, int index, string name)
         {
             var scenario = step.Scenario with { Seed = step.Scenario.Seed + (ulong)index };
@@ -91,10 +148,7 @@ public static class LessonVerifier
             _answers.Record(index, Prefixed(place, ErrorOf(run, isOwn: index == 0)));
             foreach (var (claim, tally) in _claims)
             {
-                var own = claim.IsAboutStart ? runs.PlayToStart(step, scenario) : run;
-                var asked = claim is { Change: null, Until: null } ? own : runs.Play(
-                    step with { Until = claim.Until ?? step.Until }, claim.Change?.ApplyTo(scenario) ?? scenario);
-                tally.Record(index, Prefixed(place, ErrorOf(claim, own, asked)));
+                tally.Record(index, Prefixed(place, LessonVerifier.ErrorOf(claim, step, scenario, runs)));
             }
         }
 
@@ -122,24 +176,6 @@ public static class LessonVerifier
             return step.Question.HasFixedAnswer && answer != _answer
                 ? "the answer differs from that with the lesson's own seed"
                 : null;
-        }
-
-        private static string? ErrorOf(LessonClaim claim, LessonRun own, LessonRun asked)
-        {
-            if (claim.Until is { } until && !asked.IsReached)
-            {
-                return $"\"{until.Text}\" does not become true";
-            }
-
-            try
-            {
-                return claim.IsTrue(own, asked) ? null
-                    : $"\"{asked.FormatOrDash(claim.Sentences)}\" is not true: {claim.When.Source}";
-            }
-            catch (ExpressionException noAnswer)
-            {
-                return $"\"{asked.FormatOrDash(claim.Sentences)}\" cannot be checked: {noAnswer.Message}";
-            }
         }
 
         private static string? Prefixed(string place, string? reason) => reason is null ? null : $"{place}: {reason}";
@@ -184,6 +220,9 @@ internal sealed class SharedRuns
     // A busy machine must not make a claim fail.
     private readonly Evaluator _evaluator = new(new ExpressionLimits { Time = TimeSpan.FromMinutes(1) });
     private readonly Dictionary<string, LessonRun> _runs = new(StringComparer.Ordinal);
+
+    /// <summary>Number of events of all runs that were played to their end.</summary>
+    public long EventCount => _runs.Values.Sum(run => run.EventCount);
 
     /// <summary>Plays the run of a step, possibly with another scenario but the same end condition.</summary>
     public LessonRun Play(LessonStep step, Scenario scenario)

@@ -44,7 +44,7 @@ public sealed record RecordingPlan(string Name, string Title, IEnumerable<Record
     /// <param name="lesson">The lesson or story.</param>
     /// <param name="choices">The <see cref="Course.Choices"/> of a story's reader; empty for the suggested run.</param>
     /// <param name="steps">The indexes of the steps to include; null for all.</param>
-    /// <param name="shown">The reader's position. If it is at a variation, that replaces the run of its step.</param>
+    /// <param name="shown">The reader's position. Its variation or seed replaces the run of its step.</param>
     public static RecordingPlan Of(
         Lesson lesson, string choices = "", IReadOnlyCollection<int>? steps = null, CoursePosition? shown = null) =>
         new(lesson.Slug, lesson.Title, SlidesOf(lesson, choices, steps, shown).Select(RecordingPart.Of))
@@ -61,8 +61,9 @@ public sealed record RecordingPlan(string Name, string Title, IEnumerable<Record
         course.Choices = choices;
         foreach (var step in (steps ?? Enumerable.Range(0, lesson.StepCount)).Where(step => !course.IsLeftOut(step)))
         {
-            var variation = shown?.Step == step ? shown.Variation : null;
-            cursor.Apply(new CourseRequest.GoTo(new CoursePosition(step) { Variation = variation }));
+            var own = shown?.Step == step ? shown : null;
+            var position = new CoursePosition(step) { Variation = own?.Variation, Seed = own?.Seed };
+            cursor.Apply(new CourseRequest.GoTo(position));
             while (cursor.Describe().Next is { Kind: not SlideActionKind.NextStep } next)
             {
                 cursor.Apply(new CourseRequest.Next(next.Id));

@@ -41,6 +41,26 @@ public sealed class LessonJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task On_a_phone_a_step_is_tried_again_and_a_reload_keeps_its_seed()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/learn/rumour/2");
+        await visit.Find("lesson-no-idea").TapAsync();
+        await visit.SkipAsync();
+
+        await Expect(visit.Find("lesson-again")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await visit.Find("lesson-again").TapAsync();
+        await Expect(visit.Find("lesson")).ToHaveAttributeAsync("data-phase", "waiting");
+        await visit.Page.WaitForURLAsync(url => url.Contains("seed=", StringComparison.Ordinal));
+        var seed = visit.Page.Url.Split("seed=")[1];
+        await visit.ReloadAsync();
+
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-seed", seed);
+        await Expect(visit.Page.Locator("#lesson-step")).ToContainTextAsync($"seed {seed}");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task The_GC_pause_is_found_by_name_from_the_lesson_and_in_the_scenario_menu()
     {
         await using var visit = await browser.VisitAsync(new() { Width = 1440, Height = 900 });

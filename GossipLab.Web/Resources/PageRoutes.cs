@@ -37,6 +37,9 @@ internal static class PageRoutes
 
     /// <summary>The query key for the number of a variation of a lesson step, from 1.</summary>
     public const string VariationKey = "try";
+
+    /// <summary>The query key for the seed of a lesson step.</summary>
+    public const string SeedKey = "seed";
     public const string WatchedLab = "/watch/{Id}";
     public const string StageHub = "/hub/stage";
 
@@ -96,13 +99,23 @@ internal static class PageRoutes
     /// <summary>Returns the path that shows a step of a lesson or story on another page than its own.</summary>
     /// <param name="page"><see cref="Present"/> or <see cref="Embed"/>.</param>
     /// <param name="slug">The slug of the lesson.</param>
-    /// <param name="position">The step, with the choices in a story or the variation in a lesson.</param>
+    /// <param name="position">The step, with the choices in a story or the variation or seed in a lesson.</param>
     public static string LessonOn(string page, string slug, CoursePosition position)
     {
         var choices = string.IsNullOrEmpty(position.Choices) ? "" : $"&{ChoicesKey}={position.Choices}";
-        var variation = position.Variation is { } index ? $"&{VariationKey}={index + 1}" : "";
-        return FormattableString.Invariant($"{page}?lesson={slug}&step={position.Step + 1}{choices}{variation}");
+        var run = RunQuery(position, '&');
+        return FormattableString.Invariant($"{page}?lesson={slug}&step={position.Step + 1}{choices}{run}");
     }
+
+    /// <summary>Returns the query for the variation or seed of a lesson step; empty for its own run.</summary>
+    /// <param name="position">The step.</param>
+    /// <param name="separator">The character before the query.</param>
+    public static string RunQuery(CoursePosition position, char separator) => position switch
+    {
+        { Variation: { } index } => FormattableString.Invariant($"{separator}{VariationKey}={index + 1}"),
+        { Seed: { } seed } => FormattableString.Invariant($"{separator}{SeedKey}={seed}"),
+        _ => "",
+    };
 
     /// <summary>Returns the path that opens a built-in scenario in a lab.</summary>
     public static string Scenario(string name) => $"{Lab}?s={name}";

@@ -94,8 +94,9 @@ internal sealed class ExerciseActivity(ActivityHost host, Lesson lesson) : Class
             return ClassRefusals.NotNow;
         }
 
-        var course = Course.Of(lesson, new LessonOptions { Seed = ExerciseQuestion.SeedOf(student.Number) });
-        await Host.Runs.WatchAsync(seat, course, step, (int)Math.Clamp(request.Number, 0, int.MaxValue));
+        var course = Course.Of(lesson, new LessonOptions { HidesResults = true });
+        var position = new CoursePosition(step) { Seed = ExerciseQuestion.SeedOf(student.Number) };
+        await Host.Runs.WatchAsync(seat, course, position, (int)Math.Clamp(request.Number, 0, int.MaxValue));
         return null;
     }
 

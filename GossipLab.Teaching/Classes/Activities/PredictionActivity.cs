@@ -162,17 +162,18 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cou
     {
         var slide = Player.Slide;
         var isOver = slide.Phase == SlidePhase.Done;
-        var band = Attempt.Band;
+        List<LabeledText> facts = [new(LessonText.ThisRun, slide.Answer)];
+        if (Attempt is { Step.HasOtherRuns: true, Band: var band })
+        {
+            facts.Add(new(LessonText.OtherSeeds(band.Answers.Count, band.Planned), slide.OtherAnswers));
+        }
+
         return page with
         {
             Phase = Poll.Phase,
             Question = question,
             Chart = _tally?.ToChart(isOver ? Attempt.Answer?.Values : null, IsCorrect),
-            Facts = !isOver || question.Kind == AnswerKind.Curve ? [] :
-            [
-                new(LessonText.ThisRun, slide.Answer),
-                new(LessonText.OtherSeeds(band.Answers.Count, band.Planned), slide.OtherAnswers),
-            ],
+            Facts = !isOver || question.Kind == AnswerKind.Curve ? [] : facts,
             CanBranch = Poll.Phase >= ClassPhase.Running,
         };
     }

@@ -67,7 +67,7 @@ public sealed class CurveQuestion : LessonQuestion
 
         if (plot.Band.Count == 0)
         {
-            return new LessonVerdict("open", LessonText.Waiting);
+            return JudgeWithoutBand(attempt);
         }
 
         return new LessonVerdict(2 * inside >= all ? "close" : "surprised", LessonText.CurveInside(inside, all));

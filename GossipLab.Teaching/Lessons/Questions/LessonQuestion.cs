@@ -123,6 +123,10 @@ public abstract class LessonQuestion
     /// <exception cref="ExpressionException">An expression cannot be evaluated.</exception>
     public virtual string? FindError(LessonRun start) => null;
 
+    /// <summary>Assesses a prediction that differs from the answer of the run, without runs of other seeds.</summary>
+    private protected static LessonVerdict JudgeWithoutBand(LessonAttempt attempt) =>
+        attempt.Step.HasOtherRuns ? new("open", LessonText.Waiting) : new("surprised", LessonText.Surprised);
+
     /// <summary>Computes the answer of a finished run; null if there is no unique answer.</summary>
     /// <exception cref="ExpressionException">The run has no answer.</exception>
     private protected abstract LessonAnswer? Compute(LessonRun run);

@@ -27,7 +27,7 @@ public sealed class NodeQuestion : LessonQuestion
         var count = attempt.Band.Answers.Count(other => other == prediction);
         if (!band.IsSignificant)
         {
-            return new LessonVerdict("open", LessonText.Waiting);
+            return JudgeWithoutBand(attempt);
         }
 
         return new LessonVerdict(count > 0 ? "close" : "surprised",

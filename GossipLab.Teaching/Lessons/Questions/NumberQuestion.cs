@@ -61,7 +61,7 @@ public sealed class NumberQuestion : LessonQuestion
 
         if (!attempt.Band.IsSignificant)
         {
-            return new LessonVerdict("open", LessonText.Waiting);
+            return JudgeWithoutBand(attempt);
         }
 
         // A close number is off by at most the width of the band, and by at most half of the band's nearer end.

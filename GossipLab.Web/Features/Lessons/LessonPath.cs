@@ -32,8 +32,7 @@ public sealed class LessonPath(IReadOnlyDictionary<string, int[]> done)
         }
 
         var step = PageRoutes.Step(slide.Lesson.Slug, index);
-        return index == slide.Index && slide.Position.Variation is { } variation
-            ? FormattableString.Invariant($"{step}?{PageRoutes.VariationKey}={variation + 1}") : step;
+        return index == slide.Index ? step + PageRoutes.RunQuery(slide.Position, '?') : step;
     }
 
     /// <summary>Returns the address of a slide on the presenter's page or on the embedded one.</summary>

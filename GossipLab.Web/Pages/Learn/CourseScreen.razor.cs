@@ -1,3 +1,4 @@
+using System.Globalization;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
@@ -43,7 +44,7 @@ public sealed partial class CourseScreen(
     private BeliefSnapshot? _beliefs;
     private IDisposable? _subscription;
     private string _path = "";
-    private (string Choices, int? Variation) _written;
+    private (string Choices, int? Variation, ulong? Seed) _written;
 
     [Parameter, EditorRequired]
     public Lesson Lesson { get; set; } = null!;
@@ -104,7 +105,7 @@ public sealed partial class CourseScreen(
     {
         _path = navigation.CurrentPath();
         var linked = Linked;
-        _written = (linked.Choices ?? "", linked.Variation);
+        _written = (linked.Choices ?? "", linked.Variation, linked.Seed);
         if (_player.Slide.Index != Index)
         {
             await SendAsync(new CourseRequest.GoTo(linked with { Choices = null }));
@@ -172,20 +173,22 @@ public sealed partial class CourseScreen(
         }
     }
 
-    // The address keeps the reader's choices and variation, so that a reload or a copy of it shows the same run.
+    // The address keeps the reader's choices, variation and seed, so that a reload or a copy shows the same run.
     private void WriteAddress()
     {
-        var variation = _player.Slide.Position.Variation;
-        if ((Chosen, variation) == _written)
+        var position = _player.Slide.Position;
+        var shown = (Chosen, position.Variation, position.Seed);
+        if (shown == _written)
         {
             return;
         }
 
-        _written = (Chosen, variation);
+        _written = shown;
         var address = navigation.GetUriWithQueryParameters(new Dictionary<string, object?>
         {
             [PageRoutes.ChoicesKey] = Chosen is "" ? null : Chosen,
-            [PageRoutes.VariationKey] = variation + 1,
+            [PageRoutes.VariationKey] = position.Variation + 1,
+            [PageRoutes.SeedKey] = position.Seed?.ToString(CultureInfo.InvariantCulture),
         });
         navigation.NavigateFromAsync(Js, _path, address, replace: true).Observe();
     }

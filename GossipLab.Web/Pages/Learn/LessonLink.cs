@@ -9,7 +9,7 @@ namespace GossipLab.Web.Pages.Learn;
 
 /// <summary>The step that an address names, for example <c>lesson=rumor&amp;step=2</c>.</summary>
 /// <param name="Lesson">The lesson or story.</param>
-/// <param name="Position">The step, with the choices in a story or the variation in a lesson.</param>
+/// <param name="Position">The step, with the choices in a story or the variation or seed in a lesson.</param>
 internal sealed record LessonLink(Lesson Lesson, CoursePosition Position)
 {
     /// <summary>Reads the lesson step from an address.</summary>
@@ -26,7 +26,7 @@ internal sealed record LessonLink(Lesson Lesson, CoursePosition Position)
         return new LessonLink(lesson, PositionIn(address, lesson, index));
     }
 
-    /// <summary>Returns a step with the choices or the variation of an address. An unknown variation is none.</summary>
+    /// <summary>Returns a step with the choices, variation or seed of an address. An invalid one is none.</summary>
     /// <param name="address">The address.</param>
     /// <param name="lesson">The lesson or story.</param>
     /// <param name="index">The index of an existing step, from 0.</param>
@@ -36,7 +36,15 @@ internal sealed record LessonLink(Lesson Lesson, CoursePosition Position)
         var variation = NumberOf(values.GetValueOrDefault(PageRoutes.VariationKey));
         var hasVariation = lesson.Story is null && variation > 0 && variation <= lesson.Steps[index].Variations.Count;
         var choices = values.GetValueOrDefault(PageRoutes.ChoicesKey).ToString();
-        return new CoursePosition(index) { Choices = choices, Variation = hasVariation ? variation - 1 : null };
+        var position = new CoursePosition(index) { Choices = choices };
+        if (hasVariation)
+        {
+            return position with { Variation = variation - 1 };
+        }
+
+        var text = values.GetValueOrDefault(PageRoutes.SeedKey).ToString();
+        var hasSeed = ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seed);
+        return hasSeed && lesson.Story is null ? position with { Seed = seed } : position;
     }
 
     private static int NumberOf(string? text) =>
