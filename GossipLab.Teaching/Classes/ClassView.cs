@@ -1,6 +1,7 @@
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Teaching.Courses;
+using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Teaching.Classes;
 
@@ -13,6 +14,13 @@ public sealed record ClassView(ClassPage Page)
 
     /// <summary>The activities that the class has left, each where it was.</summary>
     public IReadOnlyList<ClassContent> Earlier { get; init; } = [];
+
+    /// <summary>The latest questions about moments, at most as many as a file can have, oldest first.</summary>
+    public IReadOnlyList<ClassContent> Questions =>
+    [
+        .. Earlier.Where(one => !one.IsSameAs(Content)).Append(Content).Where(one => one.Question is not null)
+            .TakeLast(MomentQuestions.MaxCount),
+    ];
 
     /// <summary>What the teacher has decided.</summary>
     public ClassSettings Settings { get; init; } = new();

@@ -7,6 +7,7 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Classes.Activities;
+using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Teaching.Classes;
 
@@ -92,8 +93,11 @@ public sealed class LiveClass : IAsyncDisposable
 
         var left = _activity is null ? null : _saved.Content;
         await OpenAsync(content);
-        _saved.Earlier.RemoveAll(one => left?.IsSameAs(one) is true);
-        _saved.Earlier.AddRange(left is null ? [] : [left with { File = null }]);
+        if (left is not null)
+        {
+            Remember(left);
+        }
+
         foreach (var seat in _roster.Seats)
         {
             await StudentRuns.SaveAsync(seat);
@@ -242,6 +246,15 @@ public sealed class LiveClass : IAsyncDisposable
 
     // The class does not wait for a jump that the lab has to finish first.
     private static void Pause(Lab? lab) => lab?.SendAsync(new Pause()).Observe();
+
+    // The teacher has the files of other lessons, but only the class has those of its latest questions.
+    private void Remember(ClassContent left)
+    {
+        _saved.Earlier.RemoveAll(left.IsSameAs);
+        _saved.Earlier.Add(left.Question is null ? left with { File = null } : left);
+        var oldest = _saved.Earlier.Where(one => one.Question is not null).SkipLast(MomentQuestions.MaxCount).ToList();
+        _saved.Earlier.RemoveAll(oldest.Contains);
+    }
 
     private Task<Refusal?> LeadAsync(Func<ClassActivity, Task> act) => TeachAsync(async () =>
     {

@@ -106,6 +106,9 @@ public sealed record ClassContent(ActivityKind Kind, string Slug = "", int Step 
     /// <summary>The file of an imported lesson, which the server forgets at a restart; otherwise null.</summary>
     public string? File { get; init; }
 
+    /// <summary>The question, if the lesson is a <see cref="MomentQuestion"/>; otherwise null.</summary>
+    public string? Question { get; init; }
+
     /// <summary>Returns whether another content is the same activity, at any step.</summary>
     public bool IsSameAs(ClassContent other) => (Kind, Slug) == (other.Kind, other.Slug);
 

@@ -14,7 +14,9 @@ internal sealed partial class LessonReader
     /// <summary>Maximum number of words in the introduction of a step.</summary>
     public const int MaxWords = 60;
 
-    private const int MaxSteps = 12;
+    /// <summary>Maximum number of steps of a lesson.</summary>
+    public const int MaxSteps = 12;
+
     private const int MaxErrors = 20;
     private const double MaxSeconds = 3_600;
 

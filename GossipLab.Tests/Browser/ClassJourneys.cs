@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using GossipLab.Benchmarks.Classes;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Stage;
 using Microsoft.Playwright;
@@ -42,6 +43,37 @@ public sealed class ClassJourneys(BrowserFixture browser)
         await Expect(phone.GetByText("Question 2 of 6")).ToBeVisibleAsync();
         await room.AdvanceAsync("result");
         await Expect(phone.GetByTestId("exercise-result")).ToContainTextAsync(": right");
+    }
+
+    [Fact]
+    public async Task Three_clicks_ask_the_class_about_a_paused_lab_and_the_question_is_saved_as_a_lesson()
+    {
+        await using var profile = await browser.NewProfileAsync();
+        await using var room = new Classroom(profile.Browser!); // The profile is in a browser.
+        await room.StartAsync("/learn/rumour");
+        var phone = await ClassJourney.JoinAsync(room, "Ada", 390, 844);
+        var teacher = room.Teacher;
+        await teacher.GotoAsync(new Uri(room.Server.Address, "/lab?s=hello&t=4806").ToString());
+        await Expect(teacher.GetByTestId("lab")).ToHaveAttributeAsync("data-t", "4806");
+
+        await teacher.GetByTestId("more").ClickAsync();
+        await teacher.GetByTestId("class-ask").ClickAsync();
+        await teacher.GetByTestId("class-moment-question").GetByText("one round").ClickAsync();
+
+        await phone.GetByLabel("Your answer").FillAsync("2");
+        await phone.GetByText("Send answer").ClickAsync();
+        await Expect(teacher.GetByTestId("class-answered")).ToContainTextAsync("1 of 1");
+        await room.AdvanceAsync("answers");
+        await room.AdvanceAsync("running");
+        await room.AdvanceAsync("result");
+        await Expect(phone.GetByText("Not this time")).ToBeVisibleAsync();
+        await Expect(phone.GetByText("other random runs")).ToHaveCountAsync(0);
+
+        await teacher.GetByTestId("class-more").GetByRole(AriaRole.Button).ClickAsync();
+        var file = await teacher.RunAndWaitForDownloadAsync(
+            () => teacher.GetByTestId("class-save-questions").ClickAsync());
+        Assert.Empty(LessonCatalog.Check(await File.ReadAllTextAsync(await file.PathAsync()), out _));
+        Assert.Empty(room.Errors);
     }
 
     [Fact]

@@ -42,6 +42,15 @@ internal static class TeacherText
     public const string OfRun = "this run";
     public const string Correct = "correct";
 
+    public const string AskClass = "Ask the class about this moment";
+    public const string ChooseQuestion = "Choose a question. The class predicts it, and then watches this run go on.";
+    public const string FindingQuestions = "Simulating how the run goes on…";
+    public const string NothingUndecided = "Nothing is undecided at this moment. Set a value, or kill or pause a node, "
+        + "and ask before the others have agreed. You can also go back in time.";
+    public const string NoAnswerInTime = "This run is too large to be played again for a class, or it decides nothing "
+        + "within 5 minutes. Try fewer nodes or an earlier moment.";
+    public const string YourQuestions = "Your questions";
+
     public const string JoinTitle = "Join the class";
     public const string Open = "Open";
     public const string Enter = "and enter the code";
@@ -91,6 +100,8 @@ internal static class TeacherText
     public static string Join(string code) => $"Join: {Code(code)}";
 
     public static string Students(int count) => Quantity.Of(count, "student");
+
+    public static string SaveQuestions(int count) => $"Save {Quantity.Of(count, "question")} as a lesson file";
 
     public static string Votes(int count) => Invariant($"{count}×");
 
@@ -158,6 +169,9 @@ internal static class ClassTestIds
     public const string Close = "class-close";
     public const string More = "class-more";
     public const string Why = "class-why";
+    public const string AskClass = "class-ask";
+    public const string MomentQuestion = "class-moment-question";
+    public const string SaveQuestions = "class-save-questions";
     public const string Sheet = "class-sheet";
     public const string Key = "class-key";
 }

@@ -182,7 +182,8 @@ public sealed partial class TeachScreen(
 
     private IEnumerable<(ClassContent Content, string Text, string? Group)> Contents(ClassView view)
     {
-        var own = LessonOf(view) is { } shown && view.Content.File is not null ? [shown] : Array.Empty<Lesson>();
+        var isImported = view.Content is { File: not null, Question: null };
+        var own = isImported && LessonOf(view) is { } shown ? [shown] : Array.Empty<Lesson>();
         var lessons = catalog.All.Concat(own.Where(lesson => lesson.Story is null)).ToList();
         return
         [
@@ -190,6 +191,7 @@ public sealed partial class TeachScreen(
                 .Select(story => (ClassContent.Of(story), story.Title, (string?)null)),
             (new(ActivityKind.Nodes), ClassText.Nodes, null),
             (new(ActivityKind.Lab), view.HasLabRun ? TeacherText.YourLab : ClassText.Lab, null),
+            .. view.Questions.Select(asked => (asked, asked.Question ?? "", TeacherText.YourQuestions)),
             .. lessons.Select(lesson =>
                 (ClassContent.Of(lesson), TeacherText.Numbered(lesson.Number, lesson.Title), TeacherText.Lessons)),
             .. lessons.Select(lesson => (ClassContent.Of(lesson) with { Kind = ActivityKind.Exercise },
@@ -244,6 +246,9 @@ public sealed partial class TeachScreen(
         _error = (await Live.ChangeAsync(settings => settings with { IsOnNetwork = true }))?.Text;
         await Network.UpdateAsync();
     }
+
+    private Task SaveQuestionsAsync(ClassView view) => js.SaveAsync("my-questions.yaml",
+        MomentQuestions.Join(view.Questions.Select(asked => asked.File).OfType<string>()), "application/yaml");
 
     private async Task SaveScenarioAsync(Lab lab)
     {
