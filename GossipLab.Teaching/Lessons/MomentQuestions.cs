@@ -102,17 +102,17 @@ public sealed class MomentQuestions
         }
 
         yield return new("One round later", Spreads,
-            $"How many nodes have it one round ({Phrase.FormatNumber(Interval)} s) later?", Show, After(Interval),
+            $"How many nodes have the value one round ({Phrase.FormatNumber(Interval)} s) later?", Show, After(Interval),
             Number("informed", "nodes", "floor(running / 16)"), "Now {informed} of {running} running nodes have it.");
         yield return new("Until all have it", Spreads,
-            "How many rounds, counted from the set, does it take until all have it?", Show, "share == 1",
+            "How many rounds, counted from the set, does it take until all have the value?", Show, "share == 1",
             Number("rounds_to(1)", "rounds"), "Rounds: {rounds_to(1)}. Seconds: {time_to(1)}.");
 
         // With a constant latency, several nodes can be the last. Answers name nodes by their numbers.
         if (_run.Running - _run.Informed > 1 && _run.Cluster.NodeCount <= MaxNodesToChoose
             && _run.Cluster.Network.Latency.Spread > TimeSpan.Zero && _scenario.NodeNames.Count == 0)
         {
-            yield return new("The last node", Spreads, "Which node gets it last?", Show, "share == 1",
+            yield return new("The last node", Spreads, "Which node gets the value last?", Show, "share == 1",
                 "kind: node, answer: last_informed", "{last_informed} got it last, {time_to(1)} s after the set.");
         }
     }

@@ -58,7 +58,11 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
         return new Recording(plan.Title, plan.KeyPoint, FrameInterval.TotalMilliseconds, parts);
     }
 
-    private RecordedPart Record(RecordingPart part, Pace pace, int epoch)
+    /// <summary>Returns the frame with which a scene begins.</summary>
+    public RecordedFrame RecordStart(Scene scene) =>
+        Record(new RecordingPart("", "", scene), scene.Pace, epoch: 1, maxFrames: 1).Frames[0];
+
+    private RecordedPart Record(RecordingPart part, Pace pace, int epoch, int maxFrames = MaxFrames)
     {
         var player = new LabPlayer(part.Scene with { Pace = pace }, new LabStart());
         var run = player.Run;
@@ -92,7 +96,7 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
             shown = scene;
             frames.Add(frame);
             _bytes += frame.Delta.Length + frame.Snapshot.Length + (frame.Scene?.Length ?? 0);
-            if (!player.IsPlaying || frames.Count == MaxFrames || !GoesOn(run))
+            if (!player.IsPlaying || frames.Count == maxFrames || !GoesOn(run))
             {
                 break;
             }

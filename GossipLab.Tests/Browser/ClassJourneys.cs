@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using GossipLab.Benchmarks.Classes;
+using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Stage;
@@ -73,6 +74,32 @@ public sealed class ClassJourneys(BrowserFixture browser)
         var file = await teacher.RunAndWaitForDownloadAsync(
             () => teacher.GetByTestId("class-save-questions").ClickAsync());
         Assert.Empty(LessonCatalog.Check(await File.ReadAllTextAsync(await file.PathAsync()), out _));
+        Assert.Empty(room.Errors);
+    }
+
+    [Fact]
+    public async Task The_link_on_a_printed_sheet_shows_the_run_of_the_answer_key_but_does_not_state_the_answer()
+    {
+        await using var profile = await browser.NewProfileAsync();
+        await using var room = new Classroom(profile.Browser!); // The profile is in a browser.
+        await room.StartAsync("/learn/rumour");
+        await room.ChooseAsync("class-activity", "Exercise rumour");
+        await room.Teacher.GetByText("Print sheets and answer key").ClickAsync();
+        var second = room.Teacher.GetByTestId("class-sheet").Nth(1);
+        await Expect(second.Locator(".paper-picture[src^='data:image/png']")).ToHaveCountAsync(7);
+        await Expect(second.Locator(".qr-code")).ToHaveCountAsync(7);
+        var key = await room.Teacher.GetByTestId("class-key").Locator("tr:has-text('1002') td").Nth(1).InnerTextAsync();
+
+        var phone = await room.OpenAsync(390, 844);
+        await phone.GotoAsync(await second.Locator("figcaption a").Nth(1).InnerTextAsync());
+        await phone.GetByTestId("embed-play").TapAsync();
+
+        var run = phone.GetByTestId("embed");
+        var clock = run.GetByRole(AriaRole.Timer);
+        await Expect(clock).ToHaveTextAsync("6.000 s", new() { Timeout = Classroom.PatienceMs });
+        await Expect(run).ToHaveAttributeAsync("data-seed", "1002");
+        await Expect(run).ToHaveAttributeAsync("data-informed", key.Split(' ')[0]);
+        await Expect(phone.GetByTestId("caption").Locator("p").First).ToHaveTextAsync(ClassText.FindAnswer);
         Assert.Empty(room.Errors);
     }
 

@@ -40,6 +40,9 @@ internal static class PageRoutes
 
     /// <summary>The query key for the seed of a lesson step.</summary>
     public const string SeedKey = "seed";
+
+    /// <summary>The query key with which an embedded step shows nothing that states its answer.</summary>
+    public const string ExerciseKey = "exercise";
     public const string WatchedLab = "/watch/{Id}";
     public const string StageHub = "/hub/stage";
 
@@ -106,6 +109,13 @@ internal static class PageRoutes
         var run = RunQuery(position, '&');
         return FormattableString.Invariant($"{page}?lesson={slug}&step={position.Step + 1}{choices}{run}");
     }
+
+    /// <summary>Returns the path of the runs for a question of a printed exercise.</summary>
+    /// <param name="slug">The slug of the lesson.</param>
+    /// <param name="index">The zero-based index of the step.</param>
+    /// <param name="seed">The seed of the sheet.</param>
+    public static string Exercise(string slug, int index, ulong seed) =>
+        $"{LessonOn(Embed, slug, new CoursePosition(index) { Seed = seed })}&{ExerciseKey}=1";
 
     /// <summary>Returns the query for the variation or seed of a lesson step; empty for its own run.</summary>
     /// <param name="position">The step.</param>

@@ -1,5 +1,6 @@
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Questions;
+using GossipLab.Teaching.Recordings;
 
 namespace GossipLab.Teaching.Classes.Activities;
 
@@ -22,14 +23,16 @@ public sealed record ExerciseQuestion(ExerciseTask Task, LessonAnswer? Answer, d
     /// <param name="lesson">The lesson.</param>
     /// <param name="step">The index of the step, from 0.</param>
     /// <param name="student">The number of the student, from 1.</param>
-    public static ExerciseQuestion Of(Lesson lesson, int step, int student)
+    public static ExerciseQuestion Of(Lesson lesson, int step, int student) =>
+        Play(KeyOf(lesson, step), AttemptOf(lesson, step, student));
+
+    /// <summary>Plays a step with the seed of a student, and also returns the frame with which it begins.</summary>
+    /// <inheritdoc cref="Of"/>
+    public static PrintedQuestion ToPrint(Lesson lesson, int step, int student)
     {
         var attempt = AttemptOf(lesson, step, student);
-        var question = ClassQuestion.Of(KeyOf(lesson, step), attempt) with { IsFinal = true };
-        var task = new ExerciseTask(attempt.Step.Title, attempt.Text, question, attempt.SceneNames);
-        var plot = attempt.Plot;
-        attempt.Play(null);
-        return new(task, attempt.Run is { IsReached: true } ? attempt.Answer : null, attempt.Tolerance, plot);
+        var question = Play(KeyOf(lesson, step), attempt);
+        return new(question, new Recorder(static () => false).RecordStart(attempt.SceneAt(0)));
     }
 
     /// <summary>Returns right, close (within the tolerance) or wrong; empty if there is nothing to compare.</summary>
@@ -52,6 +55,20 @@ public sealed record ExerciseQuestion(ExerciseTask Task, LessonAnswer? Answer, d
     internal static string KeyOf(Lesson lesson, int step) =>
         FormattableString.Invariant($"{lesson.Slug}/{step + 1}/exercise");
 
+    private static ExerciseQuestion Play(string key, LessonAttempt attempt)
+    {
+        var question = ClassQuestion.Of(key, attempt) with { IsFinal = true };
+        var task = new ExerciseTask(attempt.Step.Title, attempt.Text, question, attempt.SceneNames);
+        var plot = attempt.Plot;
+        attempt.Play(null);
+        return new(task, attempt.Run is { IsReached: true } ? attempt.Answer : null, attempt.Tolerance, plot);
+    }
+
     private static LessonAttempt AttemptOf(Lesson lesson, int step, int student) =>
         new(lesson.Steps[step], lesson.Steps[step].Scenario with { Seed = SeedOf(student) });
 }
+
+/// <summary>A question of an exercise on paper.</summary>
+/// <param name="Question">The question and its answer.</param>
+/// <param name="Start">The first frame of its run; of the first run if it compares several.</param>
+public sealed record PrintedQuestion(ExerciseQuestion Question, RecordedFrame Start);

@@ -93,6 +93,10 @@ internal static class TeacherText
     public const string BackToClass = "Back to the class";
     public const string Key = "Answer key";
     public const string Seed = "Seed";
+    public const string StartPicture = "The cluster at the start of the question";
+    public const string RunCode = "QR code with the address of this run";
+    public const string SheetsOnLaptop = "The links and QR codes on these sheets work only on this computer, or for "
+        + "students who run GossipLab themselves. For phones, print the sheets from a server that they can reach.";
     public const string NoExercise = "Choose an exercise in your class first.";
 
     public static string Code(string code) => $"{code[..3]} {code[3..]}";
@@ -139,6 +143,9 @@ internal static class TeacherText
         Invariant($"Port {port} cannot be opened. Start GossipLab with another --classes-port. {reason}");
 
     public static string Prepared(int done, int count) => Invariant($"Simulating the runs: {done} of {count} sheets…");
+
+    public static string BeginsSo(string? run) =>
+        run is null ? "Your run begins like this. Watch it:" : $"The run \"{run}\" begins like this. Watch all runs:";
 
     public static string SeedOf(ulong seed) => Invariant($"Seed {seed}");
 

@@ -6,6 +6,7 @@ using GossipLab.Teaching.Lessons;
 using GossipLab.Web.Features.Classes;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
+using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
 namespace GossipLab.Web.Pages.Learn;
@@ -19,14 +20,19 @@ public sealed partial class ClassSheetsPage(
     private static readonly int[] UsualCounts = [4, 10, 20, 30, 50, 100];
 
     private readonly CancellationTokenSource _left = new();
-    private readonly List<List<ExerciseQuestion>> _sheets = [];
+    private readonly List<List<PrintedQuestion>> _sheets = [];
     private Lesson? _lesson;
     private int _students;
     private int _count;
     private bool _isPreparing;
 
+    [Inject]
+    private NavigationManager Navigation { get; set; } = null!;
+
     private IEnumerable<SelectOption<int>> Counts => UsualCounts.Append(_students).Where(count => count > 0).Distinct()
         .Order().Select(count => new SelectOption<int>(count, Numbers.Of(count)));
+
+    private bool IsOnLaptop => new Uri(Navigation.BaseUri).IsLoopback;
 
     public void Dispose()
     {
@@ -57,6 +63,9 @@ public sealed partial class ClassSheetsPage(
     private static string AnswerOf(ExerciseQuestion question) => question is { Tolerance: > 0, Answer: not null }
         ? TeacherText.Within(question.Expected, Phrase.FormatNumber(question.Tolerance)) : question.Expected;
 
+    private string LinkOf(Lesson lesson, int step, ulong seed) =>
+        Navigation.ToAbsoluteUri(PageRoutes.Exercise(lesson.Slug, step, seed)).AbsoluteUri;
+
     private async Task PrepareAsync(int count)
     {
         _count = count;
@@ -72,7 +81,7 @@ public sealed partial class ClassSheetsPage(
             {
                 var student = _sheets.Count + 1;
                 _sheets.Add(await runs.AnswerAsync(
-                    _ => lesson.Steps.Select((_, step) => ExerciseQuestion.Of(lesson, step, student)).ToList(),
+                    _ => lesson.Steps.Select((_, step) => ExerciseQuestion.ToPrint(lesson, step, student)).ToList(),
                     _left.Token));
                 StateHasChanged();
             }
@@ -85,5 +94,5 @@ public sealed partial class ClassSheetsPage(
         }
     }
 
-    private Task PrintAsync() => js.CallModuleAsync("./js/lab/print.mjs", "print");
+    private Task PrintAsync() => js.CallModuleAsync(PaperPicture.Module, "printWhenDrawn");
 }

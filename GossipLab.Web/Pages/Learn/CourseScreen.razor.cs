@@ -112,9 +112,6 @@ public sealed partial class CourseScreen(
         }
     }
 
-    private static List<Choice<int>> ScenesOf(Slide slide) =>
-        [.. slide.SceneNames.Select((name, index) => new Choice<int>(index, name, LessonTestIds.ScenePrefix + index))];
-
     private List<StepLink> LinksOf(Slide slide) => [.. Lesson.Chapters.Select((title, chapter) =>
     {
         var address = LessonPath.AddressOf(slide, Lesson.FirstStepOf(chapter));

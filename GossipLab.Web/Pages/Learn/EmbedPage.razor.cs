@@ -24,6 +24,7 @@ public sealed partial class EmbedPage(
     private LessonLink? _lesson;
     private CoursePlayer? _player;
     private IDisposable? _subscription;
+    private bool _isExercise;
 
     private string FullAddress => _player?.Slide is { } slide
         ? LessonPath.AddressOf(slide, slide.Index) : LabLinkWriter.Share(_link) ?? PageRoutes.Lab;
@@ -33,8 +34,10 @@ public sealed partial class EmbedPage(
     protected override async Task OnInitializedAsync()
     {
         var address = new Uri(navigation.Uri);
-        var plays = QueryHelpers.ParseQuery(address.Query).TryGetValue(LinkKeys.Play, out var play) && play == "1";
+        var query = QueryHelpers.ParseQuery(address.Query);
+        var plays = query.GetValueOrDefault(LinkKeys.Play) == "1";
         _lesson = LessonLink.Read(address, catalog);
+        _isExercise = _lesson is not null && query.GetValueOrDefault(PageRoutes.ExerciseKey) == "1";
         _link = LabLinkReader.Read(address) with { Plays = plays };
         if (!RendererInfo.IsInteractive)
         {
@@ -47,9 +50,10 @@ public sealed partial class EmbedPage(
         }
         else if (_own.Open(_lesson.Lesson.FirstScenario, _link.Start with { IsPlaying = false }) is { } lab)
         {
-            var player = new CoursePlayer(Course.Of(_lesson.Lesson), lab, _lesson.Position with { Waits = !plays })
+            var course = Course.Of(_lesson.Lesson, new LessonOptions { HidesResults = true });
+            var player = new CoursePlayer(course, lab, _lesson.Position with { Waits = !plays })
             {
-                SceneClock = time,
+                SceneClock = _isExercise ? null : time,
             };
             _player = player;
             _subscription = player.Subscribe(() => InvokeAsync(() => RefreshAsync(player)), visitor);

@@ -127,6 +127,12 @@ export function readPalette(element) {
   return new Palette(colors, luminance(colors.canvas) < 0.2, font, nameSize);
 }
 
+/** Returns the light colors, with the font of an element. @param {Element} element */
+export function paperPalette(element) {
+  const colors = Object.fromEntries(Object.entries(Light).map(([name, color]) => [name, parseColor(color)]));
+  return new Palette(colors, false, getComputedStyle(element).fontFamily);
+}
+
 /** Used in forced-colors mode. Letters, stripes and lines distinguish the states. */
 const System = {
   none: 'GrayText', a: 'Highlight', b: 'CanvasText', c: 'LinkText', alive: 'CanvasText', suspect: 'Highlight',

@@ -9,7 +9,7 @@ import { neighborOf } from './hit-test.mjs';
 import { Interaction } from './interaction.mjs';
 import { recordTexts } from './labels.mjs';
 import { LegendMarks } from './legend-marks.mjs';
-import { readPalette } from './palette.mjs';
+import { paperPalette, readPalette } from './palette.mjs';
 import { Picker } from './picker.mjs';
 import { Picture } from './picture.mjs';
 import { Renderer } from './renderer.mjs';
@@ -23,6 +23,7 @@ const ThemeSettlesMs = 300;
 /**
  * @typedef {object} StageOptions
  * @property {boolean} [reducedMotion]  default: the system setting
+ * @property {boolean} [isOnPaper]      light colors, whatever the theme of the page
  * @property {string} [layout]          auto | ring | squares | row | cloud | heat
  * @typedef {object} StageCallbacks
  * @property {(index: number | null, additive: boolean) => void} [onSelect]
@@ -69,7 +70,8 @@ class Stage {
     this.#root = root;
     this.#callbacks = callbacks;
     this.#picture = new Picture({
-      cluster: this.#cluster, flights: this.#flights, camera: this.#camera, palette: readPalette(root),
+      cluster: this.#cluster, flights: this.#flights, camera: this.#camera,
+      palette: options.isOnPaper ? paperPalette(root) : readPalette(root),
     });
     this.#picture.isReduced = options.reducedMotion ?? matchMedia('(prefers-reduced-motion: reduce)').matches;
     this.#surface = new Surface(root, { onResize: () => this.#resize(), onVisible: seen => this.#wake(seen) });
