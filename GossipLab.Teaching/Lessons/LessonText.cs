@@ -89,6 +89,8 @@ internal static class LessonText
 
     public static string Between(string low, string high) => low == high ? low : $"{low} to {high}";
 
+    public static string SecondsSince(string origin) => $"Timeline in seconds, from: {origin}";
+
     public static string WithSeed(string title, ulong seed) => FormattableString.Invariant($"{title}: seed {seed}");
 
     public static string OfOriginalRun(string explanation) => $"In the original run: {explanation}";
@@ -228,6 +230,7 @@ internal static class LessonTestIds
     public const string Check = "lesson-check";
     public const string NoIdea = "lesson-no-idea";
     public const string TryAgain = "lesson-again";
+    public const string Timeline = "lesson-timeline";
     public const string Skip = "lesson-skip";
     public const string Embed = "lesson-embed";
     public const string Next = "lesson-next";

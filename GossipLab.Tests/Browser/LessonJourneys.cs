@@ -61,6 +61,26 @@ public sealed class LessonJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task On_a_phone_a_moment_is_answered_by_touching_the_timeline()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/learn/killed-is-not-frozen/1");
+        await Expect(visit.Find("lesson-timeline")).ToBeInViewportAsync(new() { Ratio = 1 });
+
+        await visit.Find("lesson-timeline").TapAsync();
+        await Expect(visit.Find("lesson-number")).ToHaveValueAsync("10");
+        await visit.Find("lesson-number").FillAsync("7");
+        await Expect(visit.Find("lesson-timeline")).ToHaveValueAsync("7");
+        await visit.Find("lesson-timeline").PressAsync("ArrowRight");
+        await Expect(visit.Find("lesson-number")).ToHaveValueAsync("7.5");
+        await visit.Find("lesson-check").TapAsync();
+        await visit.SkipAsync();
+
+        await Expect(visit.Find("lesson-outcome")).ToContainTextAsync("7.5 seconds");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
     public async Task The_GC_pause_is_found_by_name_from_the_lesson_and_in_the_scenario_menu()
     {
         await using var visit = await browser.VisitAsync(new() { Width = 1440, Height = 900 });

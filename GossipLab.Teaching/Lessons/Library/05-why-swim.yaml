@@ -140,6 +140,7 @@ steps:
       answer: first_about('Swim.Suspect.Accepted', n3) - 5
       tolerance: "1"
       unit: seconds
+      timeline: { since: crash, seconds: 20 }
       models:
         - text: One given node may take that long. But {nodes - 1} nodes send pings.
           when: nodes - 1
@@ -187,6 +188,7 @@ steps:
       answer: first_about('Swim.Probe.Failed', n3) - 5
       tolerance: "5"
       unit: seconds
+      timeline: { since: crash, seconds: 60 }
       models:
         - text: That is the time if many nodes send pings. Here only one does.
           when: probe_interval
@@ -274,6 +276,7 @@ steps:
       answer: now - first_about('Swim.Suspicion.Timeout', n3)
       tolerance: 0.3
       unit: seconds
+      timeline: { since: first verdict, seconds: 10 }
       models:
         - text: That is the time until the first node declared n3 dead. Updates spread faster.
           when: rounded(first_about('Swim.Suspicion.Timeout', n3) - 5)

@@ -245,6 +245,7 @@ steps:
       answer: detection_time(n9)
       tolerance: 2
       unit: seconds
+      timeline: { since: crash, seconds: 40 }
       models:
         - text: That is the length of an unconfirmed suspicion. But many nodes get no answer from n9 and confirm it.
           when: suspicion_time(0)

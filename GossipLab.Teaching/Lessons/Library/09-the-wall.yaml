@@ -118,6 +118,7 @@ steps:
       answer: now - 30
       tolerance: 4
       unit: seconds
+      timeline: { since: partition ends, seconds: 60 }
       models:
         - text: >-
             The partition is over, but beliefs change only by messages, and each accused node must refute with a higher
@@ -211,6 +212,7 @@ steps:
       answer: now - 70
       tolerance: 5
       unit: seconds
+      timeline: { since: partition ends, seconds: 60 }
       models:
         - text: >-
             That is the interval of each node. But all nodes try, each at its own time, and one successful attempt is

@@ -151,6 +151,7 @@ steps:
       answer: now - 90
       tolerance: 1
       unit: seconds
+      timeline: { since: restart, seconds: 30 }
       models:
         - text: >-
             That is the time between full state exchanges. But n3 exchanges its state as soon as it joins, and gossip

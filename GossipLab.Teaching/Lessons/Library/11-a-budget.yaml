@@ -106,6 +106,7 @@ steps:
       answer: time_to(1)
       tolerance: interval
       unit: seconds
+      timeline: { since: set, seconds: 10 }
       models:
         - text: That is the number of rounds, but there are two rounds per second.
           when: rounds_to(1)
@@ -197,6 +198,7 @@ steps:
       answer: detection_time(n9)
       tolerance: 1
       unit: seconds
+      timeline: { since: crash, seconds: 40 }
       models:
         - text: That is only the suspicion. Before it starts, a ping of n9 must fail.
           when: suspicion_time(2)

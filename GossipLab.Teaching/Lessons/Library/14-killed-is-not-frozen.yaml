@@ -35,6 +35,7 @@ steps:
       answer: detection_time(n3)
       tolerance: "1"
       unit: seconds
+      timeline: { since: crash, seconds: 20 }
       models:
         - text: That is the timeout alone. It starts only with the next ping, and then the opinions must be collected.
           when: 30 / nodes
@@ -86,6 +87,7 @@ steps:
       answer: first_at('Redis.ClusterOk', n0) - first_at('Redis.ClusterDown', n0)
       tolerance: "2"
       unit: seconds
+      timeline: { since: first refusal, seconds: 30 }
       models:
         - text: That ends when n3 resumes. But the flag stays for two node timeouts, although n3 answers again.
           when: 15 - first_at('Redis.ClusterDown', n0)
@@ -124,6 +126,7 @@ steps:
       answer: detection_time(n5)
       tolerance: "2.5"
       unit: seconds
+      timeline: { since: crash, seconds: 50 }
     explain: >-
       After {detection_time(n5)} s, while the pause of n3 did no harm. Nobody serves the keys of n5 during all that
       time.

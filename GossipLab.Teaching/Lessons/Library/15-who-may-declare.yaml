@@ -118,6 +118,7 @@ steps:
       answer: now - first('Cassandra.Convicted')
       tolerance: "1.5"
       unit: seconds
+      timeline: { since: first verdict, seconds: 10 }
     explain: >-
       {now - first('Cassandra.Convicted')} s, and the first verdict came after {detection_time(n3)} s. Each of the
       {count('Cassandra.Convicted')} nodes waited for its own detector.

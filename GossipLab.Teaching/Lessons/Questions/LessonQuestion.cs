@@ -60,7 +60,7 @@ public abstract class LessonQuestion
     internal static LessonQuestion? Read(LessonReader reader, YamlPart ask)
     {
         if (!reader.HasOnlyKeys(
-            ask, "kind", "text", "answer", "tolerance", "unit", "models", "options", "most", "along"))
+            ask, "kind", "text", "answer", "tolerance", "unit", "models", "options", "most", "along", "timeline"))
         {
             return null;
         }

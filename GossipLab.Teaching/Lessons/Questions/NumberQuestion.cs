@@ -8,11 +8,22 @@ namespace GossipLab.Teaching.Lessons.Questions;
 /// </summary>
 public sealed class NumberQuestion : LessonQuestion
 {
+    private const int MaxSeconds = 3_600;
+
     private readonly Expression _answer;
 
     internal NumberQuestion(LessonReader reader, YamlPart ask)
-        : base(reader, ask) =>
+        : base(reader, ask)
+    {
         _answer = reader.ReadExpression(ask, "answer", ExpressionType.Number)!; // The reader rejects a file without it.
+        if (ask["timeline"] is { } part && reader.HasOnlyKeys(part, "since", "seconds"))
+        {
+            Timeline = new(reader.ReadText(part, "since"), (int)reader.ReadInteger(part, "seconds", 1, MaxSeconds));
+        }
+    }
+
+    /// <summary>The timeline on which the answer can be dragged; null if it is no moment.</summary>
+    public AnswerTimeline? Timeline { get; }
 
     /// <summary>Whether the answer counts nodes of the cluster, and so cannot exceed their number.</summary>
     public bool CountsNodes => Unit is "nodes" or "members";
@@ -82,4 +93,13 @@ public sealed class NumberQuestion : LessonQuestion
             ? new LessonVerdict("close", LessonText.Close(isLow, others))
             : base.JudgeDifference(prediction, attempt);
     }
+}
+
+/// <summary>A timeline for an answer in seconds. A later moment can still be typed.</summary>
+/// <param name="Since">The event at its start, such as "crash".</param>
+/// <param name="Seconds">Its length, 1 to 3,600.</param>
+public sealed record AnswerTimeline(string Since, int Seconds)
+{
+    /// <summary>The distance between two positions in seconds.</summary>
+    public double Step => Seconds switch { <= 10 => 0.1, <= 50 => 0.5, _ => 1 };
 }

@@ -81,6 +81,23 @@ public sealed class LessonQuestionTests
     }
 
     [Fact]
+    public void Each_answer_in_seconds_has_a_timeline_with_room_for_it_and_for_the_expected_wrong_ones()
+    {
+        var timed = from lesson in Catalog.All
+                    from step in lesson.Steps.Index()
+                    where step.Item.Question is NumberQuestion { Unit: "seconds" }
+                    select Answered(lesson.Slug, step.Index, null);
+
+        Assert.All(timed, attempt =>
+        {
+            var timeline = Assert.IsType<AnswerTimeline>(((NumberQuestion)attempt.Question).Timeline);
+            var answers = attempt.Misconceptions.Select(wrong => wrong.Answer).Append(attempt.Answer!.Value);
+            Assert.All(answers, seconds => Assert.InRange(seconds, 0, timeline.Seconds));
+            Assert.InRange(timeline.Step, 0, attempt.Tolerance);
+        });
+    }
+
+    [Fact]
     public void A_range_that_contains_all_runs_says_so()
     {
         var attempt = Answered("rumour", 2, null);
