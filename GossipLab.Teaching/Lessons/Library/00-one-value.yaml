@@ -18,9 +18,10 @@ scenario:
 chapters:
   - title: A database with one value
     steps:
-      - title: The smallest distributed database
+      - title: One price on many servers
         text: >-
-          It stores one number. Every node keeps a copy, and no node is the leader.
+          All servers of a shop must show the same price. Any of them can crash, so none may be the leader. Each node
+          keeps a copy of that one number.
         button: Start n0
         read: true
         result: n0 runs, and has the initial value {value}.

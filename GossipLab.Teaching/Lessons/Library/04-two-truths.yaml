@@ -254,8 +254,8 @@ steps:
         - text: That is about what two different peers take.
           when: ceil(log2(nodes))
     explain: >-
-      {rounds_to(1)} rounds: a nominal fan-out of {fanout} works like 1. {wasted} messages were redundant. The bug is
-      not visible in any single message; only the curve shows it.
+      {rounds_to(1)} rounds: a nominal fan-out of {fanout} works like 1. In all, {wasted} messages were redundant. The
+      bug is not visible in any single message; only the curve shows it.
     claims:
       - says: works like 1
         when: abs(rounds_to(1) - {rounds_to(1)}) <= 4
