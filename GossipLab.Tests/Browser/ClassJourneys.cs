@@ -73,7 +73,8 @@ public sealed class ClassJourneys(BrowserFixture browser)
         await teacher.GetByTestId("class-more").GetByRole(AriaRole.Button).ClickAsync();
         var file = await teacher.RunAndWaitForDownloadAsync(
             () => teacher.GetByTestId("class-save-questions").ClickAsync());
-        Assert.Empty(LessonCatalog.Check(await File.ReadAllTextAsync(await file.PathAsync()), out _));
+        var text = await File.ReadAllTextAsync(await file.PathAsync(), TestContext.Current.CancellationToken);
+        Assert.Empty(LessonCatalog.Check(text, out _));
         Assert.Empty(room.Errors);
     }
 
