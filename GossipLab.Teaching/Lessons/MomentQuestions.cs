@@ -102,8 +102,9 @@ public sealed class MomentQuestions
         }
 
         yield return new("One round later", Spreads,
-            $"How many nodes have the value one round ({Phrase.FormatNumber(Interval)} s) later?", Show, After(Interval),
-            Number("informed", "nodes", "floor(running / 16)"), "Now {informed} of {running} running nodes have it.");
+            $"How many nodes have the value one round ({Phrase.FormatNumber(Interval)} s) later?", Show,
+            After(Interval), Number("informed", "nodes", "floor(running / 16)"),
+            "Now {informed} of {running} running nodes have it.");
         yield return new("Until all have it", Spreads,
             "How many rounds, counted from the set, does it take until all have the value?", Show, "share == 1",
             Number("rounds_to(1)", "rounds"), "Rounds: {rounds_to(1)}. Seconds: {time_to(1)}.");

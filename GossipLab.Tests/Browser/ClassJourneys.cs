@@ -61,8 +61,9 @@ public sealed class ClassJourneys(BrowserFixture browser)
         await teacher.GetByTestId("class-ask").ClickAsync();
         await teacher.GetByTestId("class-moment-question").GetByText("one round").ClickAsync();
 
-        await phone.GetByLabel("Your answer").FillAsync("2");
-        await phone.GetByText("Send answer").ClickAsync();
+        var form = phone.Locator("form[data-question^='own-']");
+        await form.GetByLabel("Your answer").FillAsync("2");
+        await form.GetByText("Send answer").ClickAsync();
         await Expect(teacher.GetByTestId("class-answered")).ToContainTextAsync("1 of 1");
         await room.AdvanceAsync("answers");
         await room.AdvanceAsync("running");

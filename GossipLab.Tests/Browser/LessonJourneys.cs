@@ -72,11 +72,11 @@ public sealed class LessonJourneys(BrowserFixture browser)
         await visit.Find("lesson-number").FillAsync("7");
         await Expect(visit.Find("lesson-timeline")).ToHaveValueAsync("7");
         await visit.Find("lesson-timeline").PressAsync("ArrowRight");
-        await Expect(visit.Find("lesson-number")).ToHaveValueAsync("7.5");
+        await Expect(visit.Find("lesson-number")).ToHaveValueAsync("7.2");
         await visit.Find("lesson-check").TapAsync();
         await visit.SkipAsync();
 
-        await Expect(visit.Find("lesson-outcome")).ToContainTextAsync("7.5 seconds");
+        await Expect(visit.Find("lesson-outcome")).ToContainTextAsync("7.2 seconds");
         Faults.AssertNone(visit.Errors);
     }
 

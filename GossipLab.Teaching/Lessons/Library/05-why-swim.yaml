@@ -140,7 +140,7 @@ steps:
       answer: first_about('Swim.Suspect.Accepted', n3) - 5
       tolerance: "1"
       unit: seconds
-      timeline: { since: crash, seconds: 20 }
+      timeline: { since: crash, seconds: 40 }
       models:
         - text: One given node may take that long. But {nodes - 1} nodes send pings.
           when: nodes - 1

@@ -37,7 +37,7 @@ steps:
       answer: suspicion_time(nodes)
       tolerance: 0.2
       unit: seconds
-      timeline: { since: suspicion, seconds: 10 }
+      timeline: { since: suspicion, seconds: 30 }
       models:
         - text: That leaves out the logarithm of the number of nodes.
           when: rounded(suspicion_time(nodes) / log10(nodes))

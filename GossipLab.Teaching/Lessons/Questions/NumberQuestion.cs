@@ -101,5 +101,5 @@ public sealed class NumberQuestion : LessonQuestion
 public sealed record AnswerTimeline(string Since, int Seconds)
 {
     /// <summary>The distance between two positions in seconds.</summary>
-    public double Step => Seconds switch { <= 10 => 0.1, <= 50 => 0.5, _ => 1 };
+    public double Step => Seconds switch { <= 10 => 0.1, <= 30 => 0.2, <= 50 => 0.5, _ => 1 };
 }
