@@ -72,15 +72,15 @@ steps:
           when: nodes
     explain: >-
       Of {value_messages} messages so far, {wasted} were redundant: two senders selected the same node, or one selected
-      an informed node. While most nodes are uninformed this is rare, so the number of informed nodes at least
-      doubles each round.
+      an informed node. While few nodes are informed this is rare, so their number at least doubles in each of the
+      first two rounds.
     claims:
       - says: Now {informed} nodes know
         when: informed == 1 + fanout
         at: start
       - says: Of {value_messages} messages ... an informed node
         when: value_messages == fanout * (2 + fanout) && wasted == value_messages - (informed - 1)
-      - says: at least doubles each round
+      - says: at least doubles in each
         when: informed >= 2 * informed_after(1) && informed <= 3 * informed_after(1)
         percent: 90
       - says: That is growth by a fixed ... node tells others
