@@ -81,6 +81,22 @@ public sealed class LessonJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_click_on_the_label_at_the_end_of_the_timeline_leads_to_its_moment()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/learn/rumour/3");
+        await visit.Find("lesson-no-idea").ClickAsync();
+        await visit.SkipAsync();
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-informed", "16");
+        await visit.Find("moment-slider").PressAsync("Home");
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-informed", "7");
+
+        await visit.Find("moment-label").GetByText("all have 7").ClickAsync();
+
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-informed", "16");
+    }
+
+    [Fact]
     public async Task The_GC_pause_is_found_by_name_from_the_lesson_and_in_the_scenario_menu()
     {
         await using var visit = await browser.VisitAsync(new() { Width = 1440, Height = 900 });

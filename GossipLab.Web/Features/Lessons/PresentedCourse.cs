@@ -87,6 +87,7 @@ public sealed class PresentedCourse(CoursePlayer player) : IPresentable
         attempt.Play(null);
         IReadOnlyList<SpeakerNote> notes =
         [
+            new(LessonText.Step, slide.Title),
             new(LessonText.PresenterQuestion, slide.Question),
             new(LessonText.PresenterAnswer, attempt.AnswerText),
             new(LessonText.PresenterWhy, attempt.Explanation),
