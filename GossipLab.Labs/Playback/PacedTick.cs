@@ -71,7 +71,19 @@ internal readonly record struct PacedTick(LabRun Run, Pace Pace, CaptionState Ca
             HasPlan = hasCommand || Until < Instant.Max,
             IsLarge = Run.Cluster.NodeCount > FrameBuilder.MaxLabelled,
             Silence = Run.Cluster.Now - narrator.Log.ChangedAt,
+            Stillness = ReadStillness(),
         };
+    }
+
+    private TimeSpan ReadStillness()
+    {
+        if (Pace.Kind != PaceKind.Narrated || GaugeMark.AllOf(Run).Count > 0)
+        {
+            return TimeSpan.Zero;
+        }
+
+        var changedAt = Run.Narrator.Log.ChangedAt;
+        return Run.Cluster.Now - (Run.Flights.DrawnUntil > changedAt ? Run.Flights.DrawnUntil : changedAt);
     }
 
     private static Instant Earlier(Instant one, Instant other) => one < other ? one : other;

@@ -26,6 +26,9 @@ public readonly record struct PaceState
 
     /// <summary>Virtual time since the subject last changed.</summary>
     public TimeSpan Silence { get; init; }
+
+    /// <summary>Virtual time since a change of the subject, a message or a gauge was last on the stage.</summary>
+    public TimeSpan Stillness { get; init; }
 }
 
 /// <summary>Converts wall-clock time to virtual time. It only computes speeds and never accesses a run.</summary>
@@ -44,6 +47,10 @@ public static class Pacing
 
     // Each command moves the clock by 1 µs, so one at the end of a round begins the next. That round is still to come.
     private const long RoundStartMicroseconds = 1_000;
+
+    // A stage may stand still for this time on the screen. Then the speed doubles about six times in a second.
+    private const double MaxStillSeconds = 0.5;
+    private const double GrowthPerSecond = 4;
 
     // After the first time without a change the run skips ahead. After the second no ending is expected any more.
     private static readonly TimeSpan SkipAfter = TimeSpan.FromSeconds(8);
@@ -83,9 +90,11 @@ public static class Pacing
         { Caption: CaptionState.Behind } => WhileBehind,
         { Caption: CaptionState.Reading } => Math.Min(usual, WhileReading),
 
-        // If nothing is expected, the quiet run is what the step shows.
+        // If nothing is expected, the messages of the quiet run are what the step shows.
         { HasTimer: false } when (state.IsOpen || state.HasCommand) && state.Silence >= SkipAfter =>
             Math.Max(usual, WhileSkipping),
+        { HasTimer: false } when state.Stillness.TotalSeconds > MaxStillSeconds * usual =>
+            GrowthPerSecond * state.Stillness.TotalSeconds,
         _ => usual,
     };
 

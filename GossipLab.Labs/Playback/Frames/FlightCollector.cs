@@ -71,6 +71,9 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     /// <summary>Number of messages about the subject that were sent since the last <see cref="Clear"/>.</summary>
     public int Total { get; private set; }
 
+    /// <summary>The latest time at which a collected message is due. <see cref="Clear"/> keeps it.</summary>
+    public Instant DrawnUntil { get; private set; }
+
     /// <summary>Removes all collected messages.</summary>
     public void Clear()
     {
@@ -86,6 +89,10 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
         {
             Total++;
             Keep(mark);
+            if (flight.DueAt > DrawnUntil)
+            {
+                DrawnUntil = flight.DueAt;
+            }
         }
     }
 
@@ -128,7 +135,11 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     public ObserverState Save() => new Nothing();
 
     /// <inheritdoc/>
-    public void Restore(ObserverState state) => Clear();
+    public void Restore(ObserverState state)
+    {
+        Clear();
+        DrawnUntil = Instant.Zero;
+    }
 
     /// <summary>Returns a message as the stage draws it; null if it is not about the subject.</summary>
     public FlightMark? Mark(in Flight flight, in Message message)

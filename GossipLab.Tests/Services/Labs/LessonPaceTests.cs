@@ -31,6 +31,21 @@ public sealed class LessonPaceTests
     }
 
     [Fact]
+    public void A_narrated_run_passes_a_stage_that_stands_still_within_one_and_a_half_seconds()
+    {
+        var run = new LabRun(ClusterRig.Calm(16));
+        var scene = new Scene(run.Options) { End = Instant.FromMilliseconds(9_000), Pace = Pace.Narrated(1) };
+        var player = new LabPlayer(run, scene, new LabStart());
+
+        for (var tick = 0; tick < 30; tick++)
+        {
+            player.Advance(TimeSpan.FromMilliseconds(50), WorkBudget.OfEvents(long.MaxValue));
+        }
+
+        Assert.True(player.HasEnded, $"It is at {run.Cluster.Now.Seconds} s.");
+    }
+
+    [Fact]
     public void A_run_can_play_on_from_the_moment_it_opens_at()
     {
         var run = new LabRun(ClusterRig.Calm(16));
