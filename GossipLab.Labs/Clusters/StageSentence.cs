@@ -25,7 +25,7 @@ public enum Tone
     /// <summary>A suspected member.</summary>
     Suspect,
 
-    /// <summary>A member that is dead or believed dead.</summary>
+    /// <summary>A member that is believed dead. That it was really killed has no color, like its disc.</summary>
     Dead,
 }
 

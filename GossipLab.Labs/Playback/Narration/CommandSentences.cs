@@ -18,7 +18,7 @@ internal static class CommandSentences
     /// <param name="isFirstStart">Whether the node has never run.</param>
     public static CommandSentence Of(ClusterCommand command, NodeId node, bool isFirstStart) => command switch
     {
-        KillNode => new(new($"{node} is killed.", Tone.Dead, "Nobody is told about a crash."), $"kill {node}",
+        KillNode => new(new($"{node} is killed.", Tone.Plain, "Nobody is told about a crash."), $"kill {node}",
             ProcessIs(node, ProcessState.Ended)),
         AddNode or RestartNode when isFirstStart => new(new($"{node} starts.", Tone.Alive), $"start {node}",
             ProcessIs(node, ProcessState.Running)),
@@ -34,8 +34,10 @@ internal static class CommandSentences
         SlowNode slow => new(
             new($"{node} becomes slow:", Tone.Plain, $"it needs {CommandText.Span(slow.Delay)} for each message."),
             $"{node} slow", UntilNext(node)),
-        SetNodeLoss loss => Plain($"{node} now loses {loss.Loss} of its messages.", $"{node} lossy",
-            Until(later => later is HealNetwork || (later is SetNodeLoss other && other.Node == node))),
+        SetNodeLoss { Loss.Value: 0 } =>
+            Plain($"{node} no longer has a loss of its own.", $"{node} normal", UntilLossChanges(node)),
+        SetNodeLoss loss =>
+            Plain($"{node} now loses {loss.Loss} of its messages.", $"{node} lossy", UntilLossChanges(node)),
         DropMessage drop => OfMessage(drop.Message, "is dropped", "drop"),
         HoldMessage hold => OfMessage(hold.Message, "is held back", "hold"),
         DeliverMessage deliver => OfMessage(deliver.Message, "is delivered now", "deliver"),
@@ -84,6 +86,9 @@ internal static class CommandSentences
 
     private static RemarkCondition UntilNext(NodeId node) =>
         Until(later => later is SlowNode or KillNode or RestartNode && CommandValidator.NodeOf(later) == node);
+
+    private static RemarkCondition UntilLossChanges(NodeId node) =>
+        Until(later => later is HealNetwork || (later is SetNodeLoss other && other.Node == node));
 
     private static RemarkCondition UntilLinkChanges() => Until(static later => later is HealNetwork or SetLink);
 

@@ -407,7 +407,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     {
         _shutsDown = stamp.Node;
         _rule = (stamp, what.Rule, Tone.Dead);
-        if (RemarkLog.RemarkOf(facts, stamp, what, Tone.Dead) is { } remark)
+        if (RemarkLog.RemarkOf(facts, stamp, what, Tone.Plain) is { } remark)
         {
             Log.Add(remark with { Rank = RemarkRank.Essential }, $"{stamp.Node} shuts down");
         }
