@@ -61,6 +61,67 @@ public sealed class StageJourneys(BrowserFixture browser)
         }
     }
 
+    [Theory]
+    [InlineData(390, 844)]
+    [InlineData(1440, 900)]
+    public async Task No_labels_overlap_on_home_in_any_frame_of_a_spread_a_kill_and_a_restart(int width, int height)
+    {
+        await using var visit = await browser.VisitAsync(new() { Width = width, Height = height });
+        await visit.GoAsync("/");
+        await visit.Page.WaitForSelectorAsync("[data-shown]");
+        await visit.Find("stage").EvaluateAsync($$"""
+            stage => {
+              window.badTexts = new Set();
+              const check = () => {
+                ({{FindBadTexts}})(stage).forEach(problem => badTexts.add(problem));
+                requestAnimationFrame(check);
+              };
+              check();
+            }
+            """);
+
+        await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-informed", "16");
+        await visit.Find("home-kill").ClickAsync();
+        await visit.Find("home-why").WaitForAsync();
+        await visit.Find("home-kill").ClickAsync();
+        await Expect(visit.Find("node-n5")).ToHaveAttributeAsync("data-up", "true");
+        await Expect(visit.Find("node-n5")).ToHaveAttributeAsync("data-burying", "0");
+
+        Faults.AssertNone(await visit.Page.EvaluateAsync<string[]>("() => [...badTexts]"));
+    }
+
+    [Theory]
+    [InlineData("s=hello&t=4010")]
+    [InlineData("s=crash-detection&t=6000")]
+    public async Task A_paused_lab_draws_nothing(string query)
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync($"/lab?{query}&play=0");
+        await visit.Page.WaitForSelectorAsync("[data-shown]");
+
+        // A stage that goes on drawing never has 30 frames without it.
+        await visit.Page.WaitForFunctionAsync("""
+            () => {
+              const { draws } = document.querySelector("[data-testid=stage]").report();
+              window.quietFrames = draws === window.lastDraws ? quietFrames + 1 : 0;
+              window.lastDraws = draws;
+              return quietFrames >= 30;
+            }
+            """);
+    }
+
+    [Fact]
+    public async Task On_a_phone_most_badges_of_32_nodes_name_the_member_that_they_are_about()
+    {
+        await using var visit = await browser.VisitAsync(VisitOptions.Phone);
+        await visit.GoAsync("/lab?s=crash-detection&play=0&t=14000");
+
+        await visit.Page.WaitForFunctionAsync("""
+            () => document.querySelector("[data-testid=stage]")?.textBoxes?.()
+              .filter(box => box.text === "n3").length > 16
+            """);
+    }
+
     [Fact]
     public async Task The_legend_lists_only_the_marks_on_the_stage()
     {

@@ -31,6 +31,13 @@ export function Discs_never_overlap_if_the_nodes_have_a_distance() {
   isTrue(layout.x[1] - layout.x[0] > 2 * layout.r, 'neighbors in a row overlap');
 }
 
+export function Discs_do_not_hide_each_other_on_a_low_stage() {
+  const nodes = Array.from({ length: 36 }, (_, i) => [i % 6, Math.floor(i / 6)]);
+  const layout = layOutDrawn(36, { width: 800, height: 120 }, { nodes, zones: [] }, null);
+
+  isTrue(layout.x[1] - layout.x[0] >= 2 * layout.r - 1e-6, 'neighbors in a row overlap');
+}
+
 export function Names_are_drawn_below_their_nodes_or_beside_them_if_another_node_is_below() {
   const layout = layOutDrawn(3, Stage, { nodes: [[0, 0], [0, 4], [100, 50]], zones: [] }, null);
 

@@ -48,7 +48,7 @@ internal static class LegendEntries
         new("silent", StageText.Silent), new("down", StageText.Down), new("gone", StageText.Gone),
         new("paused", StageText.Paused), new("slow", StageText.Slow), new("lossy", StageText.Lossy),
         new("partition", StageText.Partition), new("cut", StageText.Cut), new("neighbors", StageText.Neighbors),
-        new("sampled", StageText.Sampled),
+        new("sampled", StageText.Sampled), new("observer", StageText.Observer),
     ];
 
     /// <summary>Returns the entries for the marks that the stage draws.</summary>

@@ -46,7 +46,7 @@ internal static class StageText
     public const string Initial = "initial value";
     public const string Member = "member";
     public const string Left = "believed to have left";
-    public const string Timer = "time left to refute";
+    public const string Timer = "suspected: time left to refute";
     public const string ThisNode = "this node";
     public const string Tree = "who told whom first";
     public const string Sampled = "only some of the messages are drawn";
@@ -57,6 +57,7 @@ internal static class StageText
     public const string Paused = "paused";
     public const string Slow = "slow";
     public const string Lossy = "loses messages";
+    public const string Observer = "observer";
     public const string Partition = "partition";
     public const string Cut = "cut link";
     public const string Subject = "Subject of the stage";

@@ -1,6 +1,9 @@
 /** Small round badges at the rim of a disc: faults (the true state), and the eye of the selected observer. */
 import { Badge } from './frame-format.mjs';
 
+/** The radius of a badge is at most this share of that of its disc, so that a small disc still shows its color. */
+const MaxShare = 0.5;
+
 /**
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./palette.mjs').Palette} palette
@@ -24,14 +27,14 @@ export function faultBoxesOf(disc) {
 const faultsOf = ({ badges }) => Faults.filter(fault => badges & fault.badge);
 
 function place({ x, y, r }, dx, dy) {
-  const size = Math.max(5.5, Math.min(10, r * 0.31));
+  const size = Math.min(r * MaxShare, Math.max(5.5, Math.min(10, r * 0.31)));
   return { x: x + dx * r, y: y + dy * r, size };
 }
 
 function plate(ctx, palette, { x, y, size }, color) {
   ctx.beginPath();
   ctx.arc(x, y, size, 0, 2 * Math.PI);
-  ctx.lineWidth = 3;
+  ctx.lineWidth = Math.min(3, size * 0.55);
   ctx.strokeStyle = palette.css('canvas');
   ctx.stroke();
   ctx.fillStyle = palette.css(color);
@@ -56,7 +59,7 @@ function drawIcon(ctx, palette, spot, color, icon) {
 
 /** On the rim, because the name of the node may be above it. */
 function drawEye(ctx, palette, { x, y, r }) {
-  drawIcon(ctx, palette, { x, y: y - r, size: Math.max(5, r * 0.24) }, 'accent', eye);
+  drawIcon(ctx, palette, { x, y: y - r, size: Math.min(r * MaxShare, Math.max(5, r * 0.24)) }, 'accent', eye);
 }
 
 function eye(ctx) {

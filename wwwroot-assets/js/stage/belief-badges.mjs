@@ -2,12 +2,16 @@
  * What a node believes about the subject, as a badge at its rim: the name of that member and a sign, or only the sign
  * where there is no room. In a cloud or grid it is a dot. A belief never changes the disc.
  * @typedef {import('./labels.mjs').Box} Box
- * @typedef {{ boxes: Box[], name: string, fontSize: number }} BeliefPlan  the name is '' if only signs fit
+ * @typedef {{ boxes: Box[], name: string, fontSize: number }} BeliefPlan  a square box has room only for the sign
  */
 import { Ring } from './frame-format.mjs';
 import { nameOf } from './scene-names.mjs';
 
 const MinFont = 9.5;
+/** A name would hide too much of a smaller disc. */
+const MinRadiusWithName = 10;
+/** A badge below a disc covers this much of it, so that it clearly belongs to that disc. CSS px. */
+const MinOverlap = 5;
 /** Sizes of the badges with a name, in order of preference. */
 const Scales = [1, 0.85, 0.7];
 /**
@@ -32,15 +36,25 @@ export function placeBeliefs(ctx, picture, board) {
   const name = nameOf(cluster.scene, cluster.scene.member);
   for (const scale of Scales) {
     const fontSize = Math.max(MinFont, scale * Math.min(palette.nameSize, 4 + layout.r * 0.34));
-    setFont(ctx, palette, fontSize);
-    const size = { width: ctx.measureText(name).width + fontSize * 1.9, height: fontSize * 1.55 };
+    const size = sizeWithName(ctx, palette, name, fontSize);
     const fits = placeAll(picture, board.copy(), size).every(Boolean);
     if (fits) return { boxes: placeAll(picture, board, size), name, fontSize };
   }
   const diameter = Math.max(8, Math.min(20, layout.r * 0.9));
   const size = { width: diameter, height: diameter };
-  const boxes = placeAll(picture, board, size).map((box, index) => box ?? atRim(layout, index, Sides[0], size));
-  return { boxes, name: '', fontSize: diameter / 1.3 };
+  const signs = placeAll(picture, board, size).map((box, index) => box ?? atRim(layout, index, Sides[0], size));
+  if (layout.r < MinRadiusWithName) return { boxes: signs, name, fontSize: MinFont };
+
+  // A cross alone can be taken for the state of its own disc, so each badge that has room still gets the name.
+  const named = sizeWithName(ctx, palette, name, MinFont);
+  const boxes = signs.map((box, index) =>
+    board.replace(box, Sides.map(side => atRim(layout, index, side, named)), index));
+  return { boxes, name, fontSize: MinFont };
+}
+
+function sizeWithName(ctx, palette, name, fontSize) {
+  setFont(ctx, palette, fontSize);
+  return { width: ctx.measureText(name).width + fontSize * 1.9, height: fontSize * 1.55 };
 }
 
 /** Returns a box for each node except the subject; undefined where there is no room. */
@@ -54,8 +68,9 @@ function placeAll({ cluster, layout }, board, size) {
 }
 
 function atRim({ x, y, r }, index, [right, down], { width, height }) {
+  const rim = r < MinRadiusWithName ? down * r : Math.min(down * r, r - MinOverlap);
   return {
-    x: x[index] + right * r + (Math.sign(right) * width) / 2, y: y[index] + down * r + (Math.sign(down) * height) / 2,
+    x: x[index] + right * r + (Math.sign(right) * width) / 2, y: y[index] + rim + (Math.sign(down) * height) / 2,
     width, height,
   };
 }
@@ -71,7 +86,8 @@ export function drawBeliefs(ctx, picture) {
     const look = Looks[picture.cluster.belief[index]];
     if (!look) return;
     ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
-    drawBadge(ctx, picture.palette, box, look, plan);
+    const text = box.width > box.height ? plan : { name: '', fontSize: box.height / 1.3 };
+    drawBadge(ctx, picture.palette, box, look, text);
   });
 }
 

@@ -39,7 +39,9 @@ export function layOutDrawn(n, size, drawing, zones) {
   for (let round = 0; round < 3; round++) {
     layout = scaled(points, drawing.zones, size, r);
     layout.zones.push(...undrawnZones(layout, drawing.zones.length, zones));
-    r = Math.max(limits.least, Math.min(limits.most, nearestGap(layout) * limits.share - limits.name));
+    const gap = nearestGap(layout);
+    const least = Math.min(limits.least, Math.max(Radius.many.least, gap / 2)); // A disc must not hide another one.
+    r = Math.max(least, Math.min(limits.most, gap * limits.share - limits.name));
   }
   layout.r = r;
   if (n <= FewNodes) for (let i = 0; i < n; i++) [layout.lx[i], layout.ly[i]] = nameSide(layout, i);
@@ -113,7 +115,7 @@ function gridIn([x, y, width, height], count) {
 function scaled(points, areas, size, r) {
   const frame = frameOf(points, areas);
   const names = areas.length > 0 ? ZoneName : 0;
-  const edge = r + 33 + (size.surround ?? 0);
+  const edge = r + Math.min(33, size.height / 8) + (size.surround ?? 0);
   const room = { width: Math.max(1, size.width - 2 * edge), height: Math.max(1, size.height - 2 * edge - names) };
   const scale = Math.min(room.width / frame.width, room.height / frame.height);
   const toX = x => size.width / 2 + (x - frame.left - frame.width / 2) * scale;

@@ -7,22 +7,24 @@ import { zoneNameOf } from './scene-names.mjs';
  * @param {import('./picture.mjs').Picture} picture
  */
 export function paintGround(ctx, picture) {
-  const { camera, dpr, size, layout, cluster, palette } = picture;
+  const { camera, dpr, size, layout, cluster } = picture;
   ctx.setTransform(1, 0, 0, 1, 0, 0);
   ctx.clearRect(0, 0, size.width * dpr, size.height * dpr);
   camera.apply(ctx, dpr);
-  drawZoneLinks(ctx, picture);
+  const zoneLabels = drawZoneLinks(ctx, picture);
   if (layout.name === 'cloud' || layout.name === 'drawn') drawZones(ctx, picture);
   else drawNodeZones(ctx, picture);
   drawEdges(ctx, picture);
   const placeOf = index => ({ x: layout.x[index], y: layout.y[index] });
-  for (const link of cluster.scene.links) drawLink(ctx, palette, link, placeOf);
+  const labels = cluster.scene.links.map(link => drawLink(ctx, picture.palette, link, placeOf));
+  for (const label of [...zoneLabels, ...labels]) drawLinkLabel(ctx, picture, label);
   drawCuts(ctx, picture);
   drawPartitions(ctx, picture);
 }
 
 /** A zone is an ellipse in a cloud, and a rectangle if a person drew it. */
-function drawZones(ctx, { layout, palette, cluster }) {
+function drawZones(ctx, picture) {
+  const { layout, palette, cluster } = picture;
   for (const zone of layout.zones) {
     ctx.beginPath();
     if (layout.name === 'drawn') ctx.roundRect(zone.x - zone.rx, zone.y - zone.ry, 2 * zone.rx, 2 * zone.ry, 10);
@@ -32,12 +34,24 @@ function drawZones(ctx, { layout, palette, cluster }) {
     ctx.lineWidth = 1;
     ctx.strokeStyle = palette.css('border');
     ctx.stroke();
-    zoneLabel(ctx, palette, zoneNameOf(cluster.scene, zone.zone), zone.x, zone.y - zone.ry - 9);
+    const edges = [zone.y - zone.ry - 9, zone.y + zone.ry + 9].map(y => ({ x: zone.x, y }));
+    drawZoneLabel(ctx, picture, zoneNameOf(cluster.scene, zone.zone), edges);
   }
 }
 
-function zoneLabel(ctx, palette, text, x, y) {
-  ctx.font = `600 11px ${palette.font}`;
+function drawZoneLabel(ctx, picture, text, points) {
+  ctx.font = `600 11px ${picture.palette.font}`;
+  const box = findRoom(picture, points, { width: ctx.measureText(text).width, height: 11 });
+  if (box) write(ctx, picture.palette, text, box);
+}
+
+/** Returns the box around the first point with room for a text. A cloud has no other texts. */
+function findRoom({ board }, points, size) {
+  const boxes = points.map(point => ({ ...point, ...size }));
+  return board ? board.place(boxes) : boxes[0];
+}
+
+function write(ctx, palette, text, { x, y }) {
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   ctx.fillStyle = palette.css('text2');
@@ -45,7 +59,8 @@ function zoneLabel(ctx, palette, text, x, y) {
 }
 
 /** In a ring layout a zone is a band behind its nodes: a thick round line between neighbors. */
-function drawNodeZones(ctx, { layout, cluster, palette }) {
+function drawNodeZones(ctx, picture) {
+  const { layout, cluster, palette } = picture;
   const { zones } = cluster.scene;
   if (!zones) return;
   const byZone = new Map();
@@ -66,22 +81,21 @@ function drawNodeZones(ctx, { layout, cluster, palette }) {
     ctx.stroke();
     ctx.lineCap = 'butt';
     const middle = members[Math.floor(members.length / 2)];
-    const inward = layout.r * 1.56 + 16;
-    zoneLabel(ctx, palette, zoneNameOf(cluster.scene, zone), layout.x[middle] - layout.lx[middle] * inward,
-      layout.y[middle] - layout.ly[middle] * inward);
+    const inside = [16, 28, 40, 52].map(gap => layout.r * 1.56 + gap).map(inward =>
+      ({ x: layout.x[middle] - layout.lx[middle] * inward, y: layout.y[middle] - layout.ly[middle] * inward }));
+    drawZoneLabel(ctx, picture, zoneNameOf(cluster.scene, zone), inside);
   }
 }
 
-/** Draws the lines between drawn zones first, so that the zones cover their ends. */
+/** Draws the lines between drawn zones first, so that the zones cover their ends. Returns their labels. */
 function drawZoneLinks(ctx, { layout, cluster, palette }) {
-  if (layout.name !== 'drawn') return;
+  if (layout.name !== 'drawn') return [];
   const places = new Map(layout.zones.map(zone => [zone.zone, zone]));
-  for (const link of cluster.scene.zoneLinks) {
-    if (places.has(link.from) && places.has(link.to)) drawLink(ctx, palette, link, zone => places.get(zone));
-  }
+  return cluster.scene.zoneLinks.filter(link => places.has(link.from) && places.has(link.to))
+    .map(link => drawLink(ctx, palette, link, zone => places.get(zone)));
 }
 
-/** Draws a line with its loss and latency. The text for a single direction stands near the sender. */
+/** Draws a line, and returns its label: loss and latency. That of a single direction stands near the sender. */
 function drawLink(ctx, palette, { from, to, isBothWays, text }, placeOf) {
   const start = placeOf(from);
   const end = placeOf(to);
@@ -94,16 +108,19 @@ function drawLink(ctx, palette, { from, to, isBothWays, text }, placeOf) {
   ctx.strokeStyle = palette.css('text2', 0.5);
   ctx.stroke();
   ctx.setLineDash([]);
-  const x = start.x + (end.x - start.x) * share;
-  const y = start.y + (end.y - start.y) * share;
+  const points = [0, -0.05, 0.05, -0.1, 0.1, -0.16, 0.16].map(shift =>
+    ({ x: start.x + (end.x - start.x) * (share + shift), y: start.y + (end.y - start.y) * (share + shift) }));
+  return { text, points };
+}
+
+function drawLinkLabel(ctx, picture, { text, points }) {
+  const { palette } = picture;
   ctx.font = `500 11px ${palette.font}`;
-  const width = ctx.measureText(text).width + 8;
+  const box = findRoom(picture, points, { width: ctx.measureText(text).width + 8, height: 16 });
+  if (!box) return;
   ctx.fillStyle = palette.css('canvas', 0.9);
-  ctx.fillRect(x - width / 2, y - 8, width, 16);
-  ctx.textAlign = 'center';
-  ctx.textBaseline = 'middle';
-  ctx.fillStyle = palette.css('text2');
-  ctx.fillText(text, x, y);
+  ctx.fillRect(box.x - box.width / 2, box.y - box.height / 2, box.width, box.height);
+  write(ctx, palette, text, box);
 }
 
 /** Draws a line between neighbors in an overlay. */

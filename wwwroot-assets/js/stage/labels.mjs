@@ -46,6 +46,20 @@ export class LabelBoard {
     return box;
   }
 
+  /**
+   * Replaces a box of the board by the first free one of some others, if there is one.
+   * @param {Box} old
+   * @param {Box[]} boxes
+   * @param {number} owner a node whose disc the box may cover
+   * @returns {Box} the new box, or else the old one
+   */
+  replace(old, boxes, owner) {
+    this.#taken = this.#taken.filter(box => box !== old);
+    const box = this.place(boxes, owner);
+    if (!box) this.#taken.push(old);
+    return box ?? old;
+  }
+
   #isFree({ x, y, width, height }, owner) {
     const layout = this.#layout;
     if (x < width / 2 + 1 || y < height / 2 + 1) return false;

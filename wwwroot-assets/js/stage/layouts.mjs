@@ -23,7 +23,7 @@ const MaxLabeled = 64;
 const MaxRadius = 50;
 /** A ring with smaller discs could not show their values; rows have room for larger ones. */
 const MinRadiusOfRing = 12;
-/** Squares get other rows if their discs would be smaller than this share of the possible size. */
+/** The discs of squares shrink to this share of their possible size, to keep their rows or to make room for badges. */
 const MinShareOfKept = 0.75;
 /** A narrower stage has no room for the timer of a suspicion beside the discs, CSS px. */
 const MinWidthWithNote = 620;
@@ -152,8 +152,17 @@ function squares(n, size, order, columns) {
     layout.y[index] = (size.height - name) / 2 + (Math.floor(k / columns) - (rows - 1) / 2) * down;
     layout.ly[index] = 1;
   });
-  layout.r = Math.max(2, Math.min(40, across * 0.38, (down - name - 6) / 2));
+  const largest = Math.max(2, Math.min(40, across * 0.38, (down - name - 6) / 2));
+  const roomy = radiusWithBadge(across, down);
+  layout.r = roomy >= Math.max(MinRadiusOfRing, largest * MinShareOfKept) ? Math.min(largest, roomy) : largest;
   return layout;
+}
+
+/** Returns the largest radius that leaves room for a badge with a name, above a disc or beside it. */
+function radiusWithBadge(across, down) {
+  const above = (down - 29.5) / 1.66;
+  const beside = (across - 35) / 1.8;
+  return Math.max(above, beside);
 }
 
 /** Returns squares in one row, with room for a name below each disc and a badge at its upper right. */

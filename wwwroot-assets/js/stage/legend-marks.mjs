@@ -100,6 +100,7 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
     }
     if (badges & Badge.Slow && mode !== 'grid') marks.add('slow');
     if (badges & Badge.Lossy && isRing) marks.add('lossy');
+    if (badges & Badge.Observer && isRing) marks.add('observer');
   }
   if (isRing && hasRoomForGauge(layout.r)) cluster.gauges.forEach(gauge => marks.add(`gauge-${gauge.type}`));
   if (isRing && treeOf(cluster).length > 0) marks.add('tree');

@@ -21,6 +21,7 @@ const Focused = { width: 2, gap: 2.5, alpha: 1, dash: [4, 3] };
  */
 export function drawOverlay(ctx, picture) {
   drawCountdowns(ctx, picture);
+  uncoverBeliefs(ctx, picture);
   const isCueMoving = drawCues(ctx, picture);
   const { hover, selected, focus } = picture;
   if (hover >= 0 && !selected.includes(hover)) outline(ctx, picture, hover, Hovered);
@@ -28,6 +29,17 @@ export function drawOverlay(ctx, picture) {
   if (focus >= 0 && !selected.includes(focus)) outline(ctx, picture, focus, Focused);
   drawTags(ctx, picture);
   return isCueMoving;
+}
+
+/** The badges are on a lower layer than the countdowns that cross them. */
+function uncoverBeliefs(ctx, { cluster, labels, layout }) {
+  if (layout.name === 'cloud') return;
+  for (const { subject } of cluster.arcs) {
+    const box = labels?.beliefs?.boxes[subject];
+    if (box && cluster.belief[subject]) {
+      ctx.clearRect(box.x - box.width / 2, box.y - box.height / 2, box.width, box.height);
+    }
+  }
 }
 
 function drawTags(ctx, picture) {

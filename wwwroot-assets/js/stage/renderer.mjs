@@ -189,11 +189,11 @@ export class Renderer {
 
   #drawGround() {
     const ctx = this.#surface.layers.ground;
-    if (this.mode === 'grid') drawRulers(ctx, this.#picture, this.gridView);
-    else paintGround(ctx, this.#picture);
-    if (this.mode !== 'ring' || !this.#picture.labels) return;
-    this.#picture.board = this.#picture.labels.board.copy();
-    if (this.#hasLines) drawTree(ctx, this.#picture, this.#picture.board);
+    const picture = this.#picture;
+    picture.board = this.mode === 'ring' ? picture.labels?.board.copy() ?? null : null;
+    if (this.mode === 'grid') drawRulers(ctx, picture, this.gridView);
+    else paintGround(ctx, picture);
+    if (picture.board && this.#hasLines) drawTree(ctx, picture, picture.board);
   }
 
   #drawNodes(changed) {

@@ -202,7 +202,8 @@ class Stage {
   report() {
     return {
       mode: this.#renderer.mode, playheadMs: this.#timeline.playheadMs, informed: this.#cluster.informed,
-      drawMs: this.#drawMs, draws: this.#draws,
+      drawMs: this.#drawMs, draws: this.#draws, zoom: this.#camera.scale, isFit: this.#camera.isFit,
+      isRow: this.#picture.layout.isRow === true,
     };
   }
 
