@@ -1,6 +1,7 @@
 using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Protocols.Manual;
 using static System.FormattableString;
 
@@ -27,7 +28,7 @@ internal static class GameText
     public const string NothingOpen = "No decision is open.";
     public const string Answers = "answers";
     public const string Declared = "You declared it dead.";
-    public const string Retracted = "It was alive when you declared it dead.";
+    public const string Retracted = "A false death: it was alive.";
     public const string Continue = "Continue";
     public const string Scoring = "The same faults are played with SWIM, Redis and Akka…";
     public const string Truth = "What really happened";
@@ -36,9 +37,10 @@ internal static class GameText
     public const string FalseDeaths = "False deaths";
     public const string Delay = "Delay after a kill";
     public const string You = "You";
-    public const string Method = "Only the verdicts of n0 count: \"dead\" in SWIM, \"fail\" in Redis, "
-        + "\"unreachable\" in Akka. These three are simulated, and Akka's split-brain resolver does not act. The delay "
-        + "is the mean over the kills that were noticed. One game says little about which detector is better.";
+    public const string Method = "The three detectors are simulated, and only the verdicts of n0 count. Akka's "
+        + "\"unreachable\" is milder than a death: its split-brain resolver does not act here, so nobody is removed. "
+        + "The delay is the mean over the kills that were noticed. One game says little about which detector is "
+        + "better.";
     public const string CopyLink = "Link for a friend";
     public const string SameFaults = "It has the same faults:";
     public const string NewGame = "New game";
@@ -92,6 +94,13 @@ internal static class GameText
         GameFaultKind.Pause => $"{fault.Member} was paused for {Seconds(fault.Length)}.",
         _ => $"Your link to {fault.Member} was cut for {Seconds(fault.Length)}.",
     };
+
+    /// <summary>Returns the name of a rival with its own word for the verdict that counts as a death.</summary>
+    public static string NameOf(ComparedDetector rival)
+    {
+        var words = (rival.Node.MembershipKind as ProtocolDefinition)?.Words ?? MemberWords.Default;
+        return $"{rival.Name}: \"{words.Dead.Label}\"";
+    }
 
     public static string Judgment(GameScore score, GameFault fault)
     {
