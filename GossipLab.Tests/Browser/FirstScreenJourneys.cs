@@ -35,6 +35,19 @@ public sealed class FirstScreenJourneys(BrowserFixture browser)
         Assert.InRange(stage?.Width * stage?.Height / (1440 * 900) ?? 0, 0.5, 1);
     }
 
+    [Theory]
+    [InlineData(1440, 900)]
+    [InlineData(1280, 720)]
+    [InlineData(390, 844)]
+    public async Task The_buttons_of_the_run_on_home_are_in_view(int width, int height)
+    {
+        await using var visit = await browser.VisitAsync(new() { Width = width, Height = height });
+
+        await visit.GoAsync("/");
+
+        await Expect(visit.Find("home-kill")).ToBeInViewportAsync(new() { Ratio = 1 });
+    }
+
     [Fact]
     public async Task Each_panel_is_one_click_away_and_stays_as_it_was_left()
     {

@@ -10,7 +10,7 @@ internal static class HomeText
     public const string Text = "By gossip: each node tells a few others. The nodes on this page run the real protocol.";
     public const string Story = "Start the story";
     public const string StoryNote = "Five short chapters: build a database that holds one value, then break it.";
-    public const string Invitation = "Click any node to give it a value or kill it.";
+    public const string Invitation = "Choose any node to give it a value or kill it.";
     public const string WhyTitle = "Ask \"Why?\"";
     public const string WhyLine = "Every belief has a chain of causes, and you can replay it.";
     public const string BranchTitle = "Branch a run";
