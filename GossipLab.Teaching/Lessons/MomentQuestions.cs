@@ -82,6 +82,9 @@ public sealed class MomentQuestions
     private static string YesIf(string condition) => "kind: choice, options: "
         + $"[ {{ text: 'yes', when: {Quote(condition)} }}, {{ text: 'no', when: {Quote($"!({condition})")} }} ]";
 
+    private static string ShowOf(NodeId member) => Invariant($"subject: {member.Index}, ")
+        + $"count: {{ Suspect it: 'suspecting({member})', Believe it dead: 'burying({member})' }}";
+
     private string After(double seconds) => $"now >= {Exact(_run.Cluster.Now.Seconds + seconds)}";
 
     private IEnumerable<Step> AboutValue()
@@ -120,15 +123,14 @@ public sealed class MomentQuestions
 
     // One question of each kind, about the first member to which it applies.
     private IEnumerable<Step> AboutMembers() => !_scenario.Node.MembershipKind.DetectsFailures ? []
-        : Enumerable.Range(0, _run.Cluster.NodeCount).Select(index => AboutMember(new NodeId(index)))
-            .OfType<Step>().DistinctBy(step => step.Title);
+        : Enumerable.Range(0, _run.Cluster.NodeCount).SelectMany(index => AboutMember(new NodeId(index)))
+            .DistinctBy(step => step.Title);
 
-    private Step? AboutMember(NodeId node)
+    private IEnumerable<Step> AboutMember(NodeId node)
     {
         var name = _scenario.NameOf(node);
         var dead = $"burying({node})";
-        var show = Invariant($"subject: {node.Index}, count: {{ Suspect it: 'suspecting({node})', ")
-            + $"Believe it dead: '{dead}' }}";
+        var show = ShowOf(node);
         var believers = $"Running nodes that believe {name} dead: {{{dead}}}.";
         var condition = _run.Cluster.Condition(node);
         var crashedAt = _run.Statistics.LastCrash(node) is { IsDown: true } crash ? crash.At.Seconds : (double?)null;
@@ -136,22 +138,44 @@ public sealed class MomentQuestions
         var state = condition.IsPaused ? $"{name} is paused" : $"{name} is running";
         return (condition, crashedAt, _run.Beliefs.BelievingDead(node)) switch
         {
-            ({ HasLeft: true }, _, _) => null,
-            (_, { } at, 0) => new("A crash",
-                $"{name} crashed {{now - {Exact(at)}}} s ago. No node believes it dead yet.",
-                $"How many seconds after the crash does the first node believe {name} dead?", show, $"{dead} > 0",
-                Number($"detection_time({node})", "seconds", "1"), $"It took {{detection_time({node})}} s."),
-            (_, not null, var count) when count < _run.Running => new("A verdict spreads",
+            ({ HasLeft: true }, _, _) => [],
+            (_, { } at, 0) => AboutCrash(node, at),
+            (_, not null, var count) when count < _run.Running => [new("A verdict spreads",
                 $"{name} has crashed. {believers}", $"How many nodes believe {name} dead 1 s later?", show, After(1),
-                Number(dead, "nodes", "floor(running / 16)"), believers),
-            ({ IsUp: true }, _, 0) when isDoubted => new("Alive, but in doubt", $"{state}. No node believes it dead.",
+                Number(dead, "nodes", "floor(running / 16)"), believers)],
+            ({ IsUp: true }, _, 0) when isDoubted => [new("Alive, but in doubt", $"{state}. No node believes it dead.",
                 $"Does any node believe {name} dead within the next {WaitSeconds} s?", show,
-                $"{dead} > 0 || {After(WaitSeconds)}", YesIf($"{dead} > 0"), believers),
-            ({ IsUp: true }, _, > 0) => new("A false death", $"{state}. {believers}",
+                $"{dead} > 0 || {After(WaitSeconds)}", YesIf($"{dead} > 0"), believers)],
+            ({ IsUp: true }, _, > 0) => [new("A false death", $"{state}. {believers}",
                 $"Does any running node believe {name} dead {WaitSeconds} s later?", show, After(WaitSeconds),
-                YesIf($"{dead} > 0"), believers),
-            _ => null,
+                YesIf($"{dead} > 0"), believers)],
+            _ => [],
         };
+    }
+
+    private IEnumerable<Step> AboutCrash(NodeId node, double crashSeconds)
+    {
+        var name = _scenario.NameOf(node);
+        var sinceCrash = $"now - {Exact(crashSeconds)}";
+        var first = $"detection_time({node})";
+        var text = $"{name} crashed {{{sinceCrash}}} s ago. No node believes it dead yet.";
+
+        // The timer of a suspicion is on the stage, and would give the answer away.
+        if (_run.Beliefs.Suspecting(node) == 0)
+        {
+            yield return new("A crash", text,
+                $"How many seconds after the crash does the first node believe {name} dead?", ShowOf(node),
+                $"burying({node}) > 0", Number(first, "seconds", "1"), "Nobody is told about a crash. The others "
+                + $"notice only that {name} is silent, and they wait, because it could be slow.");
+        }
+
+        if (_run.Running > 1)
+        {
+            yield return new("Until all know", text,
+                $"One node will be the first to believe {name} dead. How many seconds later do all believe it?",
+                ShowOf(node), $"burying({node}) == running", Number($"{sinceCrash} - {first}", "seconds", "0.3"),
+                $"The first node believed it {{{first}}} s after the crash, and the last after {{{sinceCrash}}} s.");
+        }
     }
 
     private MomentQuestion ToQuestion(Step step)

@@ -61,11 +61,27 @@ public sealed class MomentQuestionTests
         Assert.Empty(await DraftAsync(lab));
 
         await lab.PostAsync(new KillNode(new NodeId(3)));
-        var attempt = Play(Assert.Single(await DraftAsync(lab)), null);
+        var attempt = Play((await DraftAsync(lab))[0], null);
 
         Assert.Equal("How many seconds after the crash does the first node believe n3 dead?", attempt.QuestionText);
         Assert.IsType<KillNode>(Assert.Single(attempt.Scenario.Commands).Command);
         Assert.InRange(attempt.Answer!.Value, 2, 30);
+    }
+
+    [Fact]
+    public async Task The_time_of_a_verdict_is_not_asked_while_its_timer_is_on_the_stage()
+    {
+        var kill = new TimedCommand(Instant.Zero + Seconds(1), new KillNode(new NodeId(3)));
+        await using var lab = await LabRig.OpenAtAsync(Quiet with { Commands = [kill] }, kill.At);
+        while (lab.View.Beliefs.Suspected == 0)
+        {
+            await lab.SendAsync(new JumpTo(lab.View.Now + Seconds(0.5)) { ExtendsBranch = true });
+        }
+
+        var attempt = Play(Assert.Single(await DraftAsync(lab)), null);
+
+        Assert.EndsWith("How many seconds later do all believe it?", attempt.QuestionText, StringComparison.Ordinal);
+        Assert.InRange(attempt.Answer!.Value, 0.001, 2);
     }
 
     [Theory]
