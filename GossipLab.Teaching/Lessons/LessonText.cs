@@ -91,7 +91,8 @@ internal static class LessonText
 
     public static string SecondsSince(string origin) => $"Timeline in seconds, from: {origin}";
 
-    public static string WithSeed(string title, ulong seed) => FormattableString.Invariant($"{title}: seed {seed}");
+    public static string WithSeed(string title, ulong seed) =>
+        FormattableString.Invariant($"{title}: another run (seed {seed})");
 
     public static string OfOriginalRun(string explanation) => $"In the original run: {explanation}";
 

@@ -20,7 +20,7 @@ steps:
   - title: A crash
     text: >-
       Six Redis primaries ping each other. The node timeout is 5 seconds. A node whose ping stays unanswered that long
-      flags the other as "fail?". When a majority agrees, the flag becomes "fail". Now n3 is killed.
+      flags the other as "fail?". When a majority agrees, the flag becomes "fail". n3 will be killed.
     hint: Each disc shows how long its ping has waited, and then the votes that it has heard.
     show:
       subject: 3

@@ -100,7 +100,7 @@ steps:
   - title: "Cassandra: each for itself"
     text: >-
       Each Cassandra node raises its version once a second, and gossip spreads the versions. A node marks another as
-      DOWN when that version has stood still until its own phi reaches 8. It never tells anybody. Now n3 is killed.
+      DOWN when that version has stood still until its own phi reaches 8. It never tells anybody. n3 will be killed.
     change:
       membership: { kind: cassandra }
       commands: [ { atMs: 20000, do: kill-node, node: 3 } ]
