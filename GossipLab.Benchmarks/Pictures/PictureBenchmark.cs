@@ -2,11 +2,6 @@ using System.CommandLine;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
-using GossipLab.Web.Shell;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Mvc.Testing;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Microsoft.Playwright;
 
 namespace GossipLab.Benchmarks.Pictures;
@@ -45,18 +40,14 @@ internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
 
     private static async Task<bool> RunAsync(string only)
     {
-        // The server is in this process, because the oracle reads its runs.
-        using var folder = new ServerFolder();
-        await using var server = new Server(folder);
-        server.UseKestrel(0);
-        server.StartServer();
+        await using var dashboard = new LocalDashboard();
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await StageBenchmark.LaunchAsync(playwright);
         var page = await browser.NewPageAsync(
-            new() { BaseURL = server.ClientOptions.BaseAddress.ToString(), ReducedMotion = ReducedMotion.Reduce });
+            new() { BaseURL = dashboard.Address.ToString(), ReducedMotion = ReducedMotion.Reduce });
         page.SetDefaultTimeout(PageTimeoutMs);
-        var benchmark = new PictureBenchmark(page, new(server.Services.GetRequiredService<LabDirectory>(), Patience));
-        await benchmark.CheckAllAsync(server.Services.GetRequiredService<LessonCatalog>(), only);
+        var benchmark = new PictureBenchmark(page, new(dashboard.Get<LabDirectory>(), Patience));
+        await benchmark.CheckAllAsync(dashboard.Get<LessonCatalog>(), only);
         Console.WriteLine($"{benchmark._pictures} pictures, {benchmark._disagreements} disagreements");
         return benchmark._pictures > 0 && benchmark._disagreements == 0;
     }
@@ -146,18 +137,6 @@ internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
             {
                 Console.WriteLine($"  {problem}");
             }
-        }
-    }
-
-    private sealed class Server(ServerFolder folder) : WebApplicationFactory<App>
-    {
-        protected override void ConfigureWebHost(IWebHostBuilder builder)
-        {
-            builder.UseContentRoot(AppContext.BaseDirectory);
-            builder.UseEnvironment("Production");
-            builder.UseSetting("sweeps", "memory");
-            builder.UseSetting(ServerFolder.Setting, folder.Path);
-            builder.ConfigureLogging(logging => logging.AddFilter("Microsoft", LogLevel.Error));
         }
     }
 }

@@ -12,6 +12,7 @@ namespace GossipLab.Benchmarks.Pictures;
 
 /// <summary>
 /// Compares the pixels of a stage with its run on the server: who runs, who holds which value, and who believes what.
+/// It also compares the counts in the caption and in the result of a step, and reports labels that overlap.
 /// It asks the simulated nodes themselves, not the frames that were made of them.
 /// </summary>
 /// <param name="labs">The labs of the server that the pages come from.</param>
@@ -25,36 +26,105 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
     private const double MinRadiusWithNumber = 10;
     private const long MaxExactValue = 99_999;
 
-    private static readonly string Reader = ReadScript();
+    private const string FindLabs = """
+        () => [...document.querySelectorAll("[data-shown]")].map(frame => frame.getAttribute("aria-describedby"))
+        """;
+
+    private static readonly string Reader = PageScript.Read("picture-reader.mjs");
+
+    /// <summary>How long the picture may need to catch up with a paused run.</summary>
+    public TimeSpan Patience { get; set; } = patience;
+
+    /// <summary>Number of stages so far that agreed with their runs.</summary>
+    public int Pictures { get; private set; }
 
     /// <summary>Returns the disagreements between the stage of a page and its run, each as a sentence.</summary>
-    /// <param name="page">A page with one stage of a simulated run that stays paused.</param>
+    /// <param name="page">A page with one stage in view, of a simulated run that stays paused.</param>
     public async Task<IReadOnlyList<string>> FindDisagreementsAsync(IPage page)
     {
         ArgumentNullException.ThrowIfNull(page);
-        var frame = page.Locator("[data-shown]");
-        var started = Stopwatch.GetTimestamp();
-        while (true)
+        await page.Locator("[data-shown]").WaitForAsync();
+        return await RepeatAsync(async () => await CompareAsync(page) ?? [$"{page.Url} shows no paused run"]);
+    }
+
+    /// <summary>Returns the disagreements of the stages that are in view and paused; a page may have none.</summary>
+    /// <param name="page">Any page.</param>
+    public Task<IReadOnlyList<string>> FindDisagreementsIfPausedAsync(IPage page) =>
+        RepeatAsync(async () => await CompareAsync(page) ?? []);
+
+    /// <summary>Pauses the runs of a page on the server.</summary>
+    /// <param name="page">Any page.</param>
+    public async Task PauseAsync(IPage page)
+    {
+        ArgumentNullException.ThrowIfNull(page);
+        foreach (var lab in await FindLabsAsync(page))
         {
-            var summary = await frame.GetAttributeAsync("aria-describedby") ?? SummaryPrefix;
-            var lab = labs.FindWatched(summary[SummaryPrefix.Length..])
-                ?? throw new InvalidOperationException($"{page.Url} shows no lab of this server");
-            var found = await CompareAsync(frame.GetByTestId("stage"), lab);
-            if (found.Count == 0 || Stopwatch.GetElapsedTime(started) > patience)
-            {
-                var place = $"{page.Url} at {page.ViewportSize?.Width} px and {lab.View.Now.Milliseconds:0} ms";
-                return [.. found.Select(problem => $"{place}: {problem}")];
-            }
+            await lab.SendAsync(new Pause());
         }
     }
 
-    private static async Task<List<string>> CompareAsync(ILocator stage, Lab lab)
+    private async Task<IReadOnlyList<string>> RepeatAsync(Func<Task<List<string>>> compare)
     {
-        var view = lab.View;
-        var json = await stage.EvaluateAsync<string>(Reader, view.Nodes);
-        var picture = JsonSerializer.Deserialize<StageReading>(json, JsonSerializerOptions.Web)!; // It is an object.
-        return view.Status == LabStatus.Paused
-            ? await lab.ReadAsync(run => Compare(picture, run).ToList()) : ["the run is not paused"];
+        var started = Stopwatch.GetTimestamp();
+        var found = await compare();
+        while (found.Count > 0 && Stopwatch.GetElapsedTime(started) <= Patience)
+        {
+            found = await compare();
+        }
+
+        return found;
+    }
+
+    private async Task<IEnumerable<Lab>> FindLabsAsync(IPage page)
+    {
+        var summaries = await page.EvaluateAsync<string[]>(FindLabs);
+        return summaries.Select(summary => labs.FindWatched(summary[SummaryPrefix.Length..])).OfType<Lab>();
+    }
+
+    // Returns null if no stage could be compared.
+    private async Task<List<string>?> CompareAsync(IPage page)
+    {
+        List<string>? found = null;
+        foreach (var lab in (await FindLabsAsync(page)).Where(lab => lab.View.Status == LabStatus.Paused))
+        {
+            var view = lab.View;
+            object[] stage = [SummaryPrefix + lab.WatchId, view.Nodes];
+            var json = await page.EvaluateAsync<string>(Reader, stage);
+            if (JsonSerializer.Deserialize<StageReading>(json, JsonSerializerOptions.Web) is not { } picture)
+            {
+                continue;
+            }
+
+            var problems = await lab.ReadAsync(
+                run => Compare(picture, run).Concat(CompareTexts(picture, run, view.HasEnded)).ToList());
+            var place = $"{page.Url} at {page.ViewportSize?.Width} px and {view.Now.Milliseconds:0} ms";
+            found = [.. found ?? [], .. problems.Select(problem => $"{place}: {problem}")];
+            if (problems.Count == 0)
+            {
+                Pictures++;
+            }
+        }
+
+        return found;
+    }
+
+    // The judge knows the sentences of the built-in protocols, and nodes by their numbers.
+    private static IEnumerable<string> CompareTexts(StageReading picture, LabRun run, bool hasEnded)
+    {
+        if (run.Cluster.Scenario is not { UserCode: null, NodeNames.Count: 0 })
+        {
+            return picture.Overlaps;
+        }
+
+        var judge = new CaptionJudge(run);
+        (string Text, string? FalseWords)[] judged =
+        [
+            (picture.Caption, judge.FindFalse(picture.Caption)),
+            (picture.Summary, judge.FindFalse(picture.Summary)),
+            (picture.Result, hasEnded ? judge.FindFalseCount(picture.Result) : null),
+        ];
+        return picture.Overlaps.Concat(judged.Where(one => one.FalseWords is not null)
+            .Select(one => $"\"{one.Text}\" is false: {one.FalseWords}"));
     }
 
     private static IEnumerable<string> Compare(StageReading picture, LabRun run)
@@ -67,11 +137,16 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
 
         foreach (var (index, drawn) in picture.Nodes.Index())
         {
+            if (drawn is null)
+            {
+                continue;
+            }
+
             var id = new NodeId(index);
             var expected = drawn with
             {
                 Fill = FillOf(run.Cluster, id),
-                Number = picture.HasLabels ? NumberOf(run, id, drawn) : "",
+                Number = picture.HasLabels ? NumberOf(run, id, drawn, picture.IsRow) : "",
                 Belief = picture.HasLabels ? BadgeOf(run, id) : DotOf(run, id),
                 Ring = picture.HasLabels ? RingOf(run, id) ?? drawn.Ring : Nothing,
             };
@@ -95,11 +170,12 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
         };
     }
 
-    private static string NumberOf(LabRun run, NodeId id, NodeReading drawn)
+    private static string NumberOf(LabRun run, NodeId id, NodeReading drawn, bool isRow)
     {
         var condition = run.Cluster.Condition(id);
         var store = run.Cluster.Node(id).Store;
-        if (!condition.IsUp || (run.Options.Protocol is not null && !store.IsWritten))
+        var hasInitialValue = run.Options.Protocol is null && !isRow;
+        if (!condition.IsUp || (!hasInitialValue && !store.IsWritten))
         {
             return "";
         }
@@ -166,22 +242,34 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
         MemberState.Dead => "dead",
         _ => "not a member",
     };
-
-    private static string ReadScript()
-    {
-        using var script = typeof(PictureOracle).Assembly.GetManifestResourceStream("picture-reader.mjs")!; // Embedded.
-        using var reader = new StreamReader(script);
-        return reader.ReadToEnd();
-    }
 }
 
 /// <summary>What picture-reader.mjs has read from a stage.</summary>
 /// <param name="HasLabels">Whether the nodes are labeled discs, and not a cloud or a grid.</param>
-/// <param name="Nodes">The nodes by index.</param>
-public sealed record StageReading(bool HasLabels, IReadOnlyList<NodeReading> Nodes);
+/// <param name="Nodes">
+/// The nodes by index; null for one that a visitor has moved off the stage, or that has less than 2.5 px of radius in
+/// a cloud.
+/// </param>
+public sealed record StageReading(bool HasLabels, IReadOnlyList<NodeReading?> Nodes)
+{
+    /// <summary>Whether the nodes stand in the row of a race, which is not about their initial value.</summary>
+    public bool IsRow { get; init; }
+
+    /// <summary>The pairs of texts on the stage that overlap, each as a sentence.</summary>
+    public IReadOnlyList<string> Overlaps { get; init; } = [];
+
+    /// <summary>The narrator's sentence; empty if the caption shows another text.</summary>
+    public string Caption { get; init; } = "";
+
+    /// <summary>The line that sums up the cluster.</summary>
+    public string Summary { get; init; } = "";
+
+    /// <summary>The result of a step of a story or lesson; empty if there is none.</summary>
+    public string Result { get; init; } = "";
+}
 
 /// <summary>What the pixels of a node say.</summary>
-/// <param name="Radius">The radius in CSS pixels.</param>
+/// <param name="Radius">The radius in CSS pixels, before any zoom.</param>
 /// <param name="Fill">The meaning of the color of the disc.</param>
 /// <param name="Number">The number in the disc; may be empty.</param>
 /// <param name="Belief">The meaning of the color of the badge or dot.</param>

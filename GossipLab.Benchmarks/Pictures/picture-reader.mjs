@@ -1,13 +1,27 @@
 // Reads the nodes of a stage from the pixels of its canvas. The stage says only where each node is; the colors are
 // those of the style sheet. The characters in a disc are taken from the calls that drew them.
-async (stage, count) => {
+// Returns null for a stage that is not in view, or on which the legend has dimmed some nodes.
+async ([summaryId, count]) => {
   await new Promise(requestAnimationFrame);
-  const canvas = stage.querySelector("[data-layer=nodes]");
+  const frame = document.querySelector(`[data-shown][aria-describedby="${summaryId}"]`);
+  const stage = frame?.querySelector("[data-testid=stage]");
+  const canvas = stage?.querySelector("[data-layer=nodes]"); // A stage that is closed has none.
+  const origin = canvas && stage.getBoundingClientRect();
+  const isInView = origin?.width > 0 && origin.height > 0 && origin.top < innerHeight && origin.bottom > 0;
+  if (!isInView || frame.querySelector("[data-testid=legend] [aria-pressed=true]")) return "null";
+
   const scale = canvas.width / stage.clientWidth;
   const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d", { willReadFrequently: true });
   copy.drawImage(canvas, 0, 0);
-  const { data } = copy.getImageData(0, 0, canvas.width, canvas.height);
-  const { mode } = stage.report();
+  const image = copy.getImageData(0, 0, canvas.width, canvas.height);
+  const { data } = image;
+  const { mode, zoom, isFit, isRow } = stage.report();
+
+  // The stage draws itself again to report its texts. That must not mend a picture that was out of date.
+  const boxes = stage.textBoxes();
+  const isResized = canvas.width !== image.width || canvas.height !== image.height;
+  if (isResized) return "null";
+  canvas.getContext("2d").putImageData(image, 0, 0);
 
   const style = getComputedStyle(stage);
   const token = (name) =>
@@ -94,8 +108,7 @@ async (stage, count) => {
     return mostFrequent(pixels, rings, isMostly, place.r / 2);
   }
 
-  const origin = stage.getBoundingClientRect();
-  const texts = (mode === "ring" ? stage.textBoxes() : []).map(({ text, left, right, top, bottom }) => ({
+  const texts = (mode === "ring" ? boxes : []).map(({ text, left, right, top, bottom }) => ({
     text, x: ((left + right) / 2 - origin.left) * scale, y: ((top + bottom) / 2 - origin.top) * scale,
     width: (right - left) * scale, height: (bottom - top) * scale,
   }));
@@ -107,10 +120,31 @@ async (stage, count) => {
     const place = stage.placeOf(index);
     const onCanvas = { x: place.x * scale, y: place.y * scale, r: place.r * scale };
     if (mode === "cloud") Object.assign(onCanvas, { x: Math.round(onCanvas.x), y: Math.round(onCanvas.y) });
-    nodes.push({
-      radius: place.r, fill: readFill(onCanvas), number: readNumber(onCanvas), belief: readBelief(onCanvas),
+    const isOnStage = place.x >= place.r && place.x + place.r <= origin.width + 1
+      && place.y >= place.r && place.y + place.r <= origin.height + 1;
+    const isTooSmall = mode === "cloud" && onCanvas.r < 2.5; // No pixel of it has the plain color of the disc.
+    nodes.push(isTooSmall || (!isOnStage && !isFit) ? null : {
+      radius: place.r / zoom, fill: readFill(onCanvas), number: readNumber(onCanvas), belief: readBelief(onCanvas),
       ring: readRing(onCanvas),
     });
   }
-  return JSON.stringify({ hasLabels: mode === "ring", nodes });
+
+  const Margin = 2;
+  const overlap = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > Margin
+    && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > Margin;
+  const lasting = boxes.filter(({ text }) => !/due in|held$/.test(text)); // The pointer shows these above the others.
+  const overlaps = lasting.flatMap((one, index) => lasting.slice(0, index).filter((other) => overlap(one, other))
+    .map((other) => `"${one.text}" overlaps "${other.text}"`));
+
+  // The narrator's sentence has colored words. It may begin with its time, and a note may follow it.
+  const sentence = frame.querySelector(".caption .sentence p:has(b)");
+  const caption = [...sentence?.childNodes ?? []].filter((part) => part.nodeName === "#text" || part.nodeName === "B")
+    .map((part) => part.textContent).join("");
+  const tidy = (text = "") => text.replace(/[ \n]+/g, " ").trim();
+  return JSON.stringify({
+    hasLabels: mode === "ring", isRow, nodes, overlaps,
+    caption: tidy(caption).replace(/^At [\d.:]+( m?s)?: /, ""),
+    summary: tidy(frame.querySelector("[data-testid=informed-count]")?.textContent),
+    result: tidy(document.querySelector("[data-testid=story-result], [data-testid=lesson-reason]")?.textContent),
+  });
 }

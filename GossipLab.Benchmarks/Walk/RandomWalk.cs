@@ -1,4 +1,3 @@
-using GossipLab.Benchmarks.Trust;
 using Microsoft.Playwright;
 
 namespace GossipLab.Benchmarks.Walk;
@@ -7,12 +6,13 @@ namespace GossipLab.Benchmarks.Walk;
 /// A random walk through home, story, lab, lessons, design and compare in a real browser, with the clock running. It
 /// uses any visible control, and checks the rules of <see cref="WalkVisit"/> after each action. The seed decides all
 /// choices, but the time at which they happen varies, so a violation is reported with the actions that repeat it.
-/// Every second visit has 100 ms of latency.
+/// Every second visit has 100 ms of latency. The picture of a paused run is compared with the run, and each visit ends
+/// with a pause.
 /// </summary>
 /// <param name="context">The browser profile.</param>
 /// <param name="dashboard">A dashboard that nobody else uses, so that its errors belong to this walk.</param>
 /// <param name="patience">Maximum time until a page must show the effect of an action.</param>
-public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboard, TimeSpan patience)
+public sealed class RandomWalk(IBrowserContext context, LocalDashboard dashboard, TimeSpan patience)
 {
     private const int ActionsPerVisit = 40;
     private const int ActionsPerReport = 400;
@@ -24,6 +24,9 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
 
     /// <summary>Maximum number of visits that shorten the actions of one violation. Default 12.</summary>
     public int MaxReplays { get; init; } = 12;
+
+    /// <summary>Number of pictures so far that agreed with their runs.</summary>
+    public int Pictures { get; private set; }
 
     /// <summary>The address at which every visit starts. Default null: a random page.</summary>
     public string? Start { get; init; }
@@ -60,8 +63,8 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
             }
         }
 
-        await output.WriteLineAsync(
-            $"seed {seed}: {done} actions, {chooser.ControlCount} different controls, {violations} violations");
+        await output.WriteLineAsync($"seed {seed}: {done} actions, {chooser.ControlCount} different controls, "
+            + $"{Pictures} pictures, {violations} violations");
         return violations;
     }
 
@@ -70,27 +73,25 @@ public sealed class RandomWalk(IBrowserContext context, DashboardProcess dashboa
     {
         await using var visit = await WalkVisit.StartAsync(context, dashboard, patience, network);
         var actions = new List<WalkAction>();
-        while (actions.Count < count)
+        PageError? violation = null;
+        while (actions.Count < count && violation is null)
         {
             var action = visit.Reading switch
             {
+                not null when actions.Count == ActionsPerVisit - 1 => new WalkAction(WalkActionKind.Pause),
                 { } page => chooser.Choose(page),
                 null when Start is not null => new WalkAction(WalkActionKind.Open, Text: Start),
                 null => chooser.ChooseStart(),
             };
-            var (isDone, violation) = await visit.DoAsync(action);
+            (var isDone, violation) = await visit.DoAsync(action);
             if (isDone)
             {
                 actions.Add(action);
             }
-
-            if (violation is not null)
-            {
-                return (actions, violation);
-            }
         }
 
-        return (actions, null);
+        Pictures += visit.Pictures;
+        return (actions, violation);
     }
 
     // Removes ever smaller runs of actions while the same rule is violated: delta debugging (Zeller and Hildebrandt,

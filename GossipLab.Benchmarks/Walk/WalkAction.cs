@@ -35,6 +35,9 @@ public enum WalkActionKind
 
     /// <summary>Chooses an option of a list.</summary>
     Choose,
+
+    /// <summary>Pauses the runs of the page on the server, so that their pictures can be compared with them.</summary>
+    Pause,
 }
 
 /// <summary>One action of a visitor. It names its control, so that it can be repeated in another visit.</summary>

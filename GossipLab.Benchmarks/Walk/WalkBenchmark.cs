@@ -1,7 +1,5 @@
 using System.CommandLine;
-using GossipLab.Benchmarks.Trust;
 using GossipLab.Cli;
-using GossipLab.Web.Shell;
 using Microsoft.Playwright;
 
 namespace GossipLab.Benchmarks.Walk;
@@ -20,30 +18,26 @@ internal static class WalkBenchmark
         var replays = CommandOptions.WholeNumber(
             "--replays", "Maximum number of visits that shorten a violation. Default 12", 0, 1_000);
         var start = new Option<string?>("--start") { Description = "First page of all visits. Default: random" };
-        var program = new Option<FileInfo>("--program") { Description = "GossipLab.Web.dll of another build" }
-            .AcceptExistingOnly();
         var command = new Command("walk", "Uses random controls of the pages and checks the page after each action. "
             + "Needs a Chromium (CHROMIUM_PATH). Exits with code 1 after a violation.")
         {
-            actions, seed, seeds, replays, start, program,
+            actions, seed, seeds, replays, start,
         };
         command.SetAction(async (given, _) => await RunAsync(
             Enumerable.Range(given.GetValue(seed) ?? 1, given.GetValue(seeds) ?? 5),
-            given.GetValue(actions) ?? 2_000, given.GetValue(replays) ?? 12, given.GetValue(start),
-            given.GetValue(program)?.FullName ?? typeof(App).Assembly.Location) ? 0 : 1);
+            given.GetValue(actions) ?? 2_000, given.GetValue(replays) ?? 12, given.GetValue(start)) ? 0 : 1);
         return command;
     }
 
-    private static async Task<bool> RunAsync(
-        IEnumerable<int> seeds, int actionCount, int maxReplays, string? start, string program)
+    private static async Task<bool> RunAsync(IEnumerable<int> seeds, int actionCount, int maxReplays, string? start)
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await StageBenchmark.LaunchAsync(playwright);
         var violations = await Task.WhenAll(seeds.Select(async seed =>
         {
             // A lab that a visit has left at its maximum speed would occupy a processor for 30 s.
-            using var dashboard = await DashboardProcess.StartProgramAsync(program,
-                "--labs-park-after=00:00:03", "--labs-request-budget=00:00:00");
+            await using var dashboard = new LocalDashboard(
+                ("labs-park-after", "00:00:03"), ("labs-request-budget", "00:00:00"));
             var (width, height) = seed % 3 == 0 ? (390, 844) : (1440, 900);
             await using var context = await browser.NewContextAsync(
                 new() { ViewportSize = new() { Width = width, Height = height } });

@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
-using GossipLab.Benchmarks.Trust;
+using GossipLab.Benchmarks.Pictures;
+using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
 using Microsoft.Playwright;
 
 namespace GossipLab.Benchmarks.Walk;
@@ -17,17 +19,18 @@ public sealed class WalkVisit : IAsyncDisposable
 
     private readonly ConcurrentQueue<string> _browserErrors = new();
     private readonly List<string> _refusals = [];
-    private readonly DashboardProcess _dashboard;
+    private readonly LocalDashboard _dashboard;
+    private readonly PictureOracle _oracle;
     private readonly Uri _address;
     private readonly IPage _page;
     private bool _followsKey;
 
-    private WalkVisit(IPage page, DashboardProcess dashboard, Uri address, TimeSpan patience)
+    private WalkVisit(IPage page, LocalDashboard dashboard, Uri address, TimeSpan patience)
     {
         _page = page;
         _dashboard = dashboard;
+        _oracle = new PictureOracle(dashboard.Get<LabDirectory>(), patience);
         _address = address;
-        Patience = patience;
         page.PageError += (_, error) => _browserErrors.Enqueue(error);
         page.Console += (_, message) =>
         {
@@ -40,7 +43,14 @@ public sealed class WalkVisit : IAsyncDisposable
     }
 
     /// <summary>Maximum time until a page must show the effect of an action.</summary>
-    public TimeSpan Patience { get; set; }
+    public TimeSpan Patience
+    {
+        get => _oracle.Patience;
+        set => _oracle.Patience = value;
+    }
+
+    /// <summary>Number of pictures so far that agreed with their runs.</summary>
+    public int Pictures => _oracle.Pictures;
 
     /// <summary>What the page showed after the last action; null before the first one.</summary>
     public PageReading? Reading { get; private set; }
@@ -51,13 +61,11 @@ public sealed class WalkVisit : IAsyncDisposable
     /// <param name="patience">Maximum time until a page must show the effect of an action.</param>
     /// <param name="network">A slow way to the dashboard. Default null: the direct one.</param>
     public static async Task<WalkVisit> StartAsync(
-        IBrowserContext context, DashboardProcess dashboard, TimeSpan patience, DelayedNetwork? network = null)
+        IBrowserContext context, LocalDashboard dashboard, TimeSpan patience, DelayedNetwork? network = null)
     {
         var address = network?.Address ?? dashboard.Address;
         var page = await context.NewPageAsync();
-        await using var script = typeof(WalkVisit).Assembly.GetManifestResourceStream("page-reader.mjs")!; // Embedded.
-        using var reader = new StreamReader(script);
-        await page.AddInitScriptAsync(await reader.ReadToEndAsync());
+        await page.AddInitScriptAsync(PageScript.Read("page-reader.mjs"));
         await page.GotoAsync(new Uri(address, "/healthz").ToString());
         await page.EvaluateAsync("() => localStorage.clear()");
         return new WalkVisit(page, dashboard, address, patience);
@@ -77,7 +85,7 @@ public sealed class WalkVisit : IAsyncDisposable
         }
 
         var violation = await CheckPageAsync() ?? await CheckClicksAsync() ?? await CheckClockAsync()
-            ?? await CheckFieldsAsync(before, action);
+            ?? await CheckFieldsAsync(before, action) ?? await CheckPictureAsync();
 
         // Keys work in every state, so a refusal is their right answer. It can arrive after the next action.
         // With latency, and during a step or a jump, the page still offers actions of the state before.
@@ -127,6 +135,9 @@ public sealed class WalkVisit : IAsyncDisposable
                 // The first two entries are the empty page that the visit begins with, and its first page.
                 return await _page.EvaluateAsync<bool>(
                     "() => navigation.currentEntry.index > 1 && (history.back(), true)");
+            case WalkActionKind.Pause:
+                await _oracle.PauseAsync(_page);
+                return true;
             case WalkActionKind.Choose:
                 return await CallAsync<bool>("choose", action);
             case WalkActionKind.Key or WalkActionKind.Type:
@@ -269,6 +280,29 @@ public sealed class WalkVisit : IAsyncDisposable
             ?? (isReloaded || isApplied ? FindChange(before!, page) : null);
     }
 
+    private async Task<PageError?> CheckPictureAsync()
+    {
+        try
+        {
+            var found = await _oracle.FindDisagreementsIfPausedAsync(_page);
+            if (found.Count == 0)
+            {
+                return null;
+            }
+
+            var path = Path.Combine(Path.GetTempPath(), $"gossiplab-walk-{Guid.NewGuid():N}.png");
+            await _page.ScreenshotAsync(new() { Path = path });
+            return new PageError("the picture agrees with the run", $"{found[0]} ({found.Count} in all, see {path})");
+        }
+        catch (Exception error) when (error is LabLimitException || IsOfNavigation(error))
+        {
+            return null; // The page has left its run.
+        }
+    }
+
+    private static bool IsOfNavigation(Exception error) =>
+        error is PlaywrightException && error.Message.Contains("destroyed", StringComparison.Ordinal);
+
     private static string? FindChange(PageReading before, PageReading after) => (
         from field in before.Settings
         let now = after.Settings.GetValueOrDefault(field.Key, field.Value)
@@ -318,7 +352,7 @@ public sealed class WalkVisit : IAsyncDisposable
             _refusals.AddRange(Reading.Refusals);
             return Reading;
         }
-        catch (PlaywrightException error) when (error.Message.Contains("destroyed", StringComparison.Ordinal))
+        catch (PlaywrightException error) when (IsOfNavigation(error))
         {
             return null; // The browser is loading another document.
         }

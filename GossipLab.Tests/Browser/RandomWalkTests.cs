@@ -1,4 +1,4 @@
-using GossipLab.Benchmarks.Trust;
+using GossipLab.Benchmarks;
 using GossipLab.Benchmarks.Walk;
 using GossipLab.Tests.TestKit;
 using Microsoft.Playwright;
@@ -11,10 +11,14 @@ namespace GossipLab.Tests.Browser;
 /// <c>GossipLab.Benchmarks -- walk</c> runs a long one.
 /// </summary>
 [RealTime]
-public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture dashboard)
-    : IClassFixture<DashboardFixture>
+public sealed class RandomWalkTests(BrowserFixture browser) : IAsyncDisposable
 {
     private static readonly WalkAction Hello = new(Open, Text: "/lab?s=hello");
+
+    // The errors of its server belong to one test.
+    private readonly LocalDashboard _dashboard = new();
+
+    public ValueTask DisposeAsync() => _dashboard.DisposeAsync();
 
     [Fact]
     public async Task No_random_action_violates_a_rule()
@@ -22,7 +26,9 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
         await using var context = await browser.NewProfileAsync();
         await using var output = new StringWriter();
 
-        var violations = await (await WalkInAsync(context)).WalkAsync(seed: 1, actionCount: 80, output);
+        var walk = new RandomWalk(context, _dashboard, Patience.Max) { MaxReplays = 3 };
+
+        var violations = await walk.WalkAsync(seed: 1, actionCount: 80, output);
 
         Assert.True(violations == 0, $"{output}");
     }
@@ -63,13 +69,20 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
     [InlineData("s=hello", "play", "setInterval(() => lab().dataset.t++, 10)", "says \"paused\" and advances")]
     [InlineData("s=hello", "toggle-right", "setInterval(() => console.error('broken'), 10)", "broken")]
     [InlineData("s=hello&play=0", "toggle-left", "setInterval(() => lab().dataset.seed = 1, 10)", "the run has 1")]
+    [InlineData("s=hello&play=0&t=3000", "toggle-left", "setInterval(erase, 10)", "n0 is drawn as")]
+    [InlineData("s=hello&play=0&t=3000", "toggle-left", "setInterval(miscount, 10)", "is false: 15 of 16")]
     public async Task A_page_that_misbehaves_is_reported(string query, string control, string script, string problem)
     {
         await using var context = await browser.NewProfileAsync();
-        await using var visit = await WalkVisit.StartAsync(context, await dashboard.Process, Patience.Max);
+        await using var visit = await WalkVisit.StartAsync(context, _dashboard, Patience.Max);
         await visit.DoAsync(new(Open, Text: $"/lab?{query}"));
         await visit.DoAsync(new(Click, control));
-        await context.Pages[0].EvaluateAsync($"lab = () => document.querySelector('[data-testid=lab]'); {script}");
+        await context.Pages[0].EvaluateAsync($$"""
+            lab = () => document.querySelector("[data-testid=lab]");
+            erase = () => document.querySelector("[data-layer=nodes]").getContext("2d").reset();
+            miscount = () => document.querySelector(".caption b").firstChild.data = "15 of 16 nodes have 7.";
+            {{script}}
+            """);
         visit.Patience = TimeSpan.FromSeconds(1);
 
         var (_, violation) = await visit.DoAsync(new(Key, Text: "Escape"));
@@ -80,9 +93,8 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
     [Fact]
     public async Task An_error_that_the_server_logs_is_reported()
     {
-        using var server = await DashboardProcess.StartAsync(); // Its errors must not reach the other tests.
         await using var context = await browser.NewProfileAsync();
-        await using var visit = await WalkVisit.StartAsync(context, server, Patience.Max);
+        await using var visit = await WalkVisit.StartAsync(context, _dashboard, Patience.Max);
         await visit.DoAsync(new(Open, Text: "/glossary"));
         await context.Pages[0].EvaluateAsync("() => { matchMedia = () => { throw new Error('no media'); }; }");
 
@@ -103,7 +115,7 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
     public async Task A_click_that_does_not_count_once_is_reported(string script, string problem)
     {
         await using var context = await browser.NewProfileAsync();
-        await using var visit = await WalkVisit.StartAsync(context, await dashboard.Process, Patience.Max);
+        await using var visit = await WalkVisit.StartAsync(context, _dashboard, Patience.Max);
         var page = context.Pages[0];
         await page.AddInitScriptAsync("""
             // Turns off the page's script for clicks. The script of the walk has run before.
@@ -126,13 +138,10 @@ public sealed class RandomWalkTests(BrowserFixture browser, DashboardFixture das
         Assert.Contains(problem, violation?.Problem, StringComparison.Ordinal);
     }
 
-    private async Task<RandomWalk> WalkInAsync(IBrowserContext context) =>
-        new(context, await dashboard.Process, Patience.Max) { MaxReplays = 3 };
-
     private async Task ReplayAsync(params WalkAction[] actions)
     {
         await using var context = await browser.NewProfileAsync();
-        await using var visit = await WalkVisit.StartAsync(context, await dashboard.Process, Patience.Max);
+        await using var visit = await WalkVisit.StartAsync(context, _dashboard, Patience.Max);
         foreach (var action in actions)
         {
             var (isDone, violation) = await visit.RepeatAsync(action, Patience.Max);

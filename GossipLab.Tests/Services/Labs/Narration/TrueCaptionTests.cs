@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Detectors;
+using GossipLab.Benchmarks.Pictures;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;

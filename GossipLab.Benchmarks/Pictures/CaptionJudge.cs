@@ -7,13 +7,13 @@ using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
-namespace GossipLab.Tests.Services.Labs.Narration;
+namespace GossipLab.Benchmarks.Pictures;
 
 /// <summary>
 /// Reads a caption as a student does, and compares each of its claims with the nodes and the network. It knows nothing
 /// of the narrator's conditions. Words that it does not know count as false.
 /// </summary>
-internal sealed class CaptionJudge
+public sealed class CaptionJudge
 {
     private const string Node = @"n(\d+)";
     private const string Count = @"(-?\d[\d,]*)";
@@ -29,14 +29,19 @@ internal sealed class CaptionJudge
 
     private readonly LabRun _run;
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _claims = [];
+    private readonly List<(Regex Words, Func<int[], bool> Holds)> _counts = [];
 
     // The member and the belief of the last claim, for "it" and "the others".
     private int _member;
     private MemberState? _state;
 
+    /// <summary>Creates a judge for every later moment of a run.</summary>
+    /// <param name="run">A run whose nodes have the usual names: n0, n1 and so on.</param>
     public CaptionJudge(LabRun run)
     {
+        ArgumentNullException.ThrowIfNull(run);
         _run = run;
+        AddSummaries();
         AddViews(run.Options.Protocol?.Words ?? MemberWords.Default);
         AddCommands();
         AddValues();
@@ -75,6 +80,15 @@ internal sealed class CaptionJudge
         return rest.Any(char.IsLetterOrDigit) ? $"unknown words: {rest}" : null;
     }
 
+    /// <summary>
+    /// Returns the first count of nodes in any text that is false now, such as "All 8 nodes have 7"; otherwise null.
+    /// </summary>
+    public string? FindFalseCount(string text) => (
+        from count in _counts
+        from Match claim in count.Words.Matches(text)
+        where !count.Holds(NumbersOf(claim))
+        select claim.Value).FirstOrDefault();
+
     private static int[] NumbersOf(Match claim) =>
     [
         .. claim.Groups.Values.Skip(1).Where(group => group.Success).Select(group => group.Value switch
@@ -97,6 +111,32 @@ internal sealed class CaptionJudge
     };
 
     private void Add(string words, Func<int[], bool> holds) => _claims.Add((new Regex(words), holds));
+
+    private void AddCount(string words, Func<int[], bool> holds)
+    {
+        Add(words, holds);
+        _counts.Add(_claims[^1]);
+    }
+
+    // The line that sums up the cluster.
+    private void AddSummaries()
+    {
+        var members = () => Enumerable.Range(0, Cluster.NodeCount);
+        Add($"^{Count} of {Count} informed$", n => IsShare(n, CountInformed(), Up.Count()));
+        Add($"^{Count} of {Count} nodes running$", n => IsShare(n, Up.Count(Runs), Cluster.NodeCount));
+        Add($"^{Node} believed dead by {Count} of {Count}$", n => AreBelieving([n[1], n[2], n[0]], MemberState.Dead));
+        Add($"^{Count} of {Count} nodes believed dead by others$",
+            n => IsShare(n, members().Count(member => IsBelieved(member, MemberState.Dead)), Cluster.NodeCount));
+        Add($"^{Count} of {Count} nodes forgotten by others$",
+            n => IsShare(n, Up.Count(member => IsBelieved(member, state: null)), Cluster.NodeCount));
+        Add($"^{Count} values:", n => Cluster.Census.Values.Count == n[0]);
+    }
+
+    private int CountInformed() => Up.Count(
+        node => Cluster.Node(new NodeId(node)).Store.IsWritten && StoredAt(node).Generation == Cluster.Census.Newest);
+
+    private bool IsBelieved(int member, MemberState? state) =>
+        Up.Any(node => node != member && Belief(node, member) == state);
 
     // The present tense is false once the value has been spreading for a while.
     private bool IsSetRecent() => Cluster.Census.Informed <= 3 || Cluster.Scenario.Commands.Any(
@@ -127,7 +167,7 @@ internal sealed class CaptionJudge
 
     private void AddCommands()
     {
-        Add(@"^(?:A client sets|Clients set) \d+ at n\d+(?: and \d+ at n\d+)*", _ => IsSetRecent());
+        Add(@"^(?:A client sets|Clients set) -?\d+ at n\d+(?: and -?\d+ at n\d+)*", _ => IsSetRecent());
         Add($"{Node} is killed", n => !Process(n[0]).IsUp);
         Add($"{Count} nodes are killed", n => Cluster.NodeCount - Up.Count() >= n[0]);
         Add($"{Count} nodes start", n => Up.Count() >= n[0]);
@@ -139,6 +179,7 @@ internal sealed class CaptionJudge
         Add($"{Node} becomes slow: it needs .*? for each message", n => Process(n[0]).ProcessingDelay > TimeSpan.Zero);
         Add($"{Node} is fast again", n => Process(n[0]).ProcessingDelay == TimeSpan.Zero);
         Add($"{Node} now loses .*? of its messages", n => Cluster.Network.NodeLoss.ContainsKey(n[0]));
+        Add($"{Node} no longer has a loss of its own", n => !Cluster.Network.NodeLoss.ContainsKey(n[0]));
         Add($@"A partition cuts off {Node}(?: and {Node})?",
             n => Cluster.Network.Partitions.Any(partition => partition.Side.SetEquals(n)));
         Add($"A partition cuts off {Count} nodes",
@@ -146,8 +187,8 @@ internal sealed class CaptionJudge
         Add("The partition ends|The network is healed", _ => Cluster.Network.Partitions.Count == 0);
         Add($"The link (?:between|from) {Node} (?:and|to) {Node} is cut",
             n => Cluster.Network.Links.GetValueOrDefault((n[0], n[1])).IsCut);
-        Add($"The network changes: latency {Count} ms to .*", n => Latency.TotalMilliseconds == n[0]);
-        Add($"The network changes: latency {Count} s to .*", n => Latency.TotalSeconds == n[0]);
+        Add($"The network changes: latency {Count} ms.*", n => Latency.TotalMilliseconds == n[0]);
+        Add($"The network changes: latency {Count} s.*", n => Latency.TotalSeconds == n[0]);
         Add($"The network now loses {Count} ?% of all packets",
             n => Math.Round(100 * Cluster.Network.Loss.Value) == n[0]);
     }
@@ -155,7 +196,7 @@ internal sealed class CaptionJudge
     private void AddValues()
     {
         Add($"The cluster has {Count} nodes?", n => n[0] == Cluster.NodeCount);
-        Add($"{Share} (?:nodes? )?(?:has|have) {Count}",
+        AddCount($"{Share} (?:nodes? )?(?:has|have) {Count}",
             n => IsShare(n[..^1], Holders(n[^1]), Up.Count()));
         Add($"{Count} (?:nodes? )?(?:has|have) (?:the value )?{Count} from {Node}",
             n => Up.Count(node => ValueOf(node) == n[1] && StoredAt(node).Writer.Index == n[2]) == n[0]);
@@ -170,9 +211,9 @@ internal sealed class CaptionJudge
             _ => Up.All(node => GenerationOf(node) == Newest));
         Add($"{Node} refuses {Count}: its own value has generation {Count}, too",
             n => ValueOf(n[0]) != n[1] && GenerationOf(n[0]) == n[2]);
-        Add($@"{Node} takes {Count}: the generations are equal, and \d+ wins the tie-break",
+        Add($@"{Node} takes {Count}: the generations are equal, and -?\d+ wins the tie-break",
             n => ValueOf(n[0]) == n[1]);
-        Add($@"{Node} keeps \d+ beside its own value: both have generation {Count}", n => GenerationOf(n[0]) == n[1]);
+        Add($@"{Node} keeps -?\d+ beside its own value: both have generation {Count}", n => GenerationOf(n[0]) == n[1]);
         Add($@"{Node} learns {Count}(?: from n\d+)?\. Generation \d+ is higher than its own",
             n => ValueOf(n[0]) == n[1]);
         Add($"{Node} asks for a majority before it sets the value", n => IsWriting(n[0]));
@@ -221,12 +262,13 @@ internal sealed class CaptionJudge
 
     private void AddBeliefs(MemberWords words)
     {
-        Add($"{Share} knows? that {Node} is dead", n => AreBelieving(n, MemberState.Dead) && !Process(n[^1]).IsUp);
+        AddCount($"{Share} knows? that {Node} is dead",
+            n => AreBelieving(n, MemberState.Dead) && !Process(n[^1]).IsUp);
         foreach (var state in Enum.GetValues<MemberState>())
         {
             var verbs = new[] { words.Of(state).Singular, words.Of(state).Plural }
                 .Select(verb => Regex.Escape(verb.Replace("{subject}", "@")).Replace("@", Node));
-            Add($"{Share} (?:{string.Join('|', verbs)})", n => AreBelieving(n, state));
+            AddCount($"{Share} (?:{string.Join('|', verbs)})", n => AreBelieving(n, state));
         }
 
         Add($"{Share} do(?:es)? not list {Node}", n => AreBelieving(n, state: null));
@@ -266,7 +308,11 @@ internal sealed class CaptionJudge
 
     private (long Incarnation, MemberState State) EntryOf(int observer)
     {
-        Assert.True(Cluster.Node(new NodeId(observer)).Detector!.TryFind(new NodeId(_member), out var entry));
+        if (Cluster.Node(new NodeId(observer)).Detector?.TryFind(new NodeId(_member), out var entry) is not true)
+        {
+            throw new InvalidOperationException($"n{observer} has a belief about n{_member}, but no entry");
+        }
+
         return (entry.Incarnation.Number, entry.State);
     }
 
