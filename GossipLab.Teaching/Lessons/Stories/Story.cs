@@ -119,4 +119,7 @@ public enum StoryGoal
 
     /// <summary>All running nodes have the same generation, but not the same value.</summary>
     Split,
+
+    /// <summary>The running nodes form several sides. Each believes its own side alive, and all others dead.</summary>
+    Partitioned,
 }

@@ -33,6 +33,7 @@ public sealed record StoryOutcome(StoryState State, string? Problem)
         StoryGoal.Suspected => "no node suspected {node}",
         StoryGoal.Dead => "not all running nodes believe {node} dead",
         StoryGoal.Split => "the nodes did not end with two values of one generation: {values}",
+        StoryGoal.Partitioned => "the nodes did not form sides that believe each other dead",
         _ => "{node} did not report its state",
     });
 }

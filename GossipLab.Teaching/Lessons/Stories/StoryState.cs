@@ -37,9 +37,9 @@ public sealed record StoryState(BeliefSnapshot Beliefs, NodeId Node)
         StoryGoal.Informed => Has(StoryGoal.Joined) && CountDistinct(held => (held.Value, held.Generation)) == 1,
         StoryGoal.Suspected => Observers.Any(
             index => Beliefs.Belief(index, Node.Index) is ObservedBelief.Suspect or ObservedBelief.Dead),
-        StoryGoal.Dead => Observers.Any() && Observers.All(index =>
-            Beliefs.Belief(index, Node.Index) is ObservedBelief.Dead or ObservedBelief.Left or ObservedBelief.Absent),
+        StoryGoal.Dead => Observers.Any() && Observers.All(index => IsGone(index, Node.Index)),
         StoryGoal.Split => CountDistinct(held => held.Generation) == 1 && CountDistinct(held => held.Value) > 1,
+        StoryGoal.Partitioned => Running.All(IsOnOneSide),
         _ => true,
     };
 
@@ -55,6 +55,20 @@ public sealed record StoryState(BeliefSnapshot Beliefs, NodeId Node)
             .Replace("{value}", ValueOf(Node)?.Value.ToString(CultureInfo.InvariantCulture) ?? "no value",
                 StringComparison.Ordinal)
             .Replace("{values}", DescribeValues(), StringComparison.Ordinal);
+    }
+
+    private bool IsGone(int observer, int member) =>
+        Beliefs.Belief(observer, member) is ObservedBelief.Dead or ObservedBelief.Left or ObservedBelief.Absent;
+
+    private IEnumerable<int> SideOf(int observer) =>
+        Running.Where(member => member == observer || Beliefs.Belief(observer, member) == ObservedBelief.Alive);
+
+    private bool IsOnOneSide(int observer)
+    {
+        var side = SideOf(observer).ToList();
+        var others = Running.Except(side).ToList();
+        return others.Count > 0 && others.TrueForAll(other => IsGone(observer, other))
+            && side.TrueForAll(member => SideOf(member).SequenceEqual(side));
     }
 
     private string DescribeValues()

@@ -1,3 +1,4 @@
+using GossipLab.Labs.Clusters;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Teaching.Lessons.Stories;
 using GossipLab.Tests.TestKit;
@@ -19,6 +20,7 @@ public sealed class StoryFileTests
 
     [Theory]
     [InlineData("until: dead", "until: gone", "until must be one of done, joined, told, informed, suspected")]
+    [InlineData("until: dead", "until: partitioned", "\"A long pause\": the nodes did not form sides")]
     [InlineData("do: pause-node", "do: slow-node", "do: use one of set-value, kill-node")]
     [InlineData("do: pause-node", "do: set-value", "scenario commands[0].value: ")]
     [InlineData("node: 2", "node: 16", "node must be a whole number from 0 to 15")]
@@ -36,6 +38,25 @@ public sealed class StoryFileTests
 
         Assert.Null(lesson);
         Assert.Contains(errors, error => error.Line > 1 && error.Reason.StartsWith(reason, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_step_can_wait_until_each_side_of_a_partition_believes_the_other_dead()
+    {
+        var file = Example[..Example.IndexOf("  - title: Wake it", StringComparison.Ordinal)]
+            .Replace("do: pause-node", "do: create-partition, name: wall, side: [0, 1]", StringComparison.Ordinal)
+            .Replace("until: dead", "until: partitioned", StringComparison.Ordinal);
+        Faults.AssertNone(LessonCatalog.Check(file, out var lesson).Select(error => error.ToString()));
+        var run = new StoryRun();
+
+        var end = lesson!.Story!.Steps.Select(step => run.Play(step, step.SuggestedNode)).ToList()[^1].Outcome.State;
+
+        Assert.All(
+            from observer in end.Running
+            from member in end.Running
+            where observer / 2 != member / 2
+            select end.Beliefs.Belief(observer, member),
+            belief => Assert.Equal(ObservedBelief.Dead, belief));
     }
 
     [Fact]
