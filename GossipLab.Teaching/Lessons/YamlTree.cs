@@ -16,6 +16,10 @@ internal sealed class YamlTree
     private const int MaxParts = 5_000;
     private const int MaxDepth = 12;
 
+    // The parser's own messages speak of block mappings, scalars and tokens.
+    private const string Invalid = "invalid YAML at or near this line: indent with spaces, close all quotes and "
+        + "brackets, and put a text in quotes if it has \": \" or begins with \"{\"";
+
     private readonly IParser _events;
     private int _parts;
 
@@ -48,8 +52,7 @@ internal sealed class YamlTree
         (YamlPart? Root, LessonError? Error) read = default;
         var error = ParserGuard.FindError(() => read = tree.ReadDocument());
         root = read.Root;
-        return error is null ? read.Error : new LessonError(Math.Max(1, LineOf(events.Current)),
-            "invalid YAML here or in the next lines: check the quotes, brackets and indentation");
+        return error is null ? read.Error : new LessonError(Math.Max(1, LineOf(events.Current)), Invalid);
     }
 
     private (YamlPart? Root, LessonError? Error) ReadDocument()
@@ -65,7 +68,8 @@ internal sealed class YamlTree
         }
         catch (YamlException fault)
         {
-            return (null, new LessonError(Math.Max(1, (int)fault.Start.Line), fault.Message));
+            var reason = fault is SyntaxErrorException or SemanticErrorException ? Invalid : fault.Message;
+            return (null, new LessonError(Math.Max(1, (int)fault.Start.Line), reason));
         }
     }
 

@@ -220,6 +220,15 @@ public sealed class LessonReaderTests
     public void Invalid_yaml_is_rejected_with_its_line() =>
         Assert.Equal(2, LessonCatalog.Check("slug: a\n  - b: [", out _).Single().Line);
 
+    [Theory]
+    [InlineData("slug: a\ntitle: Gossip: how it works")]
+    [InlineData("slug: a\ntitle: {nodes} nodes")]
+    [InlineData("slug: a\nsteps:\n\t- title: One")]
+    [InlineData("slug: a\nsteps:\n  - title: One\n   text: Two")]
+    [InlineData("slug: a\ntitle: 'One")]
+    public void Invalid_yaml_is_explained_without_the_terms_of_the_parser(string text) => Assert.Contains(
+        "indent with spaces", LessonCatalog.Check(text, out _).Single().Reason, StringComparison.Ordinal);
+
     [Fact]
     public void Another_fan_out_changes_every_answer_with_no_other_edit()
     {
