@@ -24,7 +24,7 @@ internal static class Screenshots
         new("race-phone", "/compare?pair=who-notices", async page =>
         {
             await page.GetByTestId("bet-swim").ClickAsync();
-            await page.GetByTestId("entry-status-swim").GetByText("dead at").WaitForAsync();
+            await page.GetByTestId("entry-status-swim").GetByText("dead").WaitForAsync();
             await page.GetByTestId("duo-play").ClickAsync();
         }) { Size = Phone },
         new("story-light", "/story/one-value/8", async page =>

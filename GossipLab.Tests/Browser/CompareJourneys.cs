@@ -64,7 +64,8 @@ public sealed class CompareJourneys(BrowserFixture browser)
         await Expect(visit.Find("bet-swim")).ToHaveCountAsync(0);
         await visit.Find("duo-speed-quick").TapAsync();
 
-        await Expect(visit.Find("race-verdict")).ToHaveTextAsync("You win: in this run Akka declared n3 dead first.");
+        await Expect(visit.Find("race-verdict"))
+            .ToHaveTextAsync("You win: in this run Akka was first, with \"unreachable\".");
         await Expect(visit.Find("entry-status-cassandra")).ToContainTextAsync("all at");
         await Expect(visit.Find("outcome-cassandra")).ToContainTextAsync("\"DOWN\" after");
         Assert.Equal(0, await visit.OverflowAsync());

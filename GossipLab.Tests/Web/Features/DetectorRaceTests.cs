@@ -21,7 +21,7 @@ public sealed class DetectorRaceTests
         Assert.Empty(entry.StatusAt(suspicion - Microsecond).Text);
         Assert.StartsWith("suspected at", entry.StatusAt(suspicion).Text);
         Assert.Equal(Tone.Suspect, entry.StatusAt(first - Microsecond).Tone);
-        Assert.StartsWith("dead at", entry.StatusAt(first).Text);
+        Assert.StartsWith("\"dead\" at", entry.StatusAt(first).Text);
         Assert.DoesNotContain("all at", entry.StatusAt(last - Microsecond).Text);
         Assert.Contains("all at", entry.StatusAt(last).Text);
     }
@@ -42,7 +42,8 @@ public sealed class DetectorRaceTests
     {
         var race = RaceOf(TimeSpan.FromSeconds(10));
 
-        Assert.All(race.Entries, entry => Assert.StartsWith("false death at", entry.StatusAt(race.End).Text));
+        Assert.Equal(["wrongly \"dead\"", "wrongly \"unreachable\""],
+            race.Entries.Select(entry => entry.StatusAt(race.End).Text.Split(" at ")[0]));
         Assert.Null(race.WinnerAt(race.End));
     }
 

@@ -17,10 +17,10 @@ public sealed record RaceEntry(ComparedDetector Detector, DetectorTrial Trial, D
         return Outcome switch
         {
             { FirstDeath: { } first } when first <= elapsed && Trial.Pause is not null =>
-                (DetectorText.FalseDeath(first), Tone.Dead),
+                (DetectorText.FalseVerdict(Detector, first), Tone.Dead),
             { FirstDeath: { } first, LastDeath: { } last } when last <= elapsed =>
-                (DetectorText.FirstAndLast(first, last), Tone.Dead),
-            { FirstDeath: { } first } when first <= elapsed => (DetectorText.First(first), Tone.Dead),
+                (DetectorText.FirstAndLast(Detector, first, last), Tone.Dead),
+            { FirstDeath: { } first } when first <= elapsed => (DetectorText.First(Detector, first), Tone.Dead),
             { FirstSuspicion: { } suspicion } when suspicion <= elapsed =>
                 (DetectorText.Suspected(suspicion), Tone.Suspect),
             _ => ("", default),

@@ -8,7 +8,7 @@ internal static class DetectorText
     public const string Title = "A node dies. Who notices first?";
 
     public const string Question = "Simulated clusters of six nodes get the same fault.";
-    public const string AskForBet = "Bet: who declares n3 dead first?";
+    public const string AskForBet = "Bet: who marks n3 as failed first?";
     public const string Bet = "Bet";
     public const string YourBet = "your bet";
     public const string SeeChart = "See the chart";
@@ -55,11 +55,14 @@ internal static class DetectorText
 
     public static string Suspected(TimeSpan after) => $"suspected at {Tenths(after)}";
 
-    public static string First(TimeSpan after) => $"dead at {Tenths(after)}";
+    // Each detector has its own word, because Akka's "unreachable" removes nobody yet.
+    public static string First(ComparedDetector detector, TimeSpan after) =>
+        $"\"{detector.Words.Dead.Label}\" at {Tenths(after)}";
 
-    public static string FirstAndLast(TimeSpan first, TimeSpan last) => $"{First(first)}, all at {Tenths(last)}";
+    public static string FirstAndLast(ComparedDetector detector, TimeSpan first, TimeSpan last) =>
+        $"{First(detector, first)}, all at {Tenths(last)}";
 
-    public static string FalseDeath(TimeSpan after) => $"false death at {Tenths(after)}";
+    public static string FalseVerdict(ComparedDetector detector, TimeSpan after) => $"wrongly {First(detector, after)}";
 
     /// <summary>Tells who has noticed the kill first; empty while nobody has.</summary>
     /// <param name="winner">The first detector that has noticed it; null for none.</param>
@@ -67,8 +70,8 @@ internal static class DetectorText
     public static string Verdict(ComparedDetector? winner, ComparedDetector? bet) => winner switch
     {
         null => "",
-        _ when winner == bet => $"You win: in this run {winner.Name} declared n3 dead first.",
-        _ => $"In this run {winner.Name} declared n3 dead first.",
+        _ when winner == bet => $"You win: in this run {winner.Name} was first, with \"{winner.Words.Dead.Label}\".",
+        _ => $"In this run {winner.Name} was first, with \"{winner.Words.Dead.Label}\".",
     };
 
     public static string Runs(int done) => done < PauseCurve.Seeds

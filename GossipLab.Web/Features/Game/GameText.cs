@@ -1,7 +1,6 @@
 using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
-using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Protocols.Manual;
 using static System.FormattableString;
 
@@ -96,11 +95,7 @@ internal static class GameText
     };
 
     /// <summary>Returns the name of a rival with its own word for the verdict that counts as a death.</summary>
-    public static string NameOf(ComparedDetector rival)
-    {
-        var words = (rival.Node.MembershipKind as ProtocolDefinition)?.Words ?? MemberWords.Default;
-        return $"{rival.Name}: \"{words.Dead.Label}\"";
-    }
+    public static string NameOf(ComparedDetector rival) => $"{rival.Name}: \"{rival.Words.Dead.Label}\"";
 
     public static string Judgment(GameScore score, GameFault fault)
     {
