@@ -1,4 +1,5 @@
 import { layOut } from '/js/stage/layouts.mjs';
+import { clearLinkBetween, pointOn } from '/js/stage/links.mjs';
 import { equal, isTrue, near } from './check.mjs';
 
 const Stage = { width: 816, height: 588 };
@@ -88,5 +89,16 @@ export function A_tiny_stage_has_valid_positions() {
   for (const n of [0, 1, 16, 64, 500]) {
     const layout = layOut('auto', n, { width: 30, height: 20 });
     isTrue([...layout.x, ...layout.y, layout.r].every(Number.isFinite), `${n} nodes on a tiny stage`);
+  }
+}
+
+export function A_cut_link_goes_around_the_disc_between_its_ends() {
+  const layout = layOut('squares', 7, { width: 390, height: 170 });
+  const link = clearLinkBetween(layout, 0, 2);
+
+  equal(layout.y[1], layout.y[2]);
+  for (let share = 0; share <= 1; share += 0.05) {
+    const { x, y } = pointOn(link, share);
+    isTrue(Math.hypot(x - layout.x[1], y - layout.y[1]) > layout.r, 'it passes behind n1');
   }
 }

@@ -1,6 +1,11 @@
 /** Draws the background under the nodes, which rarely changes: zones, cut links, partitions. */
+import { clearLinkBetween, drawLink as drawCurve, linkBetween, pointOn } from './links.mjs';
 import { drawPartitions } from './partitions.mjs';
-import { zoneNameOf } from './scene-names.mjs';
+import { nameOf, zoneNameOf } from './scene-names.mjs';
+
+const MaxNamedCuts = 6;
+/** Positions of the mark of a cut on its link, in order of preference. */
+const GapShares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
 
 /**
  * @param {CanvasRenderingContext2D} ctx
@@ -135,23 +140,28 @@ function drawEdges(ctx, { layout, cluster, palette }) {
   ctx.stroke();
 }
 
-function drawCuts(ctx, { layout, cluster, palette }) {
-  for (const [from, to] of cluster.scene.cuts) {
-    if (from >= layout.x.length || to >= layout.x.length) continue;
-    const x1 = layout.x[from];
-    const y1 = layout.y[from];
-    const x2 = layout.x[to];
-    const y2 = layout.y[to];
-    ctx.beginPath();
-    ctx.moveTo(x1, y1);
-    ctx.lineTo(x2, y2);
-    ctx.setLineDash([2, 5]);
-    ctx.lineWidth = 1.3;
-    ctx.strokeStyle = palette.css('text2', 0.55);
-    ctx.stroke();
-    ctx.setLineDash([]);
-    drawGap(ctx, palette, (x1 + x2) / 2, (y1 + y2) / 2, Math.atan2(y2 - y1, x2 - x1));
+/** Among labeled discs, a few cuts avoid the other discs and name their ends. */
+function drawCuts(ctx, picture) {
+  const { layout, cluster, palette, board } = picture;
+  const cuts = cluster.scene.cuts.filter(([from, to]) => from < layout.x.length && to < layout.x.length);
+  const isNamed = board !== null && cuts.length <= MaxNamedCuts;
+  const drawn = new Set();
+  for (const [from, to] of cuts.map(ends => ends.toSorted((one, other) => one - other))) {
+    if (drawn.has(`${from} ${to}`)) continue; // The other direction
+    drawn.add(`${from} ${to}`);
+    const link = isNamed ? clearLinkBetween(layout, from, to) : linkBetween(layout, from, to, 0, 0);
+    ctx.strokeStyle = palette.css('text2', 0.8);
+    drawCurve(ctx, link, { width: 1.3, dash: [2, 5] });
+    const points = GapShares.map(share => pointOn(link, share));
+    const gap = findRoom(picture, points, { width: 10, height: 10 }) ?? points[0];
+    drawGap(ctx, palette, gap.x, gap.y, Math.atan2(gap.uy, gap.ux));
+    if (isNamed) drawCutLabel(ctx, picture, `${nameOf(cluster.scene, from)}–${nameOf(cluster.scene, to)} cut`, gap);
   }
+}
+
+function drawCutLabel(ctx, picture, text, { x, y }) {
+  const around = [[0, -16], [0, 16], [42, 0], [-42, 0], [0, -28], [0, 28]];
+  drawLinkLabel(ctx, picture, { text, points: around.map(([right, down]) => ({ x: x + right, y: y + down })) });
 }
 
 /** Draws two strokes across a cut link. */

@@ -23,6 +23,8 @@ const MaxLabeled = 64;
 const MaxRadius = 50;
 /** A ring with smaller discs could not show their values; rows have room for larger ones. */
 const MinRadiusOfRing = 12;
+/** In squares, larger discs leave room for their rings between them and their names. */
+export const MaxTightRadius = 20;
 /** The discs of squares shrink to this share of their possible size, to keep their rows or to make room for badges. */
 const MinShareOfKept = 0.75;
 /** A narrower stage has no room for the timer of a suspicion beside the discs, CSS px. */
@@ -152,7 +154,9 @@ function squares(n, size, order, columns) {
     layout.y[index] = (size.height - name) / 2 + (Math.floor(k / columns) - (rows - 1) / 2) * down;
     layout.ly[index] = 1;
   });
-  const largest = Math.max(2, Math.min(40, across * 0.38, (down - name - 6) / 2));
+  const tight = (down - name - 6) / 2;
+  const withRing = Math.max(MaxTightRadius, tight / 1.16);
+  const largest = Math.max(2, Math.min(40, across * 0.38, tight, withRing));
   const roomy = radiusWithBadge(across, down);
   layout.r = roomy >= Math.max(MinRadiusOfRing, largest * MinShareOfKept) ? Math.min(largest, roomy) : largest;
   return layout;

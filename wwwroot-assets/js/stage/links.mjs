@@ -6,6 +6,9 @@
 const MaxBend = 120;
 /** In a ring of up to this number of nodes, even a straight line passes the discs. */
 const MaxSparse = 6;
+/** The bends with which a link tries to pass other discs, in radii. */
+const ClearBends = [0, 1.5, -1.5, 2.8, -2.8, 3.4, -3.4, 4.2, -4.2, 6, -6];
+const Samples = Array.from({ length: 23 }, (_, index) => (index + 1) / 24);
 
 /**
  * @typedef {object} Link
@@ -23,9 +26,10 @@ const MaxSparse = 6;
  * @param {number} from
  * @param {number} to
  * @param {number} margin distance between the rim of a disc and the link
+ * @param {number} [fixedBend] how far the control point is to the left; default: toward the center of the stage
  * @returns {Link}
  */
-export function linkBetween(layout, from, to, margin) {
+export function linkBetween(layout, from, to, margin, fixedBend) {
   const x1 = layout.x[from];
   const y1 = layout.y[from];
   const x2 = layout.x[to];
@@ -34,7 +38,7 @@ export function linkBetween(layout, from, to, margin) {
   const leftX = (y2 - y1) / distance;
   const leftY = (x1 - x2) / distance;
   const inward = leftX * (layout.width - x1 - x2) / 2 + leftY * (layout.height - y1 - y2) / 2;
-  const bend = layout.name === 'cloud' ? 0 : bendOf(layout, distance, inward);
+  const bend = fixedBend ?? (layout.name === 'cloud' ? 0 : bendOf(layout, distance, inward));
   const viaX = (x1 + x2) / 2 + leftX * bend;
   const viaY = (y1 + y2) / 2 + leftY * bend;
   const trim = Math.min(0.85, (layout.r + margin) / Math.hypot(distance / 2, bend));
@@ -43,6 +47,25 @@ export function linkBetween(layout, from, to, margin) {
   const endX = x2 + (viaX - x2) * trim;
   const endY = y2 + (viaY - y2) * trim;
   return { x, y, viaX, viaY, endX, endY, length: Math.hypot(endX - x, endY - y) };
+}
+
+/**
+ * Returns the straightest link that passes behind the fewest other discs. Behind a disc it would seem to end there.
+ * @param {import('./layouts.mjs').Layout} layout
+ * @param {number} from
+ * @param {number} to
+ * @returns {Link}
+ */
+export function clearLinkBetween(layout, from, to) {
+  const links = ClearBends.map(bend => linkBetween(layout, from, to, 0, bend * layout.r));
+  const hidden = links.map(link => Samples.filter(share => !isClear(layout, pointOn(link, share), from, to)).length);
+  return links[hidden.indexOf(Math.min(...hidden))];
+}
+
+function isClear({ x, y, r, width, height }, point, from, to) {
+  const isInside = point.x > 2 && point.y > 2 && point.x < width - 2 && point.y < height - 2;
+  return isInside && x.every((discX, index) =>
+    index === from || index === to || Math.hypot(discX - point.x, y[index] - point.y) > r + 3);
 }
 
 /** Returns how far the control point is to the left. @param {number} inward how far the center is to the left */

@@ -2,7 +2,9 @@
 import { faultBoxesOf } from './badges.mjs';
 import { placeBeliefs } from './belief-badges.mjs';
 import { Ring } from './frame-format.mjs';
+import { ringRadius } from './health-rings.mjs';
 import { beside, LabelBoard, measurePill, pillFontOf } from './labels.mjs';
+import { MaxTightRadius } from './layouts.mjs';
 import { nameOf } from './scene-names.mjs';
 
 /** Up to this number of nodes, names stand above or below the discs. */
@@ -38,6 +40,8 @@ const centerOf = ({ x, y }, index) => ({ x: x[index], y: y[index] });
 /** The distance from the center of a disc at which its rings and the mark of a selection end. */
 const clearOf = ({ r }) => r + Math.max(3, Math.min(13, r * 0.42));
 
+const clearInSquares = ({ r }) => (r > MaxTightRadius ? ringRadius(r) + 2 : r + 3);
+
 function setNameFont(ctx, { layout, palette }) {
   const size = Math.max(10, Math.min(1, layout.r / 36) * palette.nameSize);
   ctx.font = `600 ${size.toFixed(1)}px ${palette.font}`;
@@ -60,7 +64,7 @@ function placeNames(ctx, picture, board) {
     /** @type {[number, number][]} */
     const directions = layout.name === 'ring' && layout.x.length <= MaxRoomy
       ? [upright, [lx, ly]] : [[lx, ly], upright, [-lx, -ly]];
-    const radius = layout.name === 'squares' && !layout.isRow ? layout.r + 3 : clearOf(layout);
+    const radius = layout.name === 'squares' && !layout.isRow ? clearInSquares(layout) : clearOf(layout);
     const boxes = directions.map(direction => beside(centerOf(layout, index), direction, radius, size));
     names[index] = board.place(layout.name === 'squares' ? boxes.slice(0, 1) : boxes);
   }
