@@ -37,7 +37,24 @@ public sealed record ColoredText(string Text, Tone Tone);
 /// <param name="Label">One to four words, for example <c>kill n3</c>.</param>
 /// <param name="Tone">The color of its mark.</param>
 /// <param name="IsMinor">Whether its label gives way to others, as that of a round does.</param>
-public sealed record Moment(Instant At, string Label, Tone Tone, bool IsMinor = false);
+public sealed record Moment(Instant At, string Label, Tone Tone, bool IsMinor = false)
+{
+    /// <summary>What happens to the network at this point. Default nothing.</summary>
+    public NetworkChange Network { get; init; }
+}
+
+/// <summary>What a command does to the links between the nodes.</summary>
+public enum NetworkChange
+{
+    /// <summary>It neither cuts nor heals them.</summary>
+    None,
+
+    /// <summary>It cuts a link, or begins a partition.</summary>
+    Cut,
+
+    /// <summary>It ends a cut.</summary>
+    Heal,
+}
 
 /// <summary>The rule that a node ran last for the subject of the stage.</summary>
 /// <param name="Node">The node.</param>

@@ -52,13 +52,20 @@ internal static class MomentLabels
         {
             foreach (var (index, place) in places.Index())
             {
-                if (place.Fits is null && place.Moment.IsMinor == isMinor && HasRoom(place, size, places))
+                if (place.Fits is null && place.Moment.IsMinor == isMinor && HasRoom(place, size, places)
+                    && !EndsUnlabeledCut(index, size, places))
                 {
                     places[index] = place with { Fits = size };
                 }
             }
         }
     }
+
+    // Without the label of its own cut, "heal" would seem to end an earlier one.
+    private static bool EndsUnlabeledCut(int index, int size, MomentPlace[] places) =>
+        places[index].Moment.Network == NetworkChange.Heal
+        && places.Take(index).LastOrDefault(place => place.Moment.Network == NetworkChange.Cut) is { } cut
+        && !(cut.Fits <= size);
 
     // Two labels are closest on the narrowest bar that shows both.
     private static bool HasRoom(MomentPlace place, int size, MomentPlace[] places) => place.Width <= Widths[size]

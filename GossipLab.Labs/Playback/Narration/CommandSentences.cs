@@ -45,6 +45,14 @@ internal static class CommandSentences
         _ => OfNetwork(command),
     };
 
+    /// <summary>Returns what a command does to the links between the nodes.</summary>
+    public static NetworkChange ChangeOf(ClusterCommand command) => command switch
+    {
+        CutLink or CreatePartition => NetworkChange.Cut,
+        HealNetwork or RemovePartition => NetworkChange.Heal,
+        _ => NetworkChange.None,
+    };
+
     private static CommandSentence OfNetwork(ClusterCommand command) => command switch
     {
         CreatePartition partition => new(SentenceOf(partition), "partition", Until(later => Ends(later, partition))),

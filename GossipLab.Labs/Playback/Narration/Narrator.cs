@@ -330,7 +330,8 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         }
 
         sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
-        Log.Add(new Remark(at, RemarkRank.Command, sentence, condition) { Topic = node.ToString() }, label);
+        Log.Add(new Remark(at, RemarkRank.Command, sentence, condition) { Topic = node.ToString() });
+        Log.Mark(new Moment(at, label, sentence.Lead[0].Tone) { Network = CommandSentences.ChangeOf(command) });
         _repeated = (command.GetType(), Log.LastNotable, 1);
     }
 

@@ -33,6 +33,22 @@ public sealed class MomentBarTests : MudContext
     }
 
     [Fact]
+    public void The_end_of_a_cut_has_no_label_while_the_cut_has_none()
+    {
+        Moment[] moments =
+        [
+            new(Instant.FromMilliseconds(1_000), "kill n3", Tone.Plain),
+            new(Instant.FromMilliseconds(2_000), "cut link", Tone.Plain) { Network = NetworkChange.Cut },
+            new(Instant.FromMilliseconds(9_000), "heal", Tone.Plain) { Network = NetworkChange.Heal },
+        ];
+
+        var places = MomentLabels.Place(moments, 0, 10);
+
+        Assert.True(places[1].Fits > 0);
+        Assert.Equal(places[1].Fits, places[2].Fits);
+    }
+
+    [Fact]
     public void Labels_never_overlap_and_rounds_give_way()
     {
         var moments = Enumerable.Range(0, 40).Select(
