@@ -55,7 +55,8 @@ public static class CassandraProtocol
             Code = CodeOf(1),
         };
 
-    internal static Gauge Phi { get; } = new(GaugeKind.Level, "phi", "how unusual the silence of {subject} is");
+    internal static Gauge Phi { get; } =
+        new(GaugeKind.Level, "phi", "how unusual the silence of {subject} is; checked each second");
 
     internal static Gauge Grace { get; } = new(GaugeKind.Timer, "grace", "judges nobody after its own pause");
 

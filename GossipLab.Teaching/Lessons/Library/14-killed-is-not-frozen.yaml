@@ -93,8 +93,8 @@ steps:
           when: 15 - first_at('Redis.ClusterDown', n0)
     explain: >-
       For {first_at('Redis.ClusterOk', n0) - first_at('Redis.ClusterDown', n0)} s, longer than the pause itself. The
-      others could not tell the pause from a crash. They keep the flag for two node timeouts, so that a replica would
-      have time to take over.
+      others could not tell the pause from a crash. They keep the flag for at least two node timeouts, so that a replica
+      would have time to take over.
     claims:
       - says: longer than the pause itself
         when: first_at('Redis.ClusterOk', n0) - first_at('Redis.ClusterDown', n0) > 9

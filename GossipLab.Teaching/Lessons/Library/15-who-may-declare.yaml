@@ -34,15 +34,17 @@ steps:
       answer: burying(n3)
       unit: nodes
       models:
-        - text: Only n4 misses the responses. But its record counts for everybody.
+        - text: Only n4 misses the responses of n3. But its record counts for everybody.
           when: nodes - 5
     explain: >-
       {burying(n3)}, although four of them still get responses from n3. One record is enough, and only its author can
-      lift it.
+      lift it. n3 records n4 in the same way, so the cut hits both ends.
     claims:
+      - says: n3 records n4 ... both ends
+        when: burying(n4) == 5 && count_at('Akka.Unreachable', n3) == 1
       - says: although four of them ... can lift it
         when: burying(n3) == 5 && count_about('Akka.Unreachable', n3) == 1
-      - says: Only n4 misses the responses. ... for everybody
+      - says: Only n4 misses the responses of n3. ... for everybody
         when: burying(n3) == 5 && count_about('Akka.Unreachable', n3) == 1
       - says: If one observer decides
         when: burying(n3) == 5 && running == nodes

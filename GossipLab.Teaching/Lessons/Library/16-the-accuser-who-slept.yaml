@@ -37,13 +37,16 @@ steps:
         - text: The others are healthy. But n3 sent no heartbeats, so no responses wait for it.
           when: nodes - running
     explain: >-
-      It accuses {count_at('Akka.Unreachable', n3)}. For n3, the last response of each is 8 seconds old. A second later
-      it has new responses, and lifts its records.
+      It accuses {count_at('Akka.Unreachable', n3)}. For n3, the last response of each is 8 seconds old, so it even
+      takes itself for the leader. A second after this picture it has new responses, and lifts its records.
     claims:
+      - says: so it even takes itself for the leader
+        when: belief(n3, n0) == 'dead' && belief(n3, n1) == 'dead' && belief(n3, n2) == 'dead'
+        percent: 80
       - says: "{count_at('Akka.Unreachable', n3)}. For n3"
         when: count_at('Akka.Unreachable', n3) >= 4
         percent: 80
-      - says: A second later
+      - says: A second after this picture
         when: live_members(n3) == 6
         until: now >= 12.5
       - says: The others are healthy. ... wait for it
