@@ -15,7 +15,7 @@ internal static class ClassText
         "Everyone has runs with a seed of their own, so your neighbor's answers may differ from yours. Watch your "
         + "run, and answer for it.";
 
-    public const string FindAnswer = "Find the answer in the picture and on the clock.";
+    public const string FindAnswer = "Read the picture and the clock. Estimate what you cannot count.";
     public const string Waiting = "Waiting for the teacher";
     public const string Lab = "Lab";
     public const string LabText = "Everyone follows this run, and can branch off to try something else.";

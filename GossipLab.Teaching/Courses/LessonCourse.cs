@@ -39,6 +39,8 @@ internal sealed class LessonCourse(Lesson lesson, LessonOptions options) : Cours
         {
             { Variation: { } index } =>
                 (step.Variations[index].Scenario, $"{step.Title}: {step.Variations[index].Text}"),
+            { Seed: { } seed } when options.HidesResults =>
+                (step.Scenario with { Seed = seed }, LessonText.WithOwnSeed(step.Title, seed)),
             { Seed: { } seed } => (step.Scenario with { Seed = seed }, LessonText.WithSeed(step.Title, seed)),
             _ => (step.Scenario, step.Title),
         };

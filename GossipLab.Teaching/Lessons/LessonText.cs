@@ -94,6 +94,10 @@ internal static class LessonText
     public static string WithSeed(string title, ulong seed) =>
         FormattableString.Invariant($"{title}: another run (seed {seed})");
 
+    /// <summary>Returns the title of a step of an exercise, in which each student has a seed.</summary>
+    public static string WithOwnSeed(string title, ulong seed) =>
+        FormattableString.Invariant($"{title}: your run (seed {seed})");
+
     public static string OfOriginalRun(string explanation) => $"In the original run: {explanation}";
 
     public static string OfVariation(string original, string change) => $"{OfOriginalRun(original)} Now: {change}.";

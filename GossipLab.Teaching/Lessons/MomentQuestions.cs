@@ -23,16 +23,9 @@ public sealed class MomentQuestions
 
     private const int WaitSeconds = 30, WaitRounds = 30, MaxWaitSeconds = 300, MaxNodesToChoose = 64;
 
-    private const string Header = """
-        slug: my-questions
-        number: 99
-        title: Questions about a run
-        goal: Predict how a run goes on.
-        minutes: 5
-        takeaway: The same seed and the same commands always give this result.
-        steps:
-
-        """;
+    private const string ValueTakeaway = "No node knows who has the value. Each only passes on what it has.";
+    private const string MemberTakeaway = "No node sees a failure. Each has only silence, and the word of others.";
+    private const string CommonTakeaway = "Each node acts only on the messages that it has received so far.";
 
     private readonly RunObservations _run;
     private readonly Scenario _scenario;
@@ -64,13 +57,29 @@ public sealed class MomentQuestions
         }
 
         var questions = new MomentQuestions(run);
-        return [.. questions.AboutValue().Concat(questions.AboutMembers()).Select(questions.ToQuestion)];
+        return
+        [
+            .. questions.AboutValue().Select(step => questions.ToQuestion(step, ValueTakeaway)),
+            .. questions.AboutMembers().Select(step => questions.ToQuestion(step, MemberTakeaway)),
+        ];
     }
 
     /// <summary>Returns one lesson file with a step for each question.</summary>
     /// <param name="files">1 to <see cref="MaxCount"/> of <see cref="MomentQuestion.File"/>.</param>
     public static string Join(IEnumerable<string> files) =>
-        Header + string.Concat(files.Select(file => file[file.IndexOf("  - title:", StringComparison.Ordinal)..]));
+        HeaderWith(CommonTakeaway)
+        + string.Concat(files.Select(file => file[file.IndexOf("  - title:", StringComparison.Ordinal)..]));
+
+    private static string HeaderWith(string takeaway) => $"""
+        slug: my-questions
+        number: 99
+        title: Questions about a run
+        goal: Predict how a run goes on.
+        minutes: 5
+        takeaway: {takeaway}
+        steps:
+
+        """;
 
     private static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 
@@ -178,7 +187,7 @@ public sealed class MomentQuestions
         }
     }
 
-    private MomentQuestion ToQuestion(Step step)
+    private MomentQuestion ToQuestion(Step step, string takeaway)
     {
         var file = JsonNode.Parse(ScenarioJson.Write(_scenario))!.AsObject(); // A scenario is written as an object.
         var settings = file.Where(member => member.Key is not ("gossiplab" or "engine"))
@@ -197,7 +206,7 @@ public sealed class MomentQuestions
             $"    ask: {{ text: {Quote(step.Question)}, {step.Answer} }}",
             $"    explain: {Quote(step.Explanation)}",
         ];
-        return new MomentQuestion(step.Question, $"{Header}{string.Join('\n', lines)}\n");
+        return new MomentQuestion(step.Question, $"{HeaderWith(takeaway)}{string.Join('\n', lines)}\n");
     }
 
     // Show and Answer are the members of a YAML map.

@@ -56,7 +56,6 @@ public sealed class ClassJourneys(BrowserFixture browser)
         var teacher = room.Teacher;
         await teacher.GotoAsync(new Uri(room.Server.Address, "/lab?s=hello&t=4806").ToString());
         await Expect(teacher.GetByTestId("lab")).ToHaveAttributeAsync("data-t", "4806");
-        var askedAt = await teacher.GetByTestId("lab").GetAttributeAsync("data-event") ?? "";
 
         await teacher.GetByTestId("more").ClickAsync();
         await teacher.GetByTestId("class-ask").ClickAsync();
@@ -78,8 +77,8 @@ public sealed class ClassJourneys(BrowserFixture browser)
         var text = await File.ReadAllTextAsync(await file.PathAsync(), TestContext.Current.CancellationToken);
         Assert.Empty(LessonCatalog.Check(text, out _));
 
-        await teacher.GetByTestId("class-back-to-lab").ClickAsync();
-        await Expect(teacher.GetByTestId("lab")).ToHaveAttributeAsync("data-event", askedAt);
+        await teacher.GetByTestId("class-continue").ClickAsync();
+        await Expect(teacher.GetByTestId("lab")).ToHaveAttributeAsync("data-informed", "13");
         Assert.Empty(room.Errors);
     }
 

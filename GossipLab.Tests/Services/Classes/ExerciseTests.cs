@@ -25,7 +25,7 @@ public sealed class ExerciseTests
 
         var stage = phone["own"]?["run"]?["stage"];
         Assert.Equal(
-            """{"lead":[],"detail":"Find the answer in the picture and on the clock."}""",
+            """{"lead":[],"detail":"Read the picture and the clock. Estimate what you cannot count."}""",
             stage?["sentence"]?.ToJsonString());
         Assert.Equal("[]", stage?["counters"]?.ToJsonString());
     }

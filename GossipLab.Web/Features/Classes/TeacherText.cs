@@ -43,7 +43,8 @@ internal static class TeacherText
     public const string Correct = "correct";
 
     public const string AskClass = "Ask the class about this moment";
-    public const string BackToLab = "Back to the lab";
+    public const string ContinueInLab = "Continue in the lab";
+    public const string NotAnswered = "No answer";
     public const string ChooseQuestion = "Choose a question. The class predicts it, and then watches this run go on.";
     public const string FindingQuestions = "Simulating how the run goes on…";
     public const string NothingUndecided = "Nothing is undecided at this moment. Set a value, or kill or pause a node, "
@@ -178,7 +179,7 @@ internal static class ClassTestIds
     public const string More = "class-more";
     public const string Why = "class-why";
     public const string AskClass = "class-ask";
-    public const string BackToLab = "class-back-to-lab";
+    public const string ContinueInLab = "class-continue";
     public const string MomentQuestion = "class-moment-question";
     public const string SaveQuestions = "class-save-questions";
     public const string Sheet = "class-sheet";

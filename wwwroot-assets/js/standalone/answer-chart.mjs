@@ -34,7 +34,7 @@ export function answerChart(question, chart, answers) {
     question.kind === "curve" && curves(question, chart, answers.findLast(Boolean)?.values ?? []),
     bars.length > 0 && el("dl.bars", {}, bars),
     el("figcaption.row.note", {}, chart.totals.map((total, round) => el(
-      question.kind === "curve" ? "span" : `span.key.${classOf(round)}`, {},
+      question.kind === "curve" || rounds === 1 ? "span" : `span.key.${classOf(round)}`, {},
       `${rounds > 1 ? `Vote ${round + 1}: ` : ""}${total} ${total === 1 ? "answer" : "answers"}${correctIn(round)}`))));
 }
 

@@ -68,7 +68,7 @@ export class AnswerForm {
         alert.textContent = `The answer must be a number from ${min} to ${max}.`;
       } else if (isOpen) {
         const answer = describe(question, values);
-        alert.textContent = `${answer} cannot be changed later. Press the button again to confirm.`;
+        alert.textContent = `Not sent yet. ${answer} cannot be changed later. Press again to confirm.`;
       } else {
         alert.textContent = "";
         this.#send(question.key, values);

@@ -175,9 +175,8 @@ export class ClassScreen {
         ];
       }
       if (exercise) {
-        return [heading(`${place} · your seed is ${exercise.seed}`, title), phase === "asking" && el("p", {},
-          exercise.done < exercise.count ? "Your run is being prepared…"
-            : "You have answered all questions. The results appear when the teacher ends the exercise.")];
+        const status = describeExercise(exercise, phase);
+        return [heading(`${place} · your seed is ${exercise.seed}`, title), status && el("p", {}, status)];
       }
       if (kind === "nodes") return heading(place, node ? "What your node knows" : "Your node has not started yet");
       return [heading(place, title), question && phase !== "asking" ? el("p.semibold", {}, question.text)
@@ -234,4 +233,12 @@ export class ClassScreen {
     this.#alert.textContent = error ?? "";
     if (text) save(name, text, "text/html");
   }
+}
+
+function describeExercise({ done, count }, phase) {
+  if (phase !== "asking") {
+    return done < count && `The exercise has ended. You sent and confirmed answers to ${done} of ${count} questions.`;
+  }
+  return done < count ? "Your run is being prepared…"
+    : "You have answered all questions. The results appear when the teacher ends the exercise.";
 }

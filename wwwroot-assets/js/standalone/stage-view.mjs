@@ -8,12 +8,17 @@ export class StageView {
   #canvas = el("div.canvas", { "data-testid": "stage", role: "img", "aria-label": "The cluster" });
   #caption = el("p.sentence", { "data-testid": "caption" });
   #observer = el("p.observer");
+  #lost = el("p.observer");
   #callbacks;
-  element = el("div.stage-view", {}, this.#observer, this.#canvas, this.#caption);
+  element = el("div.stage-view", {}, this.#observer, this.#lost, this.#canvas, this.#caption);
 
   /** @param {import("../stage/stage.mjs").StageCallbacks} callbacks */
   constructor(callbacks = {}) {
-    this.#callbacks = { ...callbacks, onBeliefs: (observer, subject) => this.#explainBeliefs(observer, subject) };
+    this.#callbacks = {
+      ...callbacks,
+      onBeliefs: (observer, subject) => this.#explainBeliefs(observer, subject),
+      onMarks: (marks) => this.#explainLosses(marks),
+    };
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.stage?.setTheme());
     document.fonts.addEventListener("loadingdone", () => this.stage?.redraw());
     Object.assign(this.#canvas, { report: () => this.stage?.report() }); // For tests.
@@ -26,6 +31,7 @@ export class StageView {
   /** Begins with an empty stage. The element must be in the document. */
   open() {
     this.close();
+    this.#lost.textContent = "";
     this.stage = create(this.#canvas, {}, this.#callbacks);
   }
 
@@ -50,5 +56,10 @@ export class StageView {
     if (observer !== null) this.#observer.textContent = `The rings show only what ${observer} believes.`;
     else if (subject !== null) this.#observer.textContent = `Small marks: what each node believes about ${subject}.`;
     else this.#observer.textContent = "";
+  }
+
+  /** The line stays, so that the stage changes its size only once. @param {string[]} marks */
+  #explainLosses(marks) {
+    if (marks.includes("lost")) this.#lost.textContent = "A cross between the nodes is a lost message.";
   }
 }
