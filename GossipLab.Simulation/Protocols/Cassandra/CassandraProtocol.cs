@@ -55,8 +55,7 @@ public static class CassandraProtocol
             Code = CodeOf(1),
         };
 
-    internal static Gauge Phi { get; } =
-        new(GaugeKind.Level, "phi", "how unusual the silence of {subject} is; checked each second");
+    internal static Gauge Phi { get; } = new(GaugeKind.Level, "phi", "silence of {subject}, checked each second");
 
     internal static Gauge Grace { get; } = new(GaugeKind.Timer, "grace", "judges nobody after its own pause");
 
