@@ -70,6 +70,7 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 
     private async Task CompareAsync()
     {
+        var gone = _gone.Token; // The list can close while the lab answers.
         if (_isComparing || await Lab.PairAsync(Timeline.Branch.Id) is not { } pair)
         {
             return;
@@ -82,7 +83,7 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
         var until = pair.Branch.Edge > pair.ParentEdge ? pair.Branch.Edge : pair.ParentEdge;
         var found = await runs.AnswerAsync(isCancelled => RunDifference.Find(
             pair.Run, pair.ParentRun, pair.Branch.ForkedAt, until,
-            () => !isCancelled() && Stopwatch.GetElapsedTime(start) < MaxSearchTime), _gone.Token);
+            () => !isCancelled() && Stopwatch.GetElapsedTime(start) < MaxSearchTime), gone);
         _isComparing = false;
         _difference = DifferenceText.Of(found, Describe);
     }
