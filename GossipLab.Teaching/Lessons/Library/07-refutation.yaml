@@ -188,8 +188,9 @@ steps:
         - text: n3 itself does not believe it.
           when: nodes
     explain: >-
-      {burying(n3)} nodes, and all are wrong: n3 is only paused. The first node declared it dead at
-      {broken_at('a-live-node-is-not-believed-dead')} s. No detector can distinguish a dead node from one that is late.
+      {burying(n3)} nodes, and all are wrong: n3 is only paused. The first node declared it dead
+      {broken_at('a-live-node-is-not-believed-dead') - 4} s into the pause. No detector can distinguish a dead node from
+      one that is late.
     claims:
       - says: longer than most suspicions last
         when: first_about('Swim.Suspicion.Timeout', n3) < 23
@@ -231,11 +232,12 @@ steps:
         - text: another node suspects n3
           when: first_about('Swim.Suspect.Accepted', n3)
     explain: >-
-      Suspected at {first_about('Swim.Suspect.Accepted', n3)} s, believed dead at
-      {broken_at('a-live-node-is-not-believed-dead')} s, refuted at {first_at('Swim.Self.Refuted', n3)} s and believed
-      alive again from {first_about('Swim.Alive.Revives', n3)} s on. A higher incarnation overrules even "dead".
+      Suspected {first_about('Swim.Suspect.Accepted', n3) - 4} s after the pause began, believed dead after
+      {broken_at('a-live-node-is-not-believed-dead') - 4} s, refuted after {first_at('Swim.Self.Refuted', n3) - 4} s and
+      believed alive again after {first_about('Swim.Alive.Revives', n3) - 4} s. A higher incarnation overrules even
+      "dead".
     claims:
-      - says: Suspected at ... even "dead"
+      - says: Suspected ... even "dead"
         when: first_at('Swim.Self.Refuted', n3) >= 24 && burying(n3) == 0 && incarnation(n3) > incarnation(n4)
       - says: After a long pause
         when: first_at('Swim.Self.Refuted', n3) > broken_at('a-live-node-is-not-believed-dead')

@@ -52,7 +52,7 @@ steps:
         when: running == nodes && live_members(n0) < running
   - title: Two writes
     text: >-
-      During the partition one client writes 7 at n3, another 9 at n12. At 40 seconds it ends. Of two values with the
+      During the partition one client writes 7 at n3, another 9 at n12. Then it ends. Of two values with the
       same generation, a node keeps its own.
     change:
       value: { tieBreak: keep-mine }

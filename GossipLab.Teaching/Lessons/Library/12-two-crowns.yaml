@@ -195,7 +195,7 @@ steps:
           when: value(n0) + 1
     explain: >-
       All nodes read {value(n0)}. The counter converges and loses nothing, but the result comes too late: no node could
-      know at 5 seconds that the item was gone. "Never below zero" requires coordination before the write.
+      know at the sale that the item was gone. "Never below zero" requires coordination before the write.
     claims:
       - says: "All nodes read {value(n0)}. The counter ... coordination before the write"
         when: value(n0) == -1 && value(n8) == -1
