@@ -8,6 +8,9 @@ namespace GossipLab.Web.Parts;
 /// <param name="Fits">The index of the narrowest of <see cref="MomentLabels.Widths"/> with its label, or null.</param>
 internal sealed record MomentPlace(Moment Moment, double Share, int? Fits)
 {
+    /// <summary>Whether the point is drawn higher, because a point of another color would hide it.</summary>
+    public bool IsRaised { get; init; }
+
     /// <summary>The room for the label, in em.</summary>
     public double Width => 0.58 * Moment.Label.Length + 0.9;
 
@@ -28,6 +31,9 @@ internal static class MomentLabels
     /// <summary>The widths in em from which MomentBar.razor.css shows more labels.</summary>
     public static readonly double[] Widths = [14, 22, 40, 60, 78];
 
+    // Half of a point on the narrowest bar.
+    private const double HiddenWithin = 0.03;
+
     private static readonly TimeSpan SamePoint = TimeSpan.FromMilliseconds(1);
 
     /// <summary>Places the moments between two times. Major moments get their labels first.</summary>
@@ -41,9 +47,21 @@ internal static class MomentLabels
             .Select(moment => new MomentPlace(
                 moment, (moment.At.Seconds - fromSeconds) / (toSeconds - fromSeconds), Fits: null))
             .ToArray();
+        RaiseHidden(places);
         AddLabels(places, isMinor: false);
         AddLabels(places, isMinor: true);
         return places;
+    }
+
+    // A false verdict that is taken back at once must not vanish under the good news.
+    private static void RaiseHidden(MomentPlace[] places)
+    {
+        foreach (var (index, place) in places.Index().Where(one => one.Item.Moment.Tone == Tone.Dead))
+        {
+            var isHidden = places.Skip(index + 1).Any(later => later.Share - place.Share < HiddenWithin
+                && later.Moment is { IsMinor: false, Tone: not Tone.Dead });
+            places[index] = place with { IsRaised = isHidden };
+        }
     }
 
     private static void AddLabels(MomentPlace[] places, bool isMinor)

@@ -49,6 +49,19 @@ public sealed class MomentBarTests : MudContext
     }
 
     [Fact]
+    public void A_verdict_that_is_taken_back_at_once_is_drawn_above_the_next_point()
+    {
+        Moment[] moments =
+        [
+            new(Instant.FromMilliseconds(1_000), "declared dead", Tone.Dead),
+            new(Instant.FromMilliseconds(5_000), "declared dead", Tone.Dead),
+            new(Instant.FromMilliseconds(5_020), "cleared", Tone.Alive),
+        ];
+
+        Assert.Equal([false, true, false], MomentLabels.Place(moments, 0, 10).Select(place => place.IsRaised));
+    }
+
+    [Fact]
     public void Labels_never_overlap_and_rounds_give_way()
     {
         var moments = Enumerable.Range(0, 40).Select(
