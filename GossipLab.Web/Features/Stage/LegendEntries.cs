@@ -62,9 +62,11 @@ internal static class LegendEntries
     public static IReadOnlyList<LegendEntry> Of(ClusterView view)
     {
         var protocol = view.Membership as ProtocolDefinition;
+
+        // A phone shows only the first entries, so those about the subject come first.
         return
         [
-            .. Values(view), .. Beliefs(view, protocol?.Words ?? MemberWords.Default), .. Rings(view),
+            .. Beliefs(view, protocol?.Words ?? MemberWords.Default), .. Values(view), .. Rings(view),
             .. Gauges(view, protocol?.Gauges ?? []), .. Messages,
             .. from type in protocol?.Messages ?? []
                select Of($"own-{type.Number}", type.Name, type.Kind) with { Shape = type.Mark },
@@ -111,7 +113,7 @@ internal static class LegendEntries
         }
 
         var name = view.Names.Of(member);
-        foreach (var state in Enum.GetValues<MemberState>())
+        foreach (var state in Enum.GetValues<MemberState>().OrderDescending())
         {
             var text = words.Of(state).Verb(1, name);
             yield return LegendEntry.Of(state, text);

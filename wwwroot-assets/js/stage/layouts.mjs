@@ -23,6 +23,9 @@ const MaxLabeled = 64;
 const MaxRadius = 50;
 /** A ring with smaller discs could not show their values; rows have room for larger ones. */
 const MinRadiusOfRing = 12;
+/** A few nodes stay in a ring as long as their discs can have a text, because no link passes behind a disc there. */
+const MaxFew = 8;
+const MinRadiusOfFew = 10;
 /** In squares, larger discs leave room for their rings between them and their names. */
 export const MaxTightRadius = 20;
 /** The discs of squares shrink to this share of their possible size, to keep their rows or to make room for badges. */
@@ -44,7 +47,8 @@ export function layOut(name, n, size, zones = null, before = null) {
   if (name === 'squares') return steadySquares(n, size, order, before);
   if (name === 'row') return row(n, size);
   const round = ring(n, size, order);
-  const rows = name === 'auto' && round.r < MinRadiusOfRing ? steadySquares(n, size, order, before) : round;
+  const least = n <= MaxFew ? MinRadiusOfFew : MinRadiusOfRing;
+  const rows = name === 'auto' && round.r < least ? steadySquares(n, size, order, before) : round;
   return rows.r > round.r ? rows : round;
 }
 
