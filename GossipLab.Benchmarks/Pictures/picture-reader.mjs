@@ -83,7 +83,7 @@ async ([summaryId, count]) => {
   }
 
   // A badge covers the rim. The soft edges of texts, signs and discs can be as gray as a badge, so they are left out.
-  function readBadge(place) {
+  function readBadge(place, index) {
     const colored = mostFrequent(pixelsAround(place, place.r), badges, isMostly, 2);
     if (colored !== "nothing") return colored;
     const own = textsIn(place);
@@ -91,12 +91,21 @@ async ([summaryId, count]) => {
       Math.abs(x - text.x) < text.width / 2 + 2 && Math.abs(y - text.y) < text.height / 2 + 2);
     const isBare = (right, down) =>
       Math.hypot(right, down) > 0.68 * place.r && !isText(place.x + right, place.y + down);
-    return mostFrequent(pixelsAround(place, place.r - scale, isBare), grayBadges, isMostly, 2);
+    const bare = pixelsAround(place, place.r - scale, isBare);
+    return mostFrequent([...bare, ...pixelsOfName(place, index)], grayBadges, isMostly, 2);
   }
 
-  function readBelief(place) {
+  // A badge can cover the rim just below a text of the disc. The name in it has the color of the badge, too.
+  function pixelsOfName(place, index) {
+    const beyond = (distance, size) => Math.max(0, Math.abs(distance) - size / 2 - 3 * scale * zoom);
+    const name = texts.find(({ text, x, y, width, height }) => /^n\d+$/.test(text) && text !== `n${index}`
+      && Math.hypot(beyond(x - place.x, width), beyond(y - place.y, height)) < place.r - 2 * scale * zoom);
+    return name ? pixelsAround(name, name.height) : [];
+  }
+
+  function readBelief(place, index) {
     const { x, y, r } = place;
-    if (mode === "ring") return readBadge(place);
+    if (mode === "ring") return readBadge(place, index);
     const dot = mode === "grid" ? pixelAt(x + 0.3 * r, y - 0.45 * r) : pixelAt(x + 0.68 * r, y - 0.68 * r);
     return mostFrequent([dot], dots, isMostly, 1);
   }
@@ -124,8 +133,8 @@ async ([summaryId, count]) => {
       && place.y >= place.r && place.y + place.r <= origin.height + 1;
     const isTooSmall = mode === "cloud" && onCanvas.r < 2.5; // No pixel of it has the plain color of the disc.
     nodes.push(isTooSmall || (!isOnStage && !isFit) ? null : {
-      radius: place.r / zoom, fill: readFill(onCanvas), number: readNumber(onCanvas), belief: readBelief(onCanvas),
-      ring: readRing(onCanvas),
+      radius: place.r / zoom, fill: readFill(onCanvas), number: readNumber(onCanvas),
+      belief: readBelief(onCanvas, index), ring: readRing(onCanvas),
     });
   }
 

@@ -16,6 +16,7 @@ public sealed class PictureTests(BrowserFixture browser)
 
     [Theory]
     [InlineData("s=crash-detection", 14_000)]
+    [InlineData("s=crash-detection", 61_000)]
     [InlineData("s=stall-false-death", 6_400)]
     [InlineData("s=partition-heal", 20_000)]
     [InlineData("s=crash-detection&n=200", 20_000)]
