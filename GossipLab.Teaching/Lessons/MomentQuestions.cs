@@ -144,7 +144,7 @@ public sealed class MomentQuestions
         var condition = _run.Cluster.Condition(node);
         var crashedAt = _run.Statistics.LastCrash(node) is { IsDown: true } crash ? crash.At.Seconds : (double?)null;
         var isDoubted = condition.IsPaused || _run.Beliefs.Suspecting(node) > 0;
-        var state = condition.IsPaused ? $"{name} is paused" : $"{name} is running";
+        var state = condition.IsPaused ? $"{name} is paused, and {DescribePause(node)}" : $"{name} is running";
         return (condition, crashedAt, _run.Beliefs.BelievingDead(node)) switch
         {
             ({ HasLeft: true }, _, _) => [],
@@ -161,6 +161,12 @@ public sealed class MomentQuestions
             _ => [],
         };
     }
+
+    // A pause can end without a further command, which decides the answer.
+    private string DescribePause(NodeId node) =>
+        _scenario.Commands.LastOrDefault(timed => timed.Command is PauseNode pause && pause.Node == node)
+            is { Command: PauseNode { Duration: { } length }, At: var at }
+            ? $"resumes in {{{Exact((at + length).Seconds)} - now}} s" : "stays paused";
 
     private IEnumerable<Step> AboutCrash(NodeId node, double crashSeconds)
     {
@@ -183,7 +189,8 @@ public sealed class MomentQuestions
             yield return new("Until all know", text,
                 $"One node will be the first to believe {name} dead. How many seconds later do all believe it?",
                 ShowOf(node), $"burying({node}) == running", Number($"{sinceCrash} - {first}", "seconds", "0.3"),
-                $"The first node believed it {{{first}}} s after the crash, and the last after {{{sinceCrash}}} s.");
+                $"The first node believed it {{{first}}} s after the crash. The last one followed "
+                + $"{{{sinceCrash} - {first}}} s later.");
         }
     }
 

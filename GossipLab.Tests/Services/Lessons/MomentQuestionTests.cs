@@ -96,6 +96,17 @@ public sealed class MomentQuestionTests
         Assert.Equal(answer, Play(Assert.Single(await DraftAsync(lab)), null).AnswerText);
     }
 
+    [Theory]
+    [InlineData(9.0, "n3 is paused, and resumes in ")]
+    [InlineData(null, "n3 is paused, and stays paused.")]
+    public async Task A_question_says_whether_a_pause_ends_by_itself(double? seconds, string start)
+    {
+        await using var lab = await LabRig.OpenAtAsync(Quiet, Instant.Zero + Seconds(5));
+        await lab.PostAsync(new PauseNode(new NodeId(3), seconds is { } length ? Seconds(length) : null));
+
+        Assert.StartsWith(start, Play(Assert.Single(await DraftAsync(lab)), null).Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_class_keeps_its_questions_through_a_restart_and_they_make_one_lesson()
     {
