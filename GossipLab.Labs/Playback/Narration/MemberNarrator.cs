@@ -73,11 +73,12 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         {
             if (_probe is var (prober, _))
             {
+                var outcome = Has(Milestones.Answered) ? "ping: no answer in time" : "ping: no answer";
                 return _helpers.SelectMany(helper => new PastMessage[]
                 {
                     new(prober.Index, helper.Index, $"ping {member} for me", IsDirect: false),
                     new(helper.Index, member.Index, "", IsDirect: false),
-                }).Prepend(new(prober.Index, member.Index, "ping: no answer", IsDirect: true));
+                }).Prepend(new(prober.Index, member.Index, outcome, IsDirect: true));
             }
 
             return _contact is { } contact ? [new(member.Index, contact.Index, "join", IsDirect: true)] : [];
