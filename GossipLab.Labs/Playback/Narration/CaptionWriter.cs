@@ -176,6 +176,9 @@ public sealed class CaptionWriter
             ? _remark is not null || claim != _claim || sentence.Detail != Sentence.Detail
             : remark.Number != _remark?.Number;
         var isNews = remark?.Number > _said;
+
+        // An ending can have the words of the state before it, which need not be read twice.
+        var isRepeated = _shownAt is not null && remark is not null && sentence.Text == Sentence.Text;
         Sentence = sentence;
         _claim = claim;
         _remark = remark;
@@ -184,7 +187,10 @@ public sealed class CaptionWriter
         {
             Count++;
             _isKnown &= _shownAt is null && !isNews;
+        }
 
+        if (isNew && !isRepeated)
+        {
             // The description of a cluster in which nothing has happened gives way at once.
             _shownAt = narrator.Log.Remarks.IsEmpty ? null : wall;
         }
