@@ -177,8 +177,8 @@ public sealed class CaptionWriter
             : remark.Number != _remark?.Number;
         var isNews = remark?.Number > _said;
 
-        // An ending can have the words of the state before it, which need not be read twice.
-        var isRepeated = _shownAt is not null && remark is not null && sentence.Text == Sentence.Text;
+        // A remark and the state before or after it can have the same words, which need not be read twice.
+        var isRepeated = _shownAt is not null && sentence.Text == Sentence.Text;
         Sentence = sentence;
         _claim = claim;
         _remark = remark;

@@ -262,6 +262,9 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         return scene.Lens is null && (scene.Subject?.Member is not { } shown || opinions.Groups[1].Value == $"{shown}");
     }
 
+    private static bool NeedsTime(CaptionWriter captions, LabRun run, TimeSpan wall) =>
+        captions.StateAt(run.Narrator, wall) is CaptionState.Following or CaptionState.Reading;
+
     private List<string> FaultsOf(string name, Scene scene)
     {
         var player = new LabPlayer(scene, new LabStart());
@@ -272,6 +275,7 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
         var unannounced = commands.Where(at => at > start && at < scene.End).ToHashSet();
         var faults = new List<string>();
         var before = (Now: start, Text: "", Count: 0);
+        var shownAt = TimeSpan.Zero;
         output.WriteLine($"# {name}: {scene.Pace}");
         foreach (var (wall, captions) in Play(player))
         {
@@ -285,6 +289,15 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
             if (!IsOnStage(now.Text, scene))
             {
                 faults.Add($"{name} {line} [not on the stage]");
+            }
+
+            if (now.Text != before.Text)
+            {
+                shownAt = wall;
+            }
+            else if (now.Count != before.Count && NeedsTime(captions, run, shownAt + CaptionWriter.ReadingTime))
+            {
+                faults.Add($"{name} {line} [must be read twice]");
             }
 
             if (now.Count != before.Count || now.Now == scene.End)
