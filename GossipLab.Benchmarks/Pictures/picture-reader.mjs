@@ -89,10 +89,20 @@ async ([summaryId, count]) => {
     const own = textsIn(place);
     const isText = (x, y) => own.some((text) =>
       Math.abs(x - text.x) < text.width / 2 + 2 && Math.abs(y - text.y) < text.height / 2 + 2);
-    const isBare = (right, down) =>
-      Math.hypot(right, down) > 0.68 * place.r && !isText(place.x + right, place.y + down);
+    const faults = faultBadgesOf(place);
+    const isFault = (x, y) => faults.some((badge) => Math.hypot(x - badge.x, y - badge.y) < badge.r + 2.5 * scale);
+    const isBare = (right, down) => Math.hypot(right, down) > 0.68 * place.r
+      && !isText(place.x + right, place.y + down) && !isFault(place.x + right, place.y + down);
     const bare = pixelsAround(place, place.r - scale, isBare);
     return mostFrequent([...bare, ...pixelsOfName(place, index)], grayBadges, isMostly, 2);
+  }
+
+  // The badges "slow" and "lossy" are at the left rim. Only their outer half tells them from a paused disc.
+  function faultBadgesOf({ x, y, r }) {
+    const size = Math.max(5.5 * scale, Math.min(10 * scale, 0.31 * r));
+    const isFaultColor = (pixel) => isSame(pixel, token("--fault-paused"));
+    return [-0.74, 0.74].map((down) => ({ x: x - 0.74 * r, y: y + down * r, r: size }))
+      .filter((badge) => pixelsAround(badge, size, (right) => right < -size / 2).some(isFaultColor));
   }
 
   // A badge can cover the rim just below a text of the disc. The name in it has the color of the badge, too.
