@@ -179,7 +179,7 @@ public sealed class CaptionJudge
         Add($"{Node} becomes slow: it needs .*? for each message", n => Process(n[0]).ProcessingDelay > TimeSpan.Zero);
         Add($"{Node} is fast again", n => Process(n[0]).ProcessingDelay == TimeSpan.Zero);
         Add($"{Node} now loses .*? of its messages", n => Cluster.Network.NodeLoss.ContainsKey(n[0]));
-        Add($"{Node} no longer has a loss of its own", n => !Cluster.Network.NodeLoss.ContainsKey(n[0]));
+        Add($"{Node} is no longer lossy", n => !Cluster.Network.NodeLoss.ContainsKey(n[0]));
         Add($@"A partition cuts off {Node}(?: and {Node})?",
             n => Cluster.Network.Partitions.Any(partition => partition.Side.SetEquals(n)));
         Add($"A partition cuts off {Count} nodes",

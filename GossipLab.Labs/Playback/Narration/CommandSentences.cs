@@ -34,8 +34,7 @@ internal static class CommandSentences
         SlowNode slow => new(
             new($"{node} becomes slow:", Tone.Plain, $"it needs {CommandText.Span(slow.Delay)} for each message."),
             $"{node} slow", UntilNext(node)),
-        SetNodeLoss { Loss.Value: 0 } =>
-            Plain($"{node} no longer has a loss of its own.", $"{node} normal", UntilLossChanges(node)),
+        SetNodeLoss { Loss.Value: 0 } => Plain($"{node} is no longer lossy.", $"{node} normal", UntilLossChanges(node)),
         SetNodeLoss loss =>
             Plain($"{node} now loses {loss.Loss} of its messages.", $"{node} lossy", UntilLossChanges(node)),
         DropMessage drop => OfMessage(drop.Message, "is dropped", "drop"),
