@@ -126,11 +126,7 @@ internal sealed partial class LessonReader
             return null;
         }
 
-        if (part["other_runs"] is { Text: not ("true" or "false") } otherRuns)
-        {
-            AddError(otherRuns, "other_runs must be true or false");
-        }
-
+        var hasOtherRuns = ReadFlag(part, "other_runs") ?? true;
         var changed = part["change"] is { } change ? ScenarioPatch.Merge(shared, change) : shared;
         var scenario = ReadScenario(changed, part);
         var text = ReadPhrase(part, "text");
@@ -173,7 +169,7 @@ internal sealed partial class LessonReader
             Explanation = ReadPhrase(part, "explain"),
             Claims = ReadClaims(part, scenario),
             Variations = tries,
-            HasOtherRuns = part["other_runs"]?.Text != "false",
+            HasOtherRuns = hasOtherRuns,
         };
     }
 
@@ -295,6 +291,22 @@ internal sealed partial class LessonReader
 
         AddError(part[key] ?? part, $"{key} must be a list");
         return [];
+    }
+
+    /// <summary>Returns the value of a key that is true or false; null if it is missing.</summary>
+    public bool? ReadFlag(YamlPart part, string key)
+    {
+        if (part[key] is not { } flag)
+        {
+            return null;
+        }
+
+        if (flag.Text is not ("true" or "false"))
+        {
+            AddError(flag, $"{key} must be true or false");
+        }
+
+        return flag.Text == "true";
     }
 
     /// <summary>Adds an error at the line of a part.</summary>

@@ -78,14 +78,14 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
             Text = ReadText(part, "text"),
             Result = part["result"] is null ? "" : ReadText(part, "result"),
             Button = part["button"] is null ? null : ReadText(part, "button"),
-            IsOptional = ReadFlag(part, "optional"),
+            IsOptional = reader.ReadFlag(part, "optional") ?? false,
             SuggestedNode = part["node"] is null
                 ? null : new NodeId((int)reader.ReadInteger(part, "node", 0, Story.MaxNodes - 1)),
             NewCluster = part["change"] is null && _steps.Count > 0 ? null : ReadCluster(part),
             Commands = part["do"] is null ? [] : ReadCommands(part),
             Goal = part["until"] is { } goal ? ReadGoal(goal) : StoryGoal.Done,
             Hold = TimeSpan.FromSeconds(part["hold"] is null ? 0 : reader.ReadInteger(part, "hold", 0, MaxHoldSeconds)),
-            Reads = ReadFlag(part, "read"),
+            Reads = reader.ReadFlag(part, "read") ?? false,
         };
         if (step.IsOptional && (step.Button is null || step.NewCluster is not null))
         {
@@ -170,15 +170,5 @@ internal sealed class StoryReader(LessonReader reader, YamlPart scenario)
         }
 
         return text;
-    }
-
-    private bool ReadFlag(YamlPart part, string key)
-    {
-        if (part[key] is { Text: not ("true" or "false") } wrong)
-        {
-            reader.AddError(wrong, $"{key} must be true or false");
-        }
-
-        return part[key]?.Text == "true";
     }
 }
