@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using GossipLab.Web.Shell;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
@@ -10,10 +9,8 @@ namespace GossipLab.Benchmarks;
 /// <summary>Runs the dashboard in this process on a free loopback port, so that a check can read its runs.</summary>
 public sealed class LocalDashboard : IAsyncDisposable
 {
-    private const int MaxErrors = 100;
-
     private readonly ServerFolder _folder = new();
-    private readonly ConcurrentQueue<string> _errors = new();
+    private readonly ErrorQueue _errors = new();
     private readonly Server _server;
 
     /// <summary>Starts a dashboard, and returns when it listens.</summary>
@@ -33,16 +30,7 @@ public sealed class LocalDashboard : IAsyncDisposable
         where T : notnull => _server.Services.GetRequiredService<T>();
 
     /// <summary>Returns the errors logged since the last call: at most 100, each with its stack trace.</summary>
-    public IReadOnlyList<string> TakeErrors()
-    {
-        var errors = new List<string>();
-        while (_errors.TryDequeue(out var error))
-        {
-            errors.Add(error);
-        }
-
-        return errors;
-    }
+    public IReadOnlyList<string> TakeErrors() => _errors.Take();
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -51,7 +39,7 @@ public sealed class LocalDashboard : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private sealed class Server((string Name, string Value)[] settings, ConcurrentQueue<string> errors)
+    private sealed class Server((string Name, string Value)[] settings, ErrorQueue errors)
         : WebApplicationFactory<App>
     {
         protected override void ConfigureWebHost(IWebHostBuilder builder)
@@ -67,7 +55,7 @@ public sealed class LocalDashboard : IAsyncDisposable
         }
     }
 
-    private sealed class ErrorLog(string category, ConcurrentQueue<string> errors) : ILoggerProvider, ILogger
+    private sealed class ErrorLog(string category, ErrorQueue errors) : ILoggerProvider, ILogger
     {
         public ILogger CreateLogger(string categoryName) => new ErrorLog(categoryName, errors);
 
@@ -80,9 +68,9 @@ public sealed class LocalDashboard : IAsyncDisposable
             LogLevel logLevel, EventId eventId, TState state, Exception? exception,
             Func<TState, Exception?, string> formatter)
         {
-            if (IsEnabled(logLevel) && errors.Count < MaxErrors)
+            if (IsEnabled(logLevel))
             {
-                errors.Enqueue($"{category}: {formatter(state, exception)} {exception}".ReplaceLineEndings(" "));
+                errors.Add($"{category}: {formatter(state, exception)} {exception}".ReplaceLineEndings(" "));
             }
         }
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using GossipLab.Core.Hosting;
@@ -13,13 +12,12 @@ namespace GossipLab.Benchmarks.Trust;
 public sealed class DashboardProcess : IDisposable
 {
     private const string ListensAt = "Now listening on: ";
-    private const int MaxErrors = 100;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     private readonly Process _process;
     private readonly ServerFolder _folder;
-    private readonly ConcurrentQueue<string> _errors = new();
+    private readonly ErrorQueue _errors = new();
 
     private DashboardProcess(Process process, ServerFolder folder, Uri address)
     {
@@ -92,16 +90,7 @@ public sealed class DashboardProcess : IDisposable
     ];
 
     /// <summary>Returns the errors logged since the last call: at most 100, each with its stack trace.</summary>
-    public IReadOnlyList<string> TakeErrors()
-    {
-        var errors = new List<string>();
-        while (_errors.TryDequeue(out var error))
-        {
-            errors.Add(error);
-        }
-
-        return errors;
-    }
+    public IReadOnlyList<string> TakeErrors() => _errors.Take();
 
     /// <summary>Ends the process without notice, and waits until it has ended.</summary>
     public void Kill()
@@ -157,10 +146,10 @@ public sealed class DashboardProcess : IDisposable
     {
         while (await log.ReadLineAsync() is { } line)
         {
-            if (_errors.Count < MaxErrors && (line.Split(':')[0] is "fail" or "crit"
-                || line.StartsWith("warn: Microsoft.AspNetCore.Components", StringComparison.Ordinal)))
+            if (line.Split(':')[0] is "fail" or "crit"
+                || line.StartsWith("warn: Microsoft.AspNetCore.Components", StringComparison.Ordinal))
             {
-                _errors.Enqueue(line);
+                _errors.Add(line);
             }
         }
     }
