@@ -229,8 +229,19 @@ public sealed class Lab : IClusterSession, IAsyncDisposable
         }
     }
 
-    /// <summary>Returns the runs of a branch and of its parent for a comparison; null for the first branch.</summary>
-    public ValueTask<BranchPair?> PairAsync(int id) => ReadAsync(run => BranchPair.Of(run, id));
+    /// <summary>Returns the runs of a branch and of its parent; null for the first branch or a closed lab.</summary>
+    public async ValueTask<BranchPair?> PairAsync(int id)
+    {
+        try
+        {
+            return await ReadAsync(run => BranchPair.Of(run, id)).ConfigureAwait(false);
+        }
+        catch (LabLimitException)
+        {
+            _loop.ShowClosed();
+            return null;
+        }
+    }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -240,7 +251,7 @@ public sealed class Lab : IClusterSession, IAsyncDisposable
         _loop.Dispose();
     }
 
-    // A shared run ignores the requests of single visitors.
+    // A shared run ignores the requests of single visitors. A closed one says so in its view.
     private async ValueTask<T?> ChangeAsync<T>(Func<LabPlayer, T?> change)
     {
         if (IsShared)
@@ -248,6 +259,14 @@ public sealed class Lab : IClusterSession, IAsyncDisposable
             return default;
         }
 
-        return await _pump.AskAsync(() => _loop.Change(change)).ConfigureAwait(false);
+        try
+        {
+            return await _pump.AskAsync(() => _loop.Change(change)).ConfigureAwait(false);
+        }
+        catch (LabLimitException)
+        {
+            _loop.ShowClosed();
+            return default;
+        }
     }
 }

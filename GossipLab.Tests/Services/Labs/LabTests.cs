@@ -221,6 +221,27 @@ public sealed class LabTests
     }
 
     [Fact]
+    public async Task A_stage_that_appears_after_its_lab_was_closed_causes_no_exception()
+    {
+        var lab = LabRig.Open();
+        await lab.DisposeAsync();
+
+        await lab.BeginAsync();
+
+        Assert.StartsWith("This lab is closed", lab.View.Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Comparing_branches_of_a_closed_lab_causes_no_exception()
+    {
+        var lab = LabRig.Open();
+        await lab.DisposeAsync();
+
+        Assert.Null(await lab.PairAsync(0));
+        Assert.StartsWith("This lab is closed", lab.View.Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_run_of_a_closed_lab_can_still_be_saved()
     {
         var lab = LabRig.Open();
