@@ -4,6 +4,7 @@ using GossipLab.Services.Classes;
 using GossipLab.Teaching.Classes;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.DataProtection;
+using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.DataProtection.Repositories;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
@@ -28,15 +29,18 @@ internal static partial class ServerServices
         services.AddVisitors(everybodyIsTeacher: !options.Public && !options.Teacher.IsSet);
         services.AddSignIn(options.Teacher);
         services.AddHostedService<AbandonedMembers>();
-        var protection = services.AddDataProtection().SetApplicationName("GossipLab");
+        services.AddDataProtection().SetApplicationName("GossipLab");
         var keys = options.KeyFolder.Length > 0 ? new DirectoryInfo(options.KeyFolder) : null;
-        if (keys is not null)
+        var folder = keys ?? FileSystemXmlRepository.DefaultKeyStorageDirectory;
+
+        // Windows encrypts the keys in the default folder, but only those of the default store.
+        if (folder is not null && (keys is not null || !OperatingSystem.IsWindows()))
         {
-            protection.PersistKeysToFileSystem(keys);
+            services.AddOptions<KeyManagementOptions>()
+                .Configure<ILoggerFactory>((management, logs) => management.XmlRepository = new KeyStore(folder, logs));
         }
 
-        var folder = keys ?? FileSystemXmlRepository.DefaultKeyStorageDirectory;
-        services.AddSingleton(_ => new SignIns(folder));
+        services.AddSingleton(provider => new SignIns(folder, provider.GetRequiredService<ILogger<SignIns>>()));
         services.AddSingleton(options.Classes);
         services.AddSingleton<IClassStore>(
             new ClassStore(Path.Combine(folder?.FullName ?? AppContext.BaseDirectory, "gossiplab-classes")));

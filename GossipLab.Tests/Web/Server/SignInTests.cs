@@ -5,6 +5,7 @@ using GossipLab.Benchmarks;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace GossipLab.Tests.Web.Server;
 
@@ -92,10 +93,20 @@ public sealed partial class SignInTests : IDisposable
     }
 
     [Fact]
+    public async Task A_teacher_signs_in_although_no_key_can_be_stored()
+    {
+        await using var server = WithPassword(keyFolder: Path.Combine(_file, "keys"));
+
+        await PostAsync(server, "sign-in", Password);
+
+        Assert.True(await HasRealNodesAsync(server));
+    }
+
+    [Fact]
     public void A_sign_in_above_the_limit_ends_the_oldest_one()
     {
         var keys = Directory.CreateTempSubdirectory();
-        var signIns = new SignIns(keys, maxCount: 1);
+        var signIns = new SignIns(keys, NullLogger.Instance, maxCount: 1);
 
         ClaimsPrincipal[] users =
             [new(new ClaimsIdentity([signIns.Begin()])), new(new ClaimsIdentity([signIns.Begin()]))];
