@@ -7,12 +7,14 @@ using GossipLab.Analysis.Sweeps;
 using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Scenarios;
 using Microsoft.Data.Sqlite;
+using SQLitePCL;
 
 namespace GossipLab.Services.Sweeps;
 
 /// <summary>
 /// Stores sweeps on disk, run by run, in one SQLite file. If the process is killed, only the latest runs are lost. When
-/// the limit is reached, the oldest sweeps are deleted.
+/// the limit is reached, the oldest sweeps are deleted. If the disk fills up or the file turns out to be damaged,
+/// sweeps go on: a run that is not stored is measured again when it is needed.
 /// </summary>
 public sealed class SweepArchive : IDisposable
 {
@@ -30,6 +32,7 @@ public sealed class SweepArchive : IDisposable
 
     private readonly SqliteConnection _connection;
     private readonly TimeProvider _time;
+    private readonly Action<string>? _failed;
 
     // The connection can be used by only one thread at a time: threads that store runs, and pages that list the sweeps.
     private readonly Lock _turn = new();
@@ -37,12 +40,14 @@ public sealed class SweepArchive : IDisposable
     /// <summary>Opens an archive. The file is created if it does not exist.</summary>
     /// <param name="path">The path of the file; null for an archive in memory.</param>
     /// <param name="time">The clock for the start times of sweeps.</param>
+    /// <param name="failed">Receives the first failure after opening, as a message with the path and advice.</param>
     /// <exception cref="IOException">
     /// The file cannot be created or is not an archive; the message says which.
     /// </exception>
-    public SweepArchive(string? path, TimeProvider time)
+    public SweepArchive(string? path, TimeProvider time, Action<string>? failed = null)
     {
         _time = time;
+        _failed = failed;
         IsOnDisk = path is not null;
         var source = new SqliteConnectionStringBuilder { DataSource = path ?? ":memory:", Pooling = false };
         _connection = new SqliteConnection(source.ToString());
@@ -56,10 +61,10 @@ public sealed class SweepArchive : IDisposable
             _connection.Open();
             Run(Tables);
         }
-        catch (Exception wrong) when (wrong is SqliteException or UnauthorizedAccessException)
+        catch (Exception wrong) when (wrong is SqliteException or IOException or UnauthorizedAccessException)
         {
             _connection.Dispose();
-            throw new IOException($"sweeps cannot be stored in {path}: {wrong.Message}", wrong);
+            throw new IOException(Describe(path, wrong), wrong);
         }
     }
 
@@ -71,8 +76,8 @@ public sealed class SweepArchive : IDisposable
             Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify),
         "gossiplab", "sweeps.db");
 
-    /// <summary>Whether the sweeps are stored on disk and survive a restart.</summary>
-    public bool IsOnDisk { get; }
+    /// <summary>Whether the sweeps are stored on disk and survive a restart. False after any failure.</summary>
+    public bool IsOnDisk { get; private set; }
 
     /// <summary>
     /// Returns the id of a plan; equal for equal plans with the same engine and measurement versions.
@@ -89,11 +94,14 @@ public sealed class SweepArchive : IDisposable
     {
         var ledger = new SweepLedger(plan);
         var id = IdOf(plan);
-        lock (_turn)
+        Attempt(() =>
         {
             Run("INSERT OR IGNORE INTO sweeps VALUES ($id, $plan, $begun)",
                 ("$id", id), ("$plan", SweepJson.Write(plan)), ("$begun", _time.GetUtcNow().ToUnixTimeMilliseconds()));
             DeleteOldest(id);
+        });
+        Attempt(() =>
+        {
             using var command = Command("SELECT point, run, result FROM runs WHERE sweep = $id", ("$id", id));
             using var reader = command.ExecuteReader();
             while (reader.Read())
@@ -102,8 +110,7 @@ public sealed class SweepArchive : IDisposable
                 _ = ParserGuard.FindError(() => ledger.Add(new RunCell(reader.GetInt32(0), reader.GetInt32(1)),
                     JsonSerializer.Deserialize<RunResult>(reader.GetString(2)) ?? throw new JsonException("null")));
             }
-        }
-
+        });
         return ledger;
     }
 
@@ -117,7 +124,7 @@ public sealed class SweepArchive : IDisposable
     public void Store(string id, IReadOnlyList<(RunCell Cell, RunResult Result)> findings)
     {
         ArgumentNullException.ThrowIfNull(findings);
-        lock (_turn)
+        Attempt(() =>
         {
             using var transaction = _connection.BeginTransaction();
             foreach (var (cell, result) in findings)
@@ -127,14 +134,14 @@ public sealed class SweepArchive : IDisposable
             }
 
             transaction.Commit();
-        }
+        });
     }
 
-    /// <summary>Returns the stored sweeps, the newest first. Plans in another file version are omitted.</summary>
+    /// <summary>Returns the stored sweeps, the newest first. Unreadable plans are omitted.</summary>
     public IReadOnlyList<KeptSweep> List()
     {
         var list = new List<KeptSweep>();
-        lock (_turn)
+        Attempt(() =>
         {
             using var command = Command("""
                 SELECT id, plan, begun, (SELECT count(*) FROM runs WHERE sweep = id) FROM sweeps
@@ -143,19 +150,50 @@ public sealed class SweepArchive : IDisposable
             using var reader = command.ExecuteReader();
             while (reader.Read())
             {
-                if (SweepJson.Read(reader.GetString(1), out _) is { } plan)
+                // SQLite reads the missing end of a cut page as zeros, so a row can have nulls or any number.
+                _ = ParserGuard.FindError(() =>
                 {
-                    var begun = DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64(2));
-                    list.Add(new KeptSweep(reader.GetString(0), plan, reader.GetInt32(3), begun));
-                }
+                    if (SweepJson.Read(reader.GetString(1), out _) is { } plan)
+                    {
+                        var begun = DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64(2));
+                        list.Add(new KeptSweep(reader.GetString(0), plan, reader.GetInt32(3), begun));
+                    }
+                });
             }
-        }
-
+        });
         return list;
     }
 
     /// <inheritdoc/>
     public void Dispose() => _connection.Dispose();
+
+    private static string Describe(string? path, Exception error)
+    {
+        var isDamaged = error is SqliteException { SqliteErrorCode: raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB };
+        var advice = isDamaged
+            ? "Move the file away to begin a new one" : "Check the free space and the permissions of its folder";
+        return $"sweeps cannot be stored in {path}: {error.Message.TrimEnd('.')}. {advice}";
+    }
+
+    // Later calls try again, because the disk may have room by then.
+    private void Attempt(Action access)
+    {
+        lock (_turn)
+        {
+            try
+            {
+                access();
+            }
+            catch (SqliteException error)
+            {
+                if (IsOnDisk)
+                {
+                    IsOnDisk = false;
+                    _failed?.Invoke(Describe(_connection.DataSource, error));
+                }
+            }
+        }
+    }
 
     private void DeleteOldest(string newest)
     {

@@ -141,17 +141,17 @@ public sealed partial class SweepService(
         try
         {
             var path = settings["sweeps"] ?? SweepArchive.DefaultPath;
-            return new SweepArchive(path == "memory" ? null : path, time);
+            return new SweepArchive(path == "memory" ? null : path, time, reason => LogUnkept(logger, reason));
         }
         catch (IOException unkept)
         {
-            LogUnkept(logger, unkept);
+            LogUnkept(logger, unkept.Message);
             return new SweepArchive(null, time);
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Sweeps are stored in memory only")]
-    private static partial void LogUnkept(ILogger logger, Exception unkept);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Results may be lost at a restart, because {Reason}")]
+    private static partial void LogUnkept(ILogger logger, string reason);
 }
 
 /// <summary>A finished or unfinished sweep in the memory of the server.</summary>

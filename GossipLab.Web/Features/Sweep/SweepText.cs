@@ -40,7 +40,8 @@ internal static class SweepText
     public const string Table = "As a table";
     public const string Png = "PNG";
     public const string OpenRun = "Open run";
-    public const string InMemory = "This server cannot write sweeps to disk: they are lost when it stops.";
+    public const string InMemory =
+        "This server cannot write sweeps to disk: they are lost when it stops. Download the results that you need.";
 
     public const string Unknown = "This server no longer has that sweep. Start it again, or open its file.";
 

@@ -60,7 +60,6 @@ public sealed partial class SweepPage(
             return;
         }
 
-        _isInMemory = !service.IsOnDisk;
         if (Id is null && _address is not null)
         {
             Show(null); // The visitor went back to the empty form.
@@ -117,6 +116,7 @@ public sealed partial class SweepPage(
         _kept = _watch.IsRunning && _kept.Count > 0
             ? [.. _kept.Select(kept => kept.Id == _run?.Id ? kept with { Runs = Progress.Done } : kept)]
             : [.. service.Stored().Take(MaxListed)];
+        _isInMemory = !service.IsOnDisk;
         _others = [.. from other in service.JobsOf(visitor.Id)
                       where other.Run != _run
                       select (NameOf(other.Run.Plan), PageRoutes.SweepOf(other.Run.Id), other.Job)];
