@@ -13,9 +13,9 @@ public static class CommandLine
         running clusters.
 
         Results go to standard output, progress and errors to standard error.
-        Exit codes: 0 success; 1 a lesson has an error; 2 invalid file or option, nothing was run; 3 at the end of
-        simulate a running node is missing in the member list of another, a watched cluster is not healthy, settings
-        break a limit of tune, or a challenge is not passed; 4 tune cannot decide; 130 interrupted.
+        Exit codes: 0 success; 1 a lesson has an error; 2 invalid file or option, or a file cannot be written; 3 at the
+        end of simulate a running node is missing in the member list of another, a watched cluster is not healthy,
+        settings break a limit of tune, or a challenge is not passed; 4 tune cannot decide; 130 interrupted.
 
         Try: gossiplab simulate hello
         """;
@@ -85,12 +85,21 @@ public static class CommandLine
     }
 }
 
-/// <summary>Output streams of a command.</summary>
+/// <summary>Output streams of a command. They escape control characters, whoever wrote the text.</summary>
 /// <param name="Out">Receives only results, so that they can be piped.</param>
 /// <param name="Notes">Receives progress and error messages.</param>
 /// <param name="IsLive">Whether the messages are shown in a terminal, where a progress bar can redraw itself.</param>
 public sealed record Terminal(TextWriter Out, TextWriter Notes, bool IsLive = false)
 {
+    // Only the progress bar may move the cursor.
+    private readonly TextWriter _unescapedNotes = Notes;
+
+    /// <summary>Receives only results, so that they can be piped.</summary>
+    public TextWriter Out { get; } = new EscapingWriter(Out);
+
+    /// <summary>Receives progress and error messages.</summary>
+    public TextWriter Notes { get; } = new EscapingWriter(Notes);
+
     /// <summary>Warns if a scenario was made with another version of the engine.</summary>
     public void WarnOfVersion(Scenario scenario)
     {
@@ -100,10 +109,10 @@ public sealed record Terminal(TextWriter Out, TextWriter Notes, bool IsLive = fa
         }
     }
 
-    /// <summary>Creates a progress display for the messages.</summary>
+    /// <summary>Creates a progress display for the messages. Its labels are not escaped.</summary>
     public Progress Progress() => AnsiConsole.Create(new AnsiConsoleSettings
     {
-        Out = new AnsiConsoleOutput(Notes),
+        Out = new AnsiConsoleOutput(_unescapedNotes),
         Ansi = IsLive ? AnsiSupport.Detect : AnsiSupport.No,
         Interactive = IsLive ? InteractionSupport.Detect : InteractionSupport.No,
     }).Progress();

@@ -47,7 +47,7 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
             $"{path}: the settings cannot be written without changing other parts; enter them by hand");
 
         // A new file in its place would lose the owner, the rights and the links.
-        using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None);
+        using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
         var mark = Encoding.UTF8.GetPreamble();
         var expected = Encoding.UTF8.GetBytes(before);
         var present = new byte[Math.Min(file.Length, mark.Length + expected.Length + 1)];
@@ -58,10 +58,7 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
             throw new FormatException($"{path}: was changed during the search, or is not UTF-8; nothing was written");
         }
 
-        file.Position = start;
-        file.Write(Encoding.UTF8.GetBytes(text));
-        file.SetLength(file.Position);
-        file.Flush(flushToDisk: true);
+        OutputFile.Overwrite(file, [.. mark.AsSpan(0, start), .. Encoding.UTF8.GetBytes(text)]);
         return $"{path} was changed; restart all members with it";
     }
 }

@@ -9,7 +9,7 @@ public static class ExitCode
     /// <summary>A lesson has an error.</summary>
     public const int InvalidLesson = 1;
 
-    /// <summary>The command line or a file is invalid; nothing was run.</summary>
+    /// <summary>The command line or a file is invalid, and nothing was run; or a file cannot be written.</summary>
     public const int InvalidInput = 2;
 
     /// <summary>

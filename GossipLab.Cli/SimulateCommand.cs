@@ -80,12 +80,12 @@ internal static class SimulateCommand
 
         var members = MembersReport.Of(run.Cluster, run.Beliefs);
         var report = RunReport.Write(run, members, hash);
+        terminal.Out.Write(report);
         if (file is not null)
         {
-            File.WriteAllText(file, report);
+            OutputFile.Write(file, report);
         }
 
-        terminal.Out.Write(report);
         return members is { IsComplete: false } ? ExitCode.NotWhole : ExitCode.Done;
     }
 

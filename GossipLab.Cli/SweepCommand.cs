@@ -44,7 +44,8 @@ internal static class SweepCommand
             terminal.WarnOfVersion(plan.Scenario);
             var cluster = FarmOptions.Read(given);
             using var store = new SweepArchive(
-                given.GetValue(kept) is var path && path == StoreNothing ? null : path, TimeProvider.System);
+                given.GetValue(kept) is var path && path == StoreNothing ? null : path, TimeProvider.System,
+                reason => terminal.Notes.WriteLine($"warning: {reason}. The sweep goes on"));
             var ledger = store.Open(plan);
             var parallel = given.GetValue(workers) ?? Math.Clamp(Environment.ProcessorCount, 1, 64);
             using var scheduler = new RunScheduler(
@@ -54,16 +55,25 @@ internal static class SweepCommand
             var isComplete = await RunAsync(ledger, store, scheduler, terminal, interrupt);
             if (!isComplete)
             {
-                await terminal.Notes.WriteLineAsync(path == StoreNothing ? "interrupted; nothing was stored"
-                    : "interrupted; the finished runs are stored, and the same command continues from here");
+                await terminal.Notes.WriteLineAsync($"interrupted; {DescribeStored(path, store)}");
             }
 
+            Print(terminal, ledger); // First, so that a file that cannot be written does not cost the results.
             Write(given.GetValue(json), () => SweepExport.Json(ledger));
             Write(given.GetValue(csv), () => SweepExport.Csv(ledger));
-            Print(terminal, ledger);
             return isComplete ? ExitCode.Done : ExitCode.Interrupted;
         });
         return command;
+    }
+
+    private static string DescribeStored(string? path, SweepArchive store)
+    {
+        if (store.IsOnDisk)
+        {
+            return "the finished runs are stored, and the same command continues from here";
+        }
+
+        return path == StoreNothing ? "nothing was stored" : "not all finished runs are stored";
     }
 
     private static SweepPlan Read(string file) =>
@@ -117,7 +127,7 @@ internal static class SweepCommand
     {
         if (file is not null)
         {
-            File.WriteAllText(file, text());
+            OutputFile.Write(file, text());
         }
     }
 

@@ -167,7 +167,7 @@ internal sealed class ChallengeCommand
             var (text, isWhole) = FileOf(report, run, code.Script);
             try
             {
-                File.WriteAllText(file, text);
+                OutputFile.Write(file, text);
                 output = output with { File = file, IsFileWhole = isWhole };
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)

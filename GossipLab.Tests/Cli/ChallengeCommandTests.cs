@@ -61,6 +61,17 @@ public sealed class ChallengeCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Escape_characters_of_a_script_do_not_reach_the_terminal()
+    {
+        var script = Save("title.js", @"throw new Error('\x1b]0;title\x07')");
+
+        var (_, output, notes) = await RunAsync("echo", script, "--out", FailureFile);
+
+        Assert.Contains(@"\u001b]0;title\u0007", output, StringComparison.Ordinal);
+        Assert.DoesNotContain('\e', output + notes);
+    }
+
+    [Fact]
     public async Task An_error_in_user_code_keeps_its_kind_in_the_JSON_verdict()
     {
         var verdict = await JudgeAsync("echo", Save("broken.js", "missing()"));

@@ -214,6 +214,60 @@ public sealed class CommandLineTests : IDisposable
         Assert.Equal(ExitCode.Interrupted, code);
     }
 
+    [Theory]
+    [InlineData("\e[2J\u009b2J", @"\u001b[2J\u009b2J")]
+    [InlineData("failed\rpassed\b", @"failed\u000dpassed\u0008")]
+    [InlineData("\u202eabc", @"\u202eabc")]
+    [InlineData("a\tö\r\nb\n", "a\tö\r\nb\n")]
+    public async Task Control_characters_are_shown_as_text_except_tabs_and_line_ends(string text, string shown)
+    {
+        var terminal = new Terminal(_out, _notes);
+
+        await terminal.Out.WriteAsync(text);
+        await terminal.Notes.WriteLineAsync(text);
+
+        Assert.Equal(shown, $"{_out}");
+        Assert.Equal(shown + Environment.NewLine, $"{_notes}");
+    }
+
+    [Theory]
+    [InlineData("simulate")]
+    [InlineData("sweep", "--kept", "none")]
+    public async Task Results_are_printed_although_their_file_does_not_fit(string command, params string[] options)
+    {
+        Assert.SkipUnless(File.Exists("/dev/full"), "This system has no /dev/full.");
+        var input = command == "sweep" ? Put("s.json", SweepJson.Write(SweepRig.FanOuts(4, 20, 1))) : "hello";
+
+        var code = await RunAsync([command, input, "--json", "/dev/full", .. options]);
+
+        Assert.Equal(ExitCode.InvalidInput, code);
+        Assert.Contains("hash", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("nothing was written. Free some space", $"{_notes}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_sweep_whose_runs_cannot_be_stored_finishes_with_a_warning()
+    {
+        var file = Put("s.json", SweepJson.Write(SweepRig.FanOuts(4, 20, 1)));
+
+        var code = await RunAsync("sweep", file, "--kept", FullArchive.CreateIn(_folder));
+
+        Assert.Equal(ExitCode.Done, code);
+        Assert.Contains("of 20 runs", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("warning: sweeps cannot be stored in", $"{_notes}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_interrupted_sweep_does_not_claim_runs_that_were_not_stored()
+    {
+        var file = Put("s.json", SweepJson.Write(SweepRig.FanOuts(5_000, 1_000, 1)));
+        string[] line = ["sweep", file, "--kept", FullArchive.CreateIn(_folder, table: "sweeps")];
+
+        await CommandLine.RunAsync(line, new Terminal(_out, _notes), new CancellationToken(canceled: true));
+
+        Assert.Contains("interrupted; not all finished runs are stored", $"{_notes}", StringComparison.Ordinal);
+    }
+
     private string Put(string name, string text)
     {
         var path = Path.Combine(_folder, name);
