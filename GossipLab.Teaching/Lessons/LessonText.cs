@@ -216,6 +216,9 @@ internal static class LessonText
         public const string Busy = "Reading and testing the lesson…";
         public const string Forget = "Delete my lessons";
         public const string Unreadable = "the file could not be read; try again";
+        public const string NotKept =
+            "This browser did not store the lesson: its storage is full or turned off. Keep the file, and open it "
+            + "again next time.";
 
         public static string Refused(string file) => $"\"{file}\" cannot be used. Nothing was changed.";
 
@@ -285,6 +288,7 @@ internal static class LessonTestIds
     public const string SheetAnswers = "sheet-answers";
     public const string OwnExample = "own-example";
     public const string OwnFile = "own-file";
+    public const string OwnNotKept = "own-not-kept";
     public const string OwnErrors = "own-faults";
     public const string OwnList = "own-list";
     public const string OwnForget = "own-forget";

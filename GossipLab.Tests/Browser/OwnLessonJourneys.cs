@@ -35,6 +35,25 @@ public sealed class OwnLessonJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_lesson_that_does_not_fit_into_the_storage_is_reported()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/learn");
+        await visit.Page.EvaluateAsync("""
+            () => {
+              for (let size = 1 << 23, key = 0; size > 0;) {
+                try { localStorage.setItem(`${key++}`, "x".repeat(size)); } catch { size >>= 1; }
+              }
+            }
+            """);
+
+        await BringAsync(visit, Example);
+
+        await Expect(visit.Find("own-not-kept")).ToContainTextAsync("did not store the lesson");
+        await Expect(visit.Find("own-list")).ToContainTextAsync("First steps");
+    }
+
+    [Fact]
     public async Task A_new_version_of_a_lesson_replaces_the_old_one()
     {
         await using var visit = await browser.VisitAsync();

@@ -186,6 +186,19 @@ public sealed class DesignPageTests : MudContext
     }
 
     [Fact]
+    public async Task A_drawing_that_the_browser_refuses_is_reported()
+    {
+        var store = JSInterop.SetupModule("./js/design/drawing-store.mjs");
+        store.Setup<bool>("keep", _ => true).SetResult(true);
+        var page = await RenderPageAsync();
+
+        await PressAsync(page, DesignTestIds.AddZone);
+
+        var shown = Assert.Single(Services.GetRequiredService<MudBlazor.ISnackbar>().ShownSnackbars);
+        Assert.Equal(DesignText.NotKept, shown.Message);
+    }
+
+    [Fact]
     public async Task The_drawn_cluster_opens_in_a_lab()
     {
         var page = await RenderPageAsync();

@@ -8,6 +8,7 @@ internal static class DesignText
 {
     public const string Lead =
         "Change this cluster, or choose another template. Then press \"Run in the lab\" to see how it behaves.";
+    public const string NotKept = "This browser does not keep your drawing. Save it as a file before you leave.";
     public const string Run = "Run in the lab";
     public const string Tools = "Tools";
     public const string Templates = "Templates";

@@ -7,11 +7,13 @@ namespace GossipLab.Web.Features.Design;
 /// <summary>Keeps the last drawing in the visitor's browser.</summary>
 /// <param name="js">The JavaScript runtime of the browser.</param>
 /// <param name="query">The query of the link that named the cluster; empty for the visitor's own drawing.</param>
-internal sealed class DrawingStore(IJSRuntime js, string query) : IAsyncDisposable
+/// <param name="refused">Called when the browser begins to refuse drawings.</param>
+internal sealed class DrawingStore(IJSRuntime js, string query, Action refused) : IAsyncDisposable
 {
     private const string Module = "./js/design/drawing-store.mjs";
 
     private IJSObjectReference? _module;
+    private bool _isRefused;
 
     /// <summary>Returns the stored scenario; null if there is none, or if it cannot be read.</summary>
     public async Task<Scenario?> ReadAsync() =>
@@ -30,7 +32,13 @@ internal sealed class DrawingStore(IJSRuntime js, string query) : IAsyncDisposab
         try
         {
             var module = await ModuleAsync();
-            await module.InvokeVoidAsync("keep", BrowserKeys.Drawing, query, file);
+            var isRefused = await module.InvokeAsync<bool>("keep", BrowserKeys.Drawing, query, file);
+            if (isRefused && !_isRefused)
+            {
+                refused();
+            }
+
+            _isRefused = isRefused;
         }
         catch (Exception error) when (BrowserObjects.IsPageClosed(error))
         {

@@ -33,8 +33,9 @@ public sealed class LessonFiles(IJSRuntime js) : IAsyncDisposable
     /// <summary>Stores a file.</summary>
     /// <param name="text">The text of the file.</param>
     /// <param name="replaced">The text of the file that is replaced; null if the file is new.</param>
-    public Task SaveAsync(string text, string? replaced) =>
-        BrowserObjects.CallAsync(ModuleAsync(), "keep", BrowserKeys.OwnLessons, text, replaced);
+    /// <returns>Whether the browser has refused the file.</returns>
+    public Task<bool> SaveAsync(string text, string? replaced) =>
+        js.CallModuleAsync<bool>(Module, "keep", BrowserKeys.OwnLessons, text, replaced);
 
     /// <summary>Deletes all files.</summary>
     public Task DeleteAllAsync() => BrowserObjects.CallAsync(ModuleAsync(), "forget", BrowserKeys.OwnLessons);

@@ -19,6 +19,7 @@ public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, 
     private IReadOnlyList<LessonError> _errors = [];
     private string _name = "";
     private bool _isBusy;
+    private bool _isRefused; // Whether the list has a lesson that the browser has not stored.
     private bool _isReady; // A file selected before the component is ready would be lost.
 
     /// <summary>The steps that the visitor has answered.</summary>
@@ -64,7 +65,7 @@ public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, 
             {
                 // The file is stored before it is shown, because the visitor may close the page as soon as the lesson
                 // is visible.
-                await files.SaveAsync(text, FormerOf(lesson)?.File);
+                _isRefused |= await files.SaveAsync(text, FormerOf(lesson)?.File);
                 Put(lesson);
             }
         }
@@ -104,5 +105,6 @@ public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, 
     {
         await files.DeleteAllAsync();
         _lessons.Clear();
+        _isRefused = false;
     }
 }

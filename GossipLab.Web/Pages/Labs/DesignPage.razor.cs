@@ -6,6 +6,7 @@ using GossipLab.Web.Features.Design;
 using GossipLab.Web.Features.Scenarios;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
+using MudBlazor;
 
 namespace GossipLab.Web.Pages.Labs;
 
@@ -35,7 +36,7 @@ public sealed partial class DesignPage(
     protected override void OnInitialized()
     {
         var query = new Uri(navigation.Uri).Query;
-        _store = new DrawingStore(js, query);
+        _store = new DrawingStore(js, query, () => Snackbar.Add(DesignText.NotKept, Severity.Warning));
         Edit(query.Length > 1 ? FromLink() : TopologyTemplate.All[0].Scenario);
     }
 

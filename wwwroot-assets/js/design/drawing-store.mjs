@@ -19,11 +19,12 @@ export function read(key, query) {
   return new TextEncoder().encode(text);
 }
 
-/** Stores a scenario file, so that a reload of the editor's page shows it. */
+/** Stores a scenario file, so that a reload of the editor's page shows it. Returns whether that was refused. */
 export function keep(key, query, text) {
   try {
     storageOf(query).setItem(key + query, text);
+    return false;
   } catch {
-    // Storage is full or unavailable. The drawing lasts until the page is left.
+    return true; // Storage is full or unavailable. The drawing lasts until the page is left.
   }
 }

@@ -12,13 +12,14 @@ function listOf(key) {
 /** Returns all files as the bytes of a JSON list. The server reads them in parts that fit into a message. */
 export const read = (key) => new TextEncoder().encode(JSON.stringify(listOf(key)));
 
-/** Adds a file at the end of the list and removes the file that it replaces. */
+/** Adds a file at the end of the list and removes the file that it replaces. Returns whether that was refused. */
 export function keep(key, text, former) {
   const kept = listOf(key).filter((other) => other !== text && other !== former);
   try {
     localStorage.setItem(key, JSON.stringify([...kept, text]));
+    return false;
   } catch {
-    // The storage is full. The lesson remains available until the page is left.
+    return true; // The storage is full. The lesson remains available until the page is left.
   }
 }
 

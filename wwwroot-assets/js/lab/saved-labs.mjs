@@ -27,16 +27,24 @@ export function create(key, id, component) {
 
   // Another tab may have removed the scenarios to make room, so they are written again if they are missing.
   function store(isNewRun, playback) {
-    if (isNewRun || localStorage.getItem(`${key}:at:${id}`) === null) {
-      const others = labsByAge(key).filter((other) => other !== id);
-      remove(key, id);
-      while (others.length >= maxLabs) remove(key, others.shift());
-      while (!trySet(`${key}:run:${id}`, lastRun)) {
-        if (others.length === 0) return false;
-        remove(key, others.shift());
+    const at = JSON.stringify({ savedAt: Date.now(), playback });
+    if (!isNewRun && localStorage.getItem(`${key}:at:${id}`) !== null) return trySet(`${key}:at:${id}`, at);
+
+    // Removing the others did not help a run that was refused before.
+    const others = isRefused && !isNewRun ? [] : labsByAge(key).filter((other) => other !== id);
+    const removed = [];
+    remove(key, id);
+    while (others.length >= maxLabs) removed.push(...remove(key, others.shift()));
+    while (!trySet(`${key}:run:${id}`, lastRun) || !trySet(`${key}:at:${id}`, at)) {
+      if (others.length === 0) {
+        // No lab is given up for one that does not fit anyway.
+        remove(key, id);
+        for (const [name, text] of removed) trySet(name, text);
+        return false;
       }
+      removed.push(...remove(key, others.shift()));
     }
-    return trySet(`${key}:at:${id}`, JSON.stringify({ savedAt: Date.now(), playback }));
+    return true;
   }
 
   return {
@@ -63,9 +71,11 @@ function labsByAge(key) {
     .sort((left, right) => savedAt(left) - savedAt(right));
 }
 
+/** Removes a lab, and returns the names and texts of its entries. */
 function remove(key, id) {
-  localStorage.removeItem(`${key}:at:${id}`);
-  localStorage.removeItem(`${key}:run:${id}`);
+  const entries = [`${key}:at:${id}`, `${key}:run:${id}`].map((name) => [name, localStorage.getItem(name)]);
+  for (const [name] of entries) localStorage.removeItem(name);
+  return entries.filter(([, text]) => text !== null);
 }
 
 function trySet(name, text) {
