@@ -28,6 +28,7 @@ public sealed partial class GossipMembership : IAsyncDisposable
     private readonly Lock _gate = new();
     private IMemberTransport? _transport;
     private MemberlistHost? _host;
+    private MemberFile? _memberFile;
     private bool _isDisposed;
 
     /// <summary>Creates a member that has not started.</summary>
@@ -140,6 +141,7 @@ public sealed partial class GossipMembership : IAsyncDisposable
             Address = new IPEndPoint(
                 AdvertisedAddress.Find(_options, contacts), _options.AdvertisePort ?? _transport.Port);
             _directory.AddSelf(new GossipMember(Name, Address, MemberState.Alive, _options.Tags.ToDictionary()));
+            _memberFile = OpenMemberFile();
             _host = CreateHost(_transport, Address, contacts);
             _transport.Start(_host, Address);
             _host.Start();
@@ -249,8 +251,26 @@ public sealed partial class GossipMembership : IAsyncDisposable
             await _transport.DisposeAsync().ConfigureAwait(false);
         }
 
+        if (_memberFile is not null)
+        {
+            await _memberFile.DisposeAsync().ConfigureAwait(false);
+        }
+
         EndReaders(_host?.Completion.Exception?.InnerException);
         _metrics.Dispose();
+    }
+
+    private MemberFile? OpenMemberFile()
+    {
+        if (_options.MemberFile is not { Length: > 0 } path)
+        {
+            return null;
+        }
+
+        return new MemberFile(path, _environment.Time, _log.NoteMemberFile)
+        {
+            WritesInLoop = _environment.Schedule is not null,
+        };
     }
 
     private MemberlistHost CreateHost(IMemberTransport transport, IPEndPoint address, string[] contacts) => new(
@@ -259,6 +279,7 @@ public sealed partial class GossipMembership : IAsyncDisposable
             Name = Name,
             Address = address.ToString(),
             Contacts = contacts,
+            MemberFile = _memberFile,
             Meta = _options.Tags.Count == 0 ? default : GossipOptionsValidator.EncodeTags(_options.Tags),
             Membership = _options.Protocol,
             Keyring = _keyring,

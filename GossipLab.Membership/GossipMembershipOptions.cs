@@ -37,6 +37,12 @@ public sealed class GossipMembershipOptions
     /// </summary>
     public IList<string> Contacts { get; } = [];
 
+    /// <summary>
+    /// Path of a file that keeps up to 16 members for the next start, like Serf's snapshot with rejoin_after_leave.
+    /// They are asked in addition to <see cref="Contacts"/>. Its folder must exist. Default null, for no file.
+    /// </summary>
+    public string? MemberFile { get; set; }
+
     /// <summary>Tags that the member announces about itself; at most 512 bytes together. Default: none.</summary>
     public IDictionary<string, string> Tags { get; } = new Dictionary<string, string>();
 

@@ -83,6 +83,8 @@ internal sealed partial class MembershipLog(string name, ILogger logger, TimePro
 
     public void NoteUnstoredKeys(string problem) => LogUnstoredKeys(name, problem);
 
+    public void NoteMemberFile(string problem) => LogMemberFile(name, problem);
+
     public void NoteAccusation(Accusation accusation) => LogAccused(
         name, accusation.State == Core.Protocol.MemberState.Dead ? "declared dead" : "suspected",
         Clean(accusation.Accuser ?? "the cluster"));
@@ -142,4 +144,7 @@ internal sealed partial class MembershipLog(string name, ILogger logger, TimePro
 
     [LoggerMessage(Level = LogLevel.Error, Message = "{Name} will start with old encryption keys: {Problem}")]
     private partial void LogUnstoredKeys(string name, string problem);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The member file of {Name}: {Problem}")]
+    private partial void LogMemberFile(string name, string problem);
 }

@@ -140,7 +140,8 @@ internal sealed class CatchUp(HostedNode hosted, StoreLoadResult found)
             return OwnValueStatus.Lost;
         }
 
-        var expectsMembers = options.Contacts.Any(contact => contact != options.Address);
+        var expectsMembers = options.Contacts.Any(contact => contact != options.Address)
+            || options.MemberFile is { Loaded.Count: > 0 };
         return expectsMembers && options.MaxCatchUp > TimeSpan.Zero ? OwnValueStatus.Unconfirmed : OwnValueStatus.Known;
     }
 

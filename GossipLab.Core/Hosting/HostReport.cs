@@ -77,6 +77,9 @@ public sealed record HostReport
     /// <summary>Description of the damage found on the disk at the start of the node; null if there was none.</summary>
     public string? StoreDamage { get; init; }
 
+    /// <summary>Names of the live members that announce other voters than the node has.</summary>
+    public IReadOnlyList<string> MembersWithOtherVoters { get; init; } = [];
+
     /// <summary>All known members, the node itself included.</summary>
     public required IReadOnlyList<NamedMember> Members { get; init; }
 }

@@ -75,7 +75,7 @@ internal sealed class HostedNode
     public void Start() => RunTurn((in turn) =>
     {
         var founders = Enumerable.Range(0, Book.Count).Select(index => new NodeId(index)).Where(IsFounder).ToArray();
-        Node.Start(turn, founders, together: Options.Founders.Count > 0);
+        Node.Start(turn, founders, together: Options.Founders.Count > 0, VoterCheck.MetaOf(Options.Voters));
         foreach (var contact in Options.Contacts)
         {
             if (contact != Options.Address && Book.AddContact(contact) is { IsValid: true } id)
@@ -84,6 +84,15 @@ internal sealed class HostedNode
             }
         }
     });
+
+    /// <summary>Asks a member of the previous run to let the node join. A node with another name refuses.</summary>
+    public void AskToJoin(RememberedMember member)
+    {
+        if (Book.TryAdd(member.Name, member.Address, out var id))
+        {
+            RunTurn((in turn) => Node.Swim?.AskFormerMember(turn, id));
+        }
+    }
 
     public void RunTurn(TurnAct act)
     {

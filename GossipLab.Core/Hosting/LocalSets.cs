@@ -4,7 +4,7 @@ using GossipLab.Core.Protocol;
 namespace GossipLab.Core.Hosting;
 
 /// <summary>Sets of a node without voters. The node decides alone, and its disk makes the result final.</summary>
-internal sealed class LocalSets(HostedNode hosted, CatchUp catchUp, StateSaver saver)
+internal sealed class LocalSets(HostedNode hosted, CatchUp catchUp, StateSaver saver, VoterCheck voterCheck)
 {
     /// <summary>Sets the value. The result is preliminary until <see cref="AfterSave"/>.</summary>
     public SetOutcome Set(long value, long? expected)
@@ -14,6 +14,11 @@ internal sealed class LocalSets(HostedNode hosted, CatchUp catchUp, StateSaver s
         if (!catchUp.AllowsSets)
         {
             return new SetOutcome(SetResult.NotCaughtUp, hosted.Named(before));
+        }
+
+        if (voterCheck.AnyDiffers())
+        {
+            return new SetOutcome(SetResult.OtherVoters, hosted.Named(before));
         }
 
         if (expected is { } generation && generation != before.Generation.Number)

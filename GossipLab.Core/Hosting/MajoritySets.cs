@@ -10,7 +10,7 @@ namespace GossipLab.Core.Hosting;
 /// Sets that need a majority of the voters. The node runs one <see cref="MajorityWrite"/> at a time, and each client
 /// is answered with the outcome of its own.
 /// </summary>
-internal sealed class MajoritySets(HostedNode hosted, CatchUp catchUp, StateSaver saver)
+internal sealed class MajoritySets(HostedNode hosted, CatchUp catchUp, StateSaver saver, VoterCheck voterCheck)
 {
     // Without this limit, the last of many clients would wait for the timeouts of all others.
     private static readonly TimeSpan MaxQueueTime = 2 * MajorityWrite.PhaseTimeout;
@@ -44,6 +44,10 @@ internal sealed class MajoritySets(HostedNode hosted, CatchUp catchUp, StateSave
             {
                 Answer(set, SetResult.NotCaughtUp);
             }
+            else if (voterCheck.AnyDiffers())
+            {
+                Answer(set, SetResult.OtherVoters);
+            }
             else if (hosted.Now - set.QueuedAt > MaxQueueTime)
             {
                 Answer(set, SetResult.Busy);
@@ -76,6 +80,11 @@ internal sealed class MajoritySets(HostedNode hosted, CatchUp catchUp, StateSave
         {
             hosted.Node.AbandonWrite();
             Answer(set, SetResult.NotKept);
+        }
+        else if (write.State == WriteState.Reading && voterCheck.AnyDiffers())
+        {
+            hosted.Node.AbandonWrite();
+            Answer(set, SetResult.OtherVoters);
         }
         else if (write.IsPending)
         {

@@ -31,6 +31,8 @@ public sealed class NodeHost : IAsyncDisposable
     private readonly StateSaver _saver;
     private readonly LocalSets _localSets;
     private readonly MajoritySets _majoritySets;
+    private readonly VoterCheck _voterCheck;
+    private readonly MemberMemory? _memory;
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _waitingBytes;
     private volatile NamedValue? _published;
@@ -61,8 +63,14 @@ public sealed class NodeHost : IAsyncDisposable
         _messenger = new NodeMessenger(_hosted, transport);
         _catchUp = new CatchUp(_hosted, found);
         _saver = new StateSaver(_hosted, _catchUp, store, found) { ErrorChanged = why => StoreChanged?.Invoke(why) };
-        _localSets = new LocalSets(_hosted, _catchUp, _saver);
-        _majoritySets = new MajoritySets(_hosted, _catchUp, _saver);
+        _voterCheck = new VoterCheck(_hosted);
+        _localSets = new LocalSets(_hosted, _catchUp, _saver, _voterCheck);
+        _majoritySets = new MajoritySets(_hosted, _catchUp, _saver, _voterCheck);
+        if (options.MemberFile is { } file && _hosted.Node.Swim is { } swim)
+        {
+            _memory = new MemberMemory(file, book, swim, _hosted.AskToJoin);
+        }
+
         book.IsNeeded = id => _hosted.Uses(id) || _saver.Value.Writer == id;
         PublishValue();
     }
@@ -203,6 +211,12 @@ public sealed class NodeHost : IAsyncDisposable
         BlockedJoin = what.Rule == Rule.JoinBlocked ? _hosted.FindBlockedJoin() : null,
     };
 
+    /// <summary>
+    /// Returns whether a member announces other voters than the node has. Call only from <see cref="EventReported"/>.
+    /// </summary>
+    /// <param name="member">The subject of an event.</param>
+    public bool HasOtherVoters(NodeId member) => _voterCheck.Differs(member);
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
@@ -255,8 +269,17 @@ public sealed class NodeHost : IAsyncDisposable
 
     private void Receive(NodeId from, Message message)
     {
+        if (!_voterCheck.Admits(from, message))
+        {
+            return;
+        }
+
         _hosted.RunTurn((in turn) => _hosted.Node.Receive(turn, from, message));
         _catchUp.NoteReceived(from, message);
+        if (_voterCheck.TakeHeldVote(from) is { } vote)
+        {
+            Receive(from, vote);
+        }
     }
 
     // Ends a batch. A change is published only after it is saved.
@@ -274,8 +297,24 @@ public sealed class NodeHost : IAsyncDisposable
         }
 
         _hosted.CountMembers();
+        RememberMembers();
         ReleaseOutput(wasLost);
         _hosted.Book.RemoveUnused();
+    }
+
+    private void RememberMembers()
+    {
+        if (_memory is null)
+        {
+            return;
+        }
+
+        foreach (var what in _hosted.Output.Events)
+        {
+            _memory.Note(what);
+        }
+
+        _memory.EndBatch(_hosted.Now);
     }
 
     private void PublishValue()
@@ -328,6 +367,8 @@ public sealed class NodeHost : IAsyncDisposable
     {
         var view = _hosted.Node.View();
         var siblings = view.Siblings.Where(value => value != view.Value).Select(_hosted.Named);
+        var members = (view.Membership?.Members ?? []).Select(row => row.Member).ToArray();
+        var disagreeing = members.Where(member => !member.IsGone && _voterCheck.Differs(member.Id));
         return new HostReport
         {
             Name = Name,
@@ -342,7 +383,8 @@ public sealed class NodeHost : IAsyncDisposable
             StoreFault = _saver.Error,
             StoreDamage = _saver.Damage,
             IsLeaving = view.Membership?.IsLeaving ?? false,
-            Members = [.. (view.Membership?.Members ?? []).Select(row => _hosted.Named(row.Member))],
+            MembersWithOtherVoters = [.. disagreeing.Select(member => _hosted.Named(member).Name)],
+            Members = [.. members.Select(_hosted.Named)],
         };
     }
 }

@@ -27,6 +27,12 @@ public sealed record NodeHostOptions
     public IReadOnlyList<string> Contacts { get; init; } = [];
 
     /// <summary>
+    /// Keeps members for the next start, at which the node asks them in addition to <see cref="Contacts"/>. The caller
+    /// disposes of it. Default null, for none.
+    /// </summary>
+    public MemberFile? MemberFile { get; init; }
+
+    /// <summary>
     /// Names and addresses of all members if they start at the same time as a formed cluster, without a join. Default
     /// empty.
     /// </summary>
@@ -35,6 +41,7 @@ public sealed record NodeHostOptions
     /// <summary>
     /// Names of the nodes of which a majority must store each write, this node included. All nodes need the same list.
     /// Required with <see cref="Values.ValueOptions.NeedsMajority"/>, and otherwise empty, which is the default.
+    /// While a live member announces another list, sets end with <see cref="SetResult.OtherVoters"/>.
     /// </summary>
     public IReadOnlyList<string> Voters { get; init; } = [];
 
@@ -42,9 +49,9 @@ public sealed record NodeHostOptions
     public int MaxMembers { get; init; } = Wire.WireCodec.MaxUpdates;
 
     /// <summary>
-    /// Maximum time after the start for which a node with contacts delays writes until the members have told it their
-    /// value. Default 10 s; after this time, the node accepts writes without it. With 0, writes never wait: a write
-    /// right after the start can then be lost, because its generation is already used up.
+    /// Maximum time after the start for which a node with contacts or remembered members delays writes until the
+    /// members have told it their value. Default 10 s; after this time, the node accepts writes without it. With 0,
+    /// writes never wait: a write right after the start can then be lost, because its generation is already used up.
     /// </summary>
     public TimeSpan MaxCatchUp { get; init; } = DefaultMaxCatchUp;
 

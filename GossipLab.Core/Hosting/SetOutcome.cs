@@ -28,6 +28,9 @@ public enum SetResult
     /// The node has set the value, but no majority of the voters confirmed it in time. It may spread or be replaced.
     /// </summary>
     Unknown,
+
+    /// <summary>A live member announces other voters than the node has. Nothing changed.</summary>
+    OtherVoters,
 }
 
 /// <summary>Result of an attempt to set the value, with the value that the node holds afterwards.</summary>

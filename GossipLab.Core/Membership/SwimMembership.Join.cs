@@ -66,6 +66,9 @@ public sealed partial class SwimMembership
         }
     }
 
+    /// <summary>Returns the metadata of a member in any state; null if the node does not list it.</summary>
+    internal MemberMeta? MetaOf(NodeId id) => _table.TryFind(id, out var member) ? member.Meta : null;
+
     /// <summary>Changes the metadata of the node and announces it (memberlist's UpdateNode).</summary>
     /// <param name="turn">The turn.</param>
     /// <param name="meta">The new metadata; not longer than <see cref="MembershipOptions.MaxMetaBytes"/>.</param>

@@ -67,11 +67,13 @@ public sealed partial class GossipNode
     /// <param name="turn">The turn.</param>
     /// <param name="known">The members that the node knows from the start. The node itself may be included.</param>
     /// <param name="together">Whether all members start at this time as a formed cluster.</param>
-    public void Start<TEffects>(in Turn<TEffects> turn, ReadOnlySpan<NodeId> known, bool together)
+    /// <param name="meta">The metadata that the node announces with SWIM; default none.</param>
+    public void Start<TEffects>(
+        in Turn<TEffects> turn, ReadOnlySpan<NodeId> known, bool together, MemberMeta meta = default)
         where TEffects : struct, IEffects
     {
         var kept = _optional?.Kept ?? default;
-        _swim?.Start(turn, known, kept, together);
+        _swim?.Start(turn, known, kept, together, meta);
         _optional?.Protocol?.Start(turn, known);
         if (!_options.MembershipKind.HandlesWrites)
         {

@@ -20,6 +20,8 @@ internal static class SetAnswer
             "the value was not set: no majority of the voters answered"),
         SetResult.Busy => (StatusCodes.Status503ServiceUnavailable,
             "the value was not set: too many sets wait for a majority of the voters"),
+        SetResult.OtherVoters => (StatusCodes.Status503ServiceUnavailable,
+            "the value was not set: a member has other --voters than this node; /readyz names it"),
         SetResult.Unknown => (StatusCodes.Status504GatewayTimeout,
             "the outcome is unknown: this node has set the value, but no majority of the voters confirmed it in time"),
         _ => throw new ArgumentOutOfRangeException(nameof(result)),

@@ -76,6 +76,13 @@ internal static partial class NodeLog
     [LoggerMessage(25, LogLevel.Warning, "The value is not shared with the Serf cluster yet: {Reason}")]
     public static partial void SerfRefuses(ILogger log, string reason);
 
+    [LoggerMessage(30, LogLevel.Warning, "Remembered members: {Problem}")]
+    public static partial void MemberFileFails(ILogger log, string problem);
+
+    [LoggerMessage(31, LogLevel.Error,
+        "{Subject} has other --voters than this node ({Voters}). Sets are refused; give all nodes the same list")]
+    public static partial void OtherVoters(ILogger log, string? subject, string voters);
+
     /// <summary>Logs a change of the disk state.</summary>
     public static void LogStoreChange(ILogger log, string? error)
     {

@@ -12,12 +12,16 @@ namespace GossipLab.Node.Running;
 /// <summary>A real node: runs the protocol in real time behind its own HTTP server.</summary>
 public sealed class NodeServer : IAsyncDisposable
 {
+    private const string MemberFileName = "members.txt";
+    private const int MaxNamedMembers = 5;
+
     private static readonly TimeSpan MaxDraining = TimeSpan.FromMilliseconds(500);
 
     private readonly NodeSettings _settings;
     private readonly bool _usesTls;
     private readonly WebApplication _app;
     private readonly NodeJournal? _journal;
+    private readonly MemberFile? _memberFile;
     private readonly HttpTransport _posts;
     private readonly FaultyTransport _transport;
     private readonly MetricsApi _metrics;
@@ -35,7 +39,8 @@ public sealed class NodeServer : IAsyncDisposable
         var credentials = new PeerCredentials(signer, around.Receivers, settings.AcceptsVersion1);
         _posts = new HttpTransport(around.Connections, credentials, around.UsesTls, around.Time);
         _transport = new FaultyTransport(_posts, around.Time);
-        Host = new NodeHost(settings.HostOptions, _transport, _journal, around.Time);
+        _memberFile = OpenMemberFile(around.Time);
+        Host = new NodeHost(settings.HostOptions with { MemberFile = _memberFile }, _transport, _journal, around.Time);
         var gate = new RequestGate(settings, signer, around.Time);
         _metrics = new MetricsApi(NodeMetrics.Of(Host, _posts.Counters, gate));
         _serf = settings.Serf.Count > 0 ? new SerfValue(Host, settings, _app.Logger) : null;
@@ -51,6 +56,8 @@ public sealed class NodeServer : IAsyncDisposable
 
     /// <summary>Counters of the messages that the node sent.</summary>
     public TransportCounters Sent => _posts.Counters;
+
+    private string VoterList => _settings.Voters.Count == 0 ? "none" : string.Join(',', _settings.Voters);
 
     /// <summary>Starts the HTTP server. <see cref="Begin"/> starts the protocol.</summary>
     /// <param name="settings">Settings of the node.</param>
@@ -103,6 +110,7 @@ public sealed class NodeServer : IAsyncDisposable
         await _over.CancelAsync();
         await (_serf?.DisposeAsync() ?? ValueTask.CompletedTask);
         await Host.DisposeAsync();
+        await (_memberFile?.DisposeAsync() ?? ValueTask.CompletedTask);
         await _transport.DisposeAsync();
         await _posts.DisposeAsync();
         await AbortConnectionsAsync();
@@ -122,6 +130,18 @@ public sealed class NodeServer : IAsyncDisposable
         {
             throw new IOException($"--data: \"{folder}\" cannot be used: {fault.Message}", fault);
         }
+    }
+
+    private MemberFile? OpenMemberFile(TimeProvider time)
+    {
+        if (_settings.DataFolder is not { } folder)
+        {
+            return null;
+        }
+
+        var log = _app.Logger;
+        return new MemberFile(
+            Path.Combine(folder, MemberFileName), time, problem => NodeLog.MemberFileFails(log, problem));
     }
 
     // A killed process does not wait until its connections are closed.
@@ -179,6 +199,7 @@ public sealed class NodeServer : IAsyncDisposable
             ? $"the value cannot be written to disk: {error}. Writes are rejected until it works; retrying every second"
             : null);
         readiness.Add(FindMissingMajority);
+        readiness.Add(FindOtherVoters);
         readiness.Add(_posts.Refusals.FindReason);
         readiness.Add(report => report.Unconfirmed is { } offered
             ? $"{offered.From ?? "a member"} offers generation {offered.Generation}, this node has generation "
@@ -196,6 +217,27 @@ public sealed class NodeServer : IAsyncDisposable
         return missing.Length > (voters.Count - 1) / 2
             ? $"sets need {voters.Count / 2 + 1} of {voters.Count} voters; missing: {string.Join(", ", missing)}"
             : null;
+    }
+
+    private string? FindOtherVoters(HostReport report)
+    {
+        if (report.MembersWithOtherVoters.Count == 0)
+        {
+            return null;
+        }
+
+        var names = string.Join(", ", report.MembersWithOtherVoters.Take(MaxNamedMembers));
+        return $"these members have other --voters than this node ({VoterList}): {names}. "
+            + "Sets are refused; give all nodes the same list";
+    }
+
+    private void LogOtherVoters(NodeEvent what)
+    {
+        if (what is { Kind: NodeEventKind.BeliefChanged, State: MemberState.Alive }
+            && Host.HasOtherVoters(what.Subject))
+        {
+            NodeLog.OtherVoters(_app.Logger, Host.ToHostEvent(what).Subject, VoterList);
+        }
     }
 
     private void LogStartup()
@@ -232,6 +274,7 @@ public sealed class NodeServer : IAsyncDisposable
         }
 
         Host.EventReported += what => NodeLog.LogEvent(log, Host.ToHostEvent(what));
+        Host.EventReported += LogOtherVoters;
         Host.StoreChanged += error => NodeLog.LogStoreChange(log, error);
         _posts.Refusals.Begun += reason => NodeLog.Refused(log, reason);
     }

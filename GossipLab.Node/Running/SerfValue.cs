@@ -177,6 +177,7 @@ public sealed class SerfValue : IAsyncDisposable
                     {
                         SetResult.NotKept => "the node cannot write it to disk",
                         SetResult.NoMajority or SetResult.Busy => "no majority of the voters answers",
+                        SetResult.OtherVoters => "a member has other --voters than the node",
                         _ => "the node does not know the value of its own cluster",
                     });
                     await Task.Delay(RetryInterval, _stop.Token);

@@ -80,7 +80,7 @@ public static class SettingTable
         {
             Clear = static to => to with { Changes = [] },
         },
-        new("data", "a folder", "folder for value and incarnation, so that they survive a crash (none)",
+        new("data", "a folder", "folder for value, incarnation and members, so that they survive a crash (none)",
             static (to, text) => text.Length > 0 && text.IndexOfAny(Path.GetInvalidPathChars()) < 0
                 ? to with { DataFolder = text } : null),
         new("secret-file", "a file of 16 to 4096 bytes", "shared secret that authenticates nodes (none)",

@@ -24,6 +24,9 @@ internal sealed class JoinProcedure(
     // The contact merges a request after it has answered, and a host name can lead to another member each time.
     private static readonly int[] PausesBeforeRequestsMs = [0, 100, 400, 1_600];
 
+    /// <summary>The member that must be at the address of the contact; null for any.</summary>
+    public RememberedMember? Expected { get; init; }
+
     private string Name => options.Name;
 
     private JoinRefusal Silence =>
@@ -45,6 +48,11 @@ internal sealed class JoinProcedure(
         if (list.Members is [var only] && only.Name == Name && AddressOf(only) == options.Address)
         {
             return new JoinRefusal($"{contact} is this member itself.");
+        }
+
+        if (Expected is { } expected && !list.Members.Any(member => IsRunning(expected, member)))
+        {
+            return new JoinRefusal($"{contact} is no longer the address of \"{expected.Name}\".");
         }
 
         if (OwnRecordIn(list) is { } old && await FreeNameAsync(old).ConfigureAwait(false) is { } taken)
@@ -81,6 +89,9 @@ internal sealed class JoinProcedure(
     }
 
     private static string? AddressOf(ListedMember member) => MemberlistTranslator.ToText(member.Address, member.Port);
+
+    private static bool IsRunning(RememberedMember expected, ListedMember member) =>
+        member.State == MemberState.Alive && member.Name == expected.Name && AddressOf(member) == expected.Address;
 
     private ListedMember? OwnRecordIn(PushPullMessage list) =>
         list.Members.FirstOrDefault(member => member.Name == Name);

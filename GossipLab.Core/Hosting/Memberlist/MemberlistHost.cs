@@ -41,6 +41,7 @@ public sealed class MemberlistHost : IAsyncDisposable
     private readonly Participation _participation;
     private readonly MessageSender _sender;
     private readonly MemberEvents _events;
+    private readonly MemberMemory? _memory;
     private bool _hasLostContact;
 
     /// <summary>Creates the member; <see cref="Start"/> starts it.</summary>
@@ -83,6 +84,11 @@ public sealed class MemberlistHost : IAsyncDisposable
         _events = new MemberEvents(_self) { LeaveSpread = _participation.NoteLeaveSpread };
         _self.Serf.Member.LeaveAnnounced = _events.NoteLeave;
         _self.Serf.Member.EventReceived = (sent, isOwn) => EventReceived?.Invoke(sent, isOwn);
+        if (options.MemberFile is { } file)
+        {
+            _memory = new MemberMemory(
+                file, _self.Book, _self.Swim, member => _participation.RejoinAsync(member).Observe(Fail));
+        }
     }
 
     /// <summary>The name of the member.</summary>
@@ -354,6 +360,7 @@ public sealed class MemberlistHost : IAsyncDisposable
     private void Publish()
     {
         ForgetOldest();
+        _memory?.EndBatch(_loop.Timers.Now);
         _events.Publish(what => EventReported?.Invoke(what));
         _self.Book.RemoveUnused();
         _self.Serf.SendWaiting(_self.Contact.IsAnswered);
@@ -380,7 +387,11 @@ public sealed class MemberlistHost : IAsyncDisposable
     // The parts that make these calls are created before the parts that handle them.
     private void Send(NodeId to, Message message) => _sender.Send(to, message);
 
-    private void Report(NodeEvent what) => _events.Add(what);
+    private void Report(NodeEvent what)
+    {
+        _events.Add(what);
+        _memory?.Note(what);
+    }
 
     private void NoteAccusation(MemberlistMessage message) => _participation.NoteAccusation(message);
 

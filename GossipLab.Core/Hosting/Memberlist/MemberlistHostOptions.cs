@@ -18,6 +18,12 @@ public sealed record MemberlistHostOptions
     public IReadOnlyList<string> Contacts { get; init; } = [];
 
     /// <summary>
+    /// Keeps members for the next start, at which they are asked in addition to <see cref="Contacts"/>. The caller
+    /// disposes of it. Default null, for none.
+    /// </summary>
+    public MemberFile? MemberFile { get; init; }
+
+    /// <summary>
     /// Data that the member announces about itself, such as <see cref="Wire.Memberlist.SerfTags"/>; at most 512 bytes.
     /// Default: none.
     /// </summary>

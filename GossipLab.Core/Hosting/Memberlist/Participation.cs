@@ -60,7 +60,8 @@ internal sealed class Participation(HostedMember self, MessageReceiver receiver,
     public async Task<string?> JoinAsync(string contact, CancellationToken cancel)
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancel, self.Loop.Stopping);
-        var outcome = await AttemptJoinAsync(self.NonMember, contact, either.Token).ConfigureAwait(false);
+        var outcome = await AttemptJoinAsync(self.NonMember, contact, expected: null, either.Token)
+            .ConfigureAwait(false);
         if (outcome is JoinAdmission admission)
         {
             await waiters.DoAsync(() => Admit(self.NonMember, admission), cancel).ConfigureAwait(false);
@@ -72,11 +73,23 @@ internal sealed class Participation(HostedMember self, MessageReceiver receiver,
     /// <summary>Makes an attempt to join for SWIM, which repeats the request if it fails.</summary>
     public async Task RequestJoinAsync(NodeId contact, string address)
     {
-        var outcome = await AttemptJoinAsync(contact, address, self.Loop.Stopping).ConfigureAwait(false);
+        var outcome = await AttemptJoinAsync(contact, address, expected: null, self.Loop.Stopping)
+            .ConfigureAwait(false);
         Action take = outcome is JoinAdmission admission
             ? () => Admit(contact, admission)
             : () => Refuse((JoinRefusal)outcome);
         await self.Loop.PostAsync(take, default).ConfigureAwait(false);
+    }
+
+    /// <summary>Makes an attempt to join at a member of the previous run. A refusal changes nothing.</summary>
+    public async Task RejoinAsync(RememberedMember member)
+    {
+        var outcome = await AttemptJoinAsync(self.NonMember, member.Address, member, self.Loop.Stopping)
+            .ConfigureAwait(false);
+        if (outcome is JoinAdmission admission)
+        {
+            await self.Loop.PostAsync(() => Admit(self.NonMember, admission), default).ConfigureAwait(false);
+        }
     }
 
     public async Task LeaveAsync(CancellationToken cancel)
@@ -101,8 +114,9 @@ internal sealed class Participation(HostedMember self, MessageReceiver receiver,
         _left.TrySetCanceled();
     }
 
-    private Task<JoinOutcome> AttemptJoinAsync(NodeId contact, string address, CancellationToken cancel) =>
-        new JoinProcedure(self.Options, self.Transport, self.Time, address, cancel)
+    private Task<JoinOutcome> AttemptJoinAsync(
+        NodeId contact, string address, RememberedMember? expected, CancellationToken cancel) =>
+        new JoinProcedure(self.Options, self.Transport, self.Time, address, cancel) { Expected = expected }
             .RunAsync(list => self.Loop.AskAsync(() => CreateJoinRequest(contact, list), cancel));
 
     private PushPullMessage? CreateJoinRequest(NodeId contact, PushPullMessage list)

@@ -1,4 +1,5 @@
 using GossipLab.Core.Hosting;
+using GossipLab.Core.Protocol;
 using GossipLab.Core.Values;
 using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Time.Testing;
@@ -44,6 +45,21 @@ public sealed class MajorityHostTests : IAsyncDisposable
         var outcome = await hosts[0].SetAsync(7, cancel: Cancel);
 
         Assert.Equal(new SetOutcome(SetResult.NoMajority, new NamedValue(42, 0, null)), outcome);
+    }
+
+    [Theory]
+    [InlineData("n2", SetResult.Set)]
+    [InlineData("n3", SetResult.OtherVoters)]
+    public async Task The_vote_of_an_unlisted_voter_waits_until_its_voters_are_known(string third, SetResult expected)
+    {
+        var host = _rig.Start(Options(0));
+        _rig.Start(Options(1) with { Contacts = [], Voters = ["n0", "n1", third] });
+        var sender = new AddressBook("n1", HostRig.AddressOf(1), most: 4);
+        await host.ReceiveAsync(HostRig.Encode(sender, Message.Pull()), Cancel); // Tells only the address.
+
+        await SetUntilAsync(host, expected);
+
+        await _rig.UntilAsync([host], "n1", MemberState.Alive);
     }
 
     [Fact]
