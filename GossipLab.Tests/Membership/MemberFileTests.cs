@@ -51,16 +51,16 @@ public sealed class MemberFileTests : KitTest
     }
 
     [Fact]
-    public void A_member_does_not_join_a_stranger_at_a_remembered_address()
+    public void A_member_does_not_join_another_name_at_a_remembered_address()
     {
-        var stranger = Network.Start("stranger");
+        var other = Network.Start("other");
         File.WriteAllText(PathOf("m0"), "10.0.0.1:7946 m1\n");
 
         var member = Start("m0");
         Run(60);
 
         Assert.Equal(["m0"], member.Members.Keys);
-        Assert.Equal(["stranger"], stranger.Members.Keys);
+        Assert.Equal(["other"], other.Members.Keys);
     }
 
     [Fact]

@@ -61,19 +61,19 @@ public sealed class RememberedMemberTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_first_node_waits_for_its_members_then_serves_alone_and_joins_no_stranger_at_their_address()
+    public async Task A_first_node_waits_for_its_members_then_serves_alone_and_joins_no_other_name_at_their_address()
     {
         var time = new FakeTimeProvider(DateTimeOffset.UtcNow);
-        var stranger = await _servers.StartAsync(NodeServers.Quick("stranger"));
+        var other = await _servers.StartAsync(NodeServers.Quick("other"));
         Directory.CreateDirectory(Path.Combine(_folder, "a"));
         await File.WriteAllTextAsync(
-            Path.Combine(_folder, "a", "members.txt"), $"{stranger.Host.Options.Address} b\n127.0", Cancel);
+            Path.Combine(_folder, "a", "members.txt"), $"{other.Host.Options.Address} b\n127.0", Cancel);
         var node = await _servers.StartAsync(Settings("a"), time: time);
         var before = await node.Host.ReportAsync(Cancel);
         using var patience = new CancellationTokenSource(Patience.Max);
-        while (stranger.Host.Counters.RefusedFor(WireError.Misdirected) == 0)
+        while (other.Host.Counters.RefusedFor(WireError.Misdirected) == 0)
         {
-            await stranger.Host.ReportAsync(patience.Token);
+            await other.Host.ReportAsync(patience.Token);
         }
 
         time.Advance(NodeHostOptions.DefaultMaxCatchUp);
@@ -83,7 +83,7 @@ public sealed class RememberedMemberTests : IAsyncDisposable
         Assert.True(before.IsCatchingUp);
         Assert.Equal(SetResult.Set, outcome.Result);
         Assert.Equal("ready\n", await ready.Content.ReadAsStringAsync(Cancel));
-        Assert.Single((await stranger.Host.ReportAsync(Cancel)).Members);
+        Assert.Single((await other.Host.ReportAsync(Cancel)).Members);
     }
 
     private NodeSettings Settings(string name) =>
