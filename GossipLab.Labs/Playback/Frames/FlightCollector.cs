@@ -33,7 +33,7 @@ public readonly record struct FlightMark(
     long Id, NodeId From, NodeId To, Instant SentAt, Instant DueAt, MessageKind Kind, byte Color, byte Pips,
     FlightFate Fate, byte FateAt)
 {
-    internal const byte Redundant = 1, Joins = 2, NamesUpdate = 4;
+    internal const byte Redundant = 1, Joins = 2, NamesUpdate = 4, Reconnects = 8;
 
     /// <summary>The bits of the frame format that say how the message is labeled.</summary>
     public byte Traits { get; init; }
@@ -150,15 +150,39 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
             return null;
         }
 
-        var joins = message is { Kind: MessageKind.SyncRequest or MessageKind.SyncReply, Flag: true };
         return new FlightMark(
             flight.Id, flight.From, flight.To, flight.SentAt, flight.DueAt, message.Kind, ColorOf(message, update),
             (byte)Math.Min(message.Updates.Count, byte.MaxValue), FlightFate.Arrives, byte.MaxValue)
         {
             Traits = (byte)((relevance == Relevance.Redundant ? FlightMark.Redundant : 0)
-                | (joins ? FlightMark.Joins : 0) | (update is null ? 0 : FlightMark.NamesUpdate)),
+                | JoinTraitOf(flight, message) | (update is null ? 0 : FlightMark.NamesUpdate)),
             Member = Math.Max(0, (update?.Subject ?? message.Subject).Index),
         };
+    }
+
+    // Serf reconnects to a failed member with a request to join. Its sender has members, and the receiver is no longer
+    // one of those that it believes to run.
+    private static byte JoinTraitOf(in Flight flight, in Message message)
+    {
+        if (message is not { Kind: MessageKind.SyncRequest or MessageKind.SyncReply, Flag: true })
+        {
+            return 0;
+        }
+
+        if (message.Kind == MessageKind.SyncReply || message.Updates.Count <= 1)
+        {
+            return FlightMark.Joins;
+        }
+
+        foreach (ref readonly var record in message.Updates.Items)
+        {
+            if (record.Subject == flight.To && record.State is MemberState.Alive or MemberState.Suspect)
+            {
+                return FlightMark.Joins;
+            }
+        }
+
+        return FlightMark.Reconnects;
     }
 
     private void Keep(in FlightMark mark)

@@ -25,11 +25,11 @@ export function A_message_says_what_it_carries() {
   const cluster = { scene: toScene({ n: 8, values: [{ slot: 1, text: '7' }], generation: 1 }), labels: [] };
   const messages = [
     { kind: 0, color: 1 }, { kind: 6 }, { kind: 8, member: 3 }, { kind: 10, color: 5, member: 3, traits: 4 },
-    { kind: 11, traits: 2 }, { kind: 7, pips: 1 },
+    { kind: 11, traits: 2 }, { kind: 7, pips: 1 }, { kind: 11, traits: 8 },
   ];
 
   equal(messages.map(message => labelOf(cluster, message)),
-    ['7 · gen 1', 'ping', 'ping n3 for me', 'n3: suspect', 'join', 'ack + 1 update']);
+    ['7 · gen 1', 'ping', 'ping n3 for me', 'n3: suspect', 'join', 'ack + 1 update', 'tries to reconnect']);
 }
 
 export function A_flight_ends_when_its_message_arrives() {

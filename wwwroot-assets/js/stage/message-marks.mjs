@@ -65,6 +65,7 @@ export function labelOf({ scene, labels }, { kind, color, traits, member, from, 
   }
   if (kind === Kind.PingRequest) return `ping ${nameOf(scene, member)} for me`;
   if (kind === Kind.SyncRequest && traits & Trait.Joins) return 'join';
+  if (traits & Trait.Reconnects) return 'tries to reconnect';
   if (shape.points === null && pips > 0) return `${shape.name} + ${pips} ${pips === 1 ? 'update' : 'updates'}`;
   if (shape.points !== Dart) return shape.name;
 

@@ -1,6 +1,7 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.Services.Labs.Frames;
@@ -29,6 +30,20 @@ public sealed class SubjectArrowTests
 
         Assert.NotEqual(0, SenderAt(run, seconds: 30));
         Assert.Equal(Member, run.Narrator.Subject.Member);
+    }
+
+    [Fact]
+    public void An_attempt_to_reconnect_to_a_dead_member_is_not_drawn_as_a_join()
+    {
+        var run = new LabRun(With(
+            new TimedCommand(At(20), new KillNode(Member)),
+            new TimedCommand(At(200), new RestartNode(Member, KeepDisk: false))));
+
+        run.RunWhile(At(201), static () => true);
+
+        var requests = run.Flights.Marks.Where(mark => mark.Kind == MessageKind.SyncRequest).ToList();
+        Assert.Contains(requests, mark => mark.To == Member && mark.Traits == FlightMark.Reconnects);
+        Assert.Equal([Member], requests.Where(mark => mark.Traits == FlightMark.Joins).Select(mark => mark.From));
     }
 
     private static Scenario With(params TimedCommand[] commands) =>
