@@ -34,6 +34,11 @@ internal static class WatchCommand
             + "forgotten. Default: those that it lists, and Consul's and Nomad's bootstrap_expect",
         1, PolledCluster.MaxMembers);
 
+    private static readonly Option<string[]> AllowedHosts = new("--allowed-hosts")
+    {
+        Description = "A host name by which Prometheus reaches --metrics, or *.example.org, or *; can be repeated",
+    };
+
     private static readonly Option<string?> Metrics = new("--metrics")
     {
         Description = "Serves metrics for Prometheus at /metrics: PORT on this machine only, or IP:PORT",
@@ -80,7 +85,7 @@ internal static class WatchCommand
             + "Redis cluster. Read-only: the cluster does not list GossipLab. Exit code 0: the cluster is healthy; "
             + "3: members are down or disagree, or that is unknown.")
         {
-            Address, Redis, Once, Expect, Json, Metrics, Networks, Label, Keys, User, PasswordFile, Tls,
+            Address, Redis, Once, Expect, Json, Metrics, AllowedHosts, Networks, Label, Keys, User, PasswordFile, Tls,
             CertificateFile,
         };
         command.SetAction(async (given, interrupt) =>
@@ -95,7 +100,9 @@ internal static class WatchCommand
                 : new WatchTextWriter(terminal.Out, TimeProvider.System);
             var poller = new ClusterPoller(query, TimeProvider.System, given.GetValue(Expect) ?? 0);
             await using var server = given.GetValue(Metrics) is { } metrics
-                ? await WatchMetrics.StartAsync(WatchMetrics.Parse(metrics), () => poller.Report) : null;
+                ? await WatchMetrics.StartAsync(
+                    WatchMetrics.Parse(metrics), given.GetValue(AllowedHosts) ?? [], () => poller.Report)
+                : null;
             return await RunAsync(poller, writer, addresses, given.GetValue(Once), interrupt);
         });
         return command;

@@ -1,5 +1,6 @@
 using System.Net;
 using GossipLab.Node.Api;
+using GossipLab.Node.Security;
 using GossipLab.Operations.RealClusters.Verdicts;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -11,7 +12,7 @@ namespace GossipLab.Cli;
 /// <summary>Serves the report of a watched cluster at /metrics, in the text format of Prometheus.</summary>
 internal static class WatchMetrics
 {
-    private const int MaxConnections = 32;
+    private const int MaxConnections = 256;
 
     /// <summary>Reads PORT, for the loopback interface, or IP:PORT.</summary>
     /// <exception cref="FormatException">The text is neither.</exception>
@@ -27,17 +28,19 @@ internal static class WatchMetrics
     }
 
     /// <summary>Starts the server. The caller disposes of it.</summary>
+    /// <param name="address">The address to listen on.</param>
+    /// <param name="hosts">Host names that requests may use besides IP addresses and the names of this machine.</param>
+    /// <param name="report">Returns the present report.</param>
     /// <exception cref="IOException">The port is in use.</exception>
-    public static async Task<WebApplication> StartAsync(IPEndPoint address, Func<WatchReport> report)
+    public static async Task<WebApplication> StartAsync(
+        IPEndPoint address, IEnumerable<string> hosts, Func<WatchReport> report)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
-        {
-            kestrel.Listen(address);
-            kestrel.Limits.MaxConcurrentConnections = MaxConnections;
-        });
+        builder.Services.AddConnectionGuard(MaxConnections, TimeProvider.System);
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(address));
         builder.Services.AddRoutingCore().AddSingleton<IHostLifetime, CommandLifetime>();
         var server = builder.Build();
+        server.Use(new CrossSiteGuard(hosts).HandleAsync);
         using var metrics = new MetricsApi(Of(report)); // It has no meter that a disposal would end.
         metrics.Map(server);
         try

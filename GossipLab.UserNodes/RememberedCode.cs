@@ -1,3 +1,4 @@
+using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.UserNodes;
@@ -24,9 +25,13 @@ public sealed class RememberedCode(INodeHost host, long maxBytes) : IUserCode, I
     /// <summary>Estimated memory of the turns, in bytes.</summary>
     public long Bytes { get; private set; }
 
+    /// <summary>Returns whether nobody waits for the run, so that its inputs are not repeated. Default never.</summary>
+    public Func<bool>? IsAbandoned { get; init; }
+
     /// <inheritdoc/>
     public UserNodeTurn Next(UserNodeTurn? previous, TurnInput input)
     {
+        YieldPoint.Pass();
         lock (_lock)
         {
             if (_turns.TryGetValue((previous, input), out var known))
@@ -130,6 +135,12 @@ public sealed class RememberedCode(INodeHost host, long maxBytes) : IUserCode, I
 
         foreach (var turn in earlier)
         {
+            YieldPoint.Pass();
+            if (IsAbandoned?.Invoke() == true)
+            {
+                return TurnOutput.Failed("The script was stopped because nobody watched it. Start the run again.");
+            }
+
             if (Give(process, turn.Previous, turn.Input) is not { } again)
             {
                 return null;

@@ -7,6 +7,7 @@ using GossipLab.Services.Files;
 using GossipLab.Services.Scheduling;
 using GossipLab.Services.Sweeps;
 using GossipLab.Teaching.Lessons;
+using GossipLab.Web.Features.Diagnose;
 using GossipLab.Web.Features.Lessons;
 using GossipLab.Web.Features.Models;
 using GossipLab.Web.Features.Presenter;
@@ -73,6 +74,7 @@ builder.Services.AddSingleton<SweepService>();
 builder.Services.AddSingleton<ExampleSweep>();
 builder.Services.AddSingleton<PauseSweep>();
 builder.Services.AddSingleton<TuningService>();
+builder.Services.AddSingleton<DiagnosisPlaces>();
 builder.Services.AddClasses();
 
 var app = builder.Build();
@@ -86,7 +88,8 @@ app.UseVisitors();
 
 app.MapStaticAssets();
 app.MapGet(AssetBundles.Route, AssetBundles.Get);
-app.MapGet(PageRoutes.Health, () => "ok");
+app.MapGet(PageRoutes.Health, (RunScheduler scheduler) => scheduler.IsStuck
+    ? Results.Text(UiText.Server.Stuck, statusCode: StatusCodes.Status503ServiceUnavailable) : Results.Text("ok"));
 app.MapSignIn(options.Teacher);
 app.MapHub<StageHub>(StageHub.Route);
 app.MapStudents();

@@ -55,7 +55,7 @@ internal static class TuneBenchmark
         var search = new TuningService(scheduler, TimeProvider.System)
             .Start(plan, draft.Configuration, owner, out error) ?? throw new UnreachableException(error);
         var job = scheduler.Find(search.Runner, owner)!; // It has just begun.
-        using var page = job.RegisterPage();
+        using var page = job.RegisterPage(new());
         await job.Ended;
         return search;
     }

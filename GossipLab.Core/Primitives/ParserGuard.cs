@@ -15,6 +15,7 @@ public static class ParserGuard
     /// <returns>
     /// The first line of the exception's message, after <see cref="Unexpected"/>; null if the parser succeeded.
     /// </returns>
+    /// <exception cref="OperationCanceledException">The parser was canceled.</exception>
     public static string? FindError(Action parse)
     {
         ArgumentNullException.ThrowIfNull(parse);
@@ -24,7 +25,7 @@ public static class ParserGuard
             return null;
         }
 #pragma warning disable CA1031 // The types that a library throws for malformed input are not part of its contract.
-        catch (Exception exception)
+        catch (Exception exception) when (exception is not OperationCanceledException)
 #pragma warning restore CA1031
         {
             return Unexpected + exception.Message.Split('\n')[0].TrimEnd('\r');

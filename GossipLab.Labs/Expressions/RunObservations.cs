@@ -32,6 +32,9 @@ public sealed class RunObservations(
     /// </summary>
     public Func<string, Instant?> ViolatedAt { get; init; } = static _ => null;
 
+    /// <summary>Number of entries of nodes and member tables that queries have read. It measures their cost.</summary>
+    public long EntriesRead { get; private set; }
+
     /// <summary>Number of running nodes that hold the newest value; 0 until a value is set.</summary>
     public int Informed => Cluster.Census.Informed;
 
@@ -50,13 +53,21 @@ public sealed class RunObservations(
     public long Rounds => Cluster.Now.Microseconds / Interval;
 
     /// <inheritdoc cref="MemberBeliefs.Disagreement(SimulatedCluster)"/>
-    public double Disagreement => MemberBeliefs.Disagreement(Cluster);
+    public double Disagreement
+    {
+        get
+        {
+            CountPairs();
+            return MemberBeliefs.Disagreement(Cluster);
+        }
+    }
 
     /// <summary>Share of pairs (running node, other node) with a false belief, 0 to 1.</summary>
     public double FalseBeliefs
     {
         get
         {
+            CountPairs();
             long pairs = 0;
             long wrong = 0;
             for (var observer = 0; observer < Cluster.NodeCount; observer++)
@@ -80,6 +91,7 @@ public sealed class RunObservations(
     {
         get
         {
+            CountPairs();
             var leaders = new HashSet<int>();
             for (var observer = 0; observer < Cluster.NodeCount; observer++)
             {
@@ -101,6 +113,7 @@ public sealed class RunObservations(
     /// <summary>Returns the number of running nodes that hold a value, of any generation.</summary>
     public int Holders(double value)
     {
+        EntriesRead += Cluster.NodeCount;
         var holders = 0;
         for (var index = 0; index < Cluster.NodeCount; index++)
         {
@@ -189,6 +202,8 @@ public sealed class RunObservations(
     public NodeId Node(ExpressionValue number) => number.Number >= 0 && number.Number < Cluster.NodeCount
         ? new NodeId((int)number.Number)
         : throw new ExpressionException($"there is no n{number.Number}: nodes are n0 to n{Cluster.NodeCount - 1}");
+
+    private void CountPairs() => EntriesRead += (long)Cluster.NodeCount * Cluster.NodeCount;
 
     private (Instant Since, Instant At) SpreadTo(double share)
     {

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using GossipLab.Simulation.Engine;
 
 namespace GossipLab.Labs.Expressions;
 
@@ -20,6 +21,7 @@ internal sealed class WatchedCondition(Expression condition, Evaluator evaluator
     /// <summary>Returns whether the condition holds now. One that cannot be evaluated yet counts as false.</summary>
     public bool Holds()
     {
+        YieldPoint.Pass(); // A condition about all pairs of nodes takes longer than 256 events.
         try
         {
             if (_last is null || HasChanged())

@@ -33,6 +33,7 @@ public sealed class Lab : IClusterSession, IAsyncDisposable
         Id = id;
         WatchId = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)), 0, WatchIdBytes);
         IsShared = start.Repeats;
+        Owner = start.Owner;
         _loop = new LabLoop(scene, start, host);
         _pump = new LabPump(_loop.Tick, () => _loop.IsActive, host.Rate, host.Time, host.Logger);
     }
@@ -72,7 +73,7 @@ public sealed class Lab : IClusterSession, IAsyncDisposable
     public int ViewerCount => _loop.Viewers.Count;
 
     /// <summary>The visitor who opened the lab; null where it belongs to no visitor.</summary>
-    public VisitorId? Owner { get; init; }
+    public VisitorId? Owner { get; }
 
     /// <summary>Whether the lab stays open while nobody watches it, until the one who opened it closes it.</summary>
     public bool IsKept { get; init; }

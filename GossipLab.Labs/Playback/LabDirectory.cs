@@ -152,7 +152,7 @@ public sealed class LabDirectory : IAsyncDisposable
 
         try
         {
-            var lab = new Lab(id, scene, start, _host) { Owner = owner, IsKept = isKept };
+            var lab = new Lab(id, scene, start with { Owner = owner }, _host) { IsKept = isKept };
             var first = _labs.GetOrAdd(id, lab);
             if (first != lab)
             {

@@ -97,6 +97,9 @@ public sealed record LabHost(LabLimits Limits, TimeProvider Time, ILogger Logger
 
     /// <summary>The memory that all labs share.</summary>
     public LabMemory Memory { get; } = new(Limits);
+
+    /// <summary>Shares the processors among the labs that cannot keep up with their speed.</summary>
+    public BusyLabs Busy { get; } = new(Time, Environment.ProcessorCount);
 }
 
 /// <summary>A limit of the server was reached. The message is shown to the visitor.</summary>

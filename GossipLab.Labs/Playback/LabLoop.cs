@@ -1,7 +1,9 @@
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback.Frames;
 using GossipLab.Labs.Playback.Narration;
+using GossipLab.Labs.Visitors;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.UserNodes.Scripts;
 
 namespace GossipLab.Labs.Playback;
 
@@ -17,7 +19,11 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     // A stage that is scrolled out of view, or whose connection is blocked, never reports a first picture.
     private static readonly TimeSpan MaxWaitForStage = TimeSpan.FromSeconds(8);
 
+    // A reload or a short loss of the connection takes less.
+    private static readonly TimeSpan MaxAbsence = TimeSpan.FromSeconds(2);
+
     private readonly LabHost _host;
+    private readonly VisitorId? _owner;
     private readonly long _bornAt;
     private readonly bool _repeats;
     private readonly LabScript _script;
@@ -30,16 +36,19 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     private TimeSpan _viewedAt;
     private TimeSpan _seenAt;
     private TimeSpan _movedAt;
+    private TimeSpan _restsUntil;
     private TimeSpan? _visibleSince;
     private string? _memoryError;
     private bool _isDirty = true;
+    private bool _isBusy;
 
     public LabLoop(Scene scene, LabStart start, LabHost host)
     {
         _host = host;
         _bornAt = host.Time.GetTimestamp();
         _repeats = start.Repeats;
-        _script = new LabScript(host.Scripts);
+        _owner = start.Owner;
+        _script = new LabScript(host.Scripts, new ScriptOwner(_owner?.Text ?? "", () => HasOwnerLeft));
         Viewers = new FrameViewers(host.Limits.MaxViewers);
         var scenario = _script.Start(scene.Scenario);
         var run = new LabRun(scenario, start.Saved is null ? null : start.Saved.Played with { Node = scenario.Node });
@@ -77,6 +86,11 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     private TimeSpan Wall => _host.Time.GetElapsedTime(_bornAt);
 
     private bool IsWatched => Viewers.Count > 0 || Subscribers.IsAnyConnected;
+
+    private bool HasOwnerLeft => _owner is not null && Unwatched > MaxAbsence;
+
+    // Only a lab that cannot keep up rests: for the other labs of its visitor, and while that visitor is away.
+    private bool IsResting => _isBusy && (Wall < _restsUntil || HasOwnerLeft);
 
     private WorkBudget RequestBudget => WorkBudget.Of(_host.Limits.RequestBudget);
 
@@ -118,6 +132,11 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
 
         LimitWaitForStage();
         var isParked = IsParked;
+        if (IsResting && !isParked && IsActive && (!_isDirty || Player.IsReplaying))
+        {
+            return;
+        }
+
         var wasActive = IsActive;
         var wasMoving = Player.IsMoving;
         var span = Advance(wall, isParked);
@@ -210,7 +229,16 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         }
 
         Player.Caption = _captionWriter.StateAt(Player.Run.Narrator, Wall);
-        return _queue.Advance(wall, WorkBudget.Of(_host.Rate.Budget));
+        var began = Wall;
+        var budget = WorkBudget.Of(_host.Rate.Budget);
+        var span = _queue.Advance(wall, budget);
+        _isBusy = budget.IsUsedUp;
+        if (_isBusy && _owner is { } owner)
+        {
+            _restsUntil = Wall + _host.Busy.FindRest(this, owner, Wall - began);
+        }
+
+        return span;
     }
 
     // A parked lab needs no history; evicted checkpoints are recomputed when they are needed.

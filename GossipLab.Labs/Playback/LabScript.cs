@@ -7,7 +7,8 @@ namespace GossipLab.Labs.Playback;
 
 /// <summary>Runs the script of a lab's present run, if its scenario has one.</summary>
 /// <param name="sandbox">Runs scripts; null if the server runs none.</param>
-internal sealed class LabScript(ScriptSandbox? sandbox) : IDisposable
+/// <param name="owner">The visitor for whom it runs.</param>
+internal sealed class LabScript(ScriptSandbox? sandbox, ScriptOwner owner) : IDisposable
 {
     private RememberedCode? _code;
 
@@ -23,7 +24,7 @@ internal sealed class LabScript(ScriptSandbox? sandbox) : IDisposable
             return scenario;
         }
 
-        _code = sandbox.Open(script);
+        _code = sandbox.Open(script, owner);
         return UserNodeProtocol.Attach(scenario, setup, _code);
     }
 

@@ -1,3 +1,5 @@
+using GossipLab.Labs.Visitors;
+
 namespace GossipLab.Labs.Playback;
 
 /// <summary>How a lab begins to show its first <see cref="Scene"/>.</summary>
@@ -23,4 +25,7 @@ public sealed record LabStart
 
     /// <summary>Whether the scene starts again at its end, for visitors who can only watch it.</summary>
     public bool Repeats { get; init; }
+
+    /// <summary>The visitor who opens the lab; null where it belongs to no visitor.</summary>
+    internal VisitorId? Owner { get; init; }
 }

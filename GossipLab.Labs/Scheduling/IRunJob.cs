@@ -17,8 +17,13 @@ public interface IRunJob
     /// <summary>Whether the job has not ended yet.</summary>
     bool IsRunning { get; }
 
-    /// <summary>The exception of the run that ended the job; null if no run failed.</summary>
+    /// <summary>
+    /// The exception of the run that ended the job, or a <see cref="RunLimitException"/>; null if there was none.
+    /// </summary>
     Exception? Failure { get; }
+
+    /// <summary>Total time of the turns that the job has had.</summary>
+    TimeSpan UsedTime { get; }
 
     /// <summary>The position of the job in the queue; 0 while its runs are being measured.</summary>
     int Position { get; }
@@ -29,8 +34,9 @@ public interface IRunJob
     /// <summary>
     /// Registers a page that shows the results. Jobs with an open page have priority over jobs without one.
     /// </summary>
+    /// <param name="visitor">The visitor on the page. The page counts only while their browser is connected.</param>
     /// <returns>An object to dispose when the page is closed.</returns>
-    IDisposable RegisterPage();
+    IDisposable RegisterPage(Visitor visitor);
 
     /// <summary>Cancels the job. Its source keeps the results so far.</summary>
     void Cancel();

@@ -5,6 +5,9 @@ namespace GossipLab.Labs.Scheduling;
 /// <summary>Measures runs apart from the labs. The host decides when, and on which threads.</summary>
 public interface IRunScheduler
 {
+    /// <summary>Maximum processor time of something that a visitor waits for.</summary>
+    TimeSpan MaxAnswerTime { get; }
+
     /// <summary>Submits runs for which a visitor waits.</summary>
     /// <param name="owner">The visitor who waits.</param>
     /// <param name="source">The source of the runs, which several visitors can share.</param>

@@ -10,7 +10,7 @@ namespace GossipLab.Labs.Scheduling;
 /// <param name="scheduler">The scheduler that runs the jobs.</param>
 /// <param name="visitor">The visitor on the page.</param>
 /// <param name="time">The clock for the time between two refreshes.</param>
-public sealed class JobWatch(IRunScheduler scheduler, VisitorId visitor, TimeProvider time) : IDisposable
+public sealed class JobWatch(IRunScheduler scheduler, Visitor visitor, TimeProvider time) : IDisposable
 {
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromMilliseconds(400);
 
@@ -35,7 +35,7 @@ public sealed class JobWatch(IRunScheduler scheduler, VisitorId visitor, TimePro
         Dispose();
         if (!source.IsComplete)
         {
-            scheduler.SubmitAnswer(visitor, source);
+            scheduler.SubmitAnswer(visitor.Id, source);
         }
 
         Watch(source, look);
@@ -70,10 +70,10 @@ public sealed class JobWatch(IRunScheduler scheduler, VisitorId visitor, TimePro
         try
         {
             // After one visitor cancels a job, the job of another visitor for the same source may continue.
-            while (scheduler.Find(source, visitor) is { } job)
+            while (scheduler.Find(source, visitor.Id) is { } job)
             {
                 Job = job;
-                using var attendance = job.RegisterPage();
+                using var attendance = job.RegisterPage(visitor);
                 while (job.IsRunning)
                 {
                     await Task.WhenAny(job.Ended, Task.Delay(RefreshInterval, time, left));

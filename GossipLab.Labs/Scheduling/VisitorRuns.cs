@@ -1,9 +1,13 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.ExceptionServices;
 using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Labs.Scheduling;
 
-/// <summary>Measures runs for which the visitor of this circuit waits.</summary>
+/// <summary>
+/// Measures runs for which the visitor of this circuit waits. All work has this visitor as its owner, a token that ends
+/// it, and the budget of the scheduler. It pauses while the visitor's browser is disconnected.
+/// </summary>
 /// <param name="scheduler">The scheduler of the server.</param>
 /// <param name="visitor">The visitor.</param>
 /// <param name="time">The clock for turns.</param>
@@ -11,42 +15,43 @@ public sealed class VisitorRuns(IRunScheduler scheduler, Visitor visitor, TimePr
 {
     private static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>Raised when work was stopped because it had used up its budget, with the message to show.</summary>
+    public event Action<string>? Stopped;
+
+    /// <summary>The visitor who waits.</summary>
+    public VisitorId Owner => visitor.Id;
+
     /// <summary>Computes a result on a thread of the scheduler.</summary>
     /// <param name="compute">
-    /// Computes the result. When its argument returns true, the result is not needed, and any value can be returned.
+    /// Computes the result. When its argument returns true, the result is not needed, and any value can be returned. A
+    /// simulation needs no such check: it is ended by an exception.
     /// </param>
-    /// <param name="cancel">Cancels the work.</param>
-    /// <exception cref="OperationCanceledException">The work was canceled.</exception>
-    public async Task<T> AnswerAsync<T>(Func<Func<bool>, T> compute, CancellationToken cancel = default)
+    /// <param name="cancel">Cancels the work; at the latest when the page is closed.</param>
+    /// <exception cref="OperationCanceledException">The work was canceled, or has used up its budget.</exception>
+    public async Task<T> AnswerAsync<T>(Func<Func<bool>, T> compute, CancellationToken cancel)
     {
-        cancel.ThrowIfCancellationRequested();
-        var answer = new RunSeries<Tuple<T>, T>(
-            1, (_, isCancelled) => Tuple.Create(compute(isCancelled)), static results => results[0].Item1);
-        var job = scheduler.SubmitAnswer(visitor.Id, answer);
-        job.KeepsRunning = true; // The caller waits for the result or cancels.
-        await using var cancellation = cancel.Register(job.Cancel);
-        await job.Ended;
-        if (job.Failure is { } failure)
-        {
-            ExceptionDispatchInfo.Throw(failure);
-        }
-
-        return answer.IsComplete ? answer.Summary! : throw new OperationCanceledException(cancel); // Has one result.
+        var (result, _) = await MeasureAsync(compute, cancel);
+        return result;
     }
 
-    /// <summary>
-    /// Plays a run that can be interrupted. It is played in turns of 200 ms, so that others have turns in between.
-    /// </summary>
+    /// <summary>Plays a run that can be interrupted, and shows its progress every 200 ms.</summary>
     /// <param name="play">
     /// Continues the run while its argument returns true. Returns whether the run has reached its end.
     /// </param>
     /// <param name="turnEnded">Called after each turn but the last one, to show the progress.</param>
-    /// <param name="cancel">Cancels the work.</param>
-    /// <exception cref="OperationCanceledException">The work was canceled.</exception>
-    public async Task PlayAsync(Func<Func<bool>, bool> play, Action turnEnded, CancellationToken cancel = default)
+    /// <param name="cancel">Cancels the work; at the latest when the page is closed.</param>
+    /// <exception cref="OperationCanceledException">The work was canceled, or has used up its budget.</exception>
+    public async Task PlayAsync(Func<Func<bool>, bool> play, Action turnEnded, CancellationToken cancel)
     {
-        while (!await AnswerAsync(PlayTurn, cancel))
+        var used = TimeSpan.Zero;
+        while (await MeasureAsync(PlayTurn, cancel) is (false, var took))
         {
+            used += took;
+            if (used > scheduler.MaxAnswerTime)
+            {
+                Fail(RunLimitException.OfTime(scheduler.MaxAnswerTime));
+            }
+
             turnEnded();
         }
 
@@ -71,5 +76,45 @@ public sealed class VisitorRuns(IRunScheduler scheduler, Visitor visitor, TimePr
     }
 
     /// <summary>Creates a watch for one job after another, to be disposed when the page is closed.</summary>
-    public JobWatch CreateWatch() => new(scheduler, visitor.Id, time);
+    public JobWatch CreateWatch() => new(scheduler, visitor, time);
+
+    private async Task<(T Result, TimeSpan Took)> MeasureAsync<T>(Func<Func<bool>, T> compute, CancellationToken cancel)
+    {
+        await WaitForBrowserAsync(cancel);
+        var answer = new RunSeries<Tuple<T>, T>(
+            1, (_, isCancelled) => Tuple.Create(compute(isCancelled)), static results => results[0].Item1);
+        var job = scheduler.SubmitAnswer(visitor.Id, answer);
+        using var page = job.RegisterPage(visitor);
+        await using var cancellation = cancel.Register(job.Cancel);
+        await job.Ended;
+        if (job.Failure is { } failure)
+        {
+            Fail(failure);
+        }
+
+        return answer.IsComplete
+            ? (answer.Summary!, job.UsedTime) // It has one result.
+            : throw new OperationCanceledException(cancel);
+    }
+
+    // The scheduler pauses a long job. A series of short ones would go on.
+    private async Task WaitForBrowserAsync(CancellationToken cancel)
+    {
+        cancel.ThrowIfCancellationRequested();
+        while (!visitor.IsConnected)
+        {
+            await Task.Delay(Turn, time, cancel);
+        }
+    }
+
+    [DoesNotReturn]
+    private void Fail(Exception failure)
+    {
+        if (failure is RunLimitException)
+        {
+            Stopped?.Invoke(failure.Message);
+        }
+
+        ExceptionDispatchInfo.Throw(failure);
+    }
 }

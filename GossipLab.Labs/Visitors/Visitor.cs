@@ -1,4 +1,3 @@
-using System.Net;
 using System.Security.Claims;
 using System.Security.Cryptography;
 
@@ -23,6 +22,9 @@ public sealed class Visitor
 
     /// <summary>Identifies the visitor; the same for all pages and hubs of one browser.</summary>
     public VisitorId Id => IsTeacher ? _id with { Address = null } : _id;
+
+    /// <summary>The address of the visitor's connection, also for a teacher; null if unknown.</summary>
+    public string? Address => _id.Address;
 
     /// <summary>
     /// Whether the visitor has all permissions: use real nodes, and exceed the limits per visitor. True for everyone on
@@ -99,19 +101,6 @@ public readonly record struct VisitorId(string Text)
     /// no such limit applies, as for teachers. It is not part of the identity: a visitor can change networks.
     /// </summary>
     public string? Address { get; init; }
-
-    /// <summary>
-    /// Returns the address under which limits count a connection. A machine with IPv6 can choose the last 64 bits of
-    /// its address, so they are left out.
-    /// </summary>
-    /// <param name="remote">The address of the other end; null if it has none, as with a Unix socket.</param>
-    public static string AddressOf(IPAddress? remote) => remote?.GetAddressBytes() switch
-    {
-        null => "unknown",
-        { Length: 4 } => $"{remote}",
-        _ when remote.IsIPv4MappedToIPv6 => $"{remote.MapToIPv4()}",
-        var bytes => $"{new IPAddress([.. bytes[..8], .. new byte[8]])}/64",
-    };
 
     /// <summary>Returns whether this visitor and another one count toward the limits of the same address.</summary>
     public bool SharesAddressWith(VisitorId? other) => Address is not null && Address == other?.Address;

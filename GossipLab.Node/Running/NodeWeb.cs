@@ -1,7 +1,8 @@
 using GossipLab.Core.Wire;
 using GossipLab.Node.Api;
-using GossipLab.Node.Settings;
 using GossipLab.Node.Json;
+using GossipLab.Node.Security;
+using GossipLab.Node.Settings;
 using OpenTelemetry.Metrics;
 
 namespace GossipLab.Node.Running;
@@ -12,7 +13,7 @@ namespace GossipLab.Node.Running;
 /// </summary>
 internal static class NodeWeb
 {
-    /// <summary>Maximum number of open connections; further connections are closed immediately.</summary>
+    /// <summary>Maximum number of open connections, see <see cref="ConnectionGuard"/>.</summary>
     public const int MaxConnections = 12_288;
 
     private const string OpenTelemetryEndpoint = "OTEL_EXPORTER_OTLP_ENDPOINT";
@@ -25,6 +26,7 @@ internal static class NodeWeb
         // The empty builder does not watch files: more than 100 nodes would use up the file watchers of the system.
         var builder = WebApplication.CreateEmptyBuilder(
             new WebApplicationOptions { ApplicationName = "GossipLab.Node" });
+        builder.Services.AddConnectionGuard(MaxConnections, TimeProvider.System);
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
         {
             if (options.UsesTls)
@@ -41,7 +43,6 @@ internal static class NodeWeb
             });
             kestrel.AddServerHeader = false;
             kestrel.Limits.MaxRequestBodySize = WireCodec.MaxBytes;
-            kestrel.Limits.MaxConcurrentConnections = MaxConnections;
             kestrel.Limits.RequestHeadersTimeout = MaxForHeaders;
         });
         if (options.UsesTls)

@@ -29,17 +29,17 @@ public sealed class CrossSiteGuard
     /// <param name="settings">Settings that determine the host names of the node.</param>
     /// <param name="messagePath">Path to which other nodes send messages.</param>
     public CrossSiteGuard(NodeSettings settings, string messagePath)
+        : this(settings.Join.Append(settings.HostOptions.Address).Select(one => new HostString(one).Host)
+            .Concat(settings.AllowedHosts))
     {
         // If messages are signed, nodes may use any host name for each other.
         _signedPath = settings.Secret is null ? null : messagePath;
-        _hosts =
-        [
-            .. new[] { "localhost", "*.localhost", Dns.GetHostName() }
-                .Concat(settings.Join.Append(settings.HostOptions.Address).Select(one => new HostString(one).Host))
-                .Concat(settings.AllowedHosts)
-                .Select(name => new StringSegment(name)),
-        ];
     }
+
+    /// <summary>Creates the guard for a server that is no node.</summary>
+    /// <param name="hosts">Its host names besides those of this machine; * stands for any part.</param>
+    public CrossSiteGuard(IEnumerable<string> hosts) =>
+        _hosts = [.. hosts, "localhost", "*.localhost", Dns.GetHostName()];
 
     /// <summary>
     /// Returns whether a request that changes something comes from a browser without naming its page, as for a link or

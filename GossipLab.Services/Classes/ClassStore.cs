@@ -1,13 +1,17 @@
 using GossipLab.Labs.Clusters;
 using GossipLab.Teaching.Classes;
+using Microsoft.Extensions.Logging;
 
 namespace GossipLab.Services.Classes;
 
 /// <summary>The classes of a server on disk: one file each, which only the user of the server can read.</summary>
 /// <param name="folder">The folder of the files. It is created with the first one.</param>
-public sealed class ClassStore(string folder) : IClassStore
+/// <param name="logger">Receives the paths and the errors of the system, which no projector should show.</param>
+public sealed partial class ClassStore(string folder, ILogger<ClassStore> logger) : IClassStore
 {
-    private const string Ending = ".json";
+    private const string Journal = ".jsonl", Draft = ".draft", Damaged = ".damaged";
+
+    private volatile bool _hasFailed;
 
     /// <summary>Reads all files. Deletes what is left of interrupted writes.</summary>
     public IReadOnlyList<StoredClass> ReadAll()
@@ -17,11 +21,12 @@ public sealed class ClassStore(string folder) : IClassStore
         {
             _ = FindError(() =>
             {
-                if (Path.GetExtension(path) == Ending)
+                var code = Path.GetFileNameWithoutExtension(path);
+                if (Path.GetExtension(path) == Journal)
                 {
-                    classes.Add(new StoredClass(Path.GetFileNameWithoutExtension(path), File.ReadAllBytes(path)));
+                    classes.Add(new StoredClass(code, File.ReadAllBytes(path), File.GetLastWriteTimeUtc(path)));
                 }
-                else
+                else if (Path.GetExtension(path) != Damaged || !File.Exists(PathOf(code, Journal)))
                 {
                     File.Delete(path);
                 }
@@ -32,33 +37,89 @@ public sealed class ClassStore(string folder) : IClassStore
     }
 
     /// <inheritdoc/>
-    public Task<Refusal?> WriteAsync(string code, byte[] content) => Task.Run(() => Write(code, content));
+    public Task<Refusal?> WriteAsync(string code, byte[] content) => StoreAsync(() => Write(code, content));
+
+    /// <inheritdoc/>
+    public Task<Refusal?> AppendAsync(string code, long length, byte[] content) => StoreAsync(() =>
+    {
+        using var file = new FileStream(PathOf(code, Journal), FileMode.Open, FileAccess.Write, FileShare.Read, 0);
+        if (file.Length < length)
+        {
+            throw new IOException("Another program has shortened the file.");
+        }
+
+        if (file.Length > length)
+        {
+            file.SetLength(length);
+        }
+
+        file.Position = length;
+        file.Write(content);
+        file.Flush(flushToDisk: true);
+    });
+
+    /// <inheritdoc/>
+    public void KeepDamaged(string code)
+    {
+        var copy = PathOf(code, Damaged);
+        var error = FindError(() => File.Copy(PathOf(code, Journal), copy, overwrite: true));
+        LogDamaged(logger, error is null ? copy : PathOf(code, Journal));
+    }
 
     /// <inheritdoc/>
     public void Delete(string code) => _ = FindError(() =>
     {
-        File.Delete(PathOf(code));
-        File.Delete(DraftOf(code));
+        File.Delete(PathOf(code, Journal));
+        File.Delete(PathOf(code, Damaged));
+        File.Delete(PathOf(code, Draft));
+    });
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The file of a class is cut or damaged. What can be read of it "
+        + "is used. It is kept as {Path} until the class is deleted")]
+    private static partial void LogDamaged(ILogger logger, string path);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "A class cannot be stored in {Folder}: {Reason} Free space there, "
+        + "or allow the server to write there. The server tries again every 2 seconds")]
+    private static partial void LogNotStored(ILogger logger, string folder, string reason);
+
+    private Task<Refusal?> StoreAsync(Action write) => Task.Run(() =>
+    {
+        var error = FindError(write);
+        if (error is not null && !_hasFailed)
+        {
+            LogNotStored(logger, folder, error.Text);
+        }
+
+        _hasFailed = error is not null;
+        return error;
     });
 
     // Replaces the file of a class in one step, after its content has reached the disk.
-    private Refusal? Write(string code, byte[] content) => FindError(() =>
+    private void Write(string code, byte[] content)
     {
-        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
+        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write, BufferSize = 0 };
         if (!OperatingSystem.IsWindows())
         {
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         }
 
         Directory.CreateDirectory(folder);
-        using (var file = new FileStream(DraftOf(code), options))
+        var draft = PathOf(code, Draft);
+        try
         {
-            file.Write(content);
-            file.Flush(flushToDisk: true);
-        }
+            using (var file = new FileStream(draft, options))
+            {
+                file.Write(content);
+                file.Flush(flushToDisk: true);
+            }
 
-        File.Move(DraftOf(code), PathOf(code), overwrite: true);
-    });
+            File.Move(draft, PathOf(code, Journal), overwrite: true);
+        }
+        finally
+        {
+            File.Delete(draft); // Half a file would take the last space of a full disk.
+        }
+    }
 
     private static Refusal? FindError(Action useDisk)
     {
@@ -73,7 +134,5 @@ public sealed class ClassStore(string folder) : IClassStore
         }
     }
 
-    private string PathOf(string code) => Path.Combine(folder, code + Ending);
-
-    private string DraftOf(string code) => Path.Combine(folder, code + ".draft");
+    private string PathOf(string code, string ending) => Path.Combine(folder, code + ending);
 }

@@ -6,13 +6,17 @@ namespace GossipLab.Services.Scheduling;
 
 /// <summary>
 /// A visitor's request to measure a set of runs. It ends when its source is complete, when it is canceled, or <see
-/// cref="RunLimits.StopAfter"/> after its last page was closed.
+/// cref="RunLimits.StopAfter"/> after its last page was closed. It gets no turns while its visitor is away.
 /// </summary>
 #pragma warning disable CA1001 // A token source without a timer or a wait handle needs no disposal.
 public sealed class RunJob : IRunJob
 #pragma warning restore CA1001
 {
+    // A reload or a short loss of the connection takes less.
+    private static readonly TimeSpan MaxAbsence = TimeSpan.FromSeconds(2);
+
     private readonly RunScheduler _scheduler;
+    private readonly TimeProvider _time;
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ITimer _stopTimer;
     private readonly TimeSpan _stopAfter;
@@ -20,13 +24,17 @@ public sealed class RunJob : IRunJob
 
     // Pages are opened and closed on different threads.
     private readonly Lock _turn = new();
-    private volatile int _pages;
+    private volatile Attendance[] _pages = [];
     private bool _keepsRunning;
+    private long _attendedAt;
+    private bool _isAbsent;
 
     internal RunJob(
         RunScheduler scheduler, VisitorId owner, IRunSource source, TimeProvider time, TimeSpan stopAfter)
     {
         _scheduler = scheduler;
+        _time = time;
+        _attendedAt = time.GetTimestamp();
         Owner = owner;
         Source = source;
         _stopAfter = stopAfter;
@@ -52,6 +60,9 @@ public sealed class RunJob : IRunJob
     public Exception? Failure { get; private set; }
 
     /// <inheritdoc/>
+    public TimeSpan UsedTime { get; internal set; }
+
+    /// <inheritdoc/>
     public int Position => _scheduler.PositionOf(this);
 
     /// <inheritdoc/>
@@ -69,7 +80,17 @@ public sealed class RunJob : IRunJob
     }
 
     /// <summary>Whether a page that shows the results is open. True for answers.</summary>
-    internal bool HasPage => IsAnswer || _pages > 0;
+    internal bool HasPage => IsAnswer || _pages.Length > 0;
+
+    /// <summary>Whether the limits for anonymous visitors do not apply to its owner.</summary>
+    internal bool IsOfTeacher => Owner.Address is null;
+
+    /// <summary>Whether somebody waits for the results now. A teacher's sweep goes on until it is stopped.</summary>
+    internal bool IsAttended => _keepsRunning || (IsOfTeacher && !IsAnswer)
+        || Array.Exists(_pages, static page => page.Visitor.IsConnected);
+
+    /// <summary>Whether the job may have turns.</summary>
+    internal bool IsWanted => !IsStopping && !_isAbsent;
 
     /// <summary>Whether the runs of the job should stop. The job ends after its last run has stopped.</summary>
     internal bool IsStopping => _stopping.IsCancellationRequested;
@@ -77,11 +98,8 @@ public sealed class RunJob : IRunJob
     /// <summary>Canceled when the runs of the job should stop.</summary>
     internal CancellationToken Stopping => _stopping.Token;
 
-    /// <summary>Number of runs of the job that are being measured; updated by the queue.</summary>
+    /// <summary>Number of runs of the job that have a turn; updated by the queue.</summary>
     internal int Measuring { get; set; }
-
-    /// <summary>Total time that threads worked on the job; updated by the queue.</summary>
-    internal TimeSpan UsedTime { get; set; }
 
     /// <summary>
     /// The number of completed runs on the server when the source had no open run. The scheduler queries the source
@@ -90,15 +108,16 @@ public sealed class RunJob : IRunJob
     internal long EmptySince { get; set; } = RunScheduler.Never;
 
     /// <inheritdoc/>
-    public IDisposable RegisterPage()
+    public IDisposable RegisterPage(Visitor visitor)
     {
+        var page = new Attendance(this, visitor);
         lock (_turn)
         {
-            _pages++;
+            _pages = [.. _pages, page];
             UpdateStopTimer();
         }
 
-        return new Attendance(this);
+        return page;
     }
 
     /// <inheritdoc/>
@@ -114,29 +133,40 @@ public sealed class RunJob : IRunJob
         _stopping.CancelAsync().Observe(); // The scheduler may hold its lock.
     }
 
+    /// <summary>Notes whether somebody waits for the results of its source. The scheduler holds its lock.</summary>
+    internal void NoteAttendance(bool isAttended)
+    {
+        if (isAttended)
+        {
+            _attendedAt = _time.GetTimestamp();
+        }
+
+        _isAbsent = _time.GetElapsedTime(_attendedAt) > MaxAbsence;
+    }
+
     internal void End()
     {
         _stopTimer.Dispose();
         _ended.TrySetResult();
     }
 
-    private void Leave()
+    private void Leave(Attendance page)
     {
         lock (_turn)
         {
-            _pages--;
+            _pages = [.. _pages.Where(other => other != page)];
             UpdateStopTimer();
         }
     }
 
     private void UpdateStopTimer() => _stopTimer.Change(
-        _pages > 0 || _keepsRunning ? Timeout.InfiniteTimeSpan : _stopAfter, Timeout.InfiniteTimeSpan);
+        _pages.Length > 0 || _keepsRunning ? Timeout.InfiniteTimeSpan : _stopAfter, Timeout.InfiniteTimeSpan);
 
     private void StopWithoutPage()
     {
         lock (_turn)
         {
-            if (_pages > 0 || _keepsRunning)
+            if (_pages.Length > 0 || _keepsRunning)
             {
                 return; // A page was opened while the timer fired.
             }
@@ -145,10 +175,12 @@ public sealed class RunJob : IRunJob
         Cancel();
     }
 
-    private sealed class Attendance(RunJob job) : IDisposable
+    private sealed class Attendance(RunJob job, Visitor visitor) : IDisposable
     {
         private RunJob? _job = job;
 
-        public void Dispose() => Interlocked.Exchange(ref _job, null)?.Leave();
+        public Visitor Visitor => visitor;
+
+        public void Dispose() => Interlocked.Exchange(ref _job, null)?.Leave(this);
     }
 }

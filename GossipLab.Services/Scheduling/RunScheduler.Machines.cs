@@ -103,7 +103,7 @@ public sealed partial class RunScheduler
             job.Stop(failure);
         }
 
-        End(job, _time.GetElapsedTime(began), isMeasured ? null : endedRuns);
+        EndRun(job, _time.GetElapsedTime(began), isMeasured ? null : endedRuns);
     }
 
     // A run that is away for long can be measured again by somebody who has nothing else to do.
@@ -118,7 +118,7 @@ public sealed partial class RunScheduler
 
     private void Wake()
     {
-        Monitor.PulseAll(_turn);
+        Dispatch();
         _woken?.TrySetResult();
         _woken = null;
     }

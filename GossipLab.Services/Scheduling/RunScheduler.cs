@@ -1,32 +1,42 @@
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
+using GossipLab.Simulation.Engine;
 
 namespace GossipLab.Services.Scheduling;
 
 /// <summary>
-/// Measures runs for all visitors of the server on a fixed number of threads. The next run is selected after each
-/// completed run, so no visitor waits for the whole job of another one (<see cref="RunQueue"/>). Answers, for which a
-/// visitor waits, interrupt the runs of sweeps and searches. The order does not affect the results, because each run is
-/// determined by its scenario. Other machines can help with sweeps and searches, see <see cref="UseAsync"/>.
+/// Measures runs for all visitors of the server on a fixed number of processors, in turns of 20 ms. A turn ends at a
+/// <see cref="YieldPoint"/>, where a run is also ended if its job was canceled or has used up its budget. The
+/// <see cref="RunQueue"/> selects the next job; answers, for which a visitor waits, come before sweeps and searches. The
+/// order does not affect the results, because each run is determined by its scenario. Other machines can help with
+/// sweeps and searches, see <see cref="UseAsync"/>.
 /// </summary>
 public sealed partial class RunScheduler : IRunScheduler, IDisposable
 {
     /// <summary>The <see cref="RunJob.EmptySince"/> of a job whose source may have an open run.</summary>
     internal const long Never = -1;
 
+    // A run that has allocated less is never stopped for lack of memory.
+    private const long LargeRunBytes = 64L << 20;
+
     private static readonly TimeSpan MaxStop = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan WatchEvery = TimeSpan.FromMilliseconds(50);
+
+    // Longer than a script may take for one message, with its wait for a process.
+    private static readonly TimeSpan StuckAfter = TimeSpan.FromMinutes(2);
 
     private readonly RunLimits _limits;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly RunQueue _answers = new(shortJob: TimeSpan.FromMilliseconds(200));
     private readonly RunQueue _sweeps = new(shortJob: TimeSpan.FromSeconds(5));
-    private readonly List<Thread> _threads = [];
-
-    // Threads wait on this object for open runs. System.Threading.Lock does not support waiting.
-    private readonly object _turn = new();
+    private readonly RunThreads _threads;
+    private readonly ITimer _watch;
+    private readonly Lock _turn = new();
     private long _endedRuns;
-    private volatile bool _hasOpenAnswers; // False if no answer can begin now. Read without the lock during runs.
+    private volatile bool _isAnswerWaiting; // For a processor that a sweep has. Read without the lock during runs.
+    private bool _isWatching;
     private bool _isStopped;
 
     /// <summary>Creates a scheduler. Its threads start with the first job.</summary>
@@ -41,6 +51,23 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
         _time = time;
         _logger = logger;
         _own = new Machine(Environment.MachineName, limits.Threads, time);
+        _threads = new RunThreads(limits, Work);
+        _watch = time.CreateTimer(_ => Watch(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+    }
+
+    /// <inheritdoc/>
+    public TimeSpan MaxAnswerTime => _limits.MaxAnswerTime;
+
+    /// <summary>Whether a run has not reached a yield point for 2 minutes. Only a restart can end it.</summary>
+    public bool IsStuck
+    {
+        get
+        {
+            lock (_turn)
+            {
+                return _threads.All.Any(thread => thread.HasTurn && TimeOfTurn(thread) > StuckAfter);
+            }
+        }
     }
 
     /// <summary>The unfinished jobs: answers, then sweeps and searches, each in the order of their start.</summary>
@@ -128,9 +155,12 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
     /// <summary>Cancels all jobs and waits up to 2 s for the threads to end.</summary>
     public void Dispose()
     {
+        List<RunThread> threads;
         lock (_turn)
         {
             _isStopped = true;
+            _watch.Dispose();
+            threads = [.. _threads.All];
             foreach (var job in Jobs)
             {
                 job.Stop();
@@ -139,7 +169,7 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
             EndStoppedJobs();
         }
 
-        _threads.TrueForAll(static thread => thread.Join(MaxStop));
+        threads.TrueForAll(static thread => thread.Join(MaxStop));
     }
 
     internal int PositionOf(RunJob job)
@@ -154,7 +184,7 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
     {
         lock (_turn)
         {
-            foreach (var job in Jobs.Where(job => job is { IsStopping: true, Measuring: 0 }))
+            foreach (var job in Jobs.Where(job => job is { IsStopping: true, Measuring: 0 } && !_threads.HasRun(job)))
             {
                 QueueOf(job).Remove(job);
                 job.End();
@@ -171,63 +201,102 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
         ObjectDisposedException.ThrowIf(_isStopped, this);
         var job = new RunJob(this, owner, source, _time, _limits.StopAfter) { IsAnswer = isAnswer };
         QueueOf(job).Add(job);
-        _hasOpenAnswers |= isAnswer;
-        while (_threads.Count < _limits.Threads)
-        {
-            var thread = new Thread(Work) { IsBackground = true, Name = "runs" };
-            _threads.Add(thread);
-            thread.Start();
-        }
-
+        WatchLater();
         Wake();
         return job;
     }
 
-    private void Work()
-    {
-        while (WaitForRun() is { } job)
-        {
-            Measure(job);
-        }
-    }
+    private TimeSpan TimeOfTurn(RunThread thread) => _time.GetElapsedTime(thread.TurnStart);
 
-    private RunJob? WaitForRun()
+    // Gives the free processors to the jobs that are next. A run that has to stop needs none.
+    private void Dispatch()
     {
-        lock (_turn)
+        foreach (var thread in _threads.All)
         {
-            while (!_isStopped)
+            if (thread is { State: RunThreadState.Suspended, Job: { IsStopping: true } stopping })
             {
-                if ((TakeAnswer() ?? _sweeps.Next(IsOpen)) is { } next)
-                {
-                    return next;
-                }
-
-                Monitor.Wait(_turn);
+                QueueOf(stopping).Begin(stopping);
+                thread.BeginTurn(stopping, _time.GetTimestamp());
             }
-
-            return null;
         }
-    }
 
-    private RunJob? TakeAnswer()
-    {
-        lock (_turn)
+        while (_threads.HasProcessor && (NextAnswer() ?? _sweeps.Next(CanHaveTurn)) is { } job)
         {
-            var next = _answers.Jobs.Sum(job => job.Measuring) < _limits.ThreadsForAnswers
-                ? _answers.Next(IsOpen) : null;
-            _hasOpenAnswers = next is not null;
-            return next;
+            _threads.Choose(job).BeginTurn(job, _time.GetTimestamp());
         }
+
+        _isAnswerWaiting = _threads.HasRoomForAnswer && _answers.Jobs.Any(CanHaveTurn);
+        _threads.DismissIdle(kept: _isStopped ? 0 : _limits.Threads);
     }
+
+    private RunJob? NextAnswer() => _threads.HasRoomForAnswer ? _answers.Next(CanHaveTurn) : null;
+
+    private bool CanHaveTurn(RunJob job) => job.IsWanted && _threads.MayHaveTurn(job)
+        && (_threads.FindSuspended(job) is not null || (IsOpen(job) && _threads.MayBeginRun(job)));
 
     // A source without an open run is queried again after another run was completed.
-    private bool IsOpen(RunJob job) => !job.IsStopping && job.EmptySince != _endedRuns;
+    private bool IsOpen(RunJob job) => job.IsWanted && job.EmptySince != _endedRuns;
 
-    private void Measure(RunJob job)
+    private void WatchLater()
     {
-        var began = _time.GetTimestamp();
+        if (!_isWatching && !_isStopped)
+        {
+            _isWatching = true;
+            _watch.Change(WatchEvery, Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    // Notices what nobody reports: turns that do not end, and visitors who have gone or are back.
+    private void Watch()
+    {
+        lock (_turn)
+        {
+            _isWatching = false;
+            foreach (var thread in _threads.All.Where(thread => thread.HasTurn && TimeOfTurn(thread) > WatchEvery))
+            {
+                thread.MarkOverdue();
+            }
+
+            var jobs = Jobs;
+            var attended = jobs.Where(job => job.IsAttended).Select(job => job.Source).ToHashSet();
+            foreach (var job in jobs)
+            {
+                job.NoteAttendance(attended.Contains(job.Source)); // Visitors who share a source need all its runs.
+            }
+
+            if (jobs.Any(job => IsOpen(job) && !_threads.HasRun(job) && !_threads.MayBeginRun(job)))
+            {
+                StopUnwantedRuns(jobs);
+            }
+
+            EndStoppedJobs();
+            if (jobs.Count > 0)
+            {
+                WatchLater();
+            }
+        }
+    }
+
+    private void StopUnwantedRuns(IEnumerable<RunJob> jobs)
+    {
+        foreach (var job in jobs.Where(job => !job.IsWanted && _threads.HasRun(job)))
+        {
+            job.Stop();
+        }
+    }
+
+    private void Work(RunThread thread)
+    {
+        while (thread.WaitForTurn() is { } job)
+        {
+            Measure(thread, job);
+        }
+    }
+
+    private void Measure(RunThread thread, RunJob job)
+    {
         var endedRuns = Volatile.Read(ref _endedRuns);
-        var interrupted = TimeSpan.Zero;
+        var allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
         if (!job.IsAnswer)
         {
             _own.Begin();
@@ -235,9 +304,10 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
 
         var isMeasured = TryMeasure(job, () =>
         {
-            if (!job.IsAnswer)
+            if (!job.IsStopping && (TimeOfTurn(thread) >= Turn || (_isAnswerWaiting && !job.IsAnswer)))
             {
-                interrupted += MeasureAnswers();
+                StopIfShortOfMemory(job, GC.GetAllocatedBytesForCurrentThread() - allocatedBefore);
+                Yield(thread, job);
             }
 
             return job.IsStopping;
@@ -247,52 +317,78 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
             _own.End(isMeasured && !job.IsStopping ? 1 : 0);
         }
 
-        End(job, _time.GetElapsedTime(began) - interrupted, isMeasured ? null : endedRuns);
+        lock (_turn)
+        {
+            _threads.EndRun(thread);
+            EndRun(job, TimeOfTurn(thread), isMeasured ? null : endedRuns);
+        }
     }
 
-    // Without an open run, the job is queried again after a run that ends later than "emptySince".
-    private void End(RunJob job, TimeSpan took, long? emptySince)
+    // Returns when the run has its next turn, which may be at once.
+    private void Yield(RunThread thread, RunJob job)
     {
         lock (_turn)
         {
-            QueueOf(job).End(job, took);
+            thread.Suspend();
+            EndTurn(job, TimeOfTurn(thread));
+            Dispatch();
+        }
+
+        thread.WaitForTurn();
+    }
+
+    // Without an open run, the job is queried again after a run that ends later than "emptySince".
+    private void EndRun(RunJob job, TimeSpan took, long? emptySince)
+    {
+        lock (_turn)
+        {
+            EndTurn(job, took);
             job.EmptySince = emptySince ?? Never;
             if (emptySince is null)
             {
                 _endedRuns++;
             }
 
-            _hasOpenAnswers = _answers.Jobs.Count > 0;
             EndStoppedJobs();
         }
     }
 
-    // Called during the run of a sweep, which continues afterwards. Two long runs would otherwise keep both processors
-    // of a small server, and everybody would wait for their end.
-    private TimeSpan MeasureAnswers()
+    private void EndTurn(RunJob job, TimeSpan took)
     {
-        if (!_hasOpenAnswers)
+        QueueOf(job).End(job, took);
+        if (!job.IsStopping && _limits.MaxTimeOf(job) is { } limit && job.UsedTime > limit)
         {
-            return TimeSpan.Zero;
+            job.Stop(RunLimitException.OfTime(limit));
         }
+    }
 
-        var began = _time.GetTimestamp();
-        while (TakeAnswer() is { } answer)
+    private void StopIfShortOfMemory(RunJob job, long allocatedBytes)
+    {
+        if (allocatedBytes > LargeRunBytes && GC.GetTotalMemory(forceFullCollection: false) > _limits.MaxBytes)
         {
-            Measure(answer);
+            job.Stop(RunLimitException.OfMemory());
         }
-
-        return _time.GetElapsedTime(began);
     }
 
     // Sources are called outside the lock, so that a slow source does not block other jobs.
     private bool TryMeasure(RunJob job, Func<bool> isCancelled)
     {
+        YieldPoint.SetHandler(() =>
+        {
+            if (isCancelled())
+            {
+                throw new OperationCanceledException();
+            }
+        });
         try
         {
             var isMeasured = job.Source.MeasureNext(isCancelled);
             StopIfComplete(job.Source);
             return isMeasured;
+        }
+        catch (OperationCanceledException) when (job.IsStopping)
+        {
+            return true;
         }
 #pragma warning disable CA1031 // The top-level loop: a run that fails ends only its own job.
         catch (Exception failure)
@@ -301,6 +397,10 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
             LogFailure(_logger, failure);
             job.Stop(failure);
             return true;
+        }
+        finally
+        {
+            YieldPoint.SetHandler(null);
         }
     }
 

@@ -9,6 +9,7 @@ public sealed partial class SimulatedCluster
     // No event after this time is handled, in microseconds. Events can lower it.
     private long _stopAfter;
     private bool _stopsAtChange;
+    private int _eventsToYieldPoint = YieldPoint.Events;
 
     /// <summary>
     /// Time of the next command, or of its next later effect such as the end of a pause; <see cref="Instant.Max"/> if
@@ -66,6 +67,7 @@ public sealed partial class SimulatedCluster
             }
 
             Commands.CarryOutNext();
+            CountEvents(1);
         }
 
         if (end > Now)
@@ -94,6 +96,7 @@ public sealed partial class SimulatedCluster
             HandleNext(next.Microseconds);
         }
 
+        CountEvents(1);
         return true;
     }
 
@@ -154,14 +157,27 @@ public sealed partial class SimulatedCluster
             if (Shortcuts.HandleMany(due, _stopAfter, budget) is > 0 and var count)
             {
                 budget -= count;
+                CountEvents(count);
                 continue;
             }
 
             budget--;
             HandleNext(due);
+            CountEvents(1);
         }
 
         return true;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void CountEvents(int count)
+    {
+        _eventsToYieldPoint -= count;
+        if (_eventsToYieldPoint <= 0)
+        {
+            _eventsToYieldPoint = YieldPoint.Events;
+            YieldPoint.Pass();
+        }
     }
 
     private void HandleNext(long due)

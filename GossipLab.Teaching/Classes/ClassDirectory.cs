@@ -24,6 +24,7 @@ public sealed class ClassDirectory : IAsyncDisposable
     private static readonly TimeSpan CodeWindow = TimeSpan.FromMinutes(1);
 
     private readonly ConcurrentDictionary<string, LiveClass> _classes = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, DateTimeOffset> _unreadable = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _wrongCodes = [];
     private readonly Lock _lock = new(); // For the wrong codes, and for the limits when a class starts.
     private readonly ClassHost _host;
@@ -35,9 +36,9 @@ public sealed class ClassDirectory : IAsyncDisposable
     {
         _host = host;
         _windowStart = host.Time.GetTimestamp();
-        foreach (var saved in ClassFile.ReadAll(host.Store))
+        foreach (var stored in host.Store.ReadAll())
         {
-            _classes[saved.Code] = new LiveClass(saved, host);
+            Restore(stored);
         }
 
         _tick = host.Time.CreateTimer(_ => TickAsync().Observe(), null, TimeSpan.Zero, TickEvery);
@@ -53,17 +54,27 @@ public sealed class ClassDirectory : IAsyncDisposable
     public bool MayTeach(Visitor visitor) => visitor.IsTeacher && Limits.MaxCount > 0;
 
     /// <summary>Returns the class that a visitor teaches; null if there is none.</summary>
-    public LiveClass? Find(Visitor visitor) =>
-        visitor.IsTeacher ? _classes.Values.FirstOrDefault(live => live.Teacher == visitor.Id) : null;
+    public LiveClass? Find(Visitor visitor)
+    {
+        var found = visitor.IsTeacher ? _classes.Values.FirstOrDefault(live => live.Teacher == visitor.Id) : null;
+        found?.TeacherAddress = visitor.Address;
+        return found;
+    }
 
-    /// <summary>Returns the class with a code, for a student who has a token of it; null if there is none.</summary>
+    /// <summary>Returns the class that has or had a code, for a student with a token; null if there is none.</summary>
     /// <param name="code">The code, in any case and with or without a space.</param>
     /// <param name="isFromNetwork">Whether the request came through the port for the local network.</param>
-    public LiveClass? Find(string? code, bool isFromNetwork) =>
-        _classes.GetValueOrDefault(string.Concat((code ?? "").Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant())
-            is { } live && (!isFromNetwork || live.Settings.IsOnNetwork) ? live : null;
+    public LiveClass? Find(string? code, bool isFromNetwork)
+    {
+        var tidy = Tidy(code);
+        var live = _classes.GetValueOrDefault(tidy) ?? _classes.Values.FirstOrDefault(one => one.HasHad(tidy));
+        return live is not null && (!isFromNetwork || live.Settings.IsOnNetwork) ? live : null;
+    }
 
-    /// <summary>Finds a class for somebody who wants to join. After too many wrong codes, none is looked up.</summary>
+    /// <summary>
+    /// Finds a class for somebody who wants to join. After too many wrong codes, an address finds only a class whose
+    /// teacher or students have the same address, or whose teacher has said that many share one.
+    /// </summary>
     /// <param name="code">The code as it was entered.</param>
     /// <param name="address">The address under which limits count the connection.</param>
     /// <param name="isFromNetwork">Whether the request came through the port for the local network.</param>
@@ -72,6 +83,8 @@ public sealed class ClassDirectory : IAsyncDisposable
     public Refusal? TryCode(string? code, string address, bool isFromNetwork, out LiveClass? live)
     {
         live = null;
+        var found = Find(code, isFromNetwork) is { } one && one.Code == Tidy(code) ? one : null;
+        bool isBlocked;
         lock (_lock)
         {
             if (_host.Time.GetElapsedTime(_windowStart) >= CodeWindow)
@@ -81,19 +94,26 @@ public sealed class ClassDirectory : IAsyncDisposable
             }
 
             var count = _wrongCodes.GetValueOrDefault(address);
-            if (count >= Limits.MaxWrongCodes || _wrongCodes.Count >= MaxAddresses)
-            {
-                return ClassRefusals.TooManyWrongCodes;
-            }
-
-            live = Find(code, isFromNetwork);
-            if (live is null)
+            isBlocked = count >= Limits.MaxWrongCodes || _wrongCodes.Count >= MaxAddresses;
+            if (found is null && !isBlocked)
             {
                 _wrongCodes[address] = count + 1;
             }
-
-            return live is null ? ClassRefusals.WrongCode : null;
         }
+
+        if (found is null)
+        {
+            return isBlocked ? ClassRefusals.TooManyWrongCodes : ClassRefusals.WrongCode;
+        }
+
+        if (isBlocked && !found.Settings.SharesAddress && !found.Knows(address))
+        {
+            found.Notices.Add(NoticeKind.SharedAddress, ClassText.WrongCodesOfAddress);
+            return ClassRefusals.TooManyWrongCodes;
+        }
+
+        live = found;
+        return null;
     }
 
     /// <summary>Shows something in the class of a teacher, and starts that class if there is none.</summary>
@@ -126,13 +146,26 @@ public sealed class ClassDirectory : IAsyncDisposable
         return refusal;
     }
 
+    /// <summary>Gives a class a new code. Its students stay, and nobody else can join with an earlier one.</summary>
+    /// <returns>Null, or the reason why nothing has changed.</returns>
+    public Task<Refusal?> ChangeCodeAsync(LiveClass live) => live.ChangeCodeAsync(NewCode());
+
+    /// <summary>Tells the teachers of students with an address that a connection from it was refused.</summary>
+    public void ReportRefused(string address)
+    {
+        foreach (var live in _classes.Values.Where(live => live.Knows(address)))
+        {
+            live.Notices.Add(NoticeKind.Connections, ClassText.Connections);
+        }
+    }
+
     /// <summary>Ends a class and deletes everything about it.</summary>
     public async Task CloseAsync(LiveClass live)
     {
-        if (_classes.TryRemove(live.Code, out _))
+        if (_classes.TryRemove(live.Id, out _))
         {
             await live.DisposeAsync();
-            _host.Store.Delete(live.Code);
+            _host.Store.Delete(live.Id);
         }
     }
 
@@ -147,21 +180,57 @@ public sealed class ClassDirectory : IAsyncDisposable
     }
 
     /// <summary>Deletes the classes whose time is up, and stores the positions of the runs of the others.</summary>
-    internal Task TickAsync() => Task.WhenAll(
-        _classes.Values.Select(live => live.EndsAt <= _host.Time.GetUtcNow() ? CloseAsync(live) : live.TickAsync()));
+    internal Task TickAsync()
+    {
+        var now = _host.Time.GetUtcNow();
+        foreach (var code in _unreadable.Where(file => file.Value <= now).Select(file => file.Key))
+        {
+            _unreadable.TryRemove(code, out _);
+            _host.Store.Delete(code);
+        }
 
-    private LiveClass Add(Visitor teacher)
+        return Task.WhenAll(_classes.Values.Select(live => live.EndsAt <= now ? CloseAsync(live) : live.TickAsync()));
+    }
+
+    private static string Tidy(string? code) =>
+        string.Concat((code ?? "").Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
+
+    // A file that says nothing about its class stays for as long as the class could have lasted.
+    private void Restore(StoredClass stored)
+    {
+        if (ClassJournal.Read(stored) is not { } recovered)
+        {
+            _host.Store.KeepDamaged(stored.Code);
+            _unreadable[stored.Code] = stored.WrittenAt + Limits.DeleteAfter;
+            return;
+        }
+
+        var live = new LiveClass(recovered.Saved, recovered.Journal, _host);
+        _classes[live.Id] = live;
+        if (recovered.LostLines is { } lost)
+        {
+            _host.Store.KeepDamaged(stored.Code);
+            live.Notices.Add(NoticeKind.Damaged, ClassText.Damaged(recovered.Saved, lost));
+        }
+    }
+
+    private string NewCode()
     {
         string code;
         do
         {
             code = RandomNumberGenerator.GetString(CodeLetters, CodeLength);
         }
-        while (_classes.ContainsKey(code));
+        while (_unreadable.ContainsKey(code) || Find(code, isFromNetwork: false) is not null);
 
-        var saved = new SavedClass(code, teacher.Id.Text, _host.Time.GetUtcNow() + Limits.DeleteAfter);
-        var live = new LiveClass(saved, _host);
-        _classes[code] = live;
+        return code;
+    }
+
+    private LiveClass Add(Visitor teacher)
+    {
+        var saved = new SavedClass(NewCode(), teacher.Id.Text, _host.Time.GetUtcNow() + Limits.DeleteAfter);
+        var live = new LiveClass(saved, new ClassJournal(), _host) { TeacherAddress = teacher.Address };
+        _classes[live.Id] = live;
         return live;
     }
 }

@@ -1,78 +1,52 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json;
-using System.Text.Json.Serialization;
 
 namespace GossipLab.Teaching.Classes;
 
-/// <summary>Keeps the file of a class up to date. One write covers all changes since the previous one began.</summary>
-/// <param name="store">The files.</param>
-/// <param name="code">The code of the class.</param>
-/// <param name="serialize">Returns the present content; null if the class has ended.</param>
-/// <param name="errorChanged">Called when <see cref="Error"/> has changed.</param>
-[SuppressMessage("Design", "CA1001", Justification = "Requests may still wait at the semaphore, which has no handle.")]
-internal sealed class ClassFile(IClassStore store, string code, Func<Task<byte[]?>> serialize, Action errorChanged)
+/// <summary>
+/// Keeps the file of a class up to date. One write covers all changes since the previous one began. Answers are written
+/// at once. Runs and removals can cost many bytes, so they share a budget per second, and answers do not wait for it.
+/// </summary>
+/// <param name="host">The parts of the server.</param>
+/// <param name="code">The first code of the class.</param>
+/// <param name="journal">What the file has.</param>
+/// <param name="read">Calls a function while the class does not change; returns null if the class has ended.</param>
+/// <param name="failingChanged">Called when <see cref="IsFailing"/> has changed.</param>
+[SuppressMessage("Design", "CA1001", Justification = "Requests may still wait at a semaphore, which has no handle.")]
+internal sealed class ClassFile(
+    ClassHost host, string code, ClassJournal journal,
+    Func<Func<SavedClass, ClassJournal.Batch>, Task<ClassJournal.Batch?>> read, Action failingChanged)
 {
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
-    {
-        RespectNullableAnnotations = true,
-        RespectRequiredConstructorParameters = true,
-        Converters = { new JsonStringEnumConverter() },
-    };
+    private const int BytesPerSecond = 1_000_000;
+
+    // A file is written anew when it has grown to twice its size, and by at least this much.
+    private const int MinGrowth = 1_000_000;
 
     private readonly SemaphoreSlim _turn = new(1);
+    private readonly SemaphoreSlim _budget = new(1);
+    private Task _rest = Task.CompletedTask;
+    private long _wholeLength = journal.Length;
     private long _asked;
-    private long _covered;
+    private long _answersStored;
+    private long _allTried;
 
-    /// <summary>The reason why the last write failed; null if it did not.</summary>
-    public string? Error { get; private set; }
+    /// <summary>Whether the last write failed.</summary>
+    public bool IsFailing { get; private set; }
 
-    public static byte[] Serialize(SavedClass saved) => JsonSerializer.SerializeToUtf8Bytes(saved, Json);
-
-    /// <summary>Reads all classes of a store. Deletes what is no class.</summary>
-    public static List<SavedClass> ReadAll(IClassStore store)
-    {
-        var classes = new List<SavedClass>();
-        foreach (var stored in store.ReadAll())
-        {
-            if (Parse(stored.Content.Span) is { } saved && saved.Code == stored.Code)
-            {
-                classes.Add(saved);
-            }
-            else
-            {
-                store.Delete(stored.Code);
-            }
-        }
-
-        return classes;
-    }
-
-    /// <summary>
-    /// Completes when all changes that were made before the call are on disk, or could not be written.
-    /// </summary>
-    public async Task StoreAsync()
+    /// <summary>Stores the students and their answers as they are now.</summary>
+    /// <returns>Whether they would survive a crash. After a failure, only <see cref="StoreAllAsync"/> tries.</returns>
+    public async Task<bool> StoreAnswersAsync()
     {
         var number = Interlocked.Increment(ref _asked);
         await _turn.WaitAsync();
         try
         {
-            if (_covered >= number)
+            if (_answersStored < number && !IsFailing)
             {
-                return;
+                Report(await WriteAsync(
+                    saved => journal.Length == 0 ? journal.Whole(saved) : journal.Changes(saved, withRuns: false)));
             }
 
-            _covered = Interlocked.Read(ref _asked);
-            if (await serialize() is not { } content)
-            {
-                return;
-            }
-
-            var error = (await store.WriteAsync(code, content))?.Text;
-            if (error != Error)
-            {
-                Error = error;
-                errorChanged();
-            }
+            return _answersStored >= number;
         }
         finally
         {
@@ -80,15 +54,90 @@ internal sealed class ClassFile(IClassStore store, string code, Func<Task<byte[]
         }
     }
 
-    private static SavedClass? Parse(ReadOnlySpan<byte> content)
+    /// <summary>Completes when all changes made before the call are on disk, or could not be written.</summary>
+    public async Task StoreAllAsync()
     {
+        var number = Interlocked.Increment(ref _asked);
+        await _budget.WaitAsync();
         try
         {
-            return JsonSerializer.Deserialize<SavedClass>(content, Json);
+            if (_allTried < number)
+            {
+                await _rest;
+                await WriteAllAsync();
+            }
         }
-        catch (JsonException)
+        finally
         {
-            return null;
+            _budget.Release();
         }
     }
+
+    /// <summary>Completes when a write that has begun has ended.</summary>
+    public async Task WaitAsync()
+    {
+        await _turn.WaitAsync();
+        _turn.Release();
+    }
+
+    private async Task WriteAllAsync()
+    {
+        await _turn.WaitAsync();
+        try
+        {
+            _allTried = Interlocked.Read(ref _asked);
+            var write = await WriteAsync(saved => journal.Length == 0 || journal.HasRemoved(saved)
+                ? journal.Whole(saved) : journal.Changes(saved, withRuns: true));
+            var bytes = write.Bytes;
+            var isLong = journal.Length > (2 * _wholeLength) + MinGrowth;
+            if (!write.IsWhole && (isLong || !write.IsStored))
+            {
+                var whole = await WriteAsync(journal.Whole);
+                bytes += whole.Bytes;
+                write = write with { IsStored = write.IsStored || whole.IsStored };
+            }
+
+            Report(write);
+            _rest = Task.Delay(TimeSpan.FromMilliseconds(1000L * bytes / BytesPerSecond), host.Time);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task<Write> WriteAsync(Func<SavedClass, ClassJournal.Batch> linesOf)
+    {
+        var covered = Interlocked.Read(ref _asked);
+        if (await read(linesOf) is not { } batch)
+        {
+            return new Write(IsStored: false, IsWhole: false, Bytes: 0);
+        }
+
+        var error = batch switch
+        {
+            { IsWhole: true } => await host.Store.WriteAsync(code, batch.Bytes),
+            { Bytes.Length: 0 } when !IsFailing => null,
+            _ => await host.Store.AppendAsync(code, journal.Length, batch.Bytes),
+        };
+        if (error is null)
+        {
+            batch.Confirm();
+            _answersStored = covered;
+            _wholeLength = batch.IsWhole ? journal.Length : _wholeLength;
+        }
+
+        return new Write(error is null, batch.IsWhole, batch.Bytes.Length);
+    }
+
+    private void Report(Write write)
+    {
+        if (IsFailing == write.IsStored)
+        {
+            IsFailing = !write.IsStored;
+            failingChanged();
+        }
+    }
+
+    private readonly record struct Write(bool IsStored, bool IsWhole, int Bytes);
 }

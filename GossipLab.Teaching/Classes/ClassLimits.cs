@@ -13,7 +13,16 @@ public sealed record ClassLimits
     [Range(1, 900)]
     public int MaxStudents { get; init; } = 500;
 
-    /// <summary>Maximum number of students of a class who have a run of their own at one time. Default 100.</summary>
+    /// <summary>
+    /// Maximum number of students of a class with one IP address, unless the teacher allows more. Default 50.
+    /// </summary>
+    [Range(1, 900)]
+    public int MaxStudentsPerAddress { get; init; } = 50;
+
+    /// <summary>
+    /// Maximum number of students of a class who have a run of their own at one time. Those with one IP address get
+    /// half of them, unless the teacher allows more. Default 100.
+    /// </summary>
     [Range(1, 900)]
     public int MaxRuns { get; init; } = 100;
 

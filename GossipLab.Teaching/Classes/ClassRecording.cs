@@ -15,7 +15,7 @@ public sealed record ClassRecording(string Key, RecordingPlan Plan)
     /// <returns>Null if there is nothing yet.</returns>
     internal static ClassRecording? Of(SavedClass saved, LessonCatalog catalog)
     {
-        bool IsOver(string key) => saved.Polls.GetValueOrDefault(key)?.Phase == ClassPhase.Result;
+        var access = new StudentAccess(saved);
         ClassRecording? RecordingOf(ClassContent content)
         {
             if (catalog.Find(content.Slug) is not { } lesson)
@@ -28,8 +28,7 @@ public sealed record ClassRecording(string Key, RecordingPlan Plan)
                 return new($"{lesson.Slug} {content.Choices}", RecordingPlan.Of(lesson, content.Choices));
             }
 
-            var steps = Enumerable.Range(0, lesson.Steps.Count)
-                .Where(step => IsOver(ClassPoll.KeyOf(lesson, step)) || IsOver(ClassPoll.ExerciseKeyOf(lesson)))
+            var steps = Enumerable.Range(0, lesson.Steps.Count).Where(step => access.ShowsResult(lesson, step))
                 .ToList();
             return steps.Count == 0
                 ? null : new($"{lesson.Slug} {string.Join(',', steps)}", RecordingPlan.Of(lesson, steps: steps));
@@ -41,7 +40,7 @@ public sealed record ClassRecording(string Key, RecordingPlan Plan)
         List<ClassRecording> all =
         [
             .. lessons.DistinctBy(one => one.Key),
-            .. new[] { Of(saved.LabRun, null), Of(saved.NodeRun, ClassText.Nodes) }.OfType<ClassRecording>(),
+            .. new[] { Of(access.LabRun, null), Of(access.NodeRun, ClassText.Nodes) }.OfType<ClassRecording>(),
         ];
         return all.Count <= 1 ? all.FirstOrDefault() : new(string.Join(';', all.Select(one => one.Key)),
             new RecordingPlan("class", ClassText.Recording, all.SelectMany(one => one.Plan.Parts)));

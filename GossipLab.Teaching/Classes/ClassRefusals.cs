@@ -10,13 +10,20 @@ internal static class ClassRefusals
         new(RefusalKind.Invalid, "No class has this code. Compare it with the one on the projector.");
 
     public static readonly Refusal TooManyWrongCodes =
-        new(RefusalKind.TooFast, "Too many wrong codes came from your network. Try again in a minute.");
+        new(RefusalKind.TooFast, "Too many wrong codes came from your network. Check the code, and try again in a "
+            + "minute, or tell the teacher.");
+
+    public static readonly Refusal SharedAddress =
+        new(RefusalKind.Full, "Many students have joined from your network. Ask the teacher to let more in.");
+
+    public static readonly Refusal NotStored = new(RefusalKind.Failed,
+        "Your answer has arrived, but is not stored yet. Keep this page open: it sends the answer again.");
 
     public static readonly Refusal Locked =
         new(RefusalKind.NotNow, "The teacher lets nobody else join. Ask them to open the class.");
 
     public static readonly Refusal NicknameTaken =
-        new(RefusalKind.Invalid, "Somebody has this nickname already. Choose another one.");
+        new(RefusalKind.Invalid, "Somebody has this nickname, or one that looks like it. Choose another one.");
 
     public static readonly Refusal NotInClass = new(RefusalKind.Closed, "You are no longer in this class.");
 
@@ -39,7 +46,7 @@ internal static class ClassRefusals
     public static readonly Refusal RunTooLarge = new(RefusalKind.Full, "This run is too large for a class.");
 
     public static readonly Refusal NothingToTake =
-        new(RefusalKind.NotNow, "There is nothing to take home before the first run has been played.");
+        new(RefusalKind.NotNow, "There is nothing to take home until the class has finished a run.");
 
     public static Refusal BadNickname(int max) => new(RefusalKind.Invalid,
         Invariant($"A nickname has at most {max} visible characters, and is not \"Student\" with a number."));

@@ -33,6 +33,18 @@ internal static class ClassText
 
     public const string LessonGone = "The lesson of this class is no longer on the server. Choose another activity.";
 
+    public const string NotStored =
+        "The server cannot store this class: its disk is full, or it may not write there. The class goes on, and "
+        + "phones keep their answers until they are stored. Save the results before you stop the server. Its log has "
+        + "the details.";
+
+    public const string WrongCodesOfAddress =
+        "A student with the right code was refused, because many wrong codes came from the same network address.";
+
+    public const string Connections =
+        "The network address of a student has reached its limit of connections, so some phones may be offline. The "
+        + "server's setting is --max-connections-per-address.";
+
     public static string Student(int number) => Invariant($"Student {number}");
 
     public static string Place(string title, int step, int steps) => Invariant($"{title} · step {step} of {steps}");
@@ -53,6 +65,24 @@ internal static class ClassText
     public static string TooManyRuns(int max) =>
         $"At most {Quantity.Of(max, "student")} can have a run of their own at one time. Try again in a minute.";
 
-    public static string NotStored(string reason) =>
-        $"The class cannot be stored, so a restart of the server would lose it. Set --key-folder. {reason}";
+    public static string SeatsOfAddress(int max) =>
+        $"A student was refused, because {Quantity.Of(max, "student has", "students have")} joined from the same "
+        + "network address. That is usual behind the router of a school.";
+
+    public static string RunsOfAddress(int max) =>
+        $"A student was refused a run, because {Quantity.Of(max, "student")} with the same network address have one.";
+
+    public static string Full(int max) =>
+        $"A student was refused, because the class has its limit of {Quantity.Of(max, "student")}. If there are "
+        + "strangers among them, remove them in the list of students, and choose a new code.";
+
+    public static string RunsFull(int max) =>
+        $"A student was refused a run, because the class has its limit of {Quantity.Of(max, "run")}.";
+
+    public static string Damaged(SavedClass saved, int lostLines) =>
+        "The file of this class was cut or damaged. "
+        + (lostLines == 0 ? "" : $"{Quantity.Of(lostLines, "line")} could not be read. ")
+        + $"The class has {Quantity.Of(saved.Students.Count, "student")} and "
+        + $"{Quantity.Of(saved.Students.Sum(student => student.Answers.Count), "answer")}; later ones may be missing. "
+        + "The server keeps a copy of the file until the class is closed.";
 }

@@ -64,6 +64,9 @@ public sealed record ClassView(ClassPage Page)
     /// <summary>Whether the teacher has brought a lab into the class.</summary>
     public bool HasLabRun { get; init; }
 
+    /// <summary>What has happened that the teacher has not dismissed yet, oldest first.</summary>
+    public IReadOnlyList<ClassNotice> Notices { get; init; } = [];
+
     /// <summary>A problem that the teacher should know of; null if there is none.</summary>
     public string? Problem { get; init; }
 }

@@ -9,12 +9,25 @@ public interface IClassStore
     IReadOnlyList<StoredClass> ReadAll();
 
     /// <summary>Replaces a class in one step, and completes when it would survive a crash.</summary>
-    /// <returns>Null, or the reason why it could not be written.</returns>
+    /// <returns>Null, or the reason why it could not be written. The old content is then unchanged.</returns>
     Task<Refusal?> WriteAsync(string code, byte[] content);
 
-    /// <summary>Removes a class.</summary>
+    /// <summary>Adds to a class, and completes when the addition would survive a crash.</summary>
+    /// <param name="code">The first code of the class.</param>
+    /// <param name="length">Number of bytes stored so far. What a failed call left after them is dropped.</param>
+    /// <param name="content">The bytes to add.</param>
+    /// <returns>Null, or the reason why it could not be written, also if fewer bytes are there.</returns>
+    Task<Refusal?> AppendAsync(string code, long length, byte[] content);
+
+    /// <summary>Keeps a copy of a class that could not be read in full, until the class is deleted.</summary>
+    void KeepDamaged(string code);
+
+    /// <summary>Removes a class with all copies.</summary>
     void Delete(string code);
 }
 
-/// <summary>What a store keeps under the code of a class. It may be damaged.</summary>
-public sealed record StoredClass(string Code, ReadOnlyMemory<byte> Content);
+/// <summary>What a store keeps under the first code of a class. It may be damaged.</summary>
+/// <param name="Code">The code.</param>
+/// <param name="Content">The bytes.</param>
+/// <param name="WrittenAt">The time of the last change.</param>
+public sealed record StoredClass(string Code, ReadOnlyMemory<byte> Content, DateTimeOffset WrittenAt);

@@ -12,8 +12,9 @@ using GossipLab.Teaching.Lessons;
 namespace GossipLab.Teaching.Classes;
 
 /// <summary>
-/// A teacher, the students, and what they do together. Requests are carried out one at a time, and are confirmed only
-/// when their effect is on disk. Those that can fail return null or the reason.
+/// A teacher, the students, and what they do together. Requests are carried out one at a time, and complete when
+/// their effect is on disk. If the disk fails, the class goes on, but no answer is confirmed. Requests that can fail
+/// return null or the reason.
 /// </summary>
 [SuppressMessage("Usage", "CA2213", Justification = "Requests may still wait at the semaphore, which has no handle.")]
 public sealed class LiveClass : IAsyncDisposable
@@ -36,24 +37,26 @@ public sealed class LiveClass : IAsyncDisposable
     private readonly Roster _roster;
     private readonly StudentRuns _runs;
     private readonly ClassFile _file;
+    private readonly ClassNotices _notices;
     private readonly IDisposable _refreshing;
     private ClassActivity? _activity;
     private volatile ClassView? _view;
     private byte[] _shared = [];
     private string? _problem;
 
-    internal LiveClass(SavedClass saved, ClassHost host)
+    internal LiveClass(SavedClass saved, ClassJournal journal, ClassHost host)
     {
         _saved = saved;
         _host = host;
-        _roster = new Roster(saved, host.Limits.MaxStudents);
-        _runs = new StudentRuns(_roster, host, TouchAsync);
-        _file = new ClassFile(host.Store, saved.Code, SerializeAsync, _refresh.Notify);
+        _notices = new ClassNotices(host.Time, _refresh.Notify);
+        _roster = new Roster(saved, host.Limits, _notices);
+        _runs = new StudentRuns(_roster, host, _notices, TouchAsync);
+        _file = new ClassFile(host, saved.Code, journal, linesOf => ReadAsync(() => linesOf(saved)), _refresh.Notify);
         _refreshing = _refresh.Add(RefreshAsync);
     }
 
     /// <summary>The code with which students join.</summary>
-    public string Code => _saved.Code;
+    public string Code => _saved.NewCodes is [.., var last] ? last : _saved.Code;
 
     /// <summary>The visitor who teaches.</summary>
     public VisitorId Teacher => new(_saved.Teacher);
@@ -69,6 +72,17 @@ public sealed class LiveClass : IAsyncDisposable
 
     /// <summary>Whether the class has ended.</summary>
     public bool IsClosed { get; private set; }
+
+    /// <summary>The first code, under which the class is stored.</summary>
+    internal string Id => _saved.Code;
+
+    /// <summary>What the teacher is told.</summary>
+    internal ClassNotices Notices => _notices;
+
+    /// <summary>The address from which the teacher last opened the class; null if unknown.</summary>
+    internal string? TeacherAddress { get; set; }
+
+    private StudentAccess Access => new(_saved);
 
     /// <summary>Calls a page of the teacher when the view has changed, until the result is disposed.</summary>
     public IDisposable Subscribe(Func<Task> changed, Visitor? visitor = null) => _teachers.Add(changed, visitor);
@@ -140,16 +154,16 @@ public sealed class LiveClass : IAsyncDisposable
         return Task.CompletedTask;
     });
 
-    /// <summary>Removes a student and deletes their answers.</summary>
-    public Task<Refusal?> RemoveAsync(int student) => TeachAsync(() =>
+    /// <summary>Removes students and deletes their answers.</summary>
+    /// <param name="students">Their numbers.</param>
+    public Task<Refusal?> RemoveAsync(params IReadOnlyCollection<int> students) => TeachAsync(() =>
     {
-        if (_roster.Find(student) is { } seat)
-        {
-            _roster.Remove(seat);
-        }
-
+        _roster.Seats.Where(seat => students.Contains(seat.Student.Number)).ToList().ForEach(_roster.Remove);
         return Task.CompletedTask;
     });
+
+    /// <summary>Removes a notice from the teacher's screen. One of its kind can return after ten minutes.</summary>
+    public void Dismiss(NoticeKind kind) => _notices.Dismiss(kind);
 
     /// <summary>Returns all answers as CSV.</summary>
     public async Task<string> ToCsvAsync() => await ReadAsync(_roster.ToCsv) ?? "";
@@ -157,8 +171,17 @@ public sealed class LiveClass : IAsyncDisposable
     /// <summary>Adds a student, or does nothing if the token belongs to one.</summary>
     /// <param name="token">32 random hexadecimal digits, by which the student is recognized from now on.</param>
     /// <param name="nickname">The nickname; empty for none.</param>
-    public Task<Refusal?> JoinAsync(string? token, string? nickname) =>
-        CommitAsync(() => Task.FromResult(_roster.Add(token, nickname)));
+    /// <param name="address">The address under which limits count the student; null for none.</param>
+    public async Task<Refusal?> JoinAsync(string? token, string? nickname, string? address = null)
+    {
+        var refusal = await ChangeInTurnAsync(() => Task.FromResult(_roster.Add(token, nickname, address)));
+        if (refusal is null)
+        {
+            await _file.StoreAnswersAsync();
+        }
+
+        return refusal;
+    }
 
     /// <summary>Carries out an action of the student with a token.</summary>
     public async Task<Refusal?> ActAsync(string? token, StudentRequest request)
@@ -180,7 +203,7 @@ public sealed class LiveClass : IAsyncDisposable
             return refusal;
         }
 
-        return await CommitAsync(async () =>
+        var refused = await ChangeInTurnAsync(async () =>
         {
             if (_roster.Find(token) != seat)
             {
@@ -192,6 +215,7 @@ public sealed class LiveClass : IAsyncDisposable
             await StudentRuns.SaveAsync(seat);
             return result;
         });
+        return refused ?? await StoreAsync(request.Action);
     }
 
     /// <summary>Returns the stream of a student, as <see cref="Seat"/> describes it; null for a wrong token.</summary>
@@ -203,7 +227,8 @@ public sealed class LiveClass : IAsyncDisposable
     public Task<ClassRecording?> FindRecordingAsync(string? token) => ReadAsync(() => _roster.Find(token) switch
     {
         { } seat when !seat.Admit(_host.Time) => null,
-        { Student: { IsAway: true } student } => ClassRecording.Of(student.Branch, ClassText.OwnBranch),
+        { Student: { IsAway: true } student } when Access.ShowsBranches =>
+            ClassRecording.Of(student.Branch, ClassText.OwnBranch),
         not null => ClassRecording.Of(_saved, _host.Lessons),
         _ => null,
     });
@@ -223,10 +248,23 @@ public sealed class LiveClass : IAsyncDisposable
 
             return Task.FromResult<Refusal?>(null);
         });
-        await _file.StoreAsync(); // A write that has begun ends before the file can be deleted.
+        await _file.WaitAsync(); // A write that has begun ends before the file can be deleted.
         _refreshing.Dispose();
         _teachers.Notify();
     }
+
+    /// <summary>Returns whether the class has or had a code. Students keep the one with which they joined.</summary>
+    internal bool HasHad(string code) => _saved.Code == code || _saved.NewCodes.Contains(code);
+
+    /// <summary>Returns whether the teacher or a student has an address. Any thread may call it.</summary>
+    internal bool Knows(string address) => address == TeacherAddress || _roster.HasAddress(address);
+
+    /// <summary>Lets students join only with another code from now on.</summary>
+    internal Task<Refusal?> ChangeCodeAsync(string code) => TeachAsync(() =>
+    {
+        _saved.NewCodes = [.. _saved.NewCodes, code];
+        return Task.CompletedTask;
+    });
 
     /// <summary>Stores what has changed without a request, such as the position of a playing run.</summary>
     internal async Task TickAsync()
@@ -238,14 +276,21 @@ public sealed class LiveClass : IAsyncDisposable
             hasChanged |= await SaveActivityAsync();
             return null;
         });
-        if (hasChanged || _file.Error is not null)
+        if (hasChanged || _file.IsFailing)
         {
-            await _file.StoreAsync();
+            await _file.StoreAllAsync();
         }
     }
 
     // The class does not wait for a jump that the lab has to finish first.
     private static void Pause(Lab? lab) => lab?.SendAsync(new Pause()).Observe();
+
+    private static void Return(Seat seat)
+    {
+        seat.Student.IsAway = false;
+        seat.IsStale = true;
+        Pause(seat.Run is { IsBranch: true } left ? left.Lab.Lab : null);
+    }
 
     // The teacher has the files of other lessons, but only the class has those of its latest questions.
     private void Remember(ClassContent left)
@@ -266,26 +311,46 @@ public sealed class LiveClass : IAsyncDisposable
     });
 
     // The phones see a step of the teacher before it is written.
-    private Task<Refusal?> TeachAsync(Func<Task> act) => CommitAsync(async () =>
+    private async Task<Refusal?> TeachAsync(Func<Task> act)
     {
-        await act();
-        await PublishAsync(isForAll: true);
-        await SaveActivityAsync();
-        return null;
-    });
+        var refusal = await ChangeInTurnAsync(async () =>
+        {
+            await act();
+            await PublishAsync(isForAll: true);
+            await SaveActivityAsync();
+            return null;
+        });
+        if (refusal is null)
+        {
+            await _file.StoreAllAsync();
+        }
+
+        return refusal;
+    }
 
     private async Task<bool> SaveActivityAsync() => _activity is not null && await _activity.SaveAsync();
 
-    private async Task<Refusal?> CommitAsync(Func<Task<Refusal?>> change)
+    // A phone sends an answer until it is confirmed. Other actions must not happen twice.
+    private async Task<Refusal?> StoreAsync(StudentAction action)
     {
-        var error = await InTurnAsync(change);
-        if (error is null)
+        if (action == StudentAction.Answer)
         {
-            _refresh.Notify();
-            await _file.StoreAsync();
+            return await _file.StoreAnswersAsync() ? null : ClassRefusals.NotStored;
         }
 
-        return error;
+        await _file.StoreAllAsync();
+        return null;
+    }
+
+    private async Task<Refusal?> ChangeInTurnAsync(Func<Task<Refusal?>> change)
+    {
+        var refusal = await InTurnAsync(change);
+        if (refusal is null)
+        {
+            _refresh.Notify();
+        }
+
+        return refusal;
     }
 
     private async Task<Refusal?> InTurnAsync(Func<Task<Refusal?>> act)
@@ -320,8 +385,6 @@ public sealed class LiveClass : IAsyncDisposable
         }
     }
 
-    private Task<byte[]?> SerializeAsync() => ReadAsync(() => ClassFile.Serialize(_saved));
-
     private async Task<Refusal?> ActAsync(Seat seat, StudentRequest request)
     {
         if (_activity is null)
@@ -337,10 +400,9 @@ public sealed class LiveClass : IAsyncDisposable
             case StudentAction.Name:
                 return _roster.Name(seat.Student, request.Nickname);
             case StudentAction.Return:
-                seat.Student.IsAway = false;
-                Pause(seat.Run is { IsBranch: true } left ? left.Lab.Lab : null);
+                Return(seat);
                 return null;
-            case StudentAction.Branch when _view is { Page.CanBranch: true, Lab: { } lab }:
+            case StudentAction.Branch when Access.ShowsBranches && _view is { Page.CanBranch: true, Lab: { } lab }:
                 _runs.Branch(seat, lab.View);
                 return null;
             default:
@@ -350,7 +412,7 @@ public sealed class LiveClass : IAsyncDisposable
 
     private StudentRun? RunOf(Seat seat) => seat switch
     {
-        { Student.IsAway: true } => _runs.FindBranch(seat),
+        { Student.IsAway: true } when Access.ShowsBranches => _runs.FindBranch(seat),
         { Run: { IsBranch: false } exercise } => exercise,
         _ => null,
     };
@@ -404,6 +466,12 @@ public sealed class LiveClass : IAsyncDisposable
     private async Task PublishAsync(bool isForAll)
     {
         var view = await DescribeAsync();
+        if (!Access.ShowsBranches)
+        {
+            view = view with { Page = view.Page with { CanBranch = false } };
+            _roster.Seats.Where(seat => seat.Student.IsAway).ToList().ForEach(Return);
+        }
+
         var rows = _roster.Seats.Select(seat => new StudentRow(seat.Student.Number, _roster.NameOf(seat.Student),
             seat.IsConnected, seat.Student.IsAway, seat.Student.Branch is not null)).ToList();
         if (_roster.Find(_saved.Projected) is { } owner && _runs.FindBranch(owner)?.Lab.Lab is { } branch)
@@ -420,7 +488,8 @@ public sealed class LiveClass : IAsyncDisposable
             Settings = Settings,
             Students = rows,
             HasLabRun = _saved.LabRun is not null,
-            Problem = _problem ?? view.Problem ?? (_file.Error is { } error ? ClassText.NotStored(error) : null),
+            Notices = _notices.Shown,
+            Problem = _file.IsFailing ? ClassText.NotStored : _problem ?? view.Problem,
         };
         _teachers.Notify();
 

@@ -2,17 +2,17 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.RegularExpressions;
 using GossipLab.Labs.Clusters;
 
 namespace GossipLab.Teaching.Classes;
 
 /// <summary>The students of a class: who may join, how each is recognized, and what they have answered.</summary>
 /// <param name="saved">The stored state of the class.</param>
-/// <param name="maxStudents">Maximum number of students.</param>
-internal sealed class Roster(SavedClass saved, int maxStudents)
+/// <param name="limits">The limits of the server.</param>
+/// <param name="notices">Tells the teacher when a limit is reached.</param>
+internal sealed partial class Roster(SavedClass saved, ClassLimits limits, ClassNotices notices)
 {
-    public const int MaxNickname = 20;
-
     private const int TokenLength = 32;
 
     private readonly ConcurrentDictionary<string, Seat> _seats = new(
@@ -27,6 +27,13 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
     public Seat? Find(int? number) =>
         number is null ? null : Seats.FirstOrDefault(seat => seat.Student.Number == number);
 
+    /// <summary>Returns whether a student has an address. Any thread may call it.</summary>
+    public bool HasAddress(string address) => _seats.Any(seat => seat.Value.Address == address);
+
+    /// <summary>Returns the seats that count toward the limits of an address; none if these do not apply.</summary>
+    public IEnumerable<Seat> SeatsAt(string? address) =>
+        address is null || saved.Settings.SharesAddress ? [] : Seats.Where(seat => seat.Address == address);
+
     /// <summary>Returns the name that others see.</summary>
     public string NameOf(Student student) =>
         student.Nickname.Length == 0 || saved.Settings.HidesNicknames
@@ -34,9 +41,9 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
 
     /// <summary>Adds a student. The browser chooses the token, so that it can repeat a request safely.</summary>
     /// <returns>Null, or the reason why the student cannot join.</returns>
-    public Refusal? Add(string? token, string? nickname)
+    public Refusal? Add(string? token, string? nickname, string? address)
     {
-        var name = Tidy(nickname);
+        var name = Nickname.Tidy(nickname);
         if (token?.Length != TokenLength || !token.All(char.IsAsciiHexDigit))
         {
             return ClassRefusals.BadToken;
@@ -52,9 +59,16 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
             return ClassRefusals.Locked;
         }
 
-        if (saved.Students.Count >= maxStudents)
+        if (saved.Students.Count >= limits.MaxStudents)
         {
-            return ClassRefusals.Full(maxStudents);
+            notices.Add(NoticeKind.Full, ClassText.Full(limits.MaxStudents));
+            return ClassRefusals.Full(limits.MaxStudents);
+        }
+
+        if (SeatsAt(address).Count() >= limits.MaxStudentsPerAddress)
+        {
+            notices.Add(NoticeKind.SharedAddress, ClassText.SeatsOfAddress(limits.MaxStudentsPerAddress));
+            return ClassRefusals.SharedAddress;
         }
 
         if (FindRefusal(name) is { } refusal)
@@ -64,7 +78,7 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
 
         saved.Joined++;
         var student = new Student(saved.Joined, name, HashOf(token));
-        _seats[student.TokenHash] = new Seat(student);
+        _seats[student.TokenHash] = new Seat(student) { Address = address };
         saved.Students.Add(student);
         return null;
     }
@@ -73,7 +87,7 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
     /// <returns>Null, or the reason why the student cannot have it.</returns>
     public Refusal? Name(Student student, string? nickname)
     {
-        var name = Tidy(nickname);
+        var name = Nickname.Tidy(nickname);
         var isFixed = student.Nickname.Length > 0 || saved.Settings.IsLocked;
         var refusal = isFixed ? ClassRefusals.NotAllowed : FindRefusal(name);
         if (refusal is null)
@@ -110,40 +124,28 @@ internal sealed class Roster(SavedClass saved, int maxStudents)
             .Select(row => string.Join(',', row.Select(CellOf)) + "\r\n"));
     }
 
-    private static string Tidy(string? nickname) =>
-        string.Join(' ', (nickname ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
-
     private Refusal? FindRefusal(string name)
     {
-        if (!IsNickname(name))
+        if (!Nickname.IsValid(name))
         {
-            return ClassRefusals.BadNickname(MaxNickname);
+            return ClassRefusals.BadNickname(Nickname.MaxLength);
         }
 
-        var isTaken = name.Length > 0
-            && saved.Students.Any(other => other.Nickname.Equals(name, StringComparison.OrdinalIgnoreCase));
+        var isTaken = name.Length > 0 && saved.Students.Exists(other => Nickname.LookAlike(other.Nickname, name));
         return isTaken ? ClassRefusals.NicknameTaken : null;
     }
 
-    // A spreadsheet would take a text that begins with one of these signs for a formula.
+    // A spreadsheet takes a cell that begins with one of these signs for a formula. In many countries it separates
+    // cells at semicolons, and then ignores our quotes.
+    [GeneratedRegex("""(?<=^|;)(?=[\s"]*[=+\-@])""")]
+    private static partial Regex FormulaStart();
+
     private static string CellOf(object value)
     {
-        var text = Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
-        if (text is ['=' or '+' or '-' or '@', ..])
-        {
-            text = $"'{text}";
-        }
-
+        var text = FormulaStart().Replace(Convert.ToString(value, CultureInfo.InvariantCulture) ?? "", "'");
         return text.AsSpan().ContainsAny(",;\"\r\n")
             ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
     }
-
-    // Invisible characters could turn the text around them, or make two nicknames look the same.
-    private static bool IsNickname(string name) => name.Length <= MaxNickname
-        && name.EnumerateRunes().All(rune => Rune.GetUnicodeCategory(rune)
-            is not (UnicodeCategory.Control or UnicodeCategory.Format) && rune != Rune.ReplacementChar)
-        && !(name.Split(' ') is [_, var last] && int.TryParse(last, CultureInfo.InvariantCulture, out var number)
-            && name.Equals(ClassText.Student(number), StringComparison.OrdinalIgnoreCase));
 
     private static string HashOf(string token) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(token)));

@@ -1,13 +1,20 @@
+using System.Text.Json.Serialization;
 using GossipLab.Teaching.Lessons;
 
 namespace GossipLab.Teaching.Classes;
 
-/// <summary>Everything about a class that outlasts a restart. Only its <see cref="LiveClass"/> changes it.</summary>
-/// <param name="Code">The code with which students join.</param>
+/// <summary>
+/// Everything about a class that outlasts a restart. Only its <see cref="LiveClass"/> changes it. What JSON ignores has
+/// lines of its own in the <see cref="ClassJournal"/>.
+/// </summary>
+/// <param name="Code">The first code of the class, which names its file.</param>
 /// <param name="Teacher">The id of the visitor who teaches.</param>
 /// <param name="EndsAt">The time at which the class is deleted.</param>
 internal sealed record SavedClass(string Code, string Teacher, DateTimeOffset EndsAt)
 {
+    /// <summary>The codes that the class was given later. Only the last one lets students join.</summary>
+    public IReadOnlyList<string> NewCodes { get; set; } = [];
+
     public ClassSettings Settings { get; set; } = new();
 
     public ClassContent Content { get; set; } = new(ActivityKind.Nodes);
@@ -18,15 +25,18 @@ internal sealed record SavedClass(string Code, string Teacher, DateTimeOffset En
     /// <summary>Number of students who have ever joined.</summary>
     public int Joined { get; set; }
 
+    [JsonIgnore]
     public List<Student> Students { get; init; } = [];
 
     /// <summary>How far each question has got, by the key of its step.</summary>
     public Dictionary<string, ClassPoll> Polls { get; init; } = [];
 
     /// <summary>The lab that the teacher brought, as the text of a saved lab.</summary>
+    [JsonIgnore]
     public string? LabRun { get; set; }
 
     /// <summary>The cluster of the students, as the text of a saved lab.</summary>
+    [JsonIgnore]
     public string? NodeRun { get; set; }
 
     /// <summary>The numbers of the students who own its nodes, by node.</summary>
@@ -44,6 +54,11 @@ public sealed record ClassSettings
 
     /// <summary>Whether nobody else can join. Default false.</summary>
     public bool IsLocked { get; init; }
+
+    /// <summary>
+    /// Whether many students share one IP address, so that the limits per address do not apply. Default false.
+    /// </summary>
+    public bool SharesAddress { get; init; }
 
     /// <summary>Whether screens show numbers instead of nicknames. Default false.</summary>
     public bool HidesNicknames { get; init; }
@@ -144,7 +159,7 @@ public enum ClassPhase
 /// <param name="Round">1, or 2 after the teacher has asked again.</param>
 internal sealed record ClassPoll(ClassPhase Phase = ClassPhase.Asking, int Round = 1)
 {
-    public static string KeyOf(Lesson lesson, int step) => FormattableString.Invariant($"{lesson.Slug}/{step + 1}");
+    public static string KeyOf(string slug, int step) => FormattableString.Invariant($"{slug}/{step + 1}");
 
     public static string ExerciseKeyOf(Lesson lesson) => $"{lesson.Slug}/exercise";
 }

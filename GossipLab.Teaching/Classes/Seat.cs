@@ -34,6 +34,9 @@ internal sealed class Seat(Student student)
 
     public bool IsConnected => Volatile.Read(ref _connected) > 0;
 
+    /// <summary>The address from which the student joined; null after a restart, because it is not stored.</summary>
+    public string? Address { get; set; }
+
     /// <summary>Whether the student page must be built again.</summary>
     public bool IsStale { get; set; } = true;
 

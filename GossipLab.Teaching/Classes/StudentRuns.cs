@@ -9,8 +9,9 @@ namespace GossipLab.Teaching.Classes;
 /// </summary>
 /// <param name="roster">The students.</param>
 /// <param name="host">The parts of the server.</param>
+/// <param name="notices">Tells the teacher when a limit is reached.</param>
 /// <param name="changed">Called when the run of a student has changed.</param>
-internal sealed class StudentRuns(Roster roster, ClassHost host, Func<Seat, Task> changed)
+internal sealed class StudentRuns(Roster roster, ClassHost host, ClassNotices notices, Func<Seat, Task> changed)
 {
     private static readonly TimeSpan CloseAfter = TimeSpan.FromSeconds(30);
 
@@ -99,9 +100,19 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, Func<Seat, Task
 
     private void CheckRoom(Seat seat)
     {
-        if (roster.Seats.Count(other => other != seat && other.Run is not null) >= host.Limits.MaxRuns)
+        var max = host.Limits.MaxRuns;
+        var maxOfAddress = (max + 1) / 2;
+        bool HasOtherRun(Seat other) => other != seat && other.Run is not null;
+        if (roster.Seats.Count(HasOtherRun) >= max)
         {
-            throw new LabLimitException(ClassText.TooManyRuns(host.Limits.MaxRuns));
+            notices.Add(NoticeKind.Runs, ClassText.RunsFull(max));
+            throw new LabLimitException(ClassText.TooManyRuns(max));
+        }
+
+        if (roster.SeatsAt(seat.Address).Count(HasOtherRun) >= maxOfAddress)
+        {
+            notices.Add(NoticeKind.SharedAddress, ClassText.RunsOfAddress(maxOfAddress));
+            throw new LabLimitException(ClassText.TooManyRuns(maxOfAddress));
         }
     }
 }

@@ -56,7 +56,7 @@ public sealed class ImportedLessons(TimeProvider time)
         var errors = LessonReader.Read(text, out var read);
         if (read is not null)
         {
-            errors = ErrorsOfSize(read);
+            errors = ErrorsOfLimits(read);
         }
 
         if (errors.Count == 0)
@@ -68,11 +68,13 @@ public sealed class ImportedLessons(TimeProvider time)
         return errors;
     }
 
-    private static List<LessonError> ErrorsOfSize(Lesson lesson) =>
+    private static List<LessonError> ErrorsOfLimits(Lesson lesson) =>
     [
         .. lesson.Steps.Where(step => step.Scenarios.Any(scenario => scenario.Nodes > MaxNodes))
             .Select(step => new LessonError(step.Line, FormattableString.Invariant(
                 $"nodes: an imported lesson can have at most {MaxNodes:N0}"))),
+        .. lesson.Steps.Where(step => step.Scenarios.Any(scenario => scenario.UserCode is not null))
+            .Select(step => new LessonError(step.Line, "userCode: an imported lesson cannot have a script")),
     ];
 
     // Another visitor may have imported the same file in the meantime.

@@ -16,8 +16,16 @@ public sealed class LessonRun
     /// <summary>Maximum number of events in one run. A run whose condition never holds ends there.</summary>
     public const int MaxInputs = 400_000;
 
+    /// <summary>
+    /// Maximum <see cref="Work"/> of one run: about a second. A run of many nodes, or one with a costly condition, ends
+    /// there before it has <see cref="MaxInputs"/> events.
+    /// </summary>
+    public const long MaxWork = 100_000_000;
+
     /// <summary>Number of events between two checks whether the run may continue.</summary>
     public const int EventsPerPiece = 1_024;
+
+    private const int WorkOfEvent = 50, WorkOfEvaluation = 500, BytesPerWork = 4;
 
     private readonly SimulatedCluster _cluster;
     private readonly RunStatistics _statistics = new();
@@ -27,6 +35,7 @@ public sealed class LessonRun
     private Func<ScenarioChange, LessonRun>? _playOption;
     private int _inputs;
     private long _optionEvents;
+    private long _conditionWork;
 
     private LessonRun(Scenario scenario, Evaluator evaluator, IReadOnlyList<string> invariants)
     {
@@ -53,6 +62,16 @@ public sealed class LessonRun
     /// <summary>Number of events of this run, and of the separate runs of options that were asked for.</summary>
     public long EventCount => _cluster.EventCount + _optionEvents;
 
+    /// <summary>
+    /// The cost of this run so far, in units of about 10 ns. It is counted, not timed, so that a run ends at the same
+    /// event on every machine.
+    /// </summary>
+    public long Work => _inputs * (WorkOfEvent + (long)_checks.Length * _cluster.NodeCount)
+        + _cluster.Counters.Bytes / BytesPerWork + Observations.EntriesRead + _conditionWork;
+
+    /// <summary>Whether the run has ended because it had used up <see cref="MaxWork"/>.</summary>
+    public bool IsTooCostly { get; private set; }
+
     /// <summary>Whether the end condition of the step was reached.</summary>
     public bool IsReached { get; private set; }
 
@@ -60,7 +79,7 @@ public sealed class LessonRun
     public static LessonRun AtStart(LessonStep step, Scenario scenario, Evaluator evaluator)
     {
         ArgumentNullException.ThrowIfNull(step);
-        var run = new LessonRun(scenario, evaluator, []) { IsReached = true };
+        var run = new LessonRun(scenario, evaluator, []) { IsReached = step.From is null };
         if (step.From is { } from)
         {
             run.PlayTo(from, Instant.Zero + step.MaxDuration, goesOn: null);
@@ -173,7 +192,8 @@ public sealed class LessonRun
                 }
             }
 
-            if (++_inputs % EventsPerPiece == 0 && goesOn?.Invoke() == false)
+            _conditionWork = WorkOfEvaluation * (long)(condition.Evaluations + (needed?.Evaluations ?? 0));
+            if (HasUsedUpWork() || (++_inputs % EventsPerPiece == 0 && goesOn?.Invoke() == false))
             {
                 return;
             }
@@ -199,13 +219,19 @@ public sealed class LessonRun
         while (_inputs < MaxInputs && !_cluster.RunUntil(moment - TimeSpan.FromMicroseconds(1), EventsPerPiece))
         {
             _inputs += EventsPerPiece;
-            if (goesOn?.Invoke() == false)
+            if (HasUsedUpWork() || goesOn?.Invoke() == false)
             {
                 return false;
             }
         }
 
         return true;
+    }
+
+    private bool HasUsedUpWork()
+    {
+        IsTooCostly = Work > MaxWork;
+        return IsTooCostly;
     }
 
     // Advances to just before the next event, which is not part of a run that ends by time.

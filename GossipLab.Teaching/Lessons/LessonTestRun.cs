@@ -68,11 +68,19 @@ public static class LessonTestRun
         }
     }
 
+    private static string TooCostly(Expression condition) =>
+        $"\"{condition.Text}\" has not become true, and the run takes too long: use fewer nodes or another condition";
+
     private static string? ErrorOf(LessonStep step, Evaluator evaluator, Func<bool> goesOn)
     {
         try
         {
             var start = LessonRun.AtStart(step, step.Scenario, evaluator);
+            if (start.IsTooCostly)
+            {
+                return TooCostly(step.From!); // Otherwise nothing was played.
+            }
+
             if (!start.IsReached)
             {
                 return $"\"{step.From!.Text}\" never becomes true, so the step does not start";
@@ -85,6 +93,11 @@ public static class LessonTestRun
             }
 
             var run = LessonRun.Play(step, step.Scenario, evaluator, goesOn);
+            if (run.IsTooCostly)
+            {
+                return TooCostly(step.Until);
+            }
+
             if (!run.IsReached)
             {
                 return goesOn()

@@ -70,7 +70,7 @@ public static class LessonVerifier
 
     private static bool HoldsWith(LessonStep step, ulong seed, SharedRuns runs)
     {
-        bool HasRoom() => runs.EventCount < LessonTestRun.MaxEvents;
+        bool HasRoom() => runs.EventCount < LessonTestRun.MaxEvents && runs.Work < 3 * LessonRun.MaxWork;
         var scenario = step.Scenario with { Seed = seed };
         return HasRoom() && runs.Play(step, scenario) is { IsReached: true } run
             && step.Question.FindAnswer(run) is not null
@@ -223,6 +223,9 @@ internal sealed class SharedRuns
 
     /// <summary>Number of events of all runs that were played to their end.</summary>
     public long EventCount => _runs.Values.Sum(run => run.EventCount);
+
+    /// <summary>The <see cref="LessonRun.Work"/> of these runs.</summary>
+    public long Work => _runs.Values.Sum(run => run.Work);
 
     /// <summary>Plays the run of a step, possibly with another scenario but the same end condition.</summary>
     public LessonRun Play(LessonStep step, Scenario scenario)

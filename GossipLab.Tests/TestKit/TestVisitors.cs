@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Claims;
 using GossipLab.Labs.Visitors;
+using GossipLab.Node.Security;
 
 namespace GossipLab.Tests.TestKit;
 
@@ -20,7 +21,7 @@ internal static class TestVisitors
         new ClaimsIdentity(
         [
             new Claim(Visitor.IdClaim, VisitorId.New().Text),
-            new Claim(Visitor.AddressClaim, VisitorId.AddressOf(IPAddress.Parse(address))), .. more,
+            new Claim(Visitor.AddressClaim, ClientAddress.Of(IPAddress.Parse(address))), .. more,
         ])));
 
     /// <summary>A visitor who has not signed in, on a server with sign-in.</summary>

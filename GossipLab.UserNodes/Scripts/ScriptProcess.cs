@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using System.IO.Pipes;
 using System.Runtime.InteropServices;
 using System.Text;
 using GossipLab.Core.Primitives;
@@ -14,6 +15,7 @@ internal sealed class ScriptProcess : IDisposable
     private static readonly TimeSpan MaxWallTime = TimeSpan.FromSeconds(60);
 
     private readonly Process _process;
+    private readonly AnonymousPipeServerStream _lifeline = new(PipeDirection.Out, HandleInheritability.Inheritable);
     private readonly BinaryWriter _writer;
     private readonly BinaryReader _reader;
 
@@ -25,7 +27,8 @@ internal sealed class ScriptProcess : IDisposable
     /// <exception cref="Win32Exception">The process cannot be started.</exception>
     public ScriptProcess(int maxMegabytes)
     {
-        var start = new ProcessStartInfo(DotnetPath(), [typeof(ScriptWorker).Assembly.Location])
+        string[] arguments = [typeof(ScriptWorker).Assembly.Location, _lifeline.GetClientHandleAsString()];
+        var start = new ProcessStartInfo(DotnetPath(), arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
@@ -42,7 +45,20 @@ internal sealed class ScriptProcess : IDisposable
         start.Environment["DOTNET_GCHeapHardLimit"] = $"{(long)maxMegabytes << 20:x}";
         start.Environment["DOTNET_GCgen0size"] = "1000000";
         start.Environment["DOTNET_EnableDiagnostics"] = "0";
-        _process = Process.Start(start) ?? throw new Win32Exception("no process was started");
+        try
+        {
+            _process = Process.Start(start) ?? throw new Win32Exception("no process was started");
+        }
+        catch (Win32Exception)
+        {
+            _lifeline.Dispose();
+            throw;
+        }
+        finally
+        {
+            _lifeline.DisposeLocalCopyOfClientHandle();
+        }
+
         _process.BeginErrorReadLine();
         _writer = new BinaryWriter(new BufferedStream(_process.StandardInput.BaseStream), Encoding);
         _reader = new BinaryReader(new BufferedStream(_process.StandardOutput.BaseStream));
@@ -122,6 +138,7 @@ internal sealed class ScriptProcess : IDisposable
         Try(_process.Kill);
         Try(() => _writer.Dispose());
         _reader.Dispose();
+        _lifeline.Dispose();
         _process.Dispose();
     }
 

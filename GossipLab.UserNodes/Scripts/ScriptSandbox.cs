@@ -6,8 +6,8 @@ using GossipLab.Simulation.UserNodes;
 namespace GossipLab.UserNodes.Scripts;
 
 /// <summary>
-/// Runs the scripts of visitors in child processes with limited memory, one run in each. If all are
-/// taken, a run gets the one that has waited longest. Its former owner repeats its inputs when it needs one again.
+/// Runs the scripts of visitors in child processes with limited memory, one run in each. If all are taken, a run gets
+/// one of the visitor who has most. The run that had it repeats its inputs when it needs one again.
 /// </summary>
 /// <param name="limits">The limits of this server.</param>
 /// <param name="time">The wall clock.</param>
@@ -19,6 +19,7 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
 
     // Also the monitor on which turns wait for a process.
     private readonly List<Slot> _slots = [];
+    private readonly int _maxProcesses = limits.ProcessesFor(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
     private ITimer? _watch;
     private bool _isDisposed;
 
@@ -48,8 +49,10 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
 
     /// <summary>Returns a script as the code of one run and its branches. No process starts yet.</summary>
     /// <param name="script">The source; it is not trusted.</param>
+    /// <param name="owner">The visitor for whom it runs.</param>
     [System.Diagnostics.CodeAnalysis.SuppressMessage("Reliability", "CA2000", Justification = "The result owns it.")]
-    public RememberedCode Open(string script) => new(new Tenant(this, script), (long)limits.MaxRunMegabytes << 20);
+    public RememberedCode Open(string script, ScriptOwner owner) =>
+        new(new Tenant(this, script, owner.Id), (long)limits.MaxRunMegabytes << 20) { IsAbandoned = owner.HasLeft };
 
     /// <inheritdoc/>
     public void Dispose()
@@ -75,7 +78,7 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
                 return null;
             }
 
-            if (limits.MaxProcesses == 0)
+            if (_maxProcesses == 0)
             {
                 return TurnOutput.Failed("This server runs no scripts. Use gossiplab challenge on your own machine.");
             }
@@ -126,14 +129,16 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
         return slot;
     }
 
-    // A free slot, a new one, or the idle one that was used least recently.
+    // A free slot, a new one, or of the visitor who has most the idle one that was used least recently.
     private Slot? FindSlot() => _slots.Find(one => one.Tenant is null)
         ?? Add()
-        ?? _slots.Where(one => !one.IsBusy).MinBy(one => one.UsedAt);
+        ?? _slots.Where(one => !one.IsBusy).MaxBy(one => (CountSlots(one.Tenant?.Owner), -one.UsedAt));
+
+    private int CountSlots(string? owner) => _slots.Count(slot => slot.Tenant?.Owner == owner);
 
     private Slot? Add()
     {
-        if (_isDisposed || _slots.Count >= limits.MaxProcesses)
+        if (_isDisposed || _slots.Count >= _maxProcesses)
         {
             return null;
         }
@@ -187,9 +192,11 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
     }
 
     // One run.
-    private sealed class Tenant(ScriptSandbox sandbox, string script) : INodeHost
+    private sealed class Tenant(ScriptSandbox sandbox, string script, string owner) : INodeHost
     {
         public string Script => script;
+
+        public string Owner => owner;
 
         public Slot? Slot { get; set; }
 
@@ -228,3 +235,8 @@ public sealed class ScriptSandbox(ScriptLimits limits, TimeProvider time) : IDis
         }
     }
 }
+
+/// <summary>The visitor for whom a script runs.</summary>
+/// <param name="Id">The same for all runs of the visitor.</param>
+/// <param name="HasLeft">Returns whether the visitor has left; null if the caller ends the run itself.</param>
+public sealed record ScriptOwner(string Id, Func<bool>? HasLeft = null);

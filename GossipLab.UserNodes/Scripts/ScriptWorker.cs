@@ -4,7 +4,9 @@ using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.UserNodes.Scripts;
 
-/// <summary>The child process in which a server runs one script at a time. It ends when its input is closed.</summary>
+/// <summary>
+/// The child process in which a server runs one script at a time, at low priority. It ends with the server.
+/// </summary>
 internal static class ScriptWorker
 {
     /// <summary>The commands on its standard input. Only a turn has an answer.</summary>
@@ -27,13 +29,14 @@ internal static class ScriptWorker
         return new UserCodeError(message, line > 0 ? line : null);
     }
 
-    private static void Main()
+    private static void Main(string[] arguments)
     {
+        using var guard = new ScriptWorkerGuard(lifeline: arguments[0]);
         using var reader = new BinaryReader(new BufferedStream(Console.OpenStandardInput()));
         using var writer = new BinaryWriter(new BufferedStream(Console.OpenStandardOutput()), ScriptProcess.Encoding);
         try
         {
-            Serve(reader, writer);
+            Serve(reader, writer, guard);
         }
         catch (IOException)
         {
@@ -41,7 +44,7 @@ internal static class ScriptWorker
         }
     }
 
-    private static void Serve(BinaryReader reader, BinaryWriter writer)
+    private static void Serve(BinaryReader reader, BinaryWriter writer, ScriptWorkerGuard guard)
     {
         var nodes = new Dictionary<int, IRunningNode>();
         for (var script = ""; ;)
@@ -57,7 +60,11 @@ internal static class ScriptWorker
                 }
 
                 var now = new Instant(reader.ReadInt64());
-                Write(writer, nodes[node].Turn(now, reader.ReadString() is [_, ..] line ? line : null)!); // Never null.
+                var line = reader.ReadString();
+                guard.BeginTurn();
+                var output = nodes[node].Turn(now, line.Length > 0 ? line : null)!; // A script always answers.
+                guard.EndTurn();
+                Write(writer, output);
             }
 
             nodes.Clear();

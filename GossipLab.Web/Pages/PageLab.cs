@@ -23,11 +23,27 @@ internal sealed class PageLab(LabDirectory labs, Visitor visitor)
     /// <summary>The text of the refusal; null if nothing was refused.</summary>
     public string? Problem => Refusal?.Text;
 
+    /// <summary>Whether the visitor has asked to run a script. Otherwise no scenario with one is opened.</summary>
+    public bool MayRunScript { get; set; }
+
+    /// <summary>Whether the lab was refused because its scenario has a script.</summary>
+    public bool IsScriptRefused => Refusal?.Kind == RefusalKind.NotAllowed;
+
     /// <summary>Takes the lab with an id, if the server has it.</summary>
     public Lab? Find(string? id) => Take(() => labs.Find(id));
 
     /// <summary>Opens a new lab.</summary>
-    public Lab? Open(Scene scene, LabStart start) => Take(() => labs.Open(scene, start, visitor));
+    public Lab? Open(Scene scene, LabStart start)
+    {
+        if (scene.Scenario.UserCode?.Script is not null && !MayRunScript)
+        {
+            Lab = null;
+            Refusal = new Refusal(RefusalKind.NotAllowed, PageText.ScriptOnlyInLab);
+            return null;
+        }
+
+        return Take(() => labs.Open(scene, start, visitor));
+    }
 
     /// <summary>Opens the lab of a link anew.</summary>
     public Lab? Open(LabLink link) => Open(link.Scene, link.Start);
@@ -37,7 +53,7 @@ internal sealed class PageLab(LabDirectory labs, Visitor visitor)
     /// <param name="start">How that lab begins.</param>
     /// <param name="repeated">Returns the scene of a shared lab, with its end.</param>
     public Lab? OpenOrShare(Scene scene, LabStart start, Func<Scene> repeated) =>
-        Open(scene, start) ?? Take(() => labs.Share(scene.Scenario, repeated));
+        Open(scene, start) ?? (IsScriptRefused ? null : Take(() => labs.Share(scene.Scenario, repeated)));
 
     /// <summary>Shows a scene in the lab of the page. Opens one if there is none, or if it was closed.</summary>
     public async Task<Lab?> ShowAsync(Scene scene, LabStart start)

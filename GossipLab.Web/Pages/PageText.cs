@@ -28,6 +28,13 @@ internal static class PageText
     public const string SharedText =
         "You are watching a repeating run that several visitors share. It cannot be changed.";
     public const string SharedRetry = "Open my own lab";
+    public const string ScriptTitle = "This link contains a script";
+    public const string ScriptText =
+        "Its nodes run code that the author of the link wrote. The code runs on the server, without access to files or "
+        + "the network.";
+
+    public const string RunScript = "Run the script";
+    public const string ScriptOnlyInLab = "This link contains a script. Open it in the lab to run it.";
     public const string BusyTitle = "The lab cannot be opened";
 
     public const string GlossaryName = "Glossary";
@@ -90,6 +97,8 @@ internal static class PageTestIds
     public const string Help = "help";
     public const string PosterPlay = "poster-play";
     public const string LabBusy = "lab-busy";
+    public const string ScriptQuestion = "script-question";
+    public const string RunScript = "run-script";
     public const string DuoFirst = "duo-first";
     public const string DuoSecond = "duo-second";
     public const string SaveRecording = "save-recording";

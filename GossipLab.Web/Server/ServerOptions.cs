@@ -37,6 +37,10 @@ public sealed record ServerOptions
     [Range(10, 100_000)]
     public int MaxConnections { get; init; } = 2_000;
 
+    /// <summary>Maximum number of open browser connections from one IP address. Default 1,200.</summary>
+    [Range(10, 100_000)]
+    public int MaxConnectionsPerAddress { get; init; } = 1_200;
+
     /// <summary>
     /// Folder for the keys that sign cookies, the list of sign-ins and live classes, so that they outlast a restart
     /// of a container. Default: the folder that ASP.NET Core selects for the user.

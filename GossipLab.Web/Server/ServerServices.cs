@@ -6,7 +6,6 @@ using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.DataProtection.Repositories;
-using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace GossipLab.Web.Server;
 
@@ -24,8 +23,7 @@ internal static partial class ServerServices
         services.AddSingleton(options.Real);
         services.AddSingleton(options.Scripts);
         services.AddSingleton<UserNodes.Scripts.ScriptSandbox>();
-        services.Configure<KestrelServerOptions>(
-            kestrel => kestrel.Limits.MaxConcurrentUpgradedConnections = options.MaxConnections);
+        services.AddBrowserLimits(options);
         services.AddVisitors(everybodyIsTeacher: !options.Public && !options.Teacher.IsSet);
         services.AddSignIn(options.Teacher);
         services.AddHostedService<AbandonedMembers>();
@@ -42,8 +40,9 @@ internal static partial class ServerServices
 
         services.AddSingleton(provider => new SignIns(folder, provider.GetRequiredService<ILogger<SignIns>>()));
         services.AddSingleton(options.Classes);
-        services.AddSingleton<IClassStore>(
-            new ClassStore(Path.Combine(folder?.FullName ?? AppContext.BaseDirectory, "gossiplab-classes")));
+        services.AddSingleton<IClassStore>(provider => new ClassStore(
+            Path.Combine(folder?.FullName ?? AppContext.BaseDirectory, "gossiplab-classes"),
+            provider.GetRequiredService<ILogger<ClassStore>>()));
     }
 
     /// <summary>
@@ -53,6 +52,7 @@ internal static partial class ServerServices
     public static void UseServer(this WebApplication app, ServerOptions options)
     {
         app.Use(new RequestGuard(options.Hosts).InvokeAsync);
+        app.UseBrowserLimits();
         if (options.Teacher.IsSet)
         {
             app.UseAuthentication();

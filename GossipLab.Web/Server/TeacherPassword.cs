@@ -2,7 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using System.Threading.RateLimiting;
-using GossipLab.Labs.Visitors;
+using GossipLab.Node.Security;
 
 namespace GossipLab.Web.Server;
 
@@ -42,7 +42,7 @@ internal sealed class TeacherPassword(string? password) : IDisposable
     /// <param name="from">The address of the visitor.</param>
     public PasswordAnswer Check(string? attempt, IPAddress? from)
     {
-        using var permit = _attempts.AttemptAcquire(VisitorId.AddressOf(from));
+        using var permit = _attempts.AttemptAcquire(ClientAddress.Of(from));
         if (!permit.IsAcquired)
         {
             return PasswordAnswer.TooMany;

@@ -1,3 +1,4 @@
+using GossipLab.Labs.Scheduling;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using MudBlazor;
@@ -7,7 +8,8 @@ namespace GossipLab.Web.Shell;
 /// <summary>
 /// The layout of every page: the app bar, the menu on phones, and an error boundary around the content.
 /// </summary>
-public sealed partial class MainLayout(NavigationManager navigation, LateDialogs lateDialogs) : IDisposable
+public sealed partial class MainLayout(
+    NavigationManager navigation, LateDialogs lateDialogs, VisitorRuns runs, ISnackbar snackbar) : IDisposable
 {
     internal const string ContentId = "content";
 
@@ -18,9 +20,17 @@ public sealed partial class MainLayout(NavigationManager navigation, LateDialogs
     private ErrorBoundary? _boundary;
     private ElementReference _content;
 
-    public void Dispose() => lateDialogs.RemoveLayout();
+    public void Dispose()
+    {
+        runs.Stopped -= ShowStopped;
+        lateDialogs.RemoveLayout();
+    }
 
-    protected override void OnInitialized() => lateDialogs.AddLayout();
+    protected override void OnInitialized()
+    {
+        runs.Stopped += ShowStopped;
+        lateDialogs.AddLayout();
+    }
 
     protected override void OnParametersSet()
     {
@@ -41,6 +51,10 @@ public sealed partial class MainLayout(NavigationManager navigation, LateDialogs
             await FocusContentAsync();
         }
     }
+
+    // Pages treat such work as canceled, so the reason is shown here for all of them.
+    private void ShowStopped(string reason) =>
+        snackbar.Add(reason, Severity.Warning, static options => options.RequireInteraction = true);
 
     private async Task FocusContentAsync() => await _content.FocusAsync();
 }

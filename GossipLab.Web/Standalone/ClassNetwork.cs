@@ -123,13 +123,10 @@ internal sealed class ClassNetwork(
     private WebApplication Build()
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
-        {
-            kestrel.Listen(IPAddress.Any, options.Classes.Port);
-            kestrel.Limits.MaxConcurrentUpgradedConnections = options.MaxConnections;
-            kestrel.Limits.MaxConcurrentConnections = 2L * options.MaxConnections;
-        });
         var services = builder.Services;
+        services.AddSingleton(time).AddBrowserLimits(options);
+        builder.WebHost.UseKestrelCore()
+            .ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Any, options.Classes.Port));
         services.AddRouting().AddResponseCompression().AddSignalR().AddMessagePackProtocol();
         services.AddSingleton<IHostLifetime>(new BorrowedLifetime());
         services.Configure<HostOptions>(host => host.ShutdownTimeout = TimeSpan.FromSeconds(1));
@@ -143,6 +140,7 @@ internal sealed class ClassNetwork(
         server.UseResponseCompression();
         server.Use(ContentSecurity.Guard);
         server.Use(new RequestGuard(options.Hosts).InvokeAsync);
+        server.UseBrowserLimits();
         server.MapGet("/", StudentEndpoints.GetPage);
         server.MapStudents();
         return server;

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using GossipLab.Labs.Clusters;
-using GossipLab.Labs.Visitors;
+using GossipLab.Node.Security;
 using GossipLab.Teaching.Classes;
 using GossipLab.Web.Resources;
 using GossipLab.Web.Shell;
@@ -65,11 +65,11 @@ internal static class StudentEndpoints
             return Reply(ClassRefusals.BadRequest(MaxBodyBytes));
         }
 
-        var address = VisitorId.AddressOf(context.Connection.RemoteIpAddress);
+        var address = ClientAddress.Of(context.Connection.RemoteIpAddress);
 #pragma warning disable CA2000 // The directory owns the class.
         var error = classes.TryCode(post.Code, address, entrance.IsLocalNetwork, out var live);
 #pragma warning restore CA2000
-        return Reply(live is null ? error : await live.JoinAsync(post.Token, post.Nickname));
+        return Reply(live is null ? error : await live.JoinAsync(post.Token, post.Nickname, address));
     }
 
     // A wrong code and a wrong token get the same reply, so codes cannot be tried out here.
@@ -103,6 +103,7 @@ internal static class StudentEndpoints
         {
             null => StatusCodes.Status200OK,
             RefusalKind.TooFast => StatusCodes.Status429TooManyRequests,
+            RefusalKind.Failed => StatusCodes.Status503ServiceUnavailable,
             RefusalKind.Closed or RefusalKind.NotAllowed => StatusCodes.Status403Forbidden,
             _ => StatusCodes.Status400BadRequest,
         });

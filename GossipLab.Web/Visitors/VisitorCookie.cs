@@ -1,6 +1,7 @@
 using System.Security.Claims;
 using System.Security.Cryptography;
 using GossipLab.Labs.Visitors;
+using GossipLab.Node.Security;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components.Endpoints;
 using Microsoft.AspNetCore.DataProtection;
@@ -23,7 +24,7 @@ internal sealed class VisitorCookie(IDataProtectionProvider protection, bool eve
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var claims = new ClaimsIdentity();
-        claims.AddClaim(new Claim(Visitor.AddressClaim, VisitorId.AddressOf(context.Connection.RemoteIpAddress)));
+        claims.AddClaim(new Claim(Visitor.AddressClaim, ClientAddress.Of(context.Connection.RemoteIpAddress)));
         if (!context.User.HasClaim(claim => claim.Type == Visitor.IdClaim))
         {
             claims.AddClaim(new Claim(Visitor.IdClaim, (Read(context.Request) ?? Issue(context)).Text));

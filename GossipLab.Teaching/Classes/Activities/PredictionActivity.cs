@@ -15,7 +15,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cou
 {
     private const int MaxRounds = 2;
 
-    private readonly JobWatch _watch = new(host.Server.Scheduler, new VisitorId(host.Saved.Teacher), host.Server.Time);
+    private readonly JobWatch _watch = new(host.Server.Scheduler, new Visitor(), host.Server.Time);
     private readonly Dictionary<LessonAnswer, GivenVerdict> _verdicts = [];
     private readonly Dictionary<int, ClassQuestion> _questions = [];
     private AnswerTally? _tally;
@@ -174,7 +174,6 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cou
             Question = question,
             Chart = _tally?.ToChart(isOver ? Attempt.Answer?.Values : null, IsCorrect),
             Facts = !isOver || question.Kind == AnswerKind.Curve ? [] : facts,
-            CanBranch = Poll.Phase >= ClassPhase.Running,
         };
     }
 
@@ -235,7 +234,7 @@ internal sealed class PredictionActivity(ActivityHost host, Lesson lesson) : Cou
 
     private ClassPoll PollOf(int step) => Saved.Polls.GetValueOrDefault(KeyOf(step)) ?? new ClassPoll();
 
-    private string KeyOf(int step) => ClassPoll.KeyOf(Lesson, step);
+    private string KeyOf(int step) => ClassPoll.KeyOf(Lesson.Slug, step);
 
     private string KeyOf(int step, int round) => Invariant($"{KeyOf(step)}/{round}");
 }

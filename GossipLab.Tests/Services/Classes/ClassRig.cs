@@ -31,6 +31,11 @@ internal sealed class ClassRig : IAsyncDisposable
 
     public string Folder { get; private set; } = Directory.CreateTempSubdirectory("gossiplab-classes-").FullName;
 
+    /// <summary>The file of the only class.</summary>
+    public string Journal => Assert.Single(Directory.GetFiles(Folder, "*.jsonl"));
+
+    public WatchedStore Store { get; private set; } = null!; // Set when the classes are opened.
+
     public JumpingTime Time { get; } = new();
 
     public LabDirectory Labs { get; }
@@ -54,13 +59,16 @@ internal sealed class ClassRig : IAsyncDisposable
     }
 
     /// <summary>Continues with the files as they are at this moment, as after a kill.</summary>
-    public async Task RestartAsync()
+    /// <param name="damage">Changes the content of a file on the way.</param>
+    public async Task RestartAsync(Func<byte[], byte[]>? damage = null)
     {
         var (old, oldFolder) = (Classes, Folder);
         Folder = Directory.CreateTempSubdirectory("gossiplab-classes-").FullName;
-        foreach (var path in Directory.GetFiles(oldFolder, "*.json"))
+        foreach (var path in Directory.GetFiles(oldFolder, "*.jsonl"))
         {
-            File.Copy(path, Path.Combine(Folder, Path.GetFileName(path)));
+            var content = await File.ReadAllBytesAsync(path);
+            await File.WriteAllBytesAsync(
+                Path.Combine(Folder, Path.GetFileName(path)), damage?.Invoke(content) ?? content);
         }
 
         await old.DisposeAsync();
@@ -116,8 +124,41 @@ internal sealed class ClassRig : IAsyncDisposable
         Directory.Delete(Folder, recursive: true);
     }
 
-    private ClassDirectory Open(string folder) =>
-        new(new ClassHost(_limits, new ClassStore(folder), Labs, Lessons, _scheduler, Time));
+    private ClassDirectory Open(string folder)
+    {
+        Store = new WatchedStore(new ClassStore(folder, NullLogger<ClassStore>.Instance));
+        return new(new ClassHost(_limits, Store, Labs, Lessons, _scheduler, Time));
+    }
+
+    /// <summary>A store that counts bytes, and whose disk can be full: half of an addition is then written.</summary>
+    internal sealed class WatchedStore(IClassStore store) : IClassStore
+    {
+        private static readonly Refusal Full = new(RefusalKind.Failed, "No space left on device : '/home/teacher'");
+
+        public bool IsFull { get; set; }
+
+        public long Written { get; private set; }
+
+        public IReadOnlyList<StoredClass> ReadAll() => store.ReadAll();
+
+        public async Task<Refusal?> WriteAsync(string code, byte[] content)
+        {
+            Written += content.Length;
+            return IsFull ? Full : await store.WriteAsync(code, content);
+        }
+
+        public async Task<Refusal?> AppendAsync(string code, long length, byte[] content)
+        {
+            Written += content.Length;
+            var isFull = IsFull;
+            var error = await store.AppendAsync(code, length, isFull ? content[..(content.Length / 2)] : content);
+            return isFull ? Full : error;
+        }
+
+        public void KeepDamaged(string code) => store.KeepDamaged(code);
+
+        public void Delete(string code) => store.Delete(code);
+    }
 
     /// <summary>The clock of the system, which a test can move ahead.</summary>
     internal sealed class JumpingTime : TimeProvider

@@ -320,17 +320,6 @@ public sealed class LiveClassTests
     }
 
     [Fact]
-    public async Task A_class_that_cannot_be_stored_goes_on_and_tells_the_teacher()
-    {
-        await using var rig = new ClassRig();
-        await rig.StartAsync(ClassRig.Lesson(), students: 1);
-        Directory.CreateDirectory(Path.Combine(rig.Folder, $"{rig.Live.Code}.draft"));
-
-        Assert.Null(await rig.AnswerAsync(1, First, 2));
-        Assert.Contains("cannot be stored", (await rig.ViewAsync()).Problem);
-    }
-
-    [Fact]
     public async Task A_fourth_page_of_a_student_ends_the_stream_of_the_first()
     {
         await using var rig = new ClassRig();
@@ -345,6 +334,5 @@ public sealed class LiveClassTests
         await first.WaitAsync(Patience.Max, cancel);
     }
 
-    private static Task<string> ReadFileAsync(ClassRig rig) =>
-        File.ReadAllTextAsync(Path.Combine(rig.Folder, $"{rig.Live.Code}.json"));
+    private static Task<string> ReadFileAsync(ClassRig rig) => File.ReadAllTextAsync(rig.Journal);
 }

@@ -6,6 +6,7 @@ using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.SimulatedBaseline;
 using GossipLab.Operations.RealClusters.Watching;
 using GossipLab.Tests.Services.Scheduling;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Services.RealClusters;
 
@@ -38,7 +39,7 @@ public sealed class SimulatedBaselineTests
     [Fact]
     public async Task A_canceled_simulation_keeps_its_results_and_can_be_resumed()
     {
-        using var server = new SchedulerRig(threads: 1);
+        using var server = new SchedulerRig(threads: 1, new FakeTimeProvider());
         var (others, baseline) = (new GatedRuns(1), new BaselineService(server.Scheduler, SchedulerRig.Visitor));
         server.Scheduler.SubmitAnswer(new("Ben"), others);
         await others.BegunAsync();

@@ -14,7 +14,7 @@ public sealed class JobWatchTests
         var (runs, time, looks) = (new GatedRuns(1), new FakeTimeProvider(), 0);
         var isLookedAtAgain = new TaskCompletionSource();
         var job = server.Scheduler.Submit(SchedulerRig.Visitor, runs, out _)!; // The only job.
-        using var watch = new JobWatch(server.Scheduler, SchedulerRig.Visitor, time);
+        using var watch = new JobWatch(server.Scheduler, new(), time);
 
         watch.Watch(runs, async () =>
         {

@@ -42,6 +42,16 @@ public sealed class RunQueueTests : IDisposable
     }
 
     [Fact]
+    public void Visitors_who_share_an_address_share_its_time()
+    {
+        RunJob[] jobs = [Add("Ann", "a"), Add("Ben", "a"), Add("Cy", "a"), Add("Dan", "b")];
+
+        Enumerable.Range(0, 60).ToList().ForEach(_ => Measure(_ => Second));
+
+        Assert.Equal([10 * Second, 10 * Second, 10 * Second, 30 * Second], jobs.Select(job => job.UsedTime));
+    }
+
+    [Fact]
     public void Threads_are_shared_during_long_runs()
     {
         Add("Ann");
@@ -57,7 +67,7 @@ public sealed class RunQueueTests : IDisposable
     public void A_job_with_an_open_page_has_priority()
     {
         var (left, watched) = (Add("Ann"), Add("Ben"));
-        using var page = watched.RegisterPage();
+        using var page = watched.RegisterPage(new());
 
         Measure(_ => 100 * Second);
 
@@ -88,10 +98,10 @@ public sealed class RunQueueTests : IDisposable
         Assert.Equal(1, _queue.PositionOf(sweep));
     }
 
-    private RunJob Add(string owner)
+    private RunJob Add(string owner, string? address = null)
     {
-        var job = new RunJob(
-            _scheduler, new VisitorId(owner), new GatedRuns(0), TimeProvider.System, TimeSpan.FromHours(1));
+        var visitor = new VisitorId(owner) { Address = address };
+        var job = new RunJob(_scheduler, visitor, new GatedRuns(0), TimeProvider.System, TimeSpan.FromHours(1));
         _queue.Add(job);
         return job;
     }

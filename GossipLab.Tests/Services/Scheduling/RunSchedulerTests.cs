@@ -110,7 +110,7 @@ public sealed class RunSchedulerTests : IDisposable
     public async Task A_job_ends_some_time_after_its_last_page_was_closed()
     {
         var job = Submit(Ann, new GatedRuns(1));
-        var (first, second) = (job.RegisterPage(), job.RegisterPage());
+        var (first, second) = (job.RegisterPage(new()), job.RegisterPage(new()));
 
         first.Dispose();
         first.Dispose();
@@ -129,7 +129,7 @@ public sealed class RunSchedulerTests : IDisposable
     {
         var runs = new GatedRuns(1);
         var job = Submit(Ann, runs);
-        using (job.RegisterPage())
+        using (job.RegisterPage(new()))
         {
             job.KeepsRunning = true;
         }

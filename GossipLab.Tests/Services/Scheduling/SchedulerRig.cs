@@ -14,12 +14,13 @@ internal sealed class SchedulerRig : IDisposable
 {
     /// <summary>Creates the services of a server.</summary>
     /// <param name="threads">Number of threads; 0 for one per processor.</param>
-    public SchedulerRig(int threads = 0)
+    /// <param name="time">The scheduler's clock. If it stands still, no turn ends. Default: the system's.</param>
+    public SchedulerRig(int threads = 0, TimeProvider? time = null)
     {
         var settings = new ConfigurationBuilder()
             .AddInMemoryCollection([new KeyValuePair<string, string?>("sweeps", "memory")]).Build();
         var limits = new RunLimits { MaxParallel = threads, StopAfter = TimeSpan.FromHours(1) };
-        Scheduler = new RunScheduler(limits, TimeProvider.System, NullLogger<RunScheduler>.Instance);
+        Scheduler = new RunScheduler(limits, time ?? TimeProvider.System, NullLogger<RunScheduler>.Instance);
         Sweeps = new SweepService(settings, Scheduler, TimeProvider.System, NullLogger<SweepService>.Instance);
         Searches = new TuningService(Scheduler, TimeProvider.System);
         Runs = new VisitorRuns(Scheduler, TestVisitors.Teacher(), TimeProvider.System);

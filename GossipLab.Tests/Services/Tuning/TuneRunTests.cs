@@ -104,7 +104,7 @@ public sealed class TuneRunTests(LabServer server)
         var search = service.Start(plan, GossipConfiguration.Read("gossip_lan {}"), owner, out _)!;
         if (server.Services.GetRequiredService<RunScheduler>().Find(search.Runner, owner) is { } job)
         {
-            using var page = job.RegisterPage();
+            using var page = job.RegisterPage(new());
             if (!isFinished)
             {
                 job.Cancel();

@@ -6,6 +6,7 @@ using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.Services.Scheduling;
 using GossipLab.Web.Features.Curve;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Web.Features;
 
@@ -14,7 +15,7 @@ public sealed class BandServiceTests : IDisposable
 {
     private static readonly EnsembleBounds Few = new() { Runs = 20 };
 
-    private readonly SchedulerRig _server = new(threads: 1);
+    private readonly SchedulerRig _server = new(threads: 1, new FakeTimeProvider());
     private readonly BandService _service;
 
     public BandServiceTests() => _service = new BandService(_server.Runs, Few);

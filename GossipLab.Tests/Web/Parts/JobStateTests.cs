@@ -6,14 +6,15 @@ using GossipLab.Tests.TestKit;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Web.Parts;
 
 /// <summary>The state of a queued job and the actions of its visitor.</summary>
 public sealed class JobStateTests : MudContext
 {
-    private readonly SchedulerRig _server = new();
-    private readonly Visitor _visitor = new();
+    private readonly SchedulerRig _server = new(time: new FakeTimeProvider());
+    private readonly Visitor _visitor = TestVisitors.Teacher();
 
     public JobStateTests() => Services.AddSingleton(_visitor);
 
@@ -26,7 +27,7 @@ public sealed class JobStateTests : MudContext
     [Fact]
     public async Task A_waiting_job_shows_its_position_and_can_be_canceled()
     {
-        using var page = Submit(SchedulerRig.Visitor).RegisterPage();
+        using var page = Submit(SchedulerRig.Visitor).RegisterPage(new());
         var job = Submit(_visitor.Id);
 
         var state = Render<JobState>(parameters => parameters.Add(state => state.Job, job));
@@ -45,6 +46,16 @@ public sealed class JobStateTests : MudContext
         await Find(state, TestIds.JobKeep).ChangeAsync(true);
 
         Assert.True(job.KeepsRunning);
+    }
+
+    [Fact]
+    public void Only_a_teacher_can_keep_a_job_running()
+    {
+        _visitor.SignOut();
+
+        var state = Render<JobState>(parameters => parameters.Add(state => state.Job, Submit(_visitor.Id)));
+
+        Assert.Empty(state.FindAll("input"));
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed partial class AskClassDialog(
     ClassDirectory classes, LessonCatalog catalog, Visitor visitor, VisitorRuns runs, NavigationManager navigation)
     : IDisposable
 {
-    private readonly CancellationTokenSource _closed = new();
+    private readonly PageLifetime _lifetime = new();
     private readonly List<MomentQuestion> _questions = [];
     private string _status = TeacherText.FindingQuestions;
     private string? _error;
@@ -28,15 +28,11 @@ public sealed partial class AskClassDialog(
     [CascadingParameter]
     private IMudDialogInstance Dialog { get; set; } = null!;
 
-    public void Dispose()
-    {
-        _closed.Cancel();
-        _closed.Dispose();
-    }
+    public void Dispose() => _lifetime.Dispose();
 
     protected override async Task OnInitializedAsync()
     {
-        var closed = _closed.Token;
+        var closed = _lifetime.Closed;
         try
         {
             await Lab.SendAsync(new Pause());
@@ -83,7 +79,7 @@ public sealed partial class AskClassDialog(
     private async Task<Refusal?> ShowInClassAsync(MomentQuestion question)
     {
         var (errors, lesson) =
-            await runs.AnswerAsync(_ => (catalog.Imported.Import(question.File, out var read), read));
+            await runs.AnswerAsync(_ => (catalog.Imported.Import(question.File, out var read), read), _lifetime.Closed);
         if (lesson is null)
         {
             return new Refusal(RefusalKind.Invalid, errors[0].Reason);

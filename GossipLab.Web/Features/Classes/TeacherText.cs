@@ -69,6 +69,10 @@ internal static class TeacherText
         "Phones must be in the same network as this computer. If the page does not load, allow the port in your "
         + "firewall. Some guest networks keep devices apart; a phone's hotspot does not.";
 
+    public const string WholeDashboard =
+        "Everyone who can open this address has the whole dashboard, and can start processes on the server. Before you "
+        + "show it to a class, start GossipLab with --teacher-password-file.";
+
     public const string NoNetwork = "This computer is in no network. Connect it to the students' Wi-Fi.";
     public const string OtherAddress = "Other addresses of this computer:";
     public const string TryHere = "Try it as a student on this computer";
@@ -77,6 +81,11 @@ internal static class TeacherText
     public const string NoStudents = "Nobody has joined yet.";
     public const string HideNicknames = "Hide nicknames";
     public const string Lock = "Let nobody else join";
+    public const string SharesAddress = "Many students share one network address";
+    public const string LetIn = "Let them in";
+    public const string Dismiss = "Dismiss";
+    public const string NewCode = "New code";
+    public const string NewCodeText = "Students who have joined stay. Nobody else can join with the present code.";
     public const string Results = "Save results as CSV";
     public const string Close = "Close the class";
     public const string CloseText =
@@ -84,7 +93,8 @@ internal static class TeacherText
         + "the runs home.";
 
     public const string Remove = "Remove";
-    public const string RemoveText = "Their answers are deleted. To keep them out, let nobody else join.";
+    public const string RemoveText = "Their answers are deleted. To keep them out, choose a new code, or let nobody "
+        + "else join.";
     public const string Cancel = "Cancel";
     public const string Project = "Project branch";
     public const string Away = "in a branch";
@@ -128,6 +138,8 @@ internal static class TeacherText
     public static string ExerciseOf(int number, string title) => Invariant($"Exercise {number}: {title}");
 
     public static string RemoveOne(string name) => $"Remove {name}";
+
+    public static string RemoveWithLater(int count) => Invariant($"Remove with the {count} who joined later");
 
     public static string ProjectOne(string name) => $"Project branch of {name}";
 
@@ -174,6 +186,7 @@ internal static class ClassTestIds
     public const string Answered = "class-answered";
     public const string Chart = "class-chart";
     public const string Student = "class-student";
+    public const string Notice = "class-notice";
     public const string Results = "class-results";
     public const string Close = "class-close";
     public const string More = "class-more";

@@ -14,15 +14,8 @@ public sealed record LogUpload(
     /// <summary>Maximum size of a file in bytes, and of all text together in characters.</summary>
     public const long MaxSize = 200_000_000;
 
-    /// <summary>
-    /// Maximum number of diagnoses at the same time on this server. Each needs up to 200 MB of memory; others wait.
-    /// </summary>
-    public const int MaxParallel = 4;
-
     // A browser that sends nothing gives its place to others.
     private static readonly TimeSpan MaxStall = TimeSpan.FromSeconds(30);
-
-    private static readonly SemaphoreSlim Places = new(MaxParallel);
 
     /// <summary>Logs of eight Serf agents, one of which had a thousandth of a CPU.</summary>
     public static LogUpload Example { get; } = new("example.log", 1, _ => new[]
@@ -33,22 +26,17 @@ public sealed record LogUpload(
     /// <summary>Reads logs and explains them, after a wait if the server is busy.</summary>
     /// <param name="logs">The logs.</param>
     /// <param name="runs">Computes the diagnosis, which includes simulated runs.</param>
+    /// <param name="places">Decides when the reading may begin.</param>
     /// <param name="report">Receives the progress: the share that was read, and the number of lines found.</param>
     /// <param name="cancel">Stops waiting and reading.</param>
     /// <exception cref="TimeoutException">The browser sent nothing for 30 s.</exception>
     public static async Task<LogResult> DiagnoseAsync(
-        IReadOnlyList<LogUpload> logs, VisitorRuns runs, Action<double, long> report, CancellationToken cancel)
+        IReadOnlyList<LogUpload> logs, VisitorRuns runs, DiagnosisPlaces places, Action<double, long> report,
+        CancellationToken cancel)
     {
         report(0, 0);
-        await Places.WaitAsync(cancel);
-        try
-        {
-            return await ReadAsync(logs, runs, report, cancel);
-        }
-        finally
-        {
-            Places.Release();
-        }
+        using var place = await places.TakeAsync(runs.Owner, cancel);
+        return await ReadAsync(logs, runs, report, cancel);
     }
 
     private static async Task<LogResult> ReadAsync(

@@ -1,6 +1,7 @@
 using System.Text;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Teaching.Lessons;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
 using Microsoft.JSInterop;
@@ -11,10 +12,11 @@ namespace GossipLab.Web.Features.Lessons;
 /// Lessons that the visitor has opened from files. The files stay in the browser. An invalid file is not opened; its
 /// errors are listed by line.
 /// </summary>
-public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, LessonFiles files)
+public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, LessonFiles files) : IDisposable
 {
     private const int MaxFiles = 10;
 
+    private readonly PageLifetime _lifetime = new();
     private readonly List<Lesson> _lessons = [];
     private IReadOnlyList<LessonError> _errors = [];
     private string _name = "";
@@ -25,6 +27,8 @@ public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, 
     /// <summary>The steps that the visitor has answered.</summary>
     [Parameter]
     public LessonPath Path { get; set; } = LessonPath.New;
+
+    public void Dispose() => _lifetime.Dispose();
 
     protected override async Task OnAfterRenderAsync(bool firstRender)
     {
@@ -81,7 +85,8 @@ public sealed partial class OwnLessons(LessonCatalog catalog, VisitorRuns runs, 
 
     private async Task<(IReadOnlyList<LessonError> Errors, Lesson? Lesson)> ImportAsync(string text)
     {
-        var (errors, lesson) = await runs.AnswerAsync(_ => (catalog.Imported.Import(text, out var read), read));
+        var (errors, lesson) = await runs.AnswerAsync(
+            _ => (catalog.Imported.Import(text, out var read), read), _lifetime.Closed);
         return lesson is null || FormerOf(lesson) is not null || _lessons.Count < MaxFiles
             ? (errors, lesson) : ([new LessonError(1, LessonText.Own.TooMany(MaxFiles))], null);
     }

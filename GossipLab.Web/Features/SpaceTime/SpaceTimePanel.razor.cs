@@ -4,6 +4,7 @@ using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Causes;
 using GossipLab.Simulation.Observers;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -14,6 +15,7 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
 {
     private const string SelectCall = "select";
 
+    private readonly PageLifetime _lifetime = new();
     private readonly SpaceTimeRun _run = new();
     private SpaceTimeFeed? _feed;
     private ElementReference _canvas;
@@ -64,6 +66,7 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
 
     public async ValueTask DisposeAsync()
     {
+        _lifetime.Dispose();
         if (_feed is not null)
         {
             await _feed.DisposeAsync();
@@ -100,7 +103,7 @@ public sealed partial class SpaceTimePanel(VisitorRuns runs, IJSRuntime js) : IA
             {
                 followed = View;
                 await runs.PlayAsync(
-                    goesOn => !feed.IsOpen || _run.Follow(followed, goesOn), () => followed = View);
+                    goesOn => !feed.IsOpen || _run.Follow(followed, goesOn), () => followed = View, _lifetime.Closed);
                 _events = [.. _run.Recorder.Events];
                 _discarded = _run.Recorder.DiscardedCount;
                 await feed.SendAsync(_run, followed);

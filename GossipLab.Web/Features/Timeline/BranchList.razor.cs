@@ -4,6 +4,7 @@ using GossipLab.Labs.Scheduling;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Observers;
 using GossipLab.Web.Parts;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 
@@ -15,7 +16,7 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
     private const int MaxDrawn = 6;
     private static readonly TimeSpan MaxSearchTime = TimeSpan.FromSeconds(10);
 
-    private readonly CancellationTokenSource _gone = new();
+    private readonly PageLifetime _lifetime = new();
     private string? _name;
     private string? _difference;
     private bool _isComparing;
@@ -44,11 +45,7 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
             .ThenByDescending(branch => branch.Id).Take(MaxDrawn).OrderBy(branch => branch.Id),
     ];
 
-    public void Dispose()
-    {
-        _gone.Cancel();
-        _gone.Dispose();
-    }
+    public void Dispose() => _lifetime.Dispose();
 
     protected override void OnInitialized() => _comparisons = Comparisons;
 
@@ -70,7 +67,7 @@ public sealed partial class BranchList(VisitorRuns runs) : IDisposable
 
     private async Task CompareAsync()
     {
-        var gone = _gone.Token; // The list can close while the lab answers.
+        var gone = _lifetime.Closed; // The list can close while the lab answers.
         if (_isComparing || await Lab.PairAsync(Timeline.Branch.Id) is not { } pair)
         {
             return;

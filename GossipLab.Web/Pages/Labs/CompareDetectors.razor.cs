@@ -36,6 +36,7 @@ public sealed partial class CompareDetectors(
         new("gauge-0", DetectorText.Gauge),
     ];
 
+    private readonly PageLifetime _lifetime = new();
     private readonly List<PageLab> _labs = [];
     private DetectorChoice _choice = DetectorChoice.Default;
     private DetectorRace? _race;
@@ -48,7 +49,6 @@ public sealed partial class CompareDetectors(
     private string _errors = "";
     private string? _problem;
     private bool _isOpening;
-    private bool _isDisposed;
 
     [Inject]
     private IJSRuntime Js { get; set; } = null!;
@@ -61,9 +61,11 @@ public sealed partial class CompareDetectors(
     /// <summary>Returns the address at which the lab shows a run shortly before its fault.</summary>
     public static string? LinkTo(DetectorTrial trial) => LabLinkWriter.Share(trial.Scenario, trial.FaultAt - Lead);
 
+    private bool IsClosed => _lifetime.Closed.IsCancellationRequested;
+
     public void Dispose()
     {
-        _isDisposed = true;
+        _lifetime.Dispose();
         _group?.Dispose();
         _curves?.Dispose();
     }
@@ -130,7 +132,7 @@ public sealed partial class CompareDetectors(
         _choice = choice with { }; // A new object, so that a refused click is undone on the screen.
         _errors = "";
         await ShowAsync();
-        if (!_isOpening && !_isDisposed)
+        if (!_isOpening && !IsClosed)
         {
             await navigation.NavigateFromAsync(Js, PageRoutes.Compare, _choice.Link, replace: true);
         }
@@ -147,7 +149,7 @@ public sealed partial class CompareDetectors(
         _isOpening = true;
         try
         {
-            for (DetectorChoice? opened = null; opened != _choice && !_isDisposed;)
+            for (DetectorChoice? opened = null; opened != _choice && !IsClosed;)
             {
                 opened = _choice;
                 _problem = (await OpenAsync(opened))?.Text;
@@ -165,7 +167,7 @@ public sealed partial class CompareDetectors(
         // The same for every choice, so that the run of a cluster does not depend on the others.
         var warmUp = ComparedDetector.All.Max(detector => choice.TrialOf(detector).WarmUp);
         var trials = choice.Detectors.Select(detector => choice.TrialOf(detector) with { WarmUp = warmUp }).ToArray();
-        var outcomes = await runs.AnswerAsync(_ => Array.ConvertAll(trials, trial => trial.Run()));
+        var outcomes = await runs.AnswerAsync(_ => Array.ConvertAll(trials, trial => trial.Run()), _lifetime.Closed);
         var race = new DetectorRace(
             [.. choice.Detectors.Select((detector, place) => new RaceEntry(detector, trials[place], outcomes[place]))]);
         var speed = _group?.Speed ?? 1;
@@ -197,7 +199,7 @@ public sealed partial class CompareDetectors(
             PlaysAtOnce = choice.ShowsResults && !Preferences.IsMotionReduced,
         };
         await _group.SetSpeedAsync(speed);
-        if (!_isDisposed)
+        if (!IsClosed)
         {
             _group.Watch(() => InvokeAsync(Refresh), visitor);
             PrepareAsync(_group).Observe();

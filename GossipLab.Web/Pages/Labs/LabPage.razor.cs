@@ -71,10 +71,17 @@ public sealed partial class LabPage(
         }
 
         _link = link;
+        _own.MayRunScript = false;
         if (_own.Find(link.LabId) is null && RendererInfo.IsInteractive)
         {
             await OpenAsync(link);
         }
+    }
+
+    private Task RunScriptAsync()
+    {
+        _own.MayRunScript = true;
+        return OpenAsync(_link);
     }
 
     private async Task OpenAsync(LabLink link)

@@ -145,7 +145,7 @@ public sealed partial class BuildPage(
         }
 
         if (challenge != _challenge
-            || await CheckAsync(() => sandbox.Open(code), new CheckOptions { Replay = replay }) is not { } report)
+            || await CheckAsync(() => OpenScript(code), new CheckOptions { Replay = replay }) is not { } report)
         {
             return;
         }
@@ -190,12 +190,14 @@ public sealed partial class BuildPage(
         navigation.NavigateTo(PageRoutes.Challenge(challenge.Name));
         var record = RecordedCode.Read(setup.Record ?? "") ?? RecordedCode.Of([]);
         var options = new CheckOptions { Replay = scenario, IsExact = setup.Script is not null };
-        if (await CheckAsync(() => setup.Script is null ? record : sandbox.Open(setup.Script), options) is { } report)
+        if (await CheckAsync(() => setup.Script is null ? record : OpenScript(setup.Script), options) is { } report)
         {
             _opened = setup;
             await WatchAsync((scenario, report.Explanation?.PauseAt));
         }
     }
+
+    private RememberedCode OpenScript(string script) => sandbox.Open(script, new ScriptOwner(Visitor.Id.Text));
 
     // Returns null if the check was canceled, or replaced by another one.
     private async Task<ChallengeReport?> CheckAsync(Func<IUserCode> open, CheckOptions options)
@@ -231,7 +233,7 @@ public sealed partial class BuildPage(
         }
         catch (Exception error) when (error is OperationCanceledException or LabLimitException)
         {
-            if (error is LabLimitException)
+            if (error is LabLimitException or RunLimitException)
             {
                 _problem = error.Message;
             }
@@ -252,7 +254,7 @@ public sealed partial class BuildPage(
     {
         var isStill = Preferences.IsMotionReduced;
         _link = new LabLink { Scenario = run.Scenario, StandAt = run.PauseAt, Plays = !isStill, Tab = "" };
-        _own ??= new PageLab(labs, Visitor);
+        _own ??= new PageLab(labs, Visitor) { MayRunScript = true };
         _lab = await _own.ShowAsync(_link.Scene, _link.Start);
         if (_own.Problem is { } problem)
         {

@@ -19,7 +19,7 @@ public sealed partial class ClassSheetsPage(
 
     private static readonly int[] UsualCounts = [4, 10, 20, 30, 50, 100];
 
-    private readonly CancellationTokenSource _left = new();
+    private readonly PageLifetime _lifetime = new();
     private readonly List<List<PrintedQuestion>> _sheets = [];
     private Lesson? _lesson;
     private int _students;
@@ -34,11 +34,7 @@ public sealed partial class ClassSheetsPage(
 
     private bool IsOnLaptop => new Uri(Navigation.BaseUri).IsLoopback;
 
-    public void Dispose()
-    {
-        _left.Cancel();
-        _left.Dispose();
-    }
+    public void Dispose() => _lifetime.Dispose();
 
     protected override async Task OnInitializedAsync()
     {
@@ -77,12 +73,12 @@ public sealed partial class ClassSheetsPage(
         _isPreparing = true;
         try
         {
-            while (_sheets.Count < _count && !_left.IsCancellationRequested)
+            while (_sheets.Count < _count && !_lifetime.Closed.IsCancellationRequested)
             {
                 var student = _sheets.Count + 1;
                 _sheets.Add(await runs.AnswerAsync(
                     _ => lesson.Steps.Select((_, step) => ExerciseQuestion.ToPrint(lesson, step, student)).ToList(),
-                    _left.Token));
+                    _lifetime.Closed));
                 StateHasChanged();
             }
 

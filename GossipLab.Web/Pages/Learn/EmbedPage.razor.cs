@@ -46,7 +46,7 @@ public sealed partial class EmbedPage(
 
         if (_lesson is null)
         {
-            _subscription = _own.Open(_link)?.Subscribe(() => InvokeAsync(StateHasChanged), visitor);
+            OpenLink();
         }
         else if (_own.Open(_lesson.Lesson.FirstScenario, _link.Start with { IsPlaying = false }) is { } lab)
         {
@@ -62,6 +62,17 @@ public sealed partial class EmbedPage(
             {
                 await player.SendAsync(new CourseRequest.Answer(null));
             }
+        }
+    }
+
+    private void OpenLink() => _subscription = _own.Open(_link)?.Subscribe(() => InvokeAsync(StateHasChanged), visitor);
+
+    private void RunScript()
+    {
+        if (_own.Lab is null)
+        {
+            _own.MayRunScript = true;
+            OpenLink();
         }
     }
 

@@ -19,6 +19,7 @@ public sealed partial class GameScreen(Visitor visitor, VisitorRuns runs, Naviga
 {
     private static readonly Pace ReplayPace = Pace.Narrated(4);
 
+    private readonly PageLifetime _lifetime = new();
     private IReadOnlyList<MemberContact> _members = [];
     private GameScore[] _scores = []; // That of the player, then those of the rivals.
     private IDisposable? _subscription;
@@ -39,7 +40,11 @@ public sealed partial class GameScreen(Visitor visitor, VisitorRuns runs, Naviga
     // The replay goes back in time, but the branch keeps its end.
     private bool HasEnded => Lab.View.HasEnded || Lab.View.Timeline.Branch.Edge >= DetectorGame.End;
 
-    public void Dispose() => _subscription?.Dispose();
+    public void Dispose()
+    {
+        _lifetime.Dispose();
+        _subscription?.Dispose();
+    }
 
     protected override Task OnInitializedAsync()
     {
@@ -94,7 +99,7 @@ public sealed partial class GameScreen(Visitor visitor, VisitorRuns runs, Naviga
         var played = Lab.View.Scenario;
         var game = new DetectorGame(played.Seed);
         _scores = await runs.AnswerAsync<GameScore[]>(
-            _ => [game.Score(played), .. DetectorGame.Rivals.Select(game.Score)]);
+            _ => [game.Score(played), .. DetectorGame.Rivals.Select(game.Score)], _lifetime.Closed);
         _focusId = GameResult.HeadingId;
     }
 

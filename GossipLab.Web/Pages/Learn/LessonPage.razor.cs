@@ -3,13 +3,15 @@ using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Teaching.Lessons;
 using GossipLab.Web.Features.Lessons;
+using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 
 namespace GossipLab.Web.Pages.Learn;
 
 /// <summary>Finds the lesson or story of an address, and opens a lab for it.</summary>
-public sealed partial class LessonPage
+public sealed partial class LessonPage : IDisposable
 {
+    private readonly PageLifetime _lifetime = new();
     private Lesson? _lesson;
     private PageLab? _own;
     private string? _read;
@@ -45,6 +47,8 @@ public sealed partial class LessonPage
     private string Name => Slug ?? Catalog.Stories[0].Slug;
 
     private bool IsOwn => Name.StartsWith(ImportedLessons.Prefix, StringComparison.Ordinal);
+
+    public void Dispose() => _lifetime.Dispose();
 
     protected override void OnParametersSet() => FindLesson();
 
@@ -84,7 +88,7 @@ public sealed partial class LessonPage
     {
         foreach (var text in await Files.ReadAsync())
         {
-            await Runs.AnswerAsync(_ => Catalog.Imported.Import(text, out var _));
+            await Runs.AnswerAsync(_ => Catalog.Imported.Import(text, out var _), _lifetime.Closed);
         }
 
         FindLesson();

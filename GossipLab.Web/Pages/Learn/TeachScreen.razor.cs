@@ -62,6 +62,9 @@ public sealed partial class TeachScreen(
 
     private bool IsOnLaptop => new Uri(navigation.BaseUri).IsLoopback;
 
+    // The students get the address of the dashboard itself, and no sign-in stands between them and a teacher's rights.
+    private bool IsOpenToAll => !IsOnLaptop && !visitor.IsSignedIn;
+
     private string Deleted => TeacherText.Deleted(Live.EndsAt - time.GetUtcNow());
 
     private string? NetworkError =>
@@ -245,6 +248,12 @@ public sealed partial class TeachScreen(
     {
         _error = (await Live.ChangeAsync(settings => settings with { IsOnNetwork = true }))?.Text;
         await Network.UpdateAsync();
+    }
+
+    private async Task LetInAsync()
+    {
+        Live.Dismiss(NoticeKind.SharedAddress);
+        _error = (await Live.ChangeAsync(settings => settings with { SharesAddress = true }))?.Text;
     }
 
     private Task SaveQuestionsAsync(ClassView view) => js.SaveAsync("my-questions.yaml",

@@ -6,7 +6,7 @@ using Microsoft.JSInterop;
 namespace GossipLab.Web.Pages.Operate;
 
 /// <summary>Reads logs and shows why members were declared failed.</summary>
-public sealed partial class DiagnosePage(TimeProvider time, VisitorRuns runs) : IDisposable
+public sealed partial class DiagnosePage(TimeProvider time, VisitorRuns runs, DiagnosisPlaces places) : IDisposable
 {
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromMilliseconds(250);
 
@@ -51,7 +51,7 @@ public sealed partial class DiagnosePage(TimeProvider time, VisitorRuns runs) : 
         Share = 0;
         try
         {
-            _result = await LogUpload.DiagnoseAsync(logs, runs, Report, _reading.Token);
+            _result = await LogUpload.DiagnoseAsync(logs, runs, places, Report, _reading.Token);
             _error = _result.IsTruncated ? DiagnoseText.TooLong(LogUpload.MaxSize) : null;
             _progress = DiagnoseText.Read(_result.Diagnosis.Log);
             _isNew = true;

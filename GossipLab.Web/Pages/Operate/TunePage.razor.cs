@@ -50,7 +50,7 @@ public sealed partial class TunePage : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _watch.Dispose();
 
-    protected override void OnInitialized() => _watch = new JobWatch(Scheduler, Visitor.Id, Time);
+    protected override void OnInitialized() => _watch = new JobWatch(Scheduler, Visitor, Time);
 
     // The answer appears above the form; the focus scrolls there.
     protected override async Task OnAfterRenderAsync(bool firstRender)

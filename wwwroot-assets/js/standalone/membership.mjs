@@ -5,6 +5,7 @@ const StorageKey = "gossiplab-class";
 const TimeoutMs = 8_000;
 const RetryMs = 2_000;
 const TooManyRequests = 429;
+const NotStored = 503;
 
 export const NoConnection = "The server cannot be reached. Check your Wi-Fi, and try again.";
 
@@ -15,11 +16,13 @@ export class Membership {
   /** The numbers of each unconfirmed answer, by the key of its question. */
   unsent = {};
   /**
-   * Called with an error or null when the server has confirmed or refused an answer.
+   * Called with an error or null when the server has confirmed an answer, refused it, or not stored it yet.
    * @type {(error: string | null) => void}
    */
   onSent = () => {};
   #isSending = false;
+  /** The unconfirmed answers that have reached the server, which could not store them. */
+  #arrived = new WeakSet();
 
   constructor() {
     try {
@@ -33,7 +36,8 @@ export class Membership {
   async join(code, nickname) {
     if (code !== this.code || !this.token) {
       const random = [...crypto.getRandomValues(new Uint8Array(16))];
-      const token = random.map((byte) => byte.toString(16).padStart(2, "0")).join("");
+      // A student who enters the new code of their class keeps their seat.
+      const token = this.token || random.map((byte) => byte.toString(16).padStart(2, "0")).join("");
       Object.assign(this, { code, token, isJoined: false, unsent: {} });
     }
     const { error } = await this.#post("join", { nickname });
@@ -63,14 +67,20 @@ export class Membership {
     this.send();
   }
 
-  /** Sends the unconfirmed answers, again and again until the server replies. */
+  /** Sends the unconfirmed answers, again and again until the server has stored or refused them. */
   async send() {
     if (this.#isSending) return;
     this.#isSending = true;
     while (Object.keys(this.unsent).length > 0) {
-      const [[question, values]] = Object.entries(this.unsent);
+      // An answer that waits for the server's disk must not hold up the next one.
+      const answers = Object.entries(this.unsent);
+      const [question, values] = answers.find(([, given]) => !this.#arrived.has(given)) ?? answers[0];
       const { error, status } = await this.#post("act", { request: { action: "answer", question, values } });
-      if (error === NoConnection || status === TooManyRequests) {
+      if (status === NotStored) {
+        this.#arrived.add(values);
+        this.onSent(error);
+      }
+      if (error === NoConnection || status === TooManyRequests || status === NotStored) {
         await new Promise((resolve) => setTimeout(resolve, RetryMs));
         continue;
       }

@@ -1,0 +1,28 @@
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+
+namespace GossipLab.Node.Security;
+
+/// <summary>Puts a <see cref="ConnectionGuard"/> in front of a web server.</summary>
+public static class ConnectionGuardServices
+{
+    /// <summary>Guards all ports of a server. Must be called before the code that opens them.</summary>
+    /// <param name="services">The services of the server.</param>
+    /// <param name="maxConnections">Maximum number of open connections of all its ports; at least 1.</param>
+    /// <param name="time">The clock for silent connections.</param>
+    public static void AddConnectionGuard(this IServiceCollection services, int maxConnections, TimeProvider time)
+    {
+        var guard = new ConnectionGuard(maxConnections, time);
+        services.Configure<KestrelServerOptions>(kestrel => kestrel.ConfigureEndpointDefaults(
+            port => port.Use(next => connection => guard.HandleAsync(connection, next))));
+        services.AddSingleton<IStartupFilter, Tracking>();
+    }
+
+    private sealed class Tracking : IStartupFilter
+    {
+        public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app =>
+        {
+            app.Use(ConnectionGuard.TrackAsync);
+            next(app);
+        };
+    }
+}
