@@ -1,6 +1,8 @@
+using GossipLab.Analysis.Challenges;
 using GossipLab.Simulation.UserNodes;
 using GossipLab.Tests.TestKit;
 using GossipLab.UserNodes;
+using GossipLab.Web.Features.Scenarios;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
@@ -52,6 +54,26 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await Expect(visit.Find("build-verdict")).ToContainTextAsync("This run passes now");
         await visit.Find("build-run-again").ClickAsync();
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-epoch", "2");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Theory]
+    [InlineData("/lab", "lab")]
+    [InlineData("/embed", "embed")]
+    public async Task The_script_of_a_link_runs_only_after_a_click(string route, string screen)
+    {
+        var drawn = ChallengeCatalog.Find("echo")!.DrawExample(1); // It is built in, and has user code.
+        var code = drawn.UserCode! with { Script = ExampleNodes.SolutionOf("echo") };
+        var scenario = UserNodeProtocol.Attach(drawn, code);
+        var link = LabLinkWriter.Share(scenario, standAt: null) ?? "";
+        await using var visit = await browser.VisitAsync();
+
+        await visit.GoAsync(route + link["/lab".Length..]);
+
+        await visit.Find("script-question").WaitForAsync();
+        await Expect(visit.Find(screen)).ToHaveCountAsync(0);
+        await visit.Find("run-script").ClickAsync();
+        await visit.Find(screen).WaitForAsync();
         Faults.AssertNone(visit.Errors);
     }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Net;
 using System.Text.RegularExpressions;
 using GossipLab.Benchmarks.RealNodes;
 using GossipLab.Cli;
@@ -43,6 +44,9 @@ public sealed partial class WatchAlertTests
         await ChildNode.UntilAsync(async () => (text = await client.GetStringAsync(
             $"http://127.0.0.1:{port}/metrics", cancel)).Contains("gossiplab_watch_verdict{verdict=\"healthy\"} 1"));
 
+        client.DefaultRequestHeaders.Host = "rebound.test";
+        using var foreign = await client.GetAsync($"http://127.0.0.1:{port}/metrics", cancel);
+        Assert.Equal(HttpStatusCode.MisdirectedRequest, foreign.StatusCode);
         await stop.CancelAsync();
         await command;
         await File.WriteAllTextAsync($"{folder}/metrics", text, cancel);

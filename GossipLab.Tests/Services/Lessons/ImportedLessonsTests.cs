@@ -53,6 +53,18 @@ public sealed class ImportedLessonsTests
     }
 
     [Fact]
+    public void A_start_that_never_comes_in_a_large_cluster_is_stopped_by_the_time_limit()
+    {
+        var endless = Example.Replace("nodes: 32", "nodes: 1024", StringComparison.Ordinal)
+            .Replace("kind: static", "kind: swim", StringComparison.Ordinal)
+            .Replace("    until: share == 1", "    from: share > 2\n    until: share == 1", StringComparison.Ordinal);
+
+        var errors = new ImportedLessons(new HastyClock()).Import(endless, out _);
+
+        Assert.Contains("too long", Assert.Single(errors).Reason);
+    }
+
+    [Fact]
     public void A_file_of_ten_megabytes_is_rejected_without_parsing()
     {
         var errors = new ImportedLessons(new FakeTimeProvider()).Import(new string('a', 10_000_000), out var lesson);
