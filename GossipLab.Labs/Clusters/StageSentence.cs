@@ -41,6 +41,12 @@ public sealed record Moment(Instant At, string Label, Tone Tone, bool IsMinor = 
 {
     /// <summary>What happens to the network at this point. Default nothing.</summary>
     public NetworkChange Network { get; init; }
+
+    /// <summary>The end, if this is a stretch with events that are too many to be named; null for a point.</summary>
+    public Instant? Until { get; init; }
+
+    /// <summary>Returns a stretch with events that are not named one by one, so that it does not look calm.</summary>
+    public static Moment Stretch(Instant from, Instant until) => new(from, "more events", Tone.Plain) { Until = until };
 }
 
 /// <summary>What a command does to the links between the nodes.</summary>

@@ -60,5 +60,6 @@ internal static class MomentTestIds
     public const string Bar = "moment-bar";
     public const string Play = "moment-play";
     public const string Slider = "moment-slider";
+    public const string Stretch = "moment-stretch";
     public const string Label = "moment-label";
 }

@@ -11,6 +11,9 @@ internal sealed record MomentPlace(Moment Moment, double Share, int? Fits)
     /// <summary>Whether the point is drawn higher, because a point of another color would hide it.</summary>
     public bool IsRaised { get; init; }
 
+    /// <summary>Half the length of a stretch, 0 to 0.5, whose middle is <see cref="Share"/>; 0 for a point.</summary>
+    public double Reach { get; init; }
+
     /// <summary>The room for the label, in em.</summary>
     public double Width => 0.58 * Moment.Label.Length + 0.9;
 
@@ -39,18 +42,26 @@ internal static class MomentLabels
     /// <summary>Places the moments between two times. Major moments get their labels first.</summary>
     public static IReadOnlyList<MomentPlace> Place(IEnumerable<Moment> moments, double fromSeconds, double toSeconds)
     {
-        var inside = moments.Where(one => one.At.Seconds >= fromSeconds && one.At.Seconds <= toSeconds).ToList();
+        var inside = moments.Where(one => (one.Until ?? one.At).Seconds >= fromSeconds && one.At.Seconds <= toSeconds)
+            .ToList();
 
         // The ending of one step and the command of the next can share a point. It belongs to the later one.
         var places = inside.Where((moment, index) => index == inside.Count - 1 || inside[index + 1].IsMinor
+                || (moment.Until ?? inside[index + 1].Until) is not null
                 || inside[index + 1].At - moment.At > SamePoint)
-            .Select(moment => new MomentPlace(
-                moment, (moment.At.Seconds - fromSeconds) / (toSeconds - fromSeconds), Fits: null))
+            .Select(moment => PlaceOf(moment, fromSeconds, toSeconds))
             .ToArray();
         RaiseHidden(places);
         AddLabels(places, isMinor: false);
         AddLabels(places, isMinor: true);
         return places;
+    }
+
+    private static MomentPlace PlaceOf(Moment moment, double fromSeconds, double toSeconds)
+    {
+        var start = Math.Max(0, (moment.At.Seconds - fromSeconds) / (toSeconds - fromSeconds));
+        var end = Math.Min(1, ((moment.Until ?? moment.At).Seconds - fromSeconds) / (toSeconds - fromSeconds));
+        return new MomentPlace(moment, (start + end) / 2, Fits: null) { Reach = (end - start) / 2 };
     }
 
     // A false verdict that is taken back at once must not vanish under the good news.

@@ -55,7 +55,7 @@ public sealed class RemarkLog
     /// </summary>
     public const int MaxRemarks = 8;
 
-    /// <summary>Maximum number of moments. The oldest ones are removed.</summary>
+    /// <summary>Maximum number of moments. The oldest ones are joined into a stretch.</summary>
     public const int MaxMoments = 60;
 
     // Two requests that a client sends at once reach real nodes within this time.
@@ -132,6 +132,11 @@ public sealed class RemarkLog
         ChangedAt = remark.At;
         if (isRoutine)
         {
+            if (label is not null)
+            {
+                MarkUnnamed(remark.At);
+            }
+
             return;
         }
 
@@ -174,7 +179,8 @@ public sealed class RemarkLog
     {
         if (Moments.Count == MaxMoments)
         {
-            Moments = Moments.RemoveAt(0);
+            var oldest = Moment.Stretch(Moments[0].At, Moments.Take(2).Max(one => one.Until ?? one.At));
+            Moments = Moments.RemoveAt(0).SetItem(0, oldest);
         }
 
         Moments = Moments.Add(moment);
@@ -189,6 +195,19 @@ public sealed class RemarkLog
     // The name of a node stays as it is.
     private static string Capitalize(string text) =>
         text is [] or ['n', >= '0' and <= '9', ..] ? text : $"{char.ToUpperInvariant(text[0])}{text[1..]}";
+
+    private void MarkUnnamed(Instant at)
+    {
+        var last = Moments.FindLastIndex(static moment => !moment.IsMinor);
+        if (last >= 0 && Moments[last].Until is not null)
+        {
+            Moments = Moments.SetItem(last, Moments[last] with { Until = at });
+        }
+        else
+        {
+            Mark(Moment.Stretch(at, at));
+        }
+    }
 
     private bool AwaitsRuleOf(NodeId node)
     {

@@ -205,7 +205,8 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     private bool IsPushing(NodeId id) => Cluster.Condition(id).IsUp && Cluster.Node(id) is { IsSpreading: true } node
         && node.Store.Current.Generation == Cluster.Census.Newest;
 
-    private static Instant LastOf(ImmutableList<Moment> moments) => moments.IsEmpty ? Instant.Zero : moments[^1].At;
+    private static Instant LastOf(ImmutableList<Moment> moments) =>
+        moments.IsEmpty ? Instant.Zero : moments.Max(static moment => moment.Until ?? moment.At);
 
     private sealed record State(Narrator Narrator) : ObserverState(NarratorBytes + Narrator.Trees.Bytes);
 }

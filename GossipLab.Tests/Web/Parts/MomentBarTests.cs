@@ -3,6 +3,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Teaching.Lessons;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Pages.Learn;
@@ -30,6 +31,22 @@ public sealed class MomentBarTests : MudContext
         Assert.Equal((3.0, "n3 is killed. Nobody is told about a crash."), (atKill.Now.Seconds, atKill.Caption));
         Assert.Equal(7, lab.View.Now.Seconds);
         Assert.Equal(2, bar.FindAll("button, input, a").Count);
+    }
+
+    [Fact]
+    public async Task False_verdicts_that_have_become_routine_do_not_leave_the_bar_empty()
+    {
+        var lossy = new LessonCatalog().Find("ask-a-friend")!.Steps[0].Scenario; // From the catalog.
+        await using var lab = LabRig.Open(new Scene(lossy) { End = Instant.FromMilliseconds(20_000) });
+        await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(20_000)) { ExtendsBranch = true });
+        await lab.SendAsync(new JumpTo(Instant.FromMilliseconds(10_000)));
+
+        var bar = Render<MomentBar>(parameters => parameters.Add(one => one.Lab, lab).Add(one => one.View, lab.View));
+
+        var stretch = MomentLabels.Place(lab.View.Moments, 0, 20)[^1];
+        Assert.InRange(stretch.Share - stretch.Reach, 0, 0.4);
+        Assert.InRange(stretch.Share + stretch.Reach, 0.9, 1);
+        Assert.Single(bar.FindAll("[data-testid=moment-stretch]"));
     }
 
     [Fact]

@@ -198,6 +198,7 @@ public sealed class NarratorTests
         run.RunWhile(At(71), () => true);
 
         Assert.Equal((8, 60), (run.Narrator.Log.Remarks.Count, run.Narration.Moments.Count));
+        Assert.Equal(Moment.Stretch(At(1), At(11)), run.Narration.Moments[0]);
     }
 
     [Fact]
