@@ -20,6 +20,9 @@ public sealed class Classroom(IBrowser browser) : IAsyncDisposable
 
     public IPage Teacher { get; private set; } = null!; // Set by StartAsync.
 
+    /// <summary>The file of the class.</summary>
+    public string Journal => Path.Combine(_folder.Path, "gossiplab-classes", $"{Code}.jsonl");
+
     public string Code { get; private set; } = "";
 
     /// <summary>The errors of scripts on all pages.</summary>

@@ -48,13 +48,21 @@ public sealed partial class ClassStore(string folder, ILogger<ClassStore> logger
             throw new IOException("Another program has shortened the file.");
         }
 
-        if (file.Length > length)
+        var end = length;
+        try
         {
-            file.SetLength(length);
+            file.Position = length;
+            file.Write(content);
+            end += content.Length;
+        }
+        finally
+        {
+            if (file.Length > end)
+            {
+                file.SetLength(end); // Half a line would look like damage at the next start.
+            }
         }
 
-        file.Position = length;
-        file.Write(content);
         file.Flush(flushToDisk: true);
     });
 
@@ -62,9 +70,19 @@ public sealed partial class ClassStore(string folder, ILogger<ClassStore> logger
     public void KeepDamaged(string code)
     {
         var copy = PathOf(code, Damaged);
-        var error = FindError(() => File.Copy(PathOf(code, Journal), copy, overwrite: true));
-        LogDamaged(logger, error is null ? copy : PathOf(code, Journal));
+        if (FindError(() => File.Copy(PathOf(code, Journal), copy, overwrite: true)) is { } error)
+        {
+            DeleteDamaged(code);
+            LogNotCopied(logger, PathOf(code, Journal), error.Text);
+        }
+        else
+        {
+            LogDamaged(logger, copy);
+        }
     }
+
+    /// <inheritdoc/>
+    public void DeleteDamaged(string code) => _ = FindError(() => File.Delete(PathOf(code, Damaged)));
 
     /// <inheritdoc/>
     public void Delete(string code) => _ = FindError(() =>
@@ -75,8 +93,12 @@ public sealed partial class ClassStore(string folder, ILogger<ClassStore> logger
     });
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The file of a class is cut or damaged. What can be read of it "
-        + "is used. It is kept as {Path} until the class is deleted")]
+        + "is used. It is kept as {Path} until the class is deleted or a student is removed")]
     private static partial void LogDamaged(ILogger logger, string path);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The file {Path} of a class is cut or damaged. What can be read "
+        + "of it is used. No copy of it could be made: {Reason}")]
+    private static partial void LogNotCopied(ILogger logger, string path, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "A class cannot be stored in {Folder}: {Reason} Free space there, "
         + "or allow the server to write there. The server tries again every 2 seconds")]

@@ -50,6 +50,9 @@ public sealed class ClassDirectory : IAsyncDisposable
     /// <summary>Whether a class is open to the local network.</summary>
     public bool IsAnyOnNetwork => _classes.Values.Any(live => live.Settings.IsOnNetwork);
 
+    /// <summary>Whether the store has a file that says neither what class it is, nor whose.</summary>
+    public bool HasUnreadable => !_unreadable.IsEmpty;
+
     /// <summary>Returns whether a visitor may start a class.</summary>
     public bool MayTeach(Visitor visitor) => visitor.IsTeacher && Limits.MaxCount > 0;
 

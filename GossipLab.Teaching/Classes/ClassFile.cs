@@ -127,6 +127,11 @@ internal sealed class ClassFile(
             _wholeLength = batch.IsWhole ? journal.Length : _wholeLength;
         }
 
+        if (error is null && batch.Removes)
+        {
+            host.Store.DeleteDamaged(code);
+        }
+
         return new Write(error is null, batch.IsWhole, batch.Bytes.Length);
     }
 

@@ -50,11 +50,8 @@ internal sealed class ClassJournal
         lost += parts.Count(part => !TryApply(part, saved, students));
         var journal = new ClassJournal();
         var isWhole = lost == 0 && content[^1] == '\n';
-        if (isWhole)
-        {
-            journal.Remember(PartsOf(saved, withRuns: true));
-            journal.Length = content.Length;
-        }
+        journal.Remember(PartsOf(saved, withRuns: true));
+        journal.Length = isWhole ? content.Length : 0;
 
         return new RecoveredClass(saved, journal, isWhole ? null : lost);
     }
@@ -66,7 +63,8 @@ internal sealed class ClassJournal
         new(this, [.. PartsOf(saved, withRuns).Where(part => part != _stored.GetValueOrDefault(part.Key))], false);
 
     /// <summary>Returns the lines of a new file.</summary>
-    public Batch Whole(SavedClass saved) => new(this, [.. PartsOf(saved, withRuns: true)], true);
+    public Batch Whole(SavedClass saved) =>
+        new(this, [.. PartsOf(saved, withRuns: true)], true) { Removes = HasRemoved(saved) };
 
     /// <summary>Returns whether the file has a student who is no longer in the class.</summary>
     public bool HasRemoved(SavedClass saved) => _stored.Values.OfType<StudentPart>().Select(part => part.Number)
@@ -177,6 +175,9 @@ internal sealed class ClassJournal
 
         /// <summary>Whether the lines replace the file.</summary>
         public bool IsWhole { get; }
+
+        /// <summary>Whether the file loses a student by them.</summary>
+        public bool Removes { get; init; }
 
         public byte[] Bytes { get; }
 

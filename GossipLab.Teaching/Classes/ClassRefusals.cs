@@ -19,6 +19,10 @@ internal static class ClassRefusals
     public static readonly Refusal NotStored = new(RefusalKind.Failed,
         "Your answer has arrived, but is not stored yet. Keep this page open: it sends the answer again.");
 
+    public static readonly Refusal NotDeleted = new(RefusalKind.Failed,
+        "You have left the class, but the server could not delete your nickname and answers from its disk yet. It "
+        + "keeps trying. If it is restarted first, they stay until the class is closed.");
+
     public static readonly Refusal Locked =
         new(RefusalKind.NotNow, "The teacher lets nobody else join. Ask them to open the class.");
 

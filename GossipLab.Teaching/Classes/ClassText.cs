@@ -34,9 +34,9 @@ internal static class ClassText
     public const string LessonGone = "The lesson of this class is no longer on the server. Choose another activity.";
 
     public const string NotStored =
-        "The server cannot store this class: its disk is full, or it may not write there. The class goes on, and "
-        + "phones keep their answers until they are stored. Save the results before you stop the server. Its log has "
-        + "the details.";
+        "The server cannot store this class: its disk is full, or it may not write there. The class goes on, but a "
+        + "restart would undo what happens now, also joins, removals and a new code. Free some space, or save the "
+        + "results before you stop the server. Its log has the details.";
 
     public const string WrongCodesOfAddress =
         "A student with the right code was refused, because many wrong codes came from the same network address.";
@@ -82,7 +82,7 @@ internal static class ClassText
     public static string Damaged(SavedClass saved, int lostLines) =>
         "The file of this class was cut or damaged. "
         + (lostLines == 0 ? "" : $"{Quantity.Of(lostLines, "line")} could not be read. ")
-        + $"The class has {Quantity.Of(saved.Students.Count, "student")} and "
-        + $"{Quantity.Of(saved.Students.Sum(student => student.Answers.Count), "answer")}; later ones may be missing. "
-        + "The server keeps a copy of the file until the class is closed.";
+        + $"The server recovered {Quantity.Of(saved.Students.Count, "student")} and "
+        + $"{Quantity.Of(saved.Students.Sum(student => student.Answers.Count), "answer")}. Later answers may be "
+        + "missing, and so may your last actions, such as a removal or a new code.";
 }

@@ -19,8 +19,11 @@ public interface IClassStore
     /// <returns>Null, or the reason why it could not be written, also if fewer bytes are there.</returns>
     Task<Refusal?> AppendAsync(string code, long length, byte[] content);
 
-    /// <summary>Keeps a copy of a class that could not be read in full, until the class is deleted.</summary>
+    /// <summary>Keeps a copy of a class that could not be read in full, if there is room for it.</summary>
     void KeepDamaged(string code);
+
+    /// <summary>Removes that copy, because it has a student who is to be forgotten.</summary>
+    void DeleteDamaged(string code);
 
     /// <summary>Removes a class with all copies.</summary>
     void Delete(string code);

@@ -339,7 +339,7 @@ public sealed class LiveClass : IAsyncDisposable
         }
 
         await _file.StoreAllAsync();
-        return null;
+        return action == StudentAction.Leave && _file.IsFailing ? ClassRefusals.NotDeleted : null;
     }
 
     private async Task<Refusal?> ChangeInTurnAsync(Func<Task<Refusal?>> change)

@@ -24,6 +24,33 @@ public sealed class ClassJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_phone_sends_its_answer_until_it_is_stored_and_the_teacher_removes_those_who_came_later()
+    {
+        await using var profile = await browser.NewProfileAsync();
+        await using var room = new Classroom(profile.Browser!); // The profile is in a browser.
+        await room.StartAsync("/learn/two-truths");
+        var phone = await ClassJourney.JoinAsync(room, "Ada", 390, 844);
+        File.Delete(room.Journal);
+        Directory.CreateDirectory(room.Journal);
+
+        await phone.GetByLabel("Your answer").FillAsync("2");
+        await phone.GetByText("Send answer").ClickAsync();
+        await Expect(phone.GetByText("is not stored yet")).ToBeVisibleAsync();
+        await Expect(phone.GetByTestId("sent")).ToHaveAttributeAsync("data-state", "unsent");
+        await Expect(room.Teacher.GetByText("cannot store this class")).ToBeVisibleAsync();
+        Directory.Delete(room.Journal);
+        await Expect(phone.GetByTestId("sent")).ToHaveAttributeAsync("data-state", "saved");
+
+        var stranger = await ClassJourney.JoinAsync(room, "Bob", 390, 844);
+        await room.Teacher.GetByTestId("class-show-students").ClickAsync();
+        await Expect(room.Teacher.GetByTestId("class-student")).ToHaveCountAsync(2);
+        await room.Teacher.GetByLabel("Remove Ada").ClickAsync();
+        await room.Teacher.GetByText("Remove with the 1 who joined later").ClickAsync();
+        await Expect(stranger.GetByText("you are no longer in it")).ToBeVisibleAsync();
+        Faults.AssertNone(room.Errors);
+    }
+
+    [Fact]
     public async Task In_an_exercise_a_student_sees_a_typing_error_before_the_answer_is_final()
     {
         await using var profile = await browser.NewProfileAsync();

@@ -157,6 +157,8 @@ internal sealed class ClassRig : IAsyncDisposable
 
         public void KeepDamaged(string code) => store.KeepDamaged(code);
 
+        public void DeleteDamaged(string code) => store.DeleteDamaged(code);
+
         public void Delete(string code) => store.Delete(code);
     }
 

@@ -30,6 +30,21 @@ public sealed class ClassStorageTests
     }
 
     [Fact]
+    public async Task A_student_is_told_of_a_deletion_only_when_no_file_has_their_nickname()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 2);
+        await rig.RestartAsync(content => content[..^1]);
+        rig.Store.IsFull = true;
+        Assert.Equal(ClassRefusals.NotDeleted, await rig.ActAsync(1, StudentAction.Leave));
+
+        rig.Store.IsFull = false;
+        Assert.Null(await rig.ActAsync(2, StudentAction.Leave));
+
+        Assert.All(Directory.GetFiles(rig.Folder), path => Assert.DoesNotContain("nick", File.ReadAllText(path)));
+    }
+
+    [Fact]
     public async Task A_folder_that_takes_no_file_confirms_no_answer()
     {
         await using var rig = new ClassRig();
@@ -61,8 +76,8 @@ public sealed class ClassStorageTests
     }
 
     [Theory]
-    [InlineData(1, 3, "The class has 3 students and 3 answers")]
-    [InlineData(20, 2, "1 line could not be read. The class has 3 students and 2 answers")]
+    [InlineData(1, 3, "recovered 3 students and 3 answers")]
+    [InlineData(20, 2, "1 line could not be read. The server recovered 3 students and 2 answers")]
     public async Task A_cut_file_is_kept_and_read_as_far_as_it_goes(int missing, int answers, string notice)
     {
         await using var rig = new ClassRig();
@@ -109,7 +124,7 @@ public sealed class ClassStorageTests
 
         await rig.RestartAsync(content => content[..10]);
         await rig.Classes.TickAsync();
-        Assert.Equal(10, new FileInfo(rig.Journal).Length);
+        Assert.Equal((10, true), (new FileInfo(rig.Journal).Length, rig.Classes.HasUnreadable));
 
         rig.Time.Ahead = TimeSpan.FromHours(13);
         await rig.Classes.TickAsync();

@@ -16,6 +16,10 @@ internal static class TeacherText
         "In a class, students follow your run on their phones, predict what happens, and can be the nodes. Start it "
         + "here, or with the button at the top of any story, lesson or lab.";
 
+    public const string Unreadable =
+        "The file of a class on this server is so damaged that the class could not be restored. If you miss yours, "
+        + "start a new one. The log of the server names the file.";
+
     public const string NotAllowed = "On this server, only teachers who have signed in can start a class.";
     public const string Activity = "Activity";
     public const string Exercises = "Exercises with a seed per student";

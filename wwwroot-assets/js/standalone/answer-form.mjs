@@ -36,7 +36,7 @@ export class AnswerForm {
     let text = "";
     if (unsent) {
       this.#status.dataset.state = "unsent";
-      text = "Sending… Without a connection, your answer is kept here and sent later.";
+      text = "Not saved yet. Your answer is kept here and sent until it is.";
     } else if (saved) {
       this.#status.dataset.state = "saved";
       text = `✓ Saved: ${saved.text}. You can still change it.`;

@@ -43,7 +43,7 @@ export class ClassScreen {
 
   /**
    * @param {import("./membership.mjs").Membership} membership
-   * @param {() => void} onEnd called when the student is no longer in the class
+   * @param {(notice: string) => void} onEnd called when the student is no longer in the class
    */
   constructor(membership, onEnd) {
     this.#membership = membership;
@@ -82,13 +82,26 @@ export class ClassScreen {
       [this.#page, this.#own] = new TextDecoder().decode(bytes.subarray(1)).split("\n").map((part) => JSON.parse(part));
       this.#show();
     } else {
+      this.#end("The class has ended, or you are no longer in it.");
+    }
+    return this.#stageReply;
+  }
+
+  #end(notice) {
+    if (!this.#ending.signal.aborted) {
       this.#ending.abort();
       clearInterval(this.#retryTimer);
       this.#connection.dispose();
       this.#view.close();
-      this.#onEnd();
     }
-    return this.#stageReply;
+    this.#onEnd(notice);
+  }
+
+  // Only the reply says that the data is deleted. The stream can end before it.
+  async #leave() {
+    const { hasLeft, error } = await this.#membership.leave();
+    if (hasLeft) this.#end(error ?? "You have left the class. The server has deleted your nickname and answers.");
+    else this.#alert.textContent = error;
   }
 
   async #act(request) {
@@ -209,7 +222,7 @@ export class ClassScreen {
   #showEnd(isAway) {
     const until = new Date(this.#own.endsAt).toLocaleString("en-US", { dateStyle: "medium", timeStyle: "short" });
     const leave = () => confirm("Leave the class? The teacher then no longer has your answers.")
-      && this.#act({ action: "leave" });
+      && this.#leave();
     const { canChooseName } = this.#own;
     const name = () => {
       const nickname = prompt("Your nickname (at most 20 characters). You can choose it once.");

@@ -56,6 +56,12 @@ export class Membership {
     return (await this.#post("act", { request })).error;
   }
 
+  /** @returns {Promise<{ hasLeft: boolean, error: string | null }>} no error only if the data is deleted */
+  async leave() {
+    const { error, status } = await this.#post("act", { request: { action: "leave" } });
+    return { hasLeft: !error || status === NotStored, error };
+  }
+
   /** @returns {Promise<{ error?: string, name?: string, text?: string }>} */
   fetchRecording() {
     return this.#post("recording", {}, 15 * TimeoutMs);

@@ -9,10 +9,10 @@ const clean = (code) => code.replace(/[^a-z0-9]/gi, "").toUpperCase();
 
 function showClass() {
   history.replaceState(null, "", `/join/${membership.code}`);
-  new ClassScreen(membership, () => {
+  new ClassScreen(membership, (notice) => {
     membership.forget();
     history.replaceState(null, "", "/join");
-    showForm("", "The class has ended, or you are no longer in it. The server has deleted your nickname and answers.");
+    showForm("", notice);
   });
 }
 
