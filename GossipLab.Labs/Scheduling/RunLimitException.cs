@@ -5,7 +5,7 @@ public sealed class RunLimitException(string message) : OperationCanceledExcepti
 {
     /// <summary>Returns the exception for work that has used up its processor time.</summary>
     public static RunLimitException OfTime(TimeSpan limit) => new(FormattableString.Invariant(
-        $"The server stopped this after {limit.TotalSeconds:N0} s of processor time. Try fewer nodes or a shorter run."));
+        $"The server stopped this after {limit.TotalSeconds:N0} s of processor time. Try a smaller or shorter run."));
 
     /// <summary>Returns the exception for work that needs more memory than the server has left.</summary>
     public static RunLimitException OfMemory() =>

@@ -2,7 +2,7 @@ namespace GossipLab.Services.Scheduling;
 
 /// <summary>
 /// The threads of the scheduler: one for each run that has begun. Only as many have a turn as there are processors. A
-/// suspended run keeps its memory, so their number is limited for a visitor, an address and the server. Not thread-safe.
+/// suspended run keeps its memory, so their number is limited per visitor, address and server. Not thread-safe.
 /// </summary>
 /// <param name="limits">The number of processors.</param>
 /// <param name="work">The loop of a thread.</param>
@@ -33,7 +33,7 @@ internal sealed class RunThreads(RunLimits limits, Action<RunThread> work)
     public RunThread? FindSuspended(RunJob job) =>
         _all.Find(thread => thread.Job == job && thread.State == RunThreadState.Suspended);
 
-    /// <summary>Returns whether the owner of a job may have another turn. Overdue turns count for their owner.</summary>
+    /// <summary>Returns whether the owner of a job may have another turn. Overdue turns count too.</summary>
     public bool MayHaveTurn(RunJob job) =>
         Beside(job).Count(thread => thread.HasTurn && thread.Job?.Owner == job.Owner)
         < (job.IsAnswer ? limits.ThreadsForAnswers : limits.Threads);

@@ -122,17 +122,25 @@ internal sealed class ClassFile(
         };
         if (error is null)
         {
-            batch.Confirm();
+            Confirm(batch);
             _answersStored = covered;
-            _wholeLength = batch.IsWhole ? journal.Length : _wholeLength;
-        }
-
-        if (error is null && batch.Removes)
-        {
-            host.Store.DeleteDamaged(code);
         }
 
         return new Write(error is null, batch.IsWhole, batch.Bytes.Length);
+    }
+
+    private void Confirm(ClassJournal.Batch batch)
+    {
+        batch.Confirm();
+        if (batch.IsWhole)
+        {
+            _wholeLength = journal.Length;
+        }
+
+        if (batch.Removes)
+        {
+            host.Store.DeleteDamaged(code);
+        }
     }
 
     private void Report(Write write)

@@ -73,8 +73,8 @@ internal static class ClassText
         $"A student was refused a run, because {Quantity.Of(max, "student")} with the same network address have one.";
 
     public static string Full(int max) =>
-        $"A student was refused, because the class has its limit of {Quantity.Of(max, "student")}. If there are "
-        + "strangers among them, remove them in the list of students, and choose a new code.";
+        $"A student was refused, because the class has its limit of {Quantity.Of(max, "student")}. Remove those "
+        + "who do not belong to it in the list of students, and choose a new code.";
 
     public static string RunsFull(int max) =>
         $"A student was refused a run, because the class has its limit of {Quantity.Of(max, "run")}.";

@@ -26,9 +26,6 @@ public sealed class LiveClass : IAsyncDisposable
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase, allowIntegerValues: false) },
     };
 
-    // All phones together get about this many frames per second; each draws the movement between its frames itself.
-    private const double FramesPerSecond = 3_000;
-
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ViewSubscribers _teachers = new();
     private readonly ViewSubscribers _refresh = new(); // Joins many changes into one refresh.
@@ -36,12 +33,12 @@ public sealed class LiveClass : IAsyncDisposable
     private readonly ClassHost _host;
     private readonly Roster _roster;
     private readonly StudentRuns _runs;
+    private readonly StudentScreens _screens;
     private readonly ClassFile _file;
     private readonly ClassNotices _notices;
     private readonly IDisposable _refreshing;
     private ClassActivity? _activity;
     private volatile ClassView? _view;
-    private byte[] _shared = [];
     private string? _problem;
 
     internal LiveClass(SavedClass saved, ClassJournal journal, ClassHost host)
@@ -51,6 +48,7 @@ public sealed class LiveClass : IAsyncDisposable
         _notices = new ClassNotices(host.Time, _refresh.Notify);
         _roster = new Roster(saved, host.Limits, _notices);
         _runs = new StudentRuns(_roster, host, _notices, TouchAsync);
+        _screens = new StudentScreens(saved, _roster, _runs);
         _file = new ClassFile(host, saved.Code, journal, linesOf => ReadAsync(() => linesOf(saved)), _refresh.Notify);
         _refreshing = _refresh.Add(RefreshAsync);
     }
@@ -81,8 +79,6 @@ public sealed class LiveClass : IAsyncDisposable
 
     /// <summary>The address from which the teacher last opened the class; null if unknown.</summary>
     internal string? TeacherAddress { get; set; }
-
-    private StudentAccess Access => new(_saved);
 
     /// <summary>Calls a page of the teacher when the view has changed, until the result is disposed.</summary>
     public IDisposable Subscribe(Func<Task> changed, Visitor? visitor = null) => _teachers.Add(changed, visitor);
@@ -148,7 +144,7 @@ public sealed class LiveClass : IAsyncDisposable
         _saved.Projected = student;
         if (student is not null)
         {
-            Pause(_activity?.Lab);
+            _activity?.Lab?.SendAsync(new Pause()).Observe(); // The class does not wait for a jump that is under way.
         }
 
         return Task.CompletedTask;
@@ -197,7 +193,7 @@ public sealed class LiveClass : IAsyncDisposable
         }
 
         // A jump in the run of one student must not hold up the class, so it happens between two turns.
-        var run = request.IsForOwnRun ? await ReadAsync(() => RunOf(seat)) : null;
+        var run = request.IsForOwnRun ? await ReadAsync(() => _screens.RunOf(seat)) : null;
         if (run is not null && await run.ActAsync(request) is { } refusal)
         {
             return refusal;
@@ -224,14 +220,8 @@ public sealed class LiveClass : IAsyncDisposable
 
     /// <summary>Returns what a student can take home: their branch, or what the class has finished.</summary>
     /// <returns>Null if there is nothing yet, and for a wrong token.</returns>
-    public Task<ClassRecording?> FindRecordingAsync(string? token) => ReadAsync(() => _roster.Find(token) switch
-    {
-        { } seat when !seat.Admit(_host.Time) => null,
-        { Student: { IsAway: true } student } when Access.ShowsBranches =>
-            ClassRecording.Of(student.Branch, ClassText.OwnBranch),
-        not null => ClassRecording.Of(_saved, _host.Lessons),
-        _ => null,
-    });
+    public Task<ClassRecording?> FindRecordingAsync(string? token) => ReadAsync(() =>
+        _roster.Find(token) is { } seat && seat.Admit(_host.Time) ? _screens.RecordingOf(seat, _host.Lessons) : null);
 
     /// <summary>Closes the labs and ends all streams. The file stays.</summary>
     public async ValueTask DisposeAsync()
@@ -280,16 +270,6 @@ public sealed class LiveClass : IAsyncDisposable
         {
             await _file.StoreAllAsync();
         }
-    }
-
-    // The class does not wait for a jump that the lab has to finish first.
-    private static void Pause(Lab? lab) => lab?.SendAsync(new Pause()).Observe();
-
-    private static void Return(Seat seat)
-    {
-        seat.Student.IsAway = false;
-        seat.IsStale = true;
-        Pause(seat.Run is { IsBranch: true } left ? left.Lab.Lab : null);
     }
 
     // The teacher has the files of other lessons, but only the class has those of its latest questions.
@@ -400,22 +380,15 @@ public sealed class LiveClass : IAsyncDisposable
             case StudentAction.Name:
                 return _roster.Name(seat.Student, request.Nickname);
             case StudentAction.Return:
-                Return(seat);
+                StudentScreens.Return(seat);
                 return null;
-            case StudentAction.Branch when Access.ShowsBranches && _view is { Page.CanBranch: true, Lab: { } lab }:
+            case StudentAction.Branch when _view is { Page.CanBranch: true, Lab: { } lab }:
                 _runs.Branch(seat, lab.View);
                 return null;
             default:
                 return _activity is null ? ClassRefusals.NotNow : await _activity.ActAsync(seat, request);
         }
     }
-
-    private StudentRun? RunOf(Seat seat) => seat switch
-    {
-        { Student.IsAway: true } when Access.ShowsBranches => _runs.FindBranch(seat),
-        { Run: { IsBranch: false } exercise } => exercise,
-        _ => null,
-    };
 
     private Task TouchAsync(Seat seat)
     {
@@ -465,13 +438,7 @@ public sealed class LiveClass : IAsyncDisposable
 
     private async Task PublishAsync(bool isForAll)
     {
-        var view = await DescribeAsync();
-        if (!Access.ShowsBranches)
-        {
-            view = view with { Page = view.Page with { CanBranch = false } };
-            _roster.Seats.Where(seat => seat.Student.IsAway).ToList().ForEach(Return);
-        }
-
+        var view = _screens.Restrict(await DescribeAsync());
         var rows = _roster.Seats.Select(seat => new StudentRow(seat.Student.Number, _roster.NameOf(seat.Student),
             seat.IsConnected, seat.Student.IsAway, seat.Student.Branch is not null)).ToList();
         if (_roster.Find(_saved.Projected) is { } owner && _runs.FindBranch(owner)?.Lab.Lab is { } branch)
@@ -492,28 +459,6 @@ public sealed class LiveClass : IAsyncDisposable
             Problem = _file.IsFailing ? ClassText.NotStored : _problem ?? view.Problem,
         };
         _teachers.Notify();
-
-        var shared = JsonSerializer.SerializeToUtf8Bytes(view.Page, Json);
-        var isNew = !shared.AsSpan().SequenceEqual(_shared);
-        if (isNew)
-        {
-            _shared = shared; // Seats compare it by reference.
-        }
-
-        var gap = TimeSpan.FromMilliseconds((int)(1000 * rows.Count(row => row.IsConnected) / FramesPerSecond));
-        foreach (var seat in _roster.Seats.Where(seat => seat.IsConnected && (isNew || isForAll || seat.IsStale)))
-        {
-            seat.IsStale = false;
-            var run = RunOf(seat);
-            var own = (_activity?.PageOf(seat) ?? new StudentPage()) with
-            {
-                Name = seat.Student.Nickname is [_, ..] nickname ? nickname : _roster.NameOf(seat.Student),
-                CanChooseName = seat.Student.Nickname.Length == 0 && !Settings.IsLocked,
-                EndsAt = EndsAt,
-                Run = run is null ? null : await run.DescribeAsync(),
-            };
-            var lab = run?.Lab.Lab ?? (view.Page.Stage is null ? null : view.Lab);
-            seat.Show(new SeatScreen(_shared, JsonSerializer.SerializeToUtf8Bytes(own, Json), lab, gap));
-        }
+        await _screens.SendAsync(view, _activity, isForAll);
     }
 }

@@ -137,12 +137,12 @@ internal sealed partial class Roster(SavedClass saved, ClassLimits limits, Class
 
     // A spreadsheet takes a cell that begins with one of these signs for a formula. In many countries it separates
     // cells at semicolons, and then ignores our quotes.
-    [GeneratedRegex("""(?<=^|;)(?=[\s"]*[=+\-@])""")]
+    [GeneratedRegex("""(^|;)([\s"]*[=+\-@])""", RegexOptions.NonBacktracking)]
     private static partial Regex FormulaStart();
 
     private static string CellOf(object value)
     {
-        var text = FormulaStart().Replace(Convert.ToString(value, CultureInfo.InvariantCulture) ?? "", "'");
+        var text = FormulaStart().Replace(Convert.ToString(value, CultureInfo.InvariantCulture) ?? "", "$1'$2");
         return text.AsSpan().ContainsAny(",;\"\r\n")
             ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
     }

@@ -133,7 +133,7 @@ internal sealed class ClassRig : IAsyncDisposable
     /// <summary>A store that counts bytes, and whose disk can be full: half of an addition is then written.</summary>
     internal sealed class WatchedStore(IClassStore store) : IClassStore
     {
-        private static readonly Refusal Full = new(RefusalKind.Failed, "No space left on device : '/home/teacher'");
+        private static readonly Refusal Full = new(RefusalKind.Failed, "No space left on device");
 
         public bool IsFull { get; set; }
 

@@ -53,13 +53,14 @@ public sealed class ImportedLessonsTests
     }
 
     [Fact]
-    public void A_start_that_never_comes_in_a_large_cluster_is_stopped_by_the_time_limit()
+    public void A_start_that_never_comes_in_a_large_cluster_is_stopped_by_its_budget()
     {
         var endless = Example.Replace("nodes: 32", "nodes: 1024", StringComparison.Ordinal)
             .Replace("kind: static", "kind: swim", StringComparison.Ordinal)
-            .Replace("    until: share == 1", "    from: share > 2\n    until: share == 1", StringComparison.Ordinal);
+            .Replace("    until: share == 1", "    from: disagreement > 2\n    until: share == 1",
+                StringComparison.Ordinal);
 
-        var errors = new ImportedLessons(new HastyClock()).Import(endless, out _);
+        var errors = new ImportedLessons(new FakeTimeProvider()).Import(endless, out _);
 
         Assert.Contains("too long", Assert.Single(errors).Reason);
     }

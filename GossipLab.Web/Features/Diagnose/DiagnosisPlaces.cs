@@ -4,7 +4,7 @@ using GossipLab.Labs.Visitors;
 namespace GossipLab.Web.Features.Diagnose;
 
 /// <summary>
-/// Limits the diagnoses that read logs at the same time, each with up to 200 MB of memory. A slow upload keeps its place
+/// Limits the diagnoses that read logs at once, each with up to 200 MB of memory. A slow upload keeps its place
 /// for long, so one visitor or one address cannot have all of them. Others wait.
 /// </summary>
 public sealed class DiagnosisPlaces : IDisposable
