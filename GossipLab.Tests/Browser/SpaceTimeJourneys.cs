@@ -33,6 +33,21 @@ public sealed class SpaceTimeJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task With_all_panels_and_the_partition_tool_the_stage_keeps_room_for_its_nodes()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync(Hello);
+        await ReadyAsync(visit);
+
+        await visit.Find("toggle-timeline").ClickAsync();
+        await visit.Find("timeline-track").WaitForAsync();
+        await visit.Page.Keyboard.PressAsync("x");
+        await visit.Find("wall-bar").WaitForAsync();
+
+        Assert.InRange((await visit.Find("stage").BoundingBoxAsync())?.Height ?? 0, 180, 900);
+    }
+
+    [Fact]
     public async Task The_diagram_can_hide_nodes_change_its_axis_and_be_saved()
     {
         await using var visit = await browser.VisitAsync();

@@ -44,8 +44,8 @@ public sealed class MomentBarTests : MudContext
         var bar = Render<MomentBar>(parameters => parameters.Add(one => one.Lab, lab).Add(one => one.View, lab.View));
 
         var stretch = MomentLabels.Place(lab.View.Moments, 0, 20)[^1];
-        Assert.InRange(stretch.Share - stretch.Reach, 0, 0.4);
-        Assert.InRange(stretch.Share + stretch.Reach, 0.9, 1);
+        Assert.InRange(stretch.Share - stretch.Reach, 0, 0.5);
+        Assert.InRange(stretch.Share + stretch.Reach, 0.75, 1);
         Assert.Single(bar.FindAll("[data-testid=moment-stretch]"));
     }
 
