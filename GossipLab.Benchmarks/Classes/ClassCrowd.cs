@@ -12,7 +12,7 @@ namespace GossipLab.Benchmarks.Classes;
 internal static class ClassCrowd
 {
     private const string Lesson = "/learn/two-truths";
-    private const double MaxStepMs = 500, MinFramesPerSecond = 20, MaxAnswerSeconds = 5;
+    private const double MaxStepMs = 500, MinFramesPerSecond = 20, MaxAnswerSeconds = 5, MaxBytesPerAnswer = 1_000;
     private const int Visitors = 150, WarmUp = 30, Rounds = 3;
 
     private const string CountFrames = """
@@ -35,11 +35,14 @@ internal static class ClassCrowd
     {
         await using var room = new Classroom(browser);
         await room.StartAsync(Lesson);
+        await room.ShareAddressAsync();
         var students = await JoinAsync(room, count);
         var steps = new List<double>();
         var isKept = true;
         for (var step = 1; step <= 3; step++)
         {
+            var storedBefore = room.StoredBytes;
+            var writtenBefore = ProcessFamily.FindWrittenBytes(room.Server.Id);
             var began = Stopwatch.GetTimestamp();
             var before = room.Server.ProcessorTime;
             await Task.WhenAll(students.Select(
@@ -48,6 +51,8 @@ internal static class ClassCrowd
                 .ToContainTextAsync(Invariant($"{count} of {count}"));
             var seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
             var used = room.Server.ProcessorTime - before;
+            var grown = (double)(room.StoredBytes - storedBefore) / count;
+            var written = (double?)(ProcessFamily.FindWrittenBytes(room.Server.Id) - writtenBefore) / count;
 
             steps.Add(await StepAsync(room, students, "class-action", "\"phase\":\"answers\""));
             await Expect(room.Teacher.GetByTestId("class-chart").Locator("[data-count]")).ToHaveTextAsync(
@@ -68,6 +73,11 @@ internal static class ClassCrowd
                 + Invariant($"({used.TotalSeconds:0.00} s of the server's processor time), distribution exact; ")
                 + Invariant($"while playing, the teacher has {drawn:0} frames per second, a student gets {sent:0.0}, ")
                 + Invariant($"and the server takes {load:0.00} cores"));
+            await to.WriteLineAsync(
+                Invariant($"  per answer, the file grows by {grown:N0} bytes, and the server writes ")
+                + (written is null ? "an unknown number" : Invariant($"{written:N0}"))
+                + Invariant($" (limit {MaxBytesPerAnswer:N0})"));
+            isKept &= Math.Max(grown, written ?? 0) <= MaxBytesPerAnswer;
             isKept &= seconds <= MaxAnswerSeconds && drawn >= MinFramesPerSecond;
         }
 
@@ -102,6 +112,7 @@ internal static class ClassCrowd
     {
         await using var room = new Classroom(browser);
         await room.StartAsync(Lesson);
+        await room.ShareAddressAsync();
         var first = await open(room, WarmUp);
         var before = room.Server.ResidentBytes;
         var more = await open(room, Visitors);

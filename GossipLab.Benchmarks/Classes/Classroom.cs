@@ -1,4 +1,5 @@
 using GossipLab.Benchmarks.Trust;
+using GossipLab.Web.Features.Classes;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -27,6 +28,10 @@ public sealed class Classroom(IBrowser browser) : IAsyncDisposable
 
     public ILocator Screen => Teacher.GetByTestId("class");
 
+    /// <summary>The size of the stored classes in bytes.</summary>
+    public long StoredBytes => new DirectoryInfo(Path.Combine(_folder.Path, "gossiplab-classes")).EnumerateFiles()
+        .Sum(file => file.Length);
+
     /// <summary>Starts the server, and a class from the page with a path.</summary>
     public async Task StartAsync(string path, params string[] settings)
     {
@@ -36,6 +41,16 @@ public sealed class Classroom(IBrowser browser) : IAsyncDisposable
         await Teacher.Locator("main[data-interactive]").WaitForAsync();
         await Teacher.GetByTestId("class-start").ClickAsync();
         Code = (await Teacher.GetByTestId("class-code").InnerTextAsync()).Replace(" ", "", StringComparison.Ordinal);
+    }
+
+    /// <summary>Lifts the limits per address, as the teacher of a large class behind one router does.</summary>
+    public async Task ShareAddressAsync()
+    {
+        await Teacher.GetByTestId(ClassTestIds.ShowStudents).ClickAsync();
+        await Teacher.GetByLabel(TeacherText.SharesAddress).ClickAsync();
+        await Expect(Teacher.GetByLabel(TeacherText.SharesAddress)).ToBeCheckedAsync();
+        await Teacher.GetByTestId(ClassTestIds.ShowRun).ClickAsync();
+        await Expect(Teacher.GetByLabel(TeacherText.SharesAddress)).ToHaveCountAsync(0);
     }
 
     /// <summary>Kills the server, does something while it is down, and starts it again.</summary>

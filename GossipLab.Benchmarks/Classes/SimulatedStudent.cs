@@ -55,6 +55,10 @@ internal sealed class SimulatedStudent : IAsyncDisposable
     public Task AnswerAsync(string question, params double[] values) =>
         PostAsync("act", new { code = _code, token = _token, request = new { action = "answer", question, values } });
 
+    /// <summary>Sends an action, such as "branch" or "set", and waits for the confirmation.</summary>
+    public Task ActAsync(string action, int node = 0, long number = 0) =>
+        PostAsync("act", new { code = _code, token = _token, request = new { action, node, number } });
+
     /// <summary>Returns the timestamp at which a page with a text arrives; the present one if it is there.</summary>
     public Task<long> SeeAsync(string text)
     {

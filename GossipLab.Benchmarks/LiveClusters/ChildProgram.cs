@@ -33,6 +33,8 @@ internal sealed class ChildProgram : IDisposable
         _process.BeginErrorReadLine();
     }
 
+    public int Id => _process.Id;
+
     public string LastLines => string.Join('\n', _lines);
 
     /// <summary>Runs a program to its end and returns its output.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using GossipLab.Core.Hosting;
 using GossipLab.Web.Shell;
 
@@ -29,6 +28,9 @@ public sealed class DashboardProcess : IDisposable
 
     /// <summary>Address on which the dashboard listens.</summary>
     public Uri Address { get; }
+
+    /// <summary>Id of the process.</summary>
+    public int Id => _process.Id;
 
     /// <summary>Processor time used so far, on all cores together.</summary>
     public TimeSpan ProcessorTime
@@ -81,13 +83,7 @@ public sealed class DashboardProcess : IDisposable
     }
 
     /// <summary>Returns the running child processes of the dashboard. Linux only.</summary>
-    public IReadOnlyList<string> Children() =>
-    [
-        .. from folder in Directory.EnumerateDirectories("/proc")
-           let id = Path.GetFileName(folder)
-           where int.TryParse(id, out _) && ParentOf(folder) == _process.Id
-           select $"process {id}",
-    ];
+    public IReadOnlyList<string> Children() => ProcessFamily.ChildrenOf(Id).ConvertAll(id => $"process {id}");
 
     /// <summary>Returns the errors logged since the last call: at most 100, each with its stack trace.</summary>
     public IReadOnlyList<string> TakeErrors() => _errors.Take();
@@ -96,6 +92,13 @@ public sealed class DashboardProcess : IDisposable
     public void Kill()
     {
         _process.Kill(entireProcessTree: true);
+        _process.WaitForExit();
+    }
+
+    /// <summary>Like <see cref="Kill"/>, but leaves its children alone, as <c>kill -9</c> does.</summary>
+    public void KillAlone()
+    {
+        _process.Kill();
         _process.WaitForExit();
     }
 
@@ -163,19 +166,5 @@ public sealed class DashboardProcess : IDisposable
         }
 
         process.Dispose();
-    }
-
-    // The fourth field; the second one, the name in parentheses, can contain spaces.
-    private static int? ParentOf(string folder)
-    {
-        try
-        {
-            var stat = File.ReadAllText(Path.Combine(folder, "stat"));
-            return int.Parse(stat[(stat.LastIndexOf(')') + 2)..].Split(' ')[1], CultureInfo.InvariantCulture);
-        }
-        catch (IOException)
-        {
-            return null; // The process has ended in the meantime.
-        }
     }
 }

@@ -1,0 +1,22 @@
+using GossipLab.Benchmarks.Classes;
+using GossipLab.Web.Resources;
+
+namespace GossipLab.Benchmarks.Visitors;
+
+/// <summary>A class in which students change branches of the teacher's run.</summary>
+internal sealed class ClassBranchSurface()
+    : ClassSurface("class branches", "/lab?s=hello&play=0", PageRoutes.Class, "/join/api/act", "/join/api/hub")
+{
+    private const int Nodes = 16, ActionsPerBranch = 1_000;
+
+    protected override Task ActAsync(SimulatedStudent seat, int count) =>
+        count % ActionsPerBranch == 0 ? seat.ActAsync("branch") : seat.ActAsync("set", count % Nodes, count);
+
+    protected override async Task TakePartAsync(SimulatedStudent student)
+    {
+        await student.ActAsync("branch");
+        await student.ActAsync("set", node: 1, number: 7);
+        await student.ActAsync("crash", node: 2);
+        await student.ActAsync("return");
+    }
+}

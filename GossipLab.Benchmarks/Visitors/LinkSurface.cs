@@ -1,0 +1,27 @@
+using GossipLab.Web.Resources;
+
+namespace GossipLab.Benchmarks.Visitors;
+
+/// <summary>Links open the largest labs a day ahead, while a visitor follows a link to the fifth minute.</summary>
+internal sealed class LinkSurface() : Surface("link", PageRoutes.TuneRun("{id}", "{point:int}", "{run:int}"))
+{
+    private Tab? _tab;
+
+    internal override async Task AttackAsync(Guest hostile)
+    {
+        for (var number = 0; number < Tabs; number++)
+        {
+            await hostile.OpenAsync($"/lab?{Links.Heavy(number)}&t=86400000");
+        }
+    }
+
+    internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
+    {
+        var tab = _tab ??= await honest.OpenAsync(PageRoutes.Glossary);
+        return await Tab.TimeAsync(async () =>
+        {
+            await tab.FollowAsync($"/lab?s=hello&membership=swim&nodes=200&t=300000&seed={round}");
+            await tab.SeeAsync($"{Tab.Id("lab")}[data-seed='{round}'][data-t='300000']");
+        });
+    }
+}
