@@ -32,8 +32,8 @@ internal class BuildSurface(string name, params string[] routes) : Surface(name,
     // The server remembers nothing of an earlier check.
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
-        var tab = _tab ??= await OpenAsync(honest, ExampleNodes.SolutionOf(Challenge));
-        return await Tab.TimeAsync(() => CheckAsync(tab, "Passed"));
+        _tab ??= await OpenAsync(honest, ExampleNodes.SolutionOf(Challenge));
+        return await Tab.TimeAsync(() => CheckAsync(_tab, "Passed"));
     }
 
     private static Task CheckAsync(Tab tab, string verdict) =>

@@ -10,7 +10,8 @@ internal sealed class ClassAnswerSurface()
     private const string Question = "two-truths/1/1";
     private const int Options = 4;
 
-    protected override Task ActAsync(SimulatedStudent seat, int count) => seat.AnswerAsync(Question, count % Options);
+    protected override Task ActAsync(SimulatedStudent seat, int number, int count) =>
+        seat.AnswerAsync(Question, count % Options);
 
     protected override Task TakePartAsync(SimulatedStudent student) => student.AnswerAsync(Question, 1);
 }

@@ -7,10 +7,15 @@ namespace GossipLab.Benchmarks.Visitors;
 internal sealed class ClassBranchSurface()
     : ClassSurface("class branches", "/lab?s=hello&play=0", PageRoutes.Class, "/join/api/act", "/join/api/hub")
 {
-    private const int Nodes = 16, ActionsPerBranch = 1_000;
+    private const int Nodes = 16, JumpEvery = 5;
 
-    protected override Task ActAsync(SimulatedStudent seat, int count) =>
-        count % ActionsPerBranch == 0 ? seat.ActAsync("branch") : seat.ActAsync("set", count % Nodes, count);
+    // Each fifth seat keeps its run busy. The others make the text of their branch ever longer.
+    protected override Task ActAsync(SimulatedStudent seat, int number, int count) => count switch
+    {
+        0 => seat.ActAsync("branch"),
+        _ when number % JumpEvery == 0 => seat.ActAsync("jump", number: count * TimeSpan.MillisecondsPerDay),
+        _ => seat.ActAsync("set", count % Nodes, count),
+    };
 
     protected override async Task TakePartAsync(SimulatedStudent student)
     {

@@ -50,10 +50,10 @@ internal abstract class ClassSurface(string name, string page, params string[] r
                 // The address has all seats that it gets.
             }
         });
-        foreach (var seat in seats)
+        foreach (var (number, seat) in seats.Index())
         {
             var count = 0;
-            hostile.Repeat(() => ActAsync(seat, count++));
+            hostile.Repeat(() => ActAsync(seat, number, count++));
         }
 
         hostile.Repeat(() => TryCodeAsync(hostile, _code));
@@ -66,14 +66,15 @@ internal abstract class ClassSurface(string name, string page, params string[] r
         for (var number = 0; number < Students; number++)
         {
             await using var student = await JoinAsync(honest);
-            await TakePartAsync(student);
+            await TakePartAsync(student).WaitAsync(Tab.Patience);
         }
     });
 
     /// <summary>Sends one action of a hostile seat.</summary>
     /// <param name="seat">The seat.</param>
+    /// <param name="number">Its number, from 0.</param>
     /// <param name="count">Number of its earlier actions.</param>
-    protected abstract Task ActAsync(SimulatedStudent seat, int count);
+    protected abstract Task ActAsync(SimulatedStudent seat, int number, int count);
 
     /// <summary>Does what an honest student does after joining.</summary>
     protected abstract Task TakePartAsync(SimulatedStudent student);

@@ -21,13 +21,13 @@ internal sealed class DesignSurface() : Surface("/design", PageRoutes.Design)
 
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
-        var tab = _tab ??= await honest.OpenAsync(PageRoutes.Design);
-        await tab.FollowAsync(PageRoutes.Messages);
-        await tab.SeeAsync(Tab.Id("diagnose-guide"));
+        _tab ??= await honest.OpenAsync(PageRoutes.Design);
+        await _tab.FollowAsync(PageRoutes.Messages);
+        await _tab.SeeAsync(Tab.Id("diagnose-guide"));
         return await Tab.TimeAsync(async () =>
         {
-            await tab.FollowAsync(PathOf(nodes: 100, round, crashMs: 60_000));
-            await tab.SeeAsync(Tab.Id("design-forecast"), "of 21 seeds");
+            await _tab.FollowAsync(PathOf(nodes: 100, round, crashMs: 60_000));
+            await _tab.SeeAsync(Tab.Id("design-forecast"), "of 21 seeds");
         });
     }
 

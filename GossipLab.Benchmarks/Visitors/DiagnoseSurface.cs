@@ -44,12 +44,12 @@ internal sealed class DiagnoseSurface() : Surface("/diagnose", PageRoutes.Diagno
 
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
-        var tab = _tab ??= await honest.OpenAsync(PageRoutes.Diagnose);
+        _tab ??= await honest.OpenAsync(PageRoutes.Diagnose);
         return await Tab.TimeAsync(async () =>
         {
             for (var count = 0; count < Diagnoses; count++)
             {
-                await DiagnoseAsync(tab, _real, "n4 is overloaded");
+                await DiagnoseAsync(_tab, _real, "n4 is overloaded");
             }
         });
     }

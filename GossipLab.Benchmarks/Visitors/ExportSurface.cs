@@ -43,10 +43,10 @@ internal sealed class ExportSurface() : Surface("export", PageRoutes.SweepFile("
     // The server keeps neither the recordings of labs nor the files of sweeps.
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
-        var tab = _tab ??= await OpenAsync(honest, "membership=swim", ms: 30_000);
+        _tab ??= await OpenAsync(honest, "membership=swim", ms: 30_000);
         return await Tab.TimeAsync(async () =>
         {
-            await SaveAsync(tab);
+            await SaveAsync(_tab);
             await FetchAsync(honest);
         });
     }

@@ -27,15 +27,15 @@ internal sealed class LabSurface() : Surface("lab", PageRoutes.Lab, PageRoutes.H
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
         var lab = Tab.Id("lab");
-        var tab = _tab ??= await honest.OpenAsync("/lab?s=hello&membership=swim&nodes=64&play=0");
-        await tab.SeeAsync(lab);
+        _tab ??= await honest.OpenAsync("/lab?s=hello&membership=swim&nodes=64&play=0");
+        await _tab.SeeAsync(lab);
         return await Tab.TimeAsync(async () =>
         {
             for (var step = 0; step < Steps; step++)
             {
-                var before = await tab.Page.GetAttributeAsync(lab, "data-t");
-                await tab.ClickAsync(Tab.Id("step-round"));
-                await tab.SeeAsync($"{lab}[data-status=paused]:not([data-t='{before}'])");
+                var before = await _tab.Page.GetAttributeAsync(lab, "data-t");
+                await _tab.ClickAsync(Tab.Id("step-round"));
+                await _tab.SeeAsync($"{lab}[data-status=paused]:not([data-t='{before}'])");
             }
         });
     }

@@ -17,11 +17,11 @@ internal sealed class LinkSurface() : Surface("link", PageRoutes.TuneRun("{id}",
 
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
-        var tab = _tab ??= await honest.OpenAsync(PageRoutes.Glossary);
+        _tab ??= await honest.OpenAsync(PageRoutes.Glossary);
         return await Tab.TimeAsync(async () =>
         {
-            await tab.FollowAsync($"/lab?s=hello&membership=swim&nodes=200&t=300000&seed={round}");
-            await tab.SeeAsync($"{Tab.Id("lab")}[data-seed='{round}'][data-t='300000']");
+            await _tab.FollowAsync($"/lab?s=hello&membership=swim&nodes=200&t=300000&seed={round}");
+            await _tab.SeeAsync($"{Tab.Id("lab")}[data-seed='{round}'][data-t='300000']");
         });
     }
 }

@@ -152,7 +152,7 @@ public sealed class LabDirectory : IAsyncDisposable
 
         try
         {
-            var lab = new Lab(id, scene, start with { Owner = owner }, _host) { IsKept = isKept };
+            var lab = new Lab(id, scene, start with { Owner = owner ?? start.Owner }, _host) { IsKept = isKept };
             var first = _labs.GetOrAdd(id, lab);
             if (first != lab)
             {
@@ -184,7 +184,7 @@ public sealed class LabDirectory : IAsyncDisposable
                 $"You have reached the limit of {own.Count} open labs. Close one of their tabs."));
         }
 
-        var near = _labs.Values.Where(lab => visitor?.Id.SharesAddressWith(lab.Owner) is true).ToList();
+        var near = _labs.Values.Where(lab => !lab.IsKept && visitor?.Id.SharesAddressWith(lab.Owner) is true).ToList();
         if (near.Count + _reserved.Count(owner => visitor?.Id.SharesAddressWith(owner) is true)
             >= _limits.MaxPerAddress)
         {

@@ -5,6 +5,7 @@ namespace GossipLab.Teaching.Classes;
 /// <summary>
 /// Keeps the file of a class up to date. One write covers all changes since the previous one began. Answers are written
 /// at once. Runs and removals can cost many bytes, so they share a budget per second, and answers do not wait for it.
+/// What students do in their branches has a second such budget, in which each waits only for their own bytes.
 /// </summary>
 /// <param name="host">The parts of the server.</param>
 /// <param name="code">The first code of the class.</param>
@@ -32,6 +33,9 @@ internal sealed class ClassFile(
     /// <summary>Whether the last write failed.</summary>
     public bool IsFailing { get; private set; }
 
+    /// <summary>Whether the file has grown so much that <see cref="StoreAllAsync"/> writes it anew.</summary>
+    public bool IsLong => journal.Length > (2 * _wholeLength) + MinGrowth;
+
     /// <summary>Stores the students and their answers as they are now.</summary>
     /// <returns>Whether they would survive a crash. After a failure, only <see cref="StoreAllAsync"/> tries.</returns>
     public async Task<bool> StoreAnswersAsync()
@@ -52,6 +56,31 @@ internal sealed class ClassFile(
         {
             _turn.Release();
         }
+    }
+
+    /// <summary>Stores the branch of a student at once, and then rests for as long as its bytes cost.</summary>
+    /// <param name="student">The student.</param>
+    /// <param name="sharers">Number of callers who share the budget for this; at least 1.</param>
+    public async Task StoreBranchAsync(Student student, int sharers)
+    {
+        var bytes = 0;
+        await _turn.WaitAsync();
+        try
+        {
+            if (!IsFailing)
+            {
+                var write = await WriteAsync(
+                    saved => journal.Length == 0 ? journal.Whole(saved) : journal.Changes(saved, student));
+                Report(write);
+                bytes = write.Bytes;
+            }
+        }
+        finally
+        {
+            _turn.Release();
+        }
+
+        await RestAsync((long)bytes * sharers);
     }
 
     /// <summary>Completes when all changes made before the call are on disk, or could not be written.</summary>
@@ -89,8 +118,7 @@ internal sealed class ClassFile(
             var write = await WriteAsync(saved => journal.Length == 0 || journal.HasRemoved(saved)
                 ? journal.Whole(saved) : journal.Changes(saved, withRuns: true));
             var bytes = write.Bytes;
-            var isLong = journal.Length > (2 * _wholeLength) + MinGrowth;
-            if (!write.IsWhole && (isLong || !write.IsStored))
+            if (!write.IsWhole && (IsLong || !write.IsStored))
             {
                 var whole = await WriteAsync(journal.Whole);
                 bytes += whole.Bytes;
@@ -98,7 +126,7 @@ internal sealed class ClassFile(
             }
 
             Report(write);
-            _rest = Task.Delay(TimeSpan.FromMilliseconds(1000L * bytes / BytesPerSecond), host.Time);
+            _rest = RestAsync(bytes);
         }
         finally
         {
@@ -129,6 +157,9 @@ internal sealed class ClassFile(
 
         return new Write(error is null, batch.IsWhole, batch.Bytes.Length);
     }
+
+    private Task RestAsync(long bytes) =>
+        Task.Delay(TimeSpan.FromMilliseconds(1000 * bytes / BytesPerSecond), host.Time);
 
     private void Report(Write write)
     {

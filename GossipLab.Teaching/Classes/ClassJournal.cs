@@ -62,8 +62,11 @@ internal sealed class ClassJournal
     /// <summary>Returns the lines for what the file does not have yet.</summary>
     /// <param name="saved">The class.</param>
     /// <param name="withRuns">False for only the students and their answers, whose lines are short.</param>
-    public Batch Changes(SavedClass saved, bool withRuns) =>
-        new(this, [.. PartsOf(saved, withRuns).Where(part => part != _stored.GetValueOrDefault(part.Key))], false);
+    public Batch Changes(SavedClass saved, bool withRuns) => Changes(PartsOf(saved, withRuns));
+
+    /// <summary>Returns the lines for new students and answers, and for the branch of one student.</summary>
+    public Batch Changes(SavedClass saved, Student student) =>
+        Changes(PartsOf(saved, withRuns: false).Concat(BranchesOf(saved.Students.Where(one => one == student))));
 
     /// <summary>Returns the lines of a new file.</summary>
     public Batch Whole(SavedClass saved) => new(this, [.. PartsOf(saved, withRuns: true)], true);
@@ -95,11 +98,16 @@ internal sealed class ClassJournal
 
         yield return new LabPart(saved.LabRun);
         yield return new NodesPart(saved.NodeRun);
-        foreach (var student in saved.Students.Where(student => student.Branch is not null))
+        foreach (var branch in BranchesOf(saved.Students))
         {
-            yield return new BranchPart(student.Number, student.Branch, student.IsAway);
+            yield return branch;
         }
     }
+
+    private static IEnumerable<Part> BranchesOf(IEnumerable<Student> students) =>
+        from student in students
+        where student.Branch is not null
+        select new BranchPart(student.Number, student.Branch, student.IsAway);
 
     // False for a line about a student whose own line is lost.
     private static bool TryApply(Part part, SavedClass saved, Dictionary<int, Student> students)
@@ -145,6 +153,9 @@ internal sealed class ClassJournal
             return null;
         }
     }
+
+    private Batch Changes(IEnumerable<Part> parts) =>
+        new(this, [.. parts.Where(part => part != _stored.GetValueOrDefault(part.Key))], false);
 
     private void Remember(IEnumerable<Part> parts)
     {

@@ -17,7 +17,7 @@ namespace GossipLab.Teaching.Classes;
 /// return null or the reason.
 /// </summary>
 [SuppressMessage("Usage", "CA2213", Justification = "Requests may still wait at the semaphore, which has no handle.")]
-public sealed class LiveClass : IAsyncDisposable
+public sealed partial class LiveClass : IAsyncDisposable
 {
     /// <summary>How pages are written as JSON, and requests are read.</summary>
     public static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
@@ -168,56 +168,6 @@ public sealed class LiveClass : IAsyncDisposable
     /// <summary>Returns all answers as CSV.</summary>
     public async Task<string> ToCsvAsync() => await ReadAsync(_roster.ToCsv) ?? "";
 
-    /// <summary>Adds a student, or does nothing if the token belongs to one.</summary>
-    /// <param name="token">32 random hexadecimal digits, by which the student is recognized from now on.</param>
-    /// <param name="nickname">The nickname; empty for none.</param>
-    /// <param name="address">The address under which limits count the student; null for none.</param>
-    public async Task<Refusal?> JoinAsync(string? token, string? nickname, string? address = null)
-    {
-        var refusal = await ChangeInTurnAsync(() => Task.FromResult(_roster.Add(token, nickname, address)));
-        if (refusal is null)
-        {
-            await _file.StoreAnswersAsync();
-        }
-
-        return refusal;
-    }
-
-    /// <summary>Carries out an action of the student with a token.</summary>
-    public async Task<Refusal?> ActAsync(string? token, StudentRequest request)
-    {
-        if (_roster.Find(token) is not { } seat)
-        {
-            return ClassRefusals.NotInClass;
-        }
-
-        if (!seat.Admit(_host.Time))
-        {
-            return ClassRefusals.TooFast;
-        }
-
-        // A jump in the run of one student must not hold up the class, so it happens between two turns.
-        var run = request.IsForOwnRun ? await ReadAsync(() => RunOf(seat)) : null;
-        if (run is not null && await run.ActAsync(request) is { } refusal)
-        {
-            return refusal;
-        }
-
-        var refused = await ChangeInTurnAsync(async () =>
-        {
-            if (_roster.Find(token) != seat)
-            {
-                return ClassRefusals.NotInClass;
-            }
-
-            seat.IsStale = true;
-            var result = run is null ? await ActAsync(seat, request) : null;
-            await StudentRuns.SaveAsync(seat);
-            return result;
-        });
-        return refused ?? await StoreAsync(request.Action);
-    }
-
     /// <summary>Returns the stream of a student, as <see cref="Seat"/> describes it; null for a wrong token.</summary>
     public IAsyncEnumerable<byte[]>? FollowAsync(string? token, CancellationToken cancel) =>
         _roster.Find(token) is { } seat ? seat.FollowAsync(() => TouchAsync(seat).Observe(), _host.Time, cancel) : null;
@@ -276,7 +226,7 @@ public sealed class LiveClass : IAsyncDisposable
             hasChanged |= await SaveActivityAsync();
             return null;
         });
-        if (hasChanged || _file.IsFailing)
+        if (hasChanged || _file.IsFailing || _file.IsLong)
         {
             await _file.StoreAllAsync();
         }
@@ -329,18 +279,6 @@ public sealed class LiveClass : IAsyncDisposable
     }
 
     private async Task<bool> SaveActivityAsync() => _activity is not null && await _activity.SaveAsync();
-
-    // A phone sends an answer until it is confirmed. Other actions must not happen twice.
-    private async Task<Refusal?> StoreAsync(StudentAction action)
-    {
-        if (action == StudentAction.Answer)
-        {
-            return await _file.StoreAnswersAsync() ? null : ClassRefusals.NotStored;
-        }
-
-        await _file.StoreAllAsync();
-        return null;
-    }
 
     private async Task<Refusal?> ChangeInTurnAsync(Func<Task<Refusal?>> change)
     {

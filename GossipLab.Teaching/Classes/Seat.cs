@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Visitors;
 
 namespace GossipLab.Teaching.Classes;
 
@@ -36,6 +37,9 @@ internal sealed class Seat(Student student)
 
     /// <summary>The address from which the student joined; null after a restart, because it is not stored.</summary>
     public string? Address { get; set; }
+
+    /// <summary>The owner of the student's runs. Busy ones share the processors like the labs of visitors.</summary>
+    public VisitorId Owner => new(student.TokenHash) { Address = Address ?? "" };
 
     /// <summary>Whether the student page must be built again.</summary>
     public bool IsStale { get; set; } = true;

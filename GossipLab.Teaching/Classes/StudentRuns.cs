@@ -45,7 +45,7 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, ClassNotices no
             if (seat.Run is not { IsBranch: true } && seat.Student.Branch is { } text)
             {
                 CheckRoom(seat);
-                var lab = ClassLab.Restore(host.Labs, text, () => changed(seat));
+                var lab = ClassLab.Restore(host.Labs, text, () => changed(seat), seat.Owner);
                 Replace(seat, lab is null ? null : new StudentRun(lab));
             }
         }
@@ -95,7 +95,7 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, ClassNotices no
     private ClassLab Open(Seat seat, Scene scene)
     {
         CheckRoom(seat);
-        return new ClassLab(host.Labs, scene, LabStart.Paused, () => changed(seat));
+        return new ClassLab(host.Labs, scene, LabStart.Paused with { Owner = seat.Owner }, () => changed(seat));
     }
 
     private void CheckRoom(Seat seat)
