@@ -93,9 +93,9 @@ app.MapGet(PageRoutes.Health, (RunScheduler scheduler) => scheduler.IsStuck
 app.MapSignIn(options.Teacher);
 app.MapHub<StageHub>(StageHub.Route);
 app.MapStudents();
-app.MapGet(PageRoutes.SweepFile("{id}", "{ending}"), SweepDownloads.Get);
+app.MapGet(PageRoutes.SweepFile("{id}", "{ending}"), SweepDownloads.GetAsync);
 app.MapGet(PageRoutes.LessonFile("{slug}"), LessonDownloads.Get);
-app.MapGet(PageRoutes.TuneFile("{id}"), TuneLinks.GetTable);
+app.MapGet(PageRoutes.TuneFile("{id}"), TuneLinks.GetTableAsync);
 app.MapGet(PageRoutes.TuneRun("{id}", "{point:int}", "{run:int}"), TuneLinks.Open);
 app.MapRazorComponents<App>()
     .AddInteractiveServerRenderMode(mode => mode.ContentSecurityFrameAncestorsPolicy = null);

@@ -14,7 +14,8 @@ public sealed record ClassLimits
     public int MaxStudents { get; init; } = 500;
 
     /// <summary>
-    /// Maximum number of students of a class with one IP address, unless the teacher allows more. Default 50.
+    /// Maximum number of students of a class with one IP address, and of their actions per second, unless the teacher
+    /// allows more. Default 50.
     /// </summary>
     [Range(1, 900)]
     public int MaxStudentsPerAddress { get; init; } = 50;

@@ -7,6 +7,7 @@ public sealed partial class LiveClass
 {
     private readonly AddressQueues _requests = new();
     private readonly AddressQueues _branchRequests = new(); // Also for the time in which a branch is written.
+    private readonly AddressPace _pace;
 
     /// <summary>Adds a student, or does nothing if the token belongs to one.</summary>
     /// <param name="token">32 random hexadecimal digits, by which the student is recognized from now on.</param>
@@ -32,7 +33,7 @@ public sealed partial class LiveClass
             return ClassRefusals.NotInClass;
         }
 
-        if (!seat.Admit(_host.Time))
+        if (!seat.Admit(_host.Time) || (!Settings.SharesAddress && !await _pace.WaitAsync(seat)))
         {
             return ClassRefusals.TooFast;
         }

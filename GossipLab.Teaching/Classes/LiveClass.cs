@@ -48,6 +48,7 @@ public sealed partial class LiveClass : IAsyncDisposable
     {
         _saved = saved;
         _host = host;
+        _pace = new AddressPace(host.Limits.MaxStudentsPerAddress, host.Time);
         _notices = new ClassNotices(host.Time, _refresh.Notify);
         _roster = new Roster(saved, host.Limits, _notices);
         _runs = new StudentRuns(_roster, host, _notices, TouchAsync);

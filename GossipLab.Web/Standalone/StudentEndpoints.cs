@@ -115,9 +115,9 @@ internal static class StudentEndpoints
             return request.ContentLength is not <= MaxBodyBytes ? null : await JsonSerializer
                 .DeserializeAsync<StudentPost>(request.Body, LiveClass.Json, request.HttpContext.RequestAborted);
         }
-        catch (JsonException)
+        catch (Exception broken) when (broken is JsonException or IOException)
         {
-            return null;
+            return null; // Also if the phone has gone in the middle of its request.
         }
     }
 }

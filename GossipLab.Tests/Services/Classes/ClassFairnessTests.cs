@@ -1,5 +1,6 @@
 using GossipLab.Teaching.Classes;
 using GossipLab.Tests.TestKit;
+using Microsoft.Extensions.Time.Testing;
 
 namespace GossipLab.Tests.Services.Classes;
 
@@ -27,6 +28,28 @@ public sealed class ClassFairnessTests
     }
 
     [Fact]
+    public async Task An_address_that_acts_too_often_waits_and_each_of_its_students_keeps_a_place()
+    {
+        var time = new FakeTimeProvider();
+        var pace = new AddressPace(perSecond: 1, time);
+        var flooding = SeatAt(Crowded);
+        for (var count = 0; count < 4; count++)
+        {
+            Assert.True(await pace.WaitAsync(flooding));
+        }
+
+        var fifth = pace.WaitAsync(flooding);
+        Assert.False(await pace.WaitAsync(flooding));
+        var neighbor = pace.WaitAsync(SeatAt(Crowded));
+        Assert.True(await pace.WaitAsync(SeatAt(Other)));
+        Assert.False(fifth.IsCompleted);
+
+        time.Advance(TimeSpan.FromSeconds(2));
+        Assert.True(await fifth);
+        Assert.True(await neighbor);
+    }
+
+    [Fact]
     public void An_action_in_a_branch_writes_only_that_branch()
     {
         var saved = new SavedClass("CDFGHJ", "teacher", DateTimeOffset.UnixEpoch);
@@ -51,4 +74,6 @@ public sealed class ClassFairnessTests
 
         Assert.Equal(Crowded, (await rig.ViewAsync()).Lab?.Owner?.Address);
     }
+
+    private static Seat SeatAt(string address) => new(new Student(1, "", "")) { Address = address };
 }

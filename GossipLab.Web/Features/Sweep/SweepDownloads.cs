@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Sweeps;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Services.Sweeps;
 
 namespace GossipLab.Web.Features.Sweep;
@@ -7,23 +8,25 @@ namespace GossipLab.Web.Features.Sweep;
 internal static class SweepDownloads
 {
     /// <summary>
-    /// Returns a file by the id of the sweep and the file extension. The request does not start a sweep.
+    /// Returns a file by the id of the sweep and the file extension. The request does not start a sweep, but writing
+    /// the file is work of the visitor like any other.
     /// </summary>
-    public static IResult Get(string id, string ending, SweepService service)
+    public static async Task<IResult> GetAsync(
+        string id, string ending, SweepService service, VisitorRuns runs, CancellationToken cancel)
     {
         if (service.Find(id) is not { } run)
         {
             return Results.NotFound();
         }
 
-        var (text, type) = run.Runner.Read(ledger => ending switch
+        var (text, type) = await runs.AnswerAsync(_ => run.Runner.Read(ledger => ending switch
         {
             "csv" => (SweepExport.Csv(ledger), "text/csv"),
             "json" => (SweepExport.Json(ledger), "application/json"),
             "gossipsweep.json" => (SweepJson.Write(ledger.Plan), "application/json"),
             "svg" => (Draw(ledger), "image/svg+xml"),
             _ => ("", ""),
-        });
+        }), cancel);
         return type.Length == 0
             ? Results.NotFound()
             : Results.File(System.Text.Encoding.UTF8.GetBytes(text), type, $"sweep-{id}.{ending}");

@@ -3,6 +3,7 @@ using System.Text;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Operations.Tuning;
 using GossipLab.Web.Features.Scenarios;
@@ -43,9 +44,17 @@ internal static class TuneLinks
     }
 
     /// <summary>Returns the results of a search as a CSV file.</summary>
-    public static IResult GetTable(string id, TuningService service) => service.Find(id) is { } search
-        ? Results.File(Encoding.UTF8.GetBytes(search.Runner.Read(TuningText.Csv)), "text/csv", $"tune-{id}.csv")
-        : Results.NotFound();
+    public static async Task<IResult> GetTableAsync(
+        string id, TuningService service, VisitorRuns runs, CancellationToken cancel)
+    {
+        if (service.Find(id) is not { } search)
+        {
+            return Results.NotFound();
+        }
+
+        var text = await runs.AnswerAsync(_ => search.Runner.Read(TuningText.Csv), cancel);
+        return Results.File(Encoding.UTF8.GetBytes(text), "text/csv", $"tune-{id}.csv");
+    }
 
     /// <summary>The parts of the address of a run.</summary>
     /// <param name="Id">The id of the search.</param>
