@@ -58,7 +58,7 @@ internal abstract class ClassSurface(string name, string page, params string[] r
 
         hostile.Repeat(() => TryCodeAsync(hostile, _code));
         hostile.Repeat(() => TryCodeAsync(hostile, "WRONG1"));
-        await SilentConnections.HoldAsync(hostile);
+        await new SilentConnections(hostile).HoldAsync();
     }
 
     internal override Task<TimeSpan> VisitAsync(Guest honest, int round) => Tab.TimeAsync(async () =>

@@ -1,5 +1,6 @@
 using System.Text;
 using GossipLab.Web.Resources;
+using static System.FormattableString;
 
 namespace GossipLab.Benchmarks.Visitors;
 
@@ -22,7 +23,7 @@ internal sealed class DiagnoseSurface() : Surface("/diagnose", PageRoutes.Diagno
             var text = line % 2 == 0
                 ? $"memberlist: Suspect n{member} has failed, no acks received"
                 : $"serf: EventMemberFailed: n{member} 10.0.{member / 250}.{member % 250}";
-            log.AppendLine(FormattableString.Invariant($"n{line % Members} | {time:yyyy/MM/dd HH:mm:ss} [INFO] {text}"));
+            log.AppendLine(Invariant($"n{line % Members} | {time:yyyy/MM/dd HH:mm:ss} [INFO] {text}"));
         }
 
         _large = Path.GetTempFileName();
@@ -58,7 +59,6 @@ internal sealed class DiagnoseSurface() : Surface("/diagnose", PageRoutes.Diagno
     {
         var field = tab.Page.GetByTestId("diagnose-files");
         await tab.SeeAsync($"{Tab.Id("diagnose-files")}:enabled");
-        await field.SetInputFilesAsync(Array.Empty<string>()); // A browser ignores the same choice twice.
         await tab.RenewAsync(() => field.SetInputFilesAsync(path), Tab.Id("diagnose-answer"), answer);
     }
 }

@@ -2,7 +2,7 @@ using GossipLab.Web.Resources;
 
 namespace GossipLab.Benchmarks.Visitors;
 
-/// <summary>Links open the largest labs a day ahead, while a visitor follows a link to the fifth minute.</summary>
+/// <summary>Links open the largest labs a day ahead, while a visitor follows a link to the tenth minute.</summary>
 internal sealed class LinkSurface() : Surface("link", PageRoutes.TuneRun("{id}", "{point:int}", "{run:int}"))
 {
     private Tab? _tab;
@@ -20,8 +20,8 @@ internal sealed class LinkSurface() : Surface("link", PageRoutes.TuneRun("{id}",
         _tab ??= await honest.OpenAsync(PageRoutes.Glossary);
         return await Tab.TimeAsync(async () =>
         {
-            await _tab.FollowAsync($"/lab?s=hello&membership=swim&nodes=200&t=300000&seed={round}");
-            await _tab.SeeAsync($"{Tab.Id("lab")}[data-seed='{round}'][data-t='300000']");
+            await _tab.FollowAsync($"/lab?s=hello&membership=swim&nodes=400&t=600000&seed={round}");
+            await _tab.SeeAsync($"{Tab.Id("lab")}[data-seed='{round}'][data-t='600000']");
         });
     }
 }

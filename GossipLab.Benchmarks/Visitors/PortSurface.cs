@@ -11,7 +11,7 @@ namespace GossipLab.Benchmarks.Visitors;
 /// <param name="findLine">Returns the command line of the program for a port.</param>
 internal sealed class PortSurface(string name, Func<Venue, int, string[]> findLine) : Surface(name)
 {
-    private const int Scrapes = 500;
+    private const int Scrapes = 1_500;
 
     public static PortSurface OfNode() => new("metrics of a node", (_, port) =>
         ["dotnet", typeof(NodeSettings).Assembly.Location, "--port", $"{port}", "--log", "off", "--end-with-input"]);
@@ -36,7 +36,7 @@ internal sealed class PortSurface(string name, Func<Venue, int, string[]> findLi
             ? target : throw new IOException($"the program does not answer: {program.LastLines}");
     }
 
-    internal override Task AttackAsync(Guest hostile) => SilentConnections.HoldAsync(hostile);
+    internal override Task AttackAsync(Guest hostile) => new SilentConnections(hostile).HoldAsync();
 
     internal override Task<TimeSpan> VisitAsync(Guest honest, int round) => Tab.TimeAsync(async () =>
     {

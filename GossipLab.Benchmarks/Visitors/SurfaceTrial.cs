@@ -54,7 +54,6 @@ internal sealed class SurfaceTrial(Surface surface, Venue venue)
             {
                 _round++;
                 times.Add(await surface.VisitAsync(honest, _round));
-                if (Environment.GetEnvironmentVariable("VDEBUG") != null) Console.WriteLine($"   {DateTime.Now:mm:ss.f} {times[^1].TotalSeconds}");
             }
             catch (Exception error) when (Guest.IsRefusal(error))
             {

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text;
 using Microsoft.Playwright;
 
 namespace GossipLab.Benchmarks.Visitors;
@@ -59,7 +60,7 @@ internal sealed class Tab(IPage page, Uri server) : IAsyncDisposable
     /// <summary>Does something, and waits for an element that was not there before.</summary>
     public async Task RenewAsync(Func<Task> act, string selector, string text = "")
     {
-        await page.EvaluateAsync("selector => document.querySelector(selector)?.toggleAttribute('old', true)", selector);
+        await page.EvaluateAsync("old => document.querySelector(old)?.toggleAttribute('old', true)", selector);
         await act();
         await SeeAsync($"{selector}:not([old])", text);
     }
@@ -69,7 +70,7 @@ internal sealed class Tab(IPage page, Uri server) : IAsyncDisposable
     {
         await SeeAsync($"{Id(testId)}:enabled");
         await page.GetByTestId(testId).SetInputFilesAsync(
-            new FilePayload { Name = name, MimeType = "text/plain", Buffer = System.Text.Encoding.UTF8.GetBytes(text) });
+            new FilePayload { Name = name, MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(text) });
     }
 
     public async ValueTask DisposeAsync() => await page.CloseAsync();

@@ -26,6 +26,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     private readonly VisitorId? _owner;
     private readonly long _bornAt;
     private readonly bool _repeats;
+    private readonly bool _waitsForOwner;
     private readonly LabScript _script;
     private readonly LabMemory.Allocation _memory;
     private readonly CaptionWriter _captionWriter = new();
@@ -48,6 +49,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         _bornAt = host.Time.GetTimestamp();
         _repeats = start.Repeats;
         _owner = start.Owner;
+        _waitsForOwner = start.WaitsForOwner;
         _script = new LabScript(host.Scripts, new ScriptOwner(_owner?.Text ?? "", () => HasOwnerLeft));
         Viewers = new FrameViewers(host.Limits.MaxViewers);
         var scenario = _script.Start(scene.Scenario);
@@ -89,8 +91,8 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
 
     private bool HasOwnerLeft => _owner is not null && Unwatched > MaxAbsence;
 
-    // Only a lab that cannot keep up rests: for the other labs of its visitor, and while that visitor is away.
-    private bool IsResting => _isBusy && (Wall < _restsUntil || HasOwnerLeft);
+    // A lab that cannot keep up rests: for the other labs of its visitor, and while that visitor is away.
+    private bool IsResting => (_isBusy && Wall < _restsUntil) || ((_isBusy || _waitsForOwner) && HasOwnerLeft);
 
     private WorkBudget RequestBudget => WorkBudget.Of(_host.Limits.RequestBudget);
 

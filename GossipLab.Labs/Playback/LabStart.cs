@@ -28,4 +28,7 @@ public sealed record LabStart
 
     /// <summary>The visitor who opens the lab; null where it belongs to no visitor.</summary>
     internal VisitorId? Owner { get; init; }
+
+    /// <summary>Whether even a run that costs little stands still while its owner is away.</summary>
+    internal bool WaitsForOwner { get; init; }
 }

@@ -16,7 +16,7 @@ public sealed class ConnectionGuard(int maxConnections, TimeProvider time)
     public static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, List<Connection>> _byAddress = [];
+    private readonly Dictionary<string, Group> _byAddress = [];
     private int _count;
 
     private enum Use
@@ -85,7 +85,7 @@ public sealed class ConnectionGuard(int maxConnections, TimeProvider time)
                 Remove(leaving);
             }
 
-            _byAddress.TryAdd(added.Address, []);
+            _byAddress.TryAdd(added.Address, new Group());
             _byAddress[added.Address].Add(added);
             _count++;
             return leaving;
@@ -95,14 +95,15 @@ public sealed class ConnectionGuard(int maxConnections, TimeProvider time)
     // A busy connection goes only for an address that has fewer. Among equal ones, the oldest goes.
     private Connection FindLeaving(Connection added)
     {
-        var own = _byAddress.GetValueOrDefault(added.Address) ?? [];
+        var own = _byAddress.GetValueOrDefault(added.Address) ?? new Group();
         var largest = _byAddress.Values.MaxBy(connections => connections.Count) ?? own;
         if (largest.Count > own.Count + 1)
         {
-            return largest.MinBy(connection => connection.Use) ?? added;
+            return largest.FindLeastUsed() ?? added;
         }
 
-        return own.Concat(largest).MinBy(connection => connection.Use) is { Use: not Use.Busy } idle ? idle : added;
+        Connection?[] candidates = [own.FindLeastUsed(), largest.FindLeastUsed()];
+        return candidates.MinBy(connection => connection?.Use) is { Use: not Use.Busy } idle ? idle : added;
     }
 
     private void Remove(Connection connection)
@@ -122,6 +123,39 @@ public sealed class ConnectionGuard(int maxConnections, TimeProvider time)
         }
     }
 
+    // The connections of one address, oldest first. A flood must not cost a search through all of them each time.
+    private sealed class Group
+    {
+        private readonly LinkedList<Connection> _new = [];
+        private readonly LinkedList<Connection> _used = [];
+
+        public int Count => _new.Count + _used.Count;
+
+        public void Add(Connection connection) => connection.Place = _new.AddLast(connection);
+
+        public bool Remove(Connection connection)
+        {
+            if (connection.Place is not { List: { } list } place)
+            {
+                return false;
+            }
+
+            list.Remove(place);
+            return true;
+        }
+
+        public Connection? FindLeastUsed()
+        {
+            while (_new.First is { Value.Use: not Use.Silent } first)
+            {
+                _new.Remove(first);
+                _used.AddLast(first);
+            }
+
+            return _new.First?.Value ?? _used.FirstOrDefault(one => one.Use == Use.Idle) ?? _used.First?.Value;
+        }
+    }
+
     private sealed class Connection(ConnectionContext context, string address)
     {
         private volatile bool _hasAsked;
@@ -130,6 +164,8 @@ public sealed class ConnectionGuard(int maxConnections, TimeProvider time)
         public ConnectionContext Context => context;
 
         public string Address => address;
+
+        public LinkedListNode<Connection>? Place { get; set; }
 
         public Use Use => (_hasAsked, Volatile.Read(ref _requests)) switch
         {

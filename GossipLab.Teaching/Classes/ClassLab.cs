@@ -25,9 +25,9 @@ internal sealed class ClassLab
     public Lab Lab { get; }
 
     /// <summary>Opens a saved lab; null if there is no text or it cannot be read.</summary>
-    public static ClassLab? Restore(LabDirectory labs, string? text, Func<Task> changed, VisitorId? owner = null) =>
+    public static ClassLab? Restore(LabDirectory labs, string? text, Func<Task> changed, LabStart? start = null) =>
         text is not null && SavedLab.Read(text) is { } saved
-            ? new ClassLab(labs, saved.Initial, new LabStart { Saved = saved, Owner = owner }, changed) : null;
+            ? new ClassLab(labs, saved.Initial, (start ?? new LabStart()) with { Saved = saved }, changed) : null;
 
     /// <summary>Returns the text of the lab; null if it has not changed since the last call, or has none now.</summary>
     public async Task<string?> SaveChangesAsync()

@@ -45,7 +45,7 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, ClassNotices no
             if (seat.Run is not { IsBranch: true } && seat.Student.Branch is { } text)
             {
                 CheckRoom(seat);
-                var lab = ClassLab.Restore(host.Labs, text, () => changed(seat), seat.Owner);
+                var lab = ClassLab.Restore(host.Labs, text, () => changed(seat), StartOf(seat));
                 Replace(seat, lab is null ? null : new StudentRun(lab));
             }
         }
@@ -92,10 +92,12 @@ internal sealed class StudentRuns(Roster roster, ClassHost host, ClassNotices no
         seat.IsStale = true;
     }
 
+    private static LabStart StartOf(Seat seat) => new() { Owner = seat.Owner, WaitsForOwner = true };
+
     private ClassLab Open(Seat seat, Scene scene)
     {
         CheckRoom(seat);
-        return new ClassLab(host.Labs, scene, LabStart.Paused with { Owner = seat.Owner }, () => changed(seat));
+        return new ClassLab(host.Labs, scene, StartOf(seat) with { IsPlaying = false }, () => changed(seat));
     }
 
     private void CheckRoom(Seat seat)
