@@ -88,7 +88,9 @@ internal abstract class ClassSurface(string name, string page, params string[] r
 
     private async Task<SimulatedStudent> JoinAsync(Guest guest)
     {
+#pragma warning disable CA2000 // The guest owns the student; after a refusal it is disposed below.
         var student = new SimulatedStudent(guest.Entrance, _code);
+#pragma warning restore CA2000
         try
         {
             await student.JoinAsync($"{Guid.NewGuid()}"[..13]).WaitAsync(Tab.Patience);

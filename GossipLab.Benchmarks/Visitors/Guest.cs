@@ -43,8 +43,9 @@ internal sealed class Guest : IAsyncDisposable
         _relay.Start();
         Entrance = new Uri($"http://{_relay.LocalEndpoint}");
 #pragma warning disable CA2000 // The client disposes of its handler.
-        Http = new HttpClient(new SocketsHttpHandler { UseProxy = false, ConnectCallback = OpenStreamAsync })
+        var handler = new SocketsHttpHandler { UseProxy = false, ConnectCallback = (_, end) => OpenStreamAsync(end) };
 #pragma warning restore CA2000
+        Http = new HttpClient(handler)
         {
             BaseAddress = new Uri($"http://127.0.0.1:{port}"),
             Timeout = Tab.Patience,
@@ -154,8 +155,10 @@ internal sealed class Guest : IAsyncDisposable
         while (await pace.WaitForNextTickAsync(Leaving));
     }
 
-    private async ValueTask<Stream> OpenStreamAsync(SocketsHttpConnectionContext context, CancellationToken cancel) =>
+    private async ValueTask<Stream> OpenStreamAsync(CancellationToken cancel) =>
+#pragma warning disable CA2000 // The stream owns the socket.
         new NetworkStream(await ConnectAsync(cancel), ownsSocket: true);
+#pragma warning restore CA2000
 
     private async Task AcceptAsync()
     {
@@ -169,7 +172,7 @@ internal sealed class Guest : IAsyncDisposable
     {
         await using var near = new NetworkStream(accepted, ownsSocket: true);
         accepted.NoDelay = true;
-        await using var far = new NetworkStream(await ConnectAsync(Leaving), ownsSocket: true);
+        await using var far = await OpenStreamAsync(Leaving);
         await Task.WhenAny(near.CopyToAsync(far, Leaving), far.CopyToAsync(near, Leaving));
     }
 }

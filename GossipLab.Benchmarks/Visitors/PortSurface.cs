@@ -28,7 +28,9 @@ internal sealed class PortSurface(string name, Func<Venue, int, string[]> findLi
     internal override async Task<Target> PrepareAsync(Venue venue)
     {
         var port = ChildNode.FreePort();
+#pragma warning disable CA2000 // The venue ends the program.
         var program = new ChildProgram(findLine(venue, port));
+#pragma warning restore CA2000
         venue.AtEnd(program.Dispose);
         var target = new Target(port, program.Id);
         await using var first = venue.Invite(target);

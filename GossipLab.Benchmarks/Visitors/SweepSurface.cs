@@ -23,7 +23,9 @@ internal sealed class SweepSurface() : Surface("/sweep", Web.Resources.PageRoute
 
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
-        await using var tab = await honest.OpenAsync($"/sweep?seeds={500 + round}");
-        return await Tab.TimeAsync(() => StartAsync(tab, "Done"));
+        var tab = await honest.OpenAsync($"/sweep?seeds={500 + round}");
+        var time = await Tab.TimeAsync(() => StartAsync(tab, "Done"));
+        await tab.Page.CloseAsync();
+        return time;
     }
 }

@@ -7,7 +7,7 @@ namespace GossipLab.Benchmarks.Visitors;
 /// <summary>A page of a visitor. It waits within the page, because Playwright looks only every 500 ms.</summary>
 /// <param name="page">The page.</param>
 /// <param name="server">The address of the server.</param>
-internal sealed class Tab(IPage page, Uri server) : IAsyncDisposable
+internal sealed class Tab(IPage page, Uri server)
 {
     /// <summary>A visitor who has waited for this time counts as refused.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
@@ -72,6 +72,4 @@ internal sealed class Tab(IPage page, Uri server) : IAsyncDisposable
         await page.GetByTestId(testId).SetInputFilesAsync(
             new FilePayload { Name = name, MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(text) });
     }
-
-    public async ValueTask DisposeAsync() => await page.CloseAsync();
 }

@@ -18,12 +18,14 @@ internal sealed class TuneSurface() : Surface("/tune", PageRoutes.Tune)
 
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
-        await using var tab = await OpenAsync(honest, nodes: 8, lossPercent: 1 + round / 100m);
-        return await Tab.TimeAsync(async () =>
+        var tab = await OpenAsync(honest, nodes: 8, lossPercent: 1 + round / 100m);
+        var time = await Tab.TimeAsync(async () =>
         {
             await StartAsync(tab);
             await tab.SeeAsync($"{Tab.Id("tune")}[data-state=standing] {Tab.Id("tune-sentence")}");
         });
+        await tab.Page.CloseAsync();
+        return time;
     }
 
     private static async Task StartAsync(Tab tab)

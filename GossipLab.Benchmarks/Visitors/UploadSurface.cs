@@ -24,7 +24,7 @@ internal sealed partial class UploadSurface(string name, string example, string 
         steps:
           - title: Wait
             text: Wait.
-            from: share > 2
+            from: disagreement > 2
             until: share > 3
             at_most: 3600
             ask: { kind: number, text: "How many?", answer: nodes, tolerance: "1" }

@@ -28,7 +28,7 @@ internal sealed class VisitorBenchmark(IBrowser browser, Func<Task<DashboardProc
                 given.AddError($"--only: no name contains this text; the names are {string.Join(", ", names)}");
             }
         });
-        var program = new Option<FileInfo?>("--program")
+        var program = new Option<FileInfo>("--program")
         {
             Description = "Measures the dashboard of another build: the path of its GossipLab.Web.dll",
             HelpName = "DLL",

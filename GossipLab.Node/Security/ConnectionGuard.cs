@@ -135,11 +135,12 @@ public sealed class ConnectionGuard(int maxConnections, TimeProvider time)
 
         public bool Remove(Connection connection)
         {
-            if (connection.Place is not { List: { } list } place)
+            if (connection.Place is not { List: not null } place)
             {
                 return false;
             }
 
+            var list = place.List == _new ? _new : _used;
             list.Remove(place);
             return true;
         }
