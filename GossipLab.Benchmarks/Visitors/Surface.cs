@@ -1,6 +1,6 @@
 namespace GossipLab.Benchmarks.Visitors;
 
-/// <summary>A place where strangers can start work: what a hostile visitor does there, and an honest one.</summary>
+/// <summary>A place where visitors can start work: what a hostile visitor does there, and an honest one.</summary>
 /// <param name="name">The name in the table.</param>
 /// <param name="routes">The routes of the dashboard that lead to this kind of work.</param>
 public abstract class Surface(string name, params string[] routes)

@@ -6,7 +6,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace GossipLab.Tests.Conventions;
 
-/// <summary>The benchmark "visitors" knows every route on which a stranger can start work.</summary>
+/// <summary>The benchmark "visitors" knows every route on which a visitor can start work.</summary>
+[RealTime]
 public sealed class SurfaceTests
 {
     // Routes that run no simulation, script or parser on a visitor's input.
@@ -15,6 +16,7 @@ public sealed class SurfaceTests
         // Fixed texts and files.
         "/about/protocol", "/diagnose/messages", "/error", "/glossary", "/healthz", "/not-found",
         "/learn/{slug}/file", "/bundles/{name}", "/join/{code?}", "/join/bundles/{name}", "/join/bundles/inter.woff2",
+        "/{**path:file}",
 
         // Its runs are the same for all visitors, and are measured once.
         "/about/model",
@@ -24,7 +26,7 @@ public sealed class SurfaceTests
     ];
 
     [Fact]
-    public async Task Every_route_of_the_dashboard_belongs_to_a_surface_or_does_no_work_for_strangers()
+    public async Task Every_route_of_the_dashboard_belongs_to_a_surface_or_does_no_work_on_input()
     {
         await using var server = new LabServer();
         var routes = server.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
