@@ -23,6 +23,9 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
     private static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan WatchEvery = TimeSpan.FromMilliseconds(50);
 
+    // An answer can be a series of short jobs, each of which waits for the turn of another visitor to end.
+    private static readonly TimeSpan AnswerTurn = TimeSpan.FromMilliseconds(5);
+
     // Longer than a script may take for one message, with its wait for a process.
     private static readonly TimeSpan StuckAfter = TimeSpan.FromMinutes(2);
 
@@ -302,9 +305,10 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
             _own.Begin();
         }
 
+        var turn = job.IsAnswer ? AnswerTurn : Turn;
         var isMeasured = TryMeasure(job, () =>
         {
-            if (!job.IsStopping && (TimeOfTurn(thread) >= Turn || (_isAnswerWaiting && !job.IsAnswer)))
+            if (!job.IsStopping && (TimeOfTurn(thread) >= turn || (_isAnswerWaiting && !job.IsAnswer)))
             {
                 StopIfShortOfMemory(job, GC.GetAllocatedBytesForCurrentThread() - allocatedBefore);
                 Yield(thread, job);
