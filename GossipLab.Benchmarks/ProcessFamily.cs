@@ -6,7 +6,7 @@ namespace GossipLab.Benchmarks;
 internal static class ProcessFamily
 {
     // Fields of /proc/PID/stat after the name.
-    private const int State = 0, Parent = 1, FirstTime = 11, Times = 4;
+    private const int State = 0, Parent = 1, FirstTime = 11, OwnTimes = 2, Times = 4;
 
     private const double TicksPerSecond = 100;
     private const string Written = "write_bytes:";
@@ -31,6 +31,16 @@ internal static class ProcessFamily
         return TimeSpan.FromSeconds(ticks / TicksPerSecond);
     }
 
+    /// <summary>Returns the time of the thread that optimizes the code of a .NET process, while it exists.</summary>
+    public static TimeSpan CompilerTimeOf(int process)
+    {
+        var ticks = Directory.EnumerateDirectories(FormattableString.Invariant($"/proc/{process}/task"))
+            .Select(folder => $"task/{Path.GetFileName(folder)}/stat")
+            .Where(stat => Read(process, stat)?.Contains("(.NET Tiered", StringComparison.Ordinal) == true)
+            .Sum(stat => ReadFields(process, stat)?.Skip(FirstTime).Take(OwnTimes).Sum(Parse) ?? 0);
+        return TimeSpan.FromSeconds(ticks / TicksPerSecond);
+    }
+
     /// <summary>Returns the bytes that a process has sent to disks; null if the system does not say.</summary>
     public static long? FindWrittenBytes(int process)
     {
@@ -42,8 +52,8 @@ internal static class ProcessFamily
     private static long Parse(string number) => long.Parse(number, CultureInfo.InvariantCulture);
 
     // The name is in parentheses, and can contain spaces.
-    private static string[]? ReadFields(int process) =>
-        Read(process, "stat") is [_, ..] stat ? stat[(stat.LastIndexOf(')') + 2)..].Split(' ') : null;
+    private static string[]? ReadFields(int process, string file = "stat") =>
+        Read(process, file) is [_, ..] stat ? stat[(stat.LastIndexOf(')') + 2)..].Split(' ') : null;
 
     private static string? Read(int process, string file)
     {

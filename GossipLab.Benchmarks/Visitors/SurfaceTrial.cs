@@ -36,12 +36,16 @@ internal sealed class SurfaceTrial(Surface surface, Venue venue)
         return result with { Alone = after < before ? after : before, Beside = beside, Refusal = _refusal };
     }
 
+    // A new server goes on optimizing its code for a while, which is no work of a visitor.
     private static async Task<double> CountCoresAsync(Target target)
     {
         var before = ProcessFamily.ProcessorTimeOf(target.ProcessId);
+        var compiledBefore = ProcessFamily.CompilerTimeOf(target.ProcessId);
         var began = Stopwatch.GetTimestamp();
         await Task.Delay(Window);
-        return (ProcessFamily.ProcessorTimeOf(target.ProcessId) - before) / Stopwatch.GetElapsedTime(began);
+        var used = ProcessFamily.ProcessorTimeOf(target.ProcessId) - before;
+        var compiled = ProcessFamily.CompilerTimeOf(target.ProcessId) - compiledBefore;
+        return Math.Max(0, used.Ticks - Math.Max(0, compiled.Ticks)) / (double)Stopwatch.GetElapsedTime(began).Ticks;
     }
 
     // Returns the median; null after a refusal.

@@ -22,6 +22,10 @@ internal sealed class ClassFile(
     // A file is written anew when it has grown to twice its size, and by at least this much.
     private const int MinGrowth = 1_000_000;
 
+    // A disk writes whole blocks. When this many answers wait, the write waits a moment for more of them.
+    private const int Crowd = 3;
+    private static readonly TimeSpan Gathering = TimeSpan.FromMilliseconds(10);
+
     private readonly SemaphoreSlim _turn = new(1);
     private readonly SemaphoreSlim _budget = new(1);
     private Task _rest = Task.CompletedTask;
@@ -46,6 +50,11 @@ internal sealed class ClassFile(
         {
             if (_answersStored < number && !IsFailing)
             {
+                if (Interlocked.Read(ref _asked) - _answersStored >= Crowd)
+                {
+                    await Task.Delay(Gathering, host.Time);
+                }
+
                 Report(await WriteAsync(
                     saved => journal.Length == 0 ? journal.Whole(saved) : journal.Changes(saved, withRuns: false)));
             }
