@@ -22,6 +22,9 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     // A reload or a short loss of the connection takes less.
     private static readonly TimeSpan MaxAbsence = TimeSpan.FromSeconds(2);
 
+    // A lab whose tick takes longer does not play on for a visitor who is away, even if it keeps up.
+    private static readonly TimeSpan MaxCheapTick = TimeSpan.FromMilliseconds(2);
+
     private readonly LabHost _host;
     private readonly VisitorId? _owner;
     private readonly long _bornAt;
@@ -42,6 +45,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     private string? _memoryError;
     private bool _isDirty = true;
     private bool _isBusy;
+    private bool _isCostly;
 
     public LabLoop(Scene scene, LabStart start, LabHost host)
     {
@@ -92,7 +96,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     private bool HasOwnerLeft => _owner is not null && Unwatched > MaxAbsence;
 
     // A lab that cannot keep up rests: for the other labs of its visitor, and while that visitor is away.
-    private bool IsResting => (_isBusy && Wall < _restsUntil) || ((_isBusy || _waitsForOwner) && HasOwnerLeft);
+    private bool IsResting => (_isBusy && Wall < _restsUntil) || ((_isCostly || _waitsForOwner) && HasOwnerLeft);
 
     private WorkBudget RequestBudget => WorkBudget.Of(_host.Limits.RequestBudget);
 
@@ -235,6 +239,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         var budget = WorkBudget.Of(_host.Rate.Budget);
         var span = _queue.Advance(wall, budget);
         _isBusy = budget.IsUsedUp;
+        _isCostly = _isBusy || Wall - began > MaxCheapTick;
         if (_isBusy && _owner is { } owner)
         {
             _restsUntil = Wall + _host.Busy.FindRest(this, owner, Wall - began);
