@@ -22,10 +22,14 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     // A reload or a short loss of the connection takes less.
     private static readonly TimeSpan MaxAbsence = TimeSpan.FromSeconds(2);
 
+    // A lab whose tick takes longer does not play on for a visitor who is away, even if it keeps up.
+    private static readonly TimeSpan MaxCheapTick = TimeSpan.FromMilliseconds(2);
+
     private readonly LabHost _host;
     private readonly VisitorId? _owner;
     private readonly long _bornAt;
     private readonly bool _repeats;
+    private readonly bool _waitsForOwner;
     private readonly LabScript _script;
     private readonly LabMemory.Allocation _memory;
     private readonly CaptionWriter _captionWriter = new();
@@ -41,6 +45,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
     private string? _memoryError;
     private bool _isDirty = true;
     private bool _isBusy;
+    private bool _isCostly;
 
     public LabLoop(Scene scene, LabStart start, LabHost host)
     {
@@ -48,6 +53,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         _bornAt = host.Time.GetTimestamp();
         _repeats = start.Repeats;
         _owner = start.Owner;
+        _waitsForOwner = start.WaitsForOwner;
         _script = new LabScript(host.Scripts, new ScriptOwner(_owner?.Text ?? "", () => HasOwnerLeft));
         Viewers = new FrameViewers(host.Limits.MaxViewers);
         var scenario = _script.Start(scene.Scenario);
@@ -89,8 +95,8 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
 
     private bool HasOwnerLeft => _owner is not null && Unwatched > MaxAbsence;
 
-    // Only a lab that cannot keep up rests: for the other labs of its visitor, and while that visitor is away.
-    private bool IsResting => _isBusy && (Wall < _restsUntil || HasOwnerLeft);
+    // A lab that cannot keep up rests: for the other labs of its visitor, and while that visitor is away.
+    private bool IsResting => (_isBusy && Wall < _restsUntil) || ((_isCostly || _waitsForOwner) && HasOwnerLeft);
 
     private WorkBudget RequestBudget => WorkBudget.Of(_host.Limits.RequestBudget);
 
@@ -233,6 +239,7 @@ internal sealed class LabLoop : IPlaybackHost, IDisposable
         var budget = WorkBudget.Of(_host.Rate.Budget);
         var span = _queue.Advance(wall, budget);
         _isBusy = budget.IsUsedUp;
+        _isCostly = _isBusy || Wall - began > MaxCheapTick;
         if (_isBusy && _owner is { } owner)
         {
             _restsUntil = Wall + _host.Busy.FindRest(this, owner, Wall - began);
