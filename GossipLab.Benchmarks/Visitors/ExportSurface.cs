@@ -40,7 +40,7 @@ internal sealed class ExportSurface() : Surface("export", PageRoutes.SweepFile("
         }
     }
 
-    // The server keeps neither the recordings of labs nor the files of sweeps.
+    // The server does not keep the recordings of labs.
     internal override async Task<TimeSpan> VisitAsync(Guest honest, int round)
     {
         _tab ??= await OpenAsync(honest, "membership=swim", ms: 30_000);

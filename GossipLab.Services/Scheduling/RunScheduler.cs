@@ -5,7 +5,7 @@ using GossipLab.Simulation.Engine;
 namespace GossipLab.Services.Scheduling;
 
 /// <summary>
-/// Measures runs for all visitors of the server on a fixed number of processors, in turns of 20 ms. A turn ends at a
+/// Measures runs for all visitors of the server on some of its processors, in turns of 5 to 20 ms. A turn ends at a
 /// <see cref="YieldPoint"/>, where a run is also ended if its job was canceled or has used up its budget. The
 /// <see cref="RunQueue"/> selects the next job; answers, for which a visitor waits, precede sweeps and searches. The
 /// order does not affect the results, because each run is determined by its scenario. Other machines can help with

@@ -3,6 +3,7 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Frames;
 using GossipLab.Labs.Playback.Narration;
+using GossipLab.Simulation.Engine;
 
 namespace GossipLab.Teaching.Recordings;
 
@@ -95,6 +96,7 @@ public sealed class Recorder(Func<bool> isCancelled, int maxBytes = 32 << 20)
             };
             shown = scene;
             frames.Add(frame);
+            YieldPoint.Pass(); // A frame can cost more than the events in it.
             _bytes += frame.Delta.Length + frame.Snapshot.Length + (frame.Scene?.Length ?? 0);
             if (!player.IsPlaying || frames.Count == maxFrames || !GoesOn(run))
             {

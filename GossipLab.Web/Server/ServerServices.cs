@@ -24,6 +24,7 @@ internal static partial class ServerServices
         services.AddSingleton(options.Scripts);
         services.AddSingleton<UserNodes.Scripts.ScriptSandbox>();
         services.AddBrowserLimits(options);
+        AddThreadsForPages();
         services.AddVisitors(everybodyIsTeacher: !options.Public && !options.Teacher.IsSet);
         services.AddSignIn(options.Teacher);
         services.AddHostedService<AbandonedMembers>();
@@ -65,6 +66,14 @@ internal static partial class ServerServices
                 LogOpen(app.Logger);
             }
         });
+    }
+
+    // The tick of a large lab keeps a thread of the pool for 24 ms. With one thread per processor, a click of another
+    // visitor would wait for it several times.
+    private static void AddThreadsForPages()
+    {
+        ThreadPool.GetMinThreads(out var workers, out var ports);
+        ThreadPool.SetMinThreads(Math.Max(workers, (2 * Environment.ProcessorCount) + 2), ports);
     }
 
     // Host names other than localhost, such as * and +, stand for all addresses.

@@ -6,6 +6,7 @@ using System.Text.Json;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Labs.Visitors;
 using GossipLab.Services.Scheduling;
+using GossipLab.Simulation.Engine;
 using GossipLab.Teaching.Classes;
 using GossipLab.Teaching.Recordings;
 using GossipLab.Web.Resources;
@@ -24,7 +25,8 @@ internal sealed class RecordingFile(
 
     private readonly VisitorRuns _students = new(scheduler, new Visitor(), time);
     private readonly SemaphoreSlim _turn = new(1);
-    private readonly List<(string Key, string Text)> _shared = [];
+    private readonly AddressQueues _addresses = new();
+    private volatile (string Key, string Text)[] _shared = [];
 
     /// <summary>The typeface, as WOFF2.</summary>
     public byte[] Font => field ??= ReadFont();
@@ -34,25 +36,15 @@ internal sealed class RecordingFile(
 
     public static string NameOf(RecordingPlan plan) => $"{plan.Name}.gossiplab.html";
 
-    /// <summary>Returns the file for a student. A class asks for the same one at once, so the last are kept.</summary>
-    public async Task<string> ShareAsync(string key, RecordingPlan plan, CancellationToken cancel)
-    {
-        await _turn.WaitAsync(cancel);
-        try
-        {
-            if (!_shared.Exists(file => file.Key == key))
-            {
-                _shared.Insert(0, (key, await WriteAsync(plan, _students, cancel)));
-                _shared.RemoveRange(Math.Min(MaxShared, _shared.Count), Math.Max(0, _shared.Count - MaxShared));
-            }
-
-            return _shared.Find(file => file.Key == key).Text;
-        }
-        finally
-        {
-            _turn.Release();
-        }
-    }
+    /// <summary>
+    /// Returns the file for a student. A class asks for the same one at once, so the last are kept. For new ones, the
+    /// addresses take turns.
+    /// </summary>
+    /// <param name="recording">What the student may take home.</param>
+    /// <param name="address">The address of the student.</param>
+    /// <param name="cancel">Ends the wait and the work.</param>
+    public async Task<string> ShareAsync(ClassRecording recording, string address, CancellationToken cancel) =>
+        FindShared(recording) ?? await _addresses.RunAsync(address, () => WriteSharedAsync(recording, cancel));
 
     /// <summary>Records a plan on a thread of the scheduler, and returns the text of the file.</summary>
     /// <exception cref="OperationCanceledException">The work was canceled.</exception>
@@ -64,12 +56,34 @@ internal sealed class RecordingFile(
     private static string Pack(Recording recording)
     {
         using var packed = new MemoryStream();
-        using (var zip = new GZipStream(packed, CompressionLevel.Optimal))
+        using (var zip = new YieldingZip(packed))
         {
             JsonSerializer.Serialize(zip, recording, LiveClass.Json);
         }
 
         return Convert.ToBase64String(packed.ToArray());
+    }
+
+    private string? FindShared(ClassRecording recording) => Array.Find(_shared, file => file.Key == recording.Key).Text;
+
+    private async Task<string> WriteSharedAsync(ClassRecording recording, CancellationToken cancel)
+    {
+        await _turn.WaitAsync(cancel);
+        try
+        {
+            if (FindShared(recording) is { } kept)
+            {
+                return kept;
+            }
+
+            var text = await WriteAsync(recording.Plan, _students, cancel);
+            _shared = [(recording.Key, text), .. _shared.Take(MaxShared - 1)];
+            return text;
+        }
+        finally
+        {
+            _turn.Release();
+        }
     }
 
     private string ToHtml(Recording recording)
@@ -107,5 +121,15 @@ internal sealed class RecordingFile(
         var font = new byte[file.Length];
         file.ReadExactly(font);
         return font;
+    }
+
+    // The serializer writes pieces of 16 kB. Between two of them, other visitors can have a turn.
+    private sealed class YieldingZip(Stream packed) : GZipStream(packed, CompressionLevel.Optimal)
+    {
+        public override void Write(byte[] buffer, int offset, int count)
+        {
+            YieldPoint.Pass();
+            base.Write(buffer, offset, count);
+        }
     }
 }

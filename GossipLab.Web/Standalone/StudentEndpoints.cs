@@ -89,13 +89,14 @@ internal static class StudentEndpoints
     {
         if (await ReadAsync(request) is not { Token: { } token } post
             || classes.Find(post.Code, entrance.IsLocalNetwork) is not { } live
-            || await live.FindRecordingAsync(token) is not var (key, plan))
+            || await live.FindRecordingAsync(token) is not { } recording)
         {
             return Reply(ClassRefusals.NothingToTake);
         }
 
-        var text = await files.ShareAsync(key, plan, request.HttpContext.RequestAborted);
-        return Results.Json(new { name = RecordingFile.NameOf(plan), text });
+        var address = ClientAddress.Of(request.HttpContext.Connection.RemoteIpAddress);
+        var text = await files.ShareAsync(recording, address, request.HttpContext.RequestAborted);
+        return Results.Json(new { name = RecordingFile.NameOf(recording.Plan), text });
     }
 
     private static IResult Reply(Refusal? refusal) =>

@@ -80,7 +80,7 @@ public sealed class RunBudgetTests : IDisposable
     {
         var runs = RunsOf(_ann);
         var messages = new List<string>();
-        runs.Stopped += messages.Add;
+        runs.Stopped += (_, limit) => messages.Add(limit.Message);
         var endless = runs.AnswerAsync(SimulateForever, Cancel);
 
         AdvanceUntil(() => endless.IsCompleted, TimeSpan.FromMinutes(1));

@@ -38,11 +38,11 @@ public sealed class LogUploadTests
         await Task.WhenAll(first);
 
         // The letter is the address of a visitor.
-        Task<LogResult> StartAsync(string visitor)
+        async Task<LogResult> StartAsync(string visitor)
         {
             var claims = new ClaimsIdentity([new(Visitor.IdClaim, visitor), new(Visitor.AddressClaim, visitor[..1])]);
             var runs = new VisitorRuns(rig.Scheduler, Visitor.Of(new(claims)), TimeProvider.System);
-            return LogUpload.DiagnoseAsync(
+            return await LogUpload.DiagnoseAsync(
                 [new LogUpload("n1.log", Line.Length, _ => OpenAsync())], runs, places, (_, _) => { }, cancel);
         }
 
