@@ -15,8 +15,8 @@ public sealed class VisitorRuns(IRunScheduler scheduler, Visitor visitor, TimePr
 {
     private static readonly TimeSpan Turn = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Raised when work was stopped because it had used up its budget. The message is for the visitor.</summary>
-    public event EventHandler<RunLimitException>? Stopped;
+    /// <summary>Raised when work was stopped because it had used up its budget.</summary>
+    public event EventHandler<StoppedEventArgs>? Stopped;
 
     /// <summary>The visitor who waits.</summary>
     public VisitorId Owner => visitor.Id;
@@ -110,9 +110,9 @@ public sealed class VisitorRuns(IRunScheduler scheduler, Visitor visitor, TimePr
     [DoesNotReturn]
     private void Fail(Exception failure)
     {
-        if (failure is RunLimitException limit)
+        if (failure is RunLimitException)
         {
-            Stopped?.Invoke(this, limit);
+            Stopped?.Invoke(this, new StoppedEventArgs(failure.Message));
         }
 
         ExceptionDispatchInfo.Throw(failure);

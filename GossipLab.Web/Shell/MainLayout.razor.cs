@@ -53,8 +53,8 @@ public sealed partial class MainLayout(
     }
 
     // Pages treat such work as canceled, so the reason is shown here for all of them.
-    private void ShowStopped(object? sender, RunLimitException limit) =>
-        snackbar.Add(limit.Message, Severity.Warning, static options => options.RequireInteraction = true);
+    private void ShowStopped(object? sender, StoppedEventArgs stopped) =>
+        snackbar.Add(stopped.Message, Severity.Warning, static options => options.RequireInteraction = true);
 
     private async Task FocusContentAsync() => await _content.FocusAsync();
 }
