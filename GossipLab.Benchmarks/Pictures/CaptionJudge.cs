@@ -158,6 +158,7 @@ public sealed class CaptionJudge
 
         Add($"^{Node} lists ", n => _run.Lens?.Index == n[0]);
         Add($"{Node} is paused, so it decides nothing", n => Process(n[0]) is { IsUp: true, IsPaused: true });
+        Add($@"{Node} is not running\. This was its last view", n => !Process(n[0]).IsUp);
         Add($"But these {Count} are running", n => InView(MemberState.Dead).Count(Runs) == n[0]);
         Add($"{Count} running nodes? (?:is|are) not in its list", n => InView(null).Count(Runs) == n[0]);
     }

@@ -21,8 +21,14 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 {
     private const int MaxHelpers = 3;
 
+    // Time no longer slows for a member that has answered late this often.
+    private const int MaxLateAnswers = 3;
+
     // With less time left after a confirmation, a reader sees the timer jump to its end.
     private const long MinVisibleWaitMicroseconds = 1_000_000;
+
+    // The next probe has other helpers, so the arrows of one that was answered must not look permanent.
+    private static readonly TimeSpan AnsweredProbeStays = TimeSpan.FromSeconds(10);
 
     private readonly string _name = member.ToString();
     private ImmutableList<NodeId> _helpers = [];
@@ -34,6 +40,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     private Instant? _startedAt;
     private MemberState _spreading = MemberState.Alive;
     private Milestones _said;
+    private int _lateAnswers;
     private bool _isFailing;
     private bool _isContactSaid;
 
@@ -71,7 +78,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     {
         get
         {
-            if (_probe is var (prober, _))
+            if (_probe is var (prober, at) && !(Has(Milestones.Answered) && facts.Now - at > AnsweredProbeStays))
             {
                 var outcome = Has(Milestones.Answered) ? "ping: no answer in time" : "ping: no answer";
                 return _helpers.SelectMany(helper => new PastMessage[]
@@ -155,11 +162,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 
     public void OnHelperAsked(NodeId prober, NodeId helper, Instant at)
     {
-        NoteProbe(prober, at);
-        if (_probe?.Node == prober && _helpers.Count < MaxHelpers && !_helpers.Contains(helper))
-        {
-            _helpers = _helpers.Add(helper);
-        }
+        ForgetAnsweredProbe();
+        AddHelper(prober, helper, at);
     }
 
     /// <summary>Takes an event about the member, and returns whether it is a step worth showing as a rule.</summary>
@@ -174,13 +178,18 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             _cutShort = _cutShort.Remove(stamp.Node); // A new timer begins.
         }
 
+        if (what.Rule == Rule.ProbeIndirect)
+        {
+            ForgetAnsweredProbe();
+        }
+
         switch (what.Rule)
         {
             case Rule.ProbeIndirect when AwaitsSuspicion:
                 NoteProbe(stamp.Node, stamp.At);
                 return SayOnce(Milestones.Unanswered, (stamp, what), Tone.Plain, "ping lost", log);
             case Rule.ProbeNacked when _probe?.Node == stamp.Node && what.From.IsValid:
-                OnHelperAsked(stamp.Node, what.From, stamp.At);
+                AddHelper(stamp.Node, what.From, stamp.At);
                 return false;
             case Rule.ProbeAcked or Rule.ProbeStreamAcked when _probe?.Node == stamp.Node && AwaitsSuspicion:
                 return SayOnce(Milestones.Answered, (stamp, what), Tone.Alive, "answered", log);
@@ -299,6 +308,26 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         null => "",
     };
 
+    private void ForgetAnsweredProbe()
+    {
+        if (Has(Milestones.Answered) && !Has(Milestones.Accused))
+        {
+            _said &= ~(Milestones.Unanswered | Milestones.Answered);
+            _probe = null;
+            _lateAnswers++;
+            IsRoutine |= _lateAnswers >= MaxLateAnswers;
+        }
+    }
+
+    private void AddHelper(NodeId prober, NodeId helper, Instant at)
+    {
+        NoteProbe(prober, at);
+        if (_probe?.Node == prober && _helpers.Count < MaxHelpers && !_helpers.Contains(helper))
+        {
+            _helpers = _helpers.Add(helper);
+        }
+    }
+
     private void NoteProbe(NodeId prober, Instant at)
     {
         if (_probe is null && AwaitsSuspicion)
@@ -394,7 +423,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         }
 
         var sentence = Describe(facts, words, member, MemberState.Alive).Sentence with { Detail = WhyAlive(at) };
-        return (sentence, _startedAt is null ? "cleared" : $"{member} joined");
+        return (sentence, _startedAt is null ? $"{member} cleared" : $"{member} joined");
     }
 
     private (StageSentence Sentence, string Label) DescribeGone(Instant at)

@@ -9,9 +9,15 @@ internal static class ViewNarrator
 {
     private const int MaxNames = 2;
 
-    /// <summary>Returns the sentence; null if the node is not known to list any other.</summary>
+    /// <summary>Returns the sentence; null if the node may run and is not known to list any other.</summary>
     public static StateSentence? Describe(IClusterFacts facts, MemberWords words, NodeId observer)
     {
+        if (facts.ProcessOf(observer) == ProcessState.Ended)
+        {
+            var ended = new StageSentence($"{observer} is not running.", Tone.Plain, "This was its last view.");
+            return new StateSentence(ended with { Node = observer }, ended.Text);
+        }
+
         var listed = ListOf(facts, observer);
         if (listed.Count == 0)
         {

@@ -240,9 +240,9 @@ steps:
           when: nodes - running
     explain: >-
       {live_members(n1)} of {running}. Only running nodes remember deaths. When all of them lose their state at once,
-      the cluster starts from scratch, without a single false belief ({100 * false_beliefs} of 100).
+      the cluster starts from scratch, and {100 * false_beliefs} of 100 beliefs are wrong.
     claims:
-      - says: "{live_members(n1)} of {running}. ... of 100)"
+      - says: "{live_members(n1)} of {running}. ... of 100 beliefs are wrong"
         when: live_members(n1) == nodes && false_beliefs == 0
       - says: No node was left that remembered ... is believed dead
         when: deaths == 0 && live_members(n1) == nodes

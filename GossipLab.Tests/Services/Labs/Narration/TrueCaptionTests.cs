@@ -97,11 +97,11 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
     }
 
     [Fact]
-    public async Task An_answered_probe_is_not_the_caption_a_minute_later()
+    public async Task An_answered_probe_is_not_the_caption_until_the_next_one()
     {
         var cutLink = Catalog.Find("ask-a-friend")!.Steps[3].Scenario; // From the catalog.
 
-        await using var lab = await LabRig.OpenAtAsync(cutLink, Instant.FromMilliseconds(60_000));
+        await using var lab = await LabRig.OpenAtAsync(cutLink, Instant.FromMilliseconds(20_000));
 
         Assert.EndsWith("list n3 as alive.", lab.View.Sentence.Text, StringComparison.Ordinal);
     }

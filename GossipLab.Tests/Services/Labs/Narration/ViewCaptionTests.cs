@@ -24,7 +24,7 @@ public sealed class ViewCaptionTests
         run.RunWhile(At(130), static () => true);
 
         var labels = run.Narration.Moments.Select(moment => moment.Label).ToList();
-        Assert.DoesNotContain("cleared", labels);
+        Assert.DoesNotContain(labels, label => label.EndsWith("cleared", StringComparison.Ordinal));
         Assert.Contains("not listed", labels);
     }
 
@@ -35,6 +35,29 @@ public sealed class ViewCaptionTests
         var paused = Wall with { Commands = [new TimedCommand(At(1), new PauseNode(new NodeId(0), null))] };
 
         Assert.Equal("n0 lists all 15 others as alive. n0 is paused, so it decides nothing.", CaptionOf(paused, 3));
+    }
+
+    [Fact]
+    public void The_view_of_a_killed_node_is_said_to_be_its_last()
+    {
+        var killed = Wall with { Commands = [new TimedCommand(At(1), new KillNode(new NodeId(0)))] };
+
+        Assert.Equal("n0 is not running. This was its last view.", CaptionOf(killed, 3));
+    }
+
+    [Fact]
+    public void Each_late_answer_has_its_own_moment_and_its_arrows_do_not_stay()
+    {
+        var run = new LabRun(new LessonCatalog().Find("ask-a-friend")!.Steps[3].Scenario); // From the catalog.
+
+        run.RunWhile(At(3), static () => true);
+        var first = run.Narrator.PastMessages.ToList();
+        run.RunWhile(At(20), static () => true);
+        var between = run.Narrator.PastMessages.ToList();
+        run.RunWhile(At(100), static () => true);
+
+        Assert.Equal((7, 0), (first.Count, between.Count));
+        Assert.Equal(3, run.Narration.Moments.Count(moment => moment.Label == "ping lost"));
     }
 
     private static string CaptionOf(Scenario scenario, int seconds)
