@@ -85,11 +85,10 @@ public sealed partial class ClassStore(string folder, ILogger<ClassStore> logger
     public void DeleteDamaged(string code) => _ = FindError(() => File.Delete(PathOf(code, Damaged)));
 
     /// <inheritdoc/>
-    public void Delete(string code) => _ = FindError(() =>
+    public Refusal? Delete(string code) => FindError(() =>
     {
-        File.Delete(PathOf(code, Journal));
-        File.Delete(PathOf(code, Damaged));
-        File.Delete(PathOf(code, Draft));
+        string[] paths = [PathOf(code, Journal), PathOf(code, Damaged), PathOf(code, Draft)];
+        Array.ForEach(Array.FindAll(paths, File.Exists), File.Delete);
     });
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The file of a class is cut or damaged. What can be read of it "

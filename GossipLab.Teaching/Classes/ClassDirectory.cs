@@ -25,6 +25,7 @@ public sealed class ClassDirectory : IAsyncDisposable
 
     private readonly ConcurrentDictionary<string, LiveClass> _classes = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, DateTimeOffset> _unreadable = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, bool> _undeleted = new(StringComparer.Ordinal);
     private readonly Dictionary<string, int> _wrongCodes = [];
     private readonly Lock _lock = new(); // For the wrong codes, and for the limits when a class starts.
     private readonly ClassHost _host;
@@ -163,13 +164,16 @@ public sealed class ClassDirectory : IAsyncDisposable
     }
 
     /// <summary>Ends a class and deletes everything about it.</summary>
-    public async Task CloseAsync(LiveClass live)
+    /// <returns>Null, or a warning that its file is left. The deletion is then tried again every 2 s.</returns>
+    public async Task<Refusal?> CloseAsync(LiveClass live)
     {
-        if (_classes.TryRemove(live.Id, out _))
+        if (!_classes.TryRemove(live.Id, out _))
         {
-            await live.DisposeAsync();
-            _host.Store.Delete(live.Id);
+            return null;
         }
+
+        await live.DisposeAsync();
+        return Delete(live.Id) ? null : ClassRefusals.FileLeft;
     }
 
     /// <summary>Ends the classes in memory. Their files stay for the next start.</summary>
@@ -186,10 +190,11 @@ public sealed class ClassDirectory : IAsyncDisposable
     internal Task TickAsync()
     {
         var now = _host.Time.GetUtcNow();
-        foreach (var code in _unreadable.Where(file => file.Value <= now).Select(file => file.Key))
+        foreach (var code in _unreadable.Where(file => file.Value <= now).Select(file => file.Key)
+            .Concat(_undeleted.Keys))
         {
             _unreadable.TryRemove(code, out _);
-            _host.Store.Delete(code);
+            Delete(code);
         }
 
         return Task.WhenAll(_classes.Values.Select(live => live.EndsAt <= now ? CloseAsync(live) : live.TickAsync()));
@@ -215,6 +220,18 @@ public sealed class ClassDirectory : IAsyncDisposable
             _host.Store.KeepDamaged(stored.Code);
             live.Notices.Add(NoticeKind.Damaged, ClassText.Damaged(recovered.Saved, lost));
         }
+    }
+
+    private bool Delete(string code)
+    {
+        if (_host.Store.Delete(code) is not null)
+        {
+            _undeleted[code] = true;
+            return false;
+        }
+
+        _undeleted.TryRemove(code, out _);
+        return true;
     }
 
     private string NewCode()

@@ -23,6 +23,10 @@ internal static class ClassRefusals
         "You have left the class, but the server could not delete your nickname and answers from its disk yet. It "
         + "keeps trying. If it is restarted first, they stay until the class is closed.");
 
+    public static readonly Refusal FileLeft = new(RefusalKind.Failed,
+        "The class is closed, but the server could not delete its file with the nicknames and answers. It keeps "
+        + "trying. If it is restarted first, the class returns, and you must close it again.");
+
     public static readonly Refusal Locked =
         new(RefusalKind.NotNow, "The teacher lets nobody else join. Ask them to open the class.");
 
@@ -50,7 +54,7 @@ internal static class ClassRefusals
     public static readonly Refusal RunTooLarge = new(RefusalKind.Full, "This run is too large for a class.");
 
     public static readonly Refusal NothingToTake =
-        new(RefusalKind.NotNow, "There is nothing to take home until the class has finished a run.");
+        new(RefusalKind.NotNow, "There is nothing to take home now. Try again when the class has finished this run.");
 
     public static Refusal BadNickname(int max) => new(RefusalKind.Invalid,
         Invariant($"A nickname has at most {max} visible characters, and is not \"Student\" with a number."));

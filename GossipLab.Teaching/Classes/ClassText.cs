@@ -67,7 +67,8 @@ internal static class ClassText
 
     public static string SeatsOfAddress(int max) =>
         $"A student was refused, because {Quantity.Of(max, "student has", "students have")} joined from the same "
-        + "network address. That is usual behind the router of a school.";
+        + "network address. That is usual behind the router of a school. If the list has more students than the room, "
+        + "one phone may have taken many seats.";
 
     public static string RunsOfAddress(int max) =>
         $"A student was refused a run, because {Quantity.Of(max, "student")} with the same network address have one.";

@@ -26,7 +26,8 @@ public interface IClassStore
     void DeleteDamaged(string code);
 
     /// <summary>Removes a class with all copies.</summary>
-    void Delete(string code);
+    /// <returns>Null, or the reason why something is left.</returns>
+    Refusal? Delete(string code);
 }
 
 /// <summary>What a store keeps under the first code of a class. It may be damaged.</summary>

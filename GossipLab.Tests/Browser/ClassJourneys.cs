@@ -41,9 +41,12 @@ public sealed class ClassJourneys(BrowserFixture browser)
         Directory.Delete(room.Journal);
         await Expect(phone.GetByTestId("sent")).ToHaveAttributeAsync("data-state", "saved");
 
+        await room.ChooseAsync("class-activity", "Nodes");
+        await Expect(room.Teacher.Locator(".quick")).ToBeVisibleAsync();
         var stranger = await ClassJourney.JoinAsync(room, "Bob", 390, 844);
         await room.Teacher.GetByTestId("class-show-students").ClickAsync();
         await Expect(room.Teacher.GetByTestId("class-student")).ToHaveCountAsync(2);
+        await Expect(room.Teacher.Locator(".quick")).ToHaveCountAsync(0); // "Restart" would reveal a secret crash.
         await room.Teacher.GetByLabel("Remove Ada").ClickAsync();
         await room.Teacher.GetByText("Remove with the 1 who joined later").ClickAsync();
         await Expect(stranger.GetByText("you are no longer in it")).ToBeVisibleAsync();

@@ -159,7 +159,7 @@ internal sealed class ClassRig : IAsyncDisposable
 
         public void DeleteDamaged(string code) => store.DeleteDamaged(code);
 
-        public void Delete(string code) => store.Delete(code);
+        public Refusal? Delete(string code) => IsFull ? Full : store.Delete(code);
     }
 
     /// <summary>The clock of the system, which a test can move ahead.</summary>

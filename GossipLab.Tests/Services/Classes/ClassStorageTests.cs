@@ -45,6 +45,20 @@ public sealed class ClassStorageTests
     }
 
     [Fact]
+    public async Task A_file_that_outlasts_the_end_of_its_class_is_reported_and_deleted_later()
+    {
+        await using var rig = new ClassRig();
+        await rig.StartAsync(ClassRig.Lesson(), students: 1);
+        rig.Store.IsFull = true;
+
+        Assert.Equal(ClassRefusals.FileLeft, await rig.Classes.CloseAsync(rig.Live));
+
+        rig.Store.IsFull = false;
+        await rig.Classes.TickAsync();
+        Assert.Empty(Directory.GetFiles(rig.Folder));
+    }
+
+    [Fact]
     public async Task A_folder_that_takes_no_file_confirms_no_answer()
     {
         await using var rig = new ClassRig();
