@@ -67,7 +67,8 @@ public sealed record RunLimits
     internal int Threads => MaxParallel > 0 ? MaxParallel : Math.Clamp(Environment.ProcessorCount, 1, 64);
 
     /// <summary>
-    /// Number of threads that work for waiting visitors at the same time: half of all, so that labs keep their speed.
+    /// Number of threads that work for waiting visitors at the same time: half of all, so that labs and sweeps keep
+    /// their speed. Each further address can borrow one that no sweep wants.
     /// </summary>
     internal int ThreadsForAnswers => Math.Max(1, Threads / 2);
 

@@ -39,6 +39,7 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
     private readonly Lock _turn = new();
     private long _endedRuns;
     private volatile bool _isAnswerWaiting; // For a processor that a sweep has. Read without the lock during runs.
+    private volatile bool _isSweepWaiting; // For a processor that an answer has borrowed.
     private bool _isWatching;
     private bool _isStopped;
 
@@ -223,16 +224,19 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
             }
         }
 
-        while (_threads.HasProcessor && (NextAnswer() ?? _sweeps.Next(CanHaveTurn)) is { } job)
+        while (_threads.HasProcessor && (NextAnswer() ?? _sweeps.Next(CanHaveTurn) ?? NextBorrower()) is { } job)
         {
             _threads.Choose(job).BeginTurn(job, _time.GetTimestamp());
         }
 
         _isAnswerWaiting = _threads.HasRoomForAnswer && _answers.Jobs.Any(CanHaveTurn);
+        _isSweepWaiting = _threads.HasLentProcessor && _sweeps.Jobs.Any(CanHaveTurn);
         _threads.DismissIdle(kept: _isStopped ? 0 : _limits.Threads);
     }
 
     private RunJob? NextAnswer() => _threads.HasRoomForAnswer ? _answers.Next(CanHaveTurn) : null;
+
+    private RunJob? NextBorrower() => _answers.Next(job => CanHaveTurn(job) && _threads.MayBorrowProcessor(job));
 
     private bool CanHaveTurn(RunJob job) => job.IsWanted && _threads.MayHaveTurn(job)
         && (_threads.FindSuspended(job) is not null || (IsOpen(job) && _threads.MayBeginRun(job)));
@@ -308,7 +312,8 @@ public sealed partial class RunScheduler : IRunScheduler, IDisposable
         var turn = job.IsAnswer ? AnswerTurn : Turn;
         var isMeasured = TryMeasure(job, () =>
         {
-            if (!job.IsStopping && (TimeOfTurn(thread) >= turn || (_isAnswerWaiting && !job.IsAnswer)))
+            var isWanted = job.IsAnswer ? _isSweepWaiting : _isAnswerWaiting;
+            if (!job.IsStopping && (isWanted || TimeOfTurn(thread) >= turn))
             {
                 StopIfShortOfMemory(job, GC.GetAllocatedBytesForCurrentThread() - allocatedBefore);
                 Yield(thread, job);

@@ -16,9 +16,12 @@ internal sealed class RunThreads(RunLimits limits, Action<RunThread> work)
     public bool HasProcessor => _all.Count(thread => thread.State == RunThreadState.Running) < limits.Threads;
 
     /// <summary>Whether answers have fewer processors than they may.</summary>
-    public bool HasRoomForAnswer =>
-        _all.Count(thread => thread is { State: RunThreadState.Running, Job.IsAnswer: true })
-        < limits.ThreadsForAnswers;
+    public bool HasRoomForAnswer => RunningAnswers < limits.ThreadsForAnswers;
+
+    /// <summary>Whether answers have more processors than their share, because no sweep wanted them.</summary>
+    public bool HasLentProcessor => RunningAnswers > limits.ThreadsForAnswers;
+
+    private int RunningAnswers => _all.Count(thread => thread is { State: RunThreadState.Running, Job.IsAnswer: true });
 
     private int MaxRunsOfVisitor => limits.Threads + 2;
 
@@ -37,6 +40,10 @@ internal sealed class RunThreads(RunLimits limits, Action<RunThread> work)
     public bool MayHaveTurn(RunJob job) =>
         Beside(job).Count(thread => thread.HasTurn && thread.Job?.Owner == job.Owner)
         < (job.IsAnswer ? limits.ThreadsForAnswers : limits.Threads);
+
+    /// <summary>Returns whether no answer for the address of a job has a turn, so that it may borrow one.</summary>
+    public bool MayBorrowProcessor(RunJob job) => !Beside(job).Where(thread => thread.HasTurn)
+        .Any(thread => thread.Job?.Owner == job.Owner || job.Owner.SharesAddressWith(thread.Job?.Owner));
 
     /// <summary>Returns whether another run of a job may begin.</summary>
     public bool MayBeginRun(RunJob job)

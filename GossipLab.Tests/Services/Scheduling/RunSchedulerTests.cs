@@ -8,6 +8,7 @@ using GossipLab.Services.Scheduling;
 using GossipLab.Services.Sweeps;
 using GossipLab.Tests.Analysis;
 using GossipLab.Tests.Analysis.Tuning;
+using GossipLab.Tests.TestKit;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
@@ -88,6 +89,21 @@ public sealed class RunSchedulerTests : IDisposable
         await Submit(Ann, sweep).Ended;
 
         Assert.Equal(0, answers.Done);
+    }
+
+    [Fact]
+    public async Task An_answer_for_another_address_borrows_a_processor_that_no_sweep_wants()
+    {
+        var (endless, sameAddress, other) = (new GatedRuns(1), new GatedRuns(1), new GatedRuns(1));
+        _scheduler.SubmitAnswer(TestVisitors.From("192.0.2.1").Id, endless);
+        await endless.BegunAsync();
+        sameAddress.Release(1);
+        other.Release(1);
+
+        _scheduler.SubmitAnswer(TestVisitors.From("192.0.2.1").Id, sameAddress);
+        await _scheduler.SubmitAnswer(TestVisitors.From("192.0.2.2").Id, other).Ended;
+
+        Assert.Equal((0, 0, 1), (endless.Done, sameAddress.Done, other.Done));
     }
 
     [Fact]
