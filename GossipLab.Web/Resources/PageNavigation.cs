@@ -24,10 +24,22 @@ public static class PageNavigation
     public static async Task NavigateFromAsync(
         this NavigationManager navigation, IJSRuntime js, string path, string address, bool replace = false)
     {
-        if (navigation.CurrentPath() == path
-            && await js.CallModuleAsync<bool?>(Module, "navigateFrom", path, address, replace) is not true)
+        if (navigation.CurrentPath() != path)
         {
-            navigation.NavigateTo(address, replace: replace);
+            return;
+        }
+
+        try
+        {
+            await using var module = await js.InvokeAsync<IJSObjectReference>("import", Module);
+            if (await module.InvokeAsync<bool?>("navigateFrom", path, address, replace) is not true)
+            {
+                navigation.NavigateTo(address, replace: replace);
+            }
+        }
+        catch (Exception error) when (BrowserObjects.IsPageClosed(error))
+        {
+            // A closed page has no address to change.
         }
     }
 }

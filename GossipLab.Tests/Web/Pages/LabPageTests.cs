@@ -38,6 +38,18 @@ public sealed class LabPageTests : MudContext
     }
 
     [Fact]
+    public async Task A_page_that_was_closed_gets_no_new_address()
+    {
+        _navigation.NavigateTo("/lab?s=hello");
+        JSInterop.SetupModule("./js/lab/navigation.mjs").Setup<bool?>("navigateFrom", _ => true)
+            .SetException(new Microsoft.JSInterop.JSDisconnectedException("closed"));
+
+        await _navigation.NavigateFromAsync(JSInterop.JSRuntime, "/lab", "/lab?lab=1");
+
+        Assert.EndsWith("/lab?s=hello", _navigation.Uri, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task After_two_restarts_that_overlap_the_address_names_the_run_on_the_stage()
     {
         _navigation.NavigateTo("/lab?s=hello");
