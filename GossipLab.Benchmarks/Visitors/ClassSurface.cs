@@ -13,7 +13,7 @@ namespace GossipLab.Benchmarks.Visitors;
 /// <param name="routes">The routes of the surface.</param>
 internal abstract class ClassSurface(string name, string page, params string[] routes) : Surface(name, routes)
 {
-    private const int Seats = 500, Students = 5;
+    private const int Seats = 500, Students = 2;
 
     private static readonly ParallelOptions Some = new() { MaxDegreeOfParallelism = 16 };
 

@@ -10,7 +10,8 @@ internal sealed class SurfaceTrial(Surface surface, Venue venue)
     /// <summary>The time in which a server must come to rest.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
-    private const int Rounds = 3;
+    // The median of three rounds of a short task varies by a factor of 2.
+    private const int Rounds = 7;
 
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
 
@@ -24,7 +25,7 @@ internal sealed class SurfaceTrial(Surface surface, Venue venue)
         honest.PrefersStillPages = true;
         var before = await MeasureAsync(honest);
 
-        var hostile = venue.Invite(target);
+        var hostile = venue.InviteHostile(target);
         await surface.AttackAsync(hostile);
         var busy = await CountCoresAsync(target);
         var beside = await MeasureAsync(honest);

@@ -4,11 +4,11 @@ using Microsoft.Playwright;
 
 namespace GossipLab.Benchmarks.Visitors;
 
-/// <summary>The dashboard and the browser for one measurement. It ends everything that was started for it.</summary>
-/// <param name="browser">The browser of all visitors.</param>
+/// <summary>The dashboard and the browsers for one measurement. It ends everything that was started for it.</summary>
+/// <param name="browsers">The browsers of the visitors.</param>
 /// <param name="server">A public dashboard with <see cref="Password"/>.</param>
 /// <param name="network">The third byte of the visitors' addresses, so that earlier visits do not count.</param>
-internal sealed class Venue(IBrowser browser, DashboardProcess server, byte network) : IAsyncDisposable
+internal sealed class Venue(VisitorBrowsers browsers, DashboardProcess server, byte network) : IAsyncDisposable
 {
     /// <summary>The teacher password.</summary>
     public const string Password = "only for this benchmark";
@@ -18,14 +18,11 @@ internal sealed class Venue(IBrowser browser, DashboardProcess server, byte netw
 
     public Target Dashboard => new(server.Address.Port, server.Id);
 
-    /// <summary>Returns a visitor with a new address.</summary>
-    public Guest Invite(Target target)
-    {
-        _host++;
-        var guest = new Guest(browser, new IPAddress([127, 0, network, _host]), target.Port);
-        AtEnd(guest.DisposeAsync);
-        return guest;
-    }
+    /// <summary>Returns an honest visitor with a new address.</summary>
+    public Guest Invite(Target target) => Invite(target, browsers.Honest);
+
+    /// <summary>Returns a hostile visitor with a new address.</summary>
+    public Guest InviteHostile(Target target) => Invite(target, browsers.Hostile);
 
     /// <summary>Adds something to do at the end, before all that was added earlier.</summary>
     public void AtEnd(Func<ValueTask> ending) => _endings.Push(ending);
@@ -44,4 +41,18 @@ internal sealed class Venue(IBrowser browser, DashboardProcess server, byte netw
             await ending();
         }
     }
+
+    private Guest Invite(Target target, IBrowser browser)
+    {
+        _host++;
+        var guest = new Guest(browser, new IPAddress([127, 0, network, _host]), target.Port);
+        AtEnd(guest.DisposeAsync);
+        return guest;
+    }
 }
+
+/// <summary>
+/// Two browsers, each with its own driver. In one browser, the clicks of the honest visitor would wait behind the
+/// uploads and downloads of the hostile one, whatever the server does.
+/// </summary>
+internal sealed record VisitorBrowsers(IBrowser Honest, IBrowser Hostile);

@@ -7,13 +7,14 @@ using Microsoft.Playwright;
 namespace GossipLab.Benchmarks.Visitors;
 
 /// <summary>
-/// Lets one hostile and one honest visitor share each surface of a public server. The server, the browser and both
+/// Lets one hostile and one honest visitor share each surface of a public server. The server, the browsers and both
 /// visitors share this machine. Linux only.
 /// </summary>
-/// <param name="browser">The browser of all visitors.</param>
+/// <param name="browsers">The browsers of the visitors.</param>
 /// <param name="startServer">Starts a new dashboard.</param>
 /// <param name="to">Receives the table.</param>
-internal sealed class VisitorBenchmark(IBrowser browser, Func<Task<DashboardProcess>> startServer, TextWriter to)
+internal sealed class VisitorBenchmark(
+    VisitorBrowsers browsers, Func<Task<DashboardProcess>> startServer, TextWriter to)
 {
     private const string KillCheck = "kill -9";
 
@@ -51,7 +52,9 @@ internal sealed class VisitorBenchmark(IBrowser browser, Func<Task<DashboardProc
         await File.WriteAllTextAsync(password, Venue.Password);
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await StageBenchmark.LaunchAsync(playwright);
-        var benchmark = new VisitorBenchmark(browser, () => DashboardProcess.StartProgramAsync(
+        using var secondDriver = await Playwright.CreateAsync();
+        await using var hostile = await StageBenchmark.LaunchAsync(secondDriver);
+        var benchmark = new VisitorBenchmark(new(browser, hostile), () => DashboardProcess.StartProgramAsync(
             program, "--public=true", $"--teacher-password-file={password}"), Console.Out);
 
         var holds = await benchmark.PrintTableAsync(Surface.CreateAll().Where(one => IsChosen(one.Name, only)));
@@ -99,7 +102,7 @@ internal sealed class VisitorBenchmark(IBrowser browser, Func<Task<DashboardProc
 
     private async Task<SurfaceResult> MeasureAsync(Surface surface, DashboardProcess server, byte network)
     {
-        await using var venue = new Venue(browser, server, network);
+        await using var venue = new Venue(browsers, server, network);
         try
         {
             return await new SurfaceTrial(surface, venue).RunAsync();
@@ -113,8 +116,8 @@ internal sealed class VisitorBenchmark(IBrowser browser, Func<Task<DashboardProc
     private async Task<bool> CheckKillAsync()
     {
         using var server = await startServer();
-        await using var venue = new Venue(browser, server, network: 0);
-        await new EmbedSurface().AttackAsync(venue.Invite(venue.Dashboard));
+        await using var venue = new Venue(browsers, server, network: 0);
+        await new EmbedSurface().AttackAsync(venue.InviteHostile(venue.Dashboard));
         var children = ProcessFamily.ChildrenOf(server.Id);
 
         server.KillAlone();
