@@ -140,6 +140,7 @@ internal static class UiText
     public static class Server
     {
         public const string Stuck = "A run has kept its thread for more than 2 minutes. Restart the server.";
+        public const string TooManyDownloads = "Your address waits for too many files. Try again in a minute.";
         public const string ForeignOrigin = "This server does not accept requests from pages of other sites.";
 
         public static string UnknownHost(string host) =>

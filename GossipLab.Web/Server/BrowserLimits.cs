@@ -16,6 +16,7 @@ internal static class BrowserLimits
     public static void AddBrowserLimits(this IServiceCollection services, ServerOptions options)
     {
         services.AddConnectionGuard(ConnectionsPerWebSocket * options.MaxConnections, TimeProvider.System);
+        services.AddSingleton<Downloads>();
         services.Configure<KestrelServerOptions>(
             kestrel => kestrel.Limits.MaxConcurrentUpgradedConnections = options.MaxConnections);
         var perAddress = new ConcurrencyLimiterOptions { PermitLimit = options.MaxConnectionsPerAddress };

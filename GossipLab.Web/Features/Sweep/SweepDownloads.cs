@@ -4,6 +4,7 @@ using System.Text;
 using GossipLab.Analysis.Sweeps;
 using GossipLab.Labs.Scheduling;
 using GossipLab.Services.Sweeps;
+using GossipLab.Web.Server;
 
 namespace GossipLab.Web.Features.Sweep;
 
@@ -18,15 +19,21 @@ internal static class SweepDownloads
     /// the file is work of the visitor like any other.
     /// </summary>
     public static async Task<IResult> GetAsync(
-        string id, string ending, SweepService service, VisitorRuns runs, CancellationToken cancel)
+        string id, string ending, SweepService service, VisitorRuns runs, HttpContext request)
     {
         if (service.Find(id) is not { } run)
         {
             return Results.NotFound();
         }
 
-        var file = await runs.AnswerAsync(_ => run.Runner.Read(ledger => Find(ledger, ending)), cancel);
-        return file is null ? Results.NotFound() : Results.File(file.Content, file.Type, $"sweep-{id}.{ending}");
+        var file = await runs.AnswerAsync(
+            _ => run.Runner.Read(ledger => Find(ledger, ending)), request.RequestAborted);
+        if (file is null)
+        {
+            return Results.NotFound();
+        }
+
+        return await Downloads.SendAsync(request, file.Content, file.Type, $"sweep-{id}.{ending}");
     }
 
     private static Download? Find(SweepLedger ledger, string ending)

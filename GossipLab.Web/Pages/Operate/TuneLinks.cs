@@ -8,6 +8,7 @@ using GossipLab.Labs.Visitors;
 using GossipLab.Operations.Tuning;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Server;
 
 namespace GossipLab.Web.Pages.Operate;
 
@@ -45,15 +46,15 @@ internal static class TuneLinks
 
     /// <summary>Returns the results of a search as a CSV file.</summary>
     public static async Task<IResult> GetTableAsync(
-        string id, TuningService service, VisitorRuns runs, CancellationToken cancel)
+        string id, TuningService service, VisitorRuns runs, HttpContext request)
     {
         if (service.Find(id) is not { } search)
         {
             return Results.NotFound();
         }
 
-        var text = await runs.AnswerAsync(_ => search.Runner.Read(TuningText.Csv), cancel);
-        return Results.File(Encoding.UTF8.GetBytes(text), "text/csv", $"tune-{id}.csv");
+        var text = await runs.AnswerAsync(_ => search.Runner.Read(TuningText.Csv), request.RequestAborted);
+        return await Downloads.SendAsync(request, Encoding.UTF8.GetBytes(text), "text/csv", $"tune-{id}.csv");
     }
 
     /// <summary>The parts of the address of a run.</summary>
