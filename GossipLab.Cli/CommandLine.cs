@@ -72,6 +72,7 @@ public static class CommandLine
             JoinCommand.Create(terminal),
             DiagnoseCommand.Create(terminal),
             Challenges.ChallengeCommand.Create(terminal),
+            Challenges.TestCommand.Create(terminal),
             version,
         };
         root.Options.Remove(root.Options.Single(option => option is VersionOption));

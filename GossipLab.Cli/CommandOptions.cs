@@ -58,6 +58,36 @@ public static class CommandOptions
             },
         };
 
+    /// <summary>Creates an option for a time from 1 s to 24 h, such as <c>90s</c>, <c>10m</c> or <c>1h</c>.</summary>
+    /// <param name="name">Name with dashes.</param>
+    /// <param name="description">Description for the help.</param>
+    /// <returns>The option; its value is null if it is not given.</returns>
+    public static Option<TimeSpan?> Duration(string name, string description) => new(name)
+    {
+        Description = description,
+        HelpName = "TIME",
+        CustomParser = given =>
+        {
+            var text = given.Tokens[0].Value;
+            var unitSeconds = text switch
+            {
+                [.., 's'] => 1,
+                [.., 'm'] => 60,
+                [.., 'h'] => 3_600,
+                _ => 0,
+            };
+            if (unitSeconds > 0
+                && double.TryParse(text[..^1], NumberStyles.Float, CultureInfo.InvariantCulture, out var count)
+                && count * unitSeconds is >= 1 and <= 86_400)
+            {
+                return TimeSpan.FromSeconds(count * unitSeconds);
+            }
+
+            given.AddError($"{name}: must be a time from 1s to 24h, such as 90s or 10m");
+            return null;
+        },
+    };
+
     /// <summary>
     /// Creates an option for an output file. Its folder is checked before the command starts, because the command may
     /// run for an hour before it writes the file.

@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.UserNodes;
 
@@ -84,8 +85,12 @@ public sealed class RememberedCode(INodeHost host, long maxBytes) : IUserCode, I
         }
     }
 
-    private static TurnOutput? Give(IRunningNode process, UserNodeTurn? previous, TurnInput input) =>
-        process.Turn(input.At, input.Line?.ToInput(previous?.Number ?? 0));
+    private static TurnOutput? Give(IRunningNode process, UserNodeTurn? previous, TurnInput input)
+    {
+        var skew = (previous?.First.Input ?? input).ClockSkew;
+        var output = process.Turn(input.At + skew, input.Line?.ToInput(previous?.Number ?? 0));
+        return output?.Wake < Instant.Max && skew > TimeSpan.Zero ? output with { Wake = output.Wake - skew } : output;
+    }
 
     private void Keep(IRunningNode process, UserNodeTurn turn)
     {

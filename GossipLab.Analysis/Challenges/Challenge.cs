@@ -20,6 +20,15 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>Time without requests and faults before the final reads, as in Maelstrom.</summary>
     public static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(10);
 
+    // Seeds 1, 5, 9 and so on have the stated settings.
+    private const int StatedEvery = 4;
+    private const int ExampleClients = 8;
+
+    private static readonly TimeSpan HardClockSkew = TimeSpan.FromSeconds(2);
+
+    /// <summary>Its name among the Gossip Glomers, such as <c>4</c>. Default none: it is not one of them.</summary>
+    public string? Number { get; init; }
+
     /// <summary>The task in paragraphs. Code stands between backticks.</summary>
     public IReadOnlyList<string> Task { get; init; } = [];
 
@@ -32,15 +41,34 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>Time in which clients send requests. Default 20 s.</summary>
     public TimeSpan Duration { get; init; } = TimeSpan.FromSeconds(20);
 
-    /// <summary>Mean number of requests per second, of all clients together. Default 10.</summary>
-    public int Rate { get; init; } = 10;
+    /// <summary>Mean number of requests per second, of all clients together; above 0. Default 10.</summary>
+    public double Rate { get; init; } = 10;
 
-    /// <summary>Latency between nodes. Default 1 to 5 ms, so that messages overtake each other.</summary>
-    public LatencyOptions Latency { get; init; } =
-        new() { Base = TimeSpan.FromMilliseconds(1), Spread = TimeSpan.FromMilliseconds(4) };
+    /// <summary>Number of clients of each node; 1 to 100. Each has one open request. Default 1.</summary>
+    public int ClientsPerNode { get; init; } = 1;
+
+    /// <summary>Share of the requests that must succeed, besides the final reads. Default 0.</summary>
+    public Ratio Availability { get; init; }
+
+    /// <summary>Latency between nodes. Default <see cref="RunMix.Loopback"/>.</summary>
+    public LatencyOptions Latency { get; init; } = RunMix.Loopback;
+
+    /// <summary>Share of the messages between nodes that are held back by up to 100 ms. Default 0.</summary>
+    public Ratio Reorder { get; init; }
 
     /// <summary>The faults of each run. Default none.</summary>
     public ChallengeFaults Faults { get; init; }
+
+    /// <summary>Maximum length of a partition, and of the time between two. Default 20 s, as in Maelstrom.</summary>
+    public TimeSpan MaxPartition { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>What the seeds vary. Default none: all seeds have the stated settings.</summary>
+    public RunMix? Mix { get; init; }
+
+    /// <summary>
+    /// Whether seeds add duplicates, pauses and clock skew, and cuts of one direction to partitions. Default false.
+    /// </summary>
+    public bool IsHard { get; init; }
 
     /// <summary>The neighbors that a broadcast node is told. Default a grid.</summary>
     public NeighborShape Topology { get; init; }
@@ -48,7 +76,7 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>Whether runs have the services from the start. Others get them when a user node asks.</summary>
     public bool HasServices { get; init; }
 
-    /// <summary>Upper limits for the figures of each run. Default none.</summary>
+    /// <summary>Upper limits for the figures of each run with the stated settings. Default none.</summary>
     public IReadOnlyList<FigureGoal> Goals { get; init; } = [];
 
     /// <summary>Number of seeds of a check. Default 20.</summary>
@@ -57,36 +85,77 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>How Maelstrom's verdict on the same node can differ, as sentences.</summary>
     public string Maelstrom { get; init; } = "Maelstrom has no such test.";
 
-    /// <summary>Returns the run of one seed. Its nodes have no code yet.</summary>
-    /// <param name="seed">Decides requests, faults, latencies and the random numbers of the nodes.</param>
+    /// <summary>
+    /// Returns the run of one seed. Its nodes have no code yet. Seeds 1, 5, 9 and so on have the stated settings; the
+    /// others draw theirs from <see cref="Mix"/>, and have the further faults of <see cref="IsHard"/>.
+    /// </summary>
+    /// <param name="seed">Decides settings, requests, faults, latencies and the random numbers of the nodes.</param>
     public Scenario Draw(ulong seed)
     {
         var rng = new Rng(KeyedRandom.Mix(seed));
-        var end = Begin + Duration;
-        var faults = FaultSchedule.Draw(this, ref rng);
-        List<TimedCommand> commands = [.. Workload.DrawRequests(this, ref rng), .. faults];
-        if (Workload.FinalRead is { } read)
+        if (seed % StatedEvery == 1)
         {
-            commands.AddRange(Enumerable.Range(0, Nodes).Select(node => new TimedCommand(
-                end + QuietTime + TimeSpan.FromMilliseconds(node),
-                new SendRequest(new NodeId(node), read) { IsFinal = true })));
+            return (this with { IsHard = false }).Draw(seed, ref rng, isMeasured: true);
+        }
+
+        var mixed = Mix?.Draw(this, ref rng) ?? this;
+        return mixed.Draw(seed, ref rng, isMeasured: Mix is not { ChangesFigures: true } && !IsHard);
+    }
+
+    /// <summary>Returns a run with about six requests, which a person can follow.</summary>
+    /// <param name="seed">As for <see cref="Draw(ulong)"/>.</param>
+    public Scenario DrawExample(ulong seed)
+    {
+        var rng = new Rng(KeyedRandom.Mix(seed));
+        var example = this with { IsHard = false, ClientsPerNode = ExampleClients };
+        if (Latency == RunMix.Loopback)
+        {
+            example = example with { Latency = RunMix.DataCenter };
+        }
+
+        if (!Workload.AsksAllTheTime)
+        {
+            example = example with { Duration = TimeSpan.FromSeconds(6), Rate = 1 };
+        }
+
+        var scenario = example.Draw(seed, ref rng, isMeasured: false);
+        return Workload.MakeTraceable(scenario) ?? scenario;
+    }
+
+    private Scenario Draw(ulong seed, ref Rng rng, bool isMeasured)
+    {
+        var faults = FaultSchedule.Draw(this, ref rng);
+        var requests = Workload.DrawRequests(this, ref rng);
+        var last = Workload.LastRequests(this, requests);
+        List<TimedCommand> commands = [.. requests, .. faults, .. last];
+        var network = new NetworkOptions { Latency = Latency, Reorder = Reorder };
+        var setup = new UserNodeOptions(Name, Nodes)
+        {
+            HasServices = HasServices,
+            ClientsPerNode = ClientsPerNode,
+            ClientTimeout = Workload.TimeoutOf(this),
+            Availability = Availability,
+            IsMeasured = isMeasured,
+        };
+        if (IsHard && rng.Below(2) == 0)
+        {
+            network = network with { Duplicate = Ratio.Percent(10) };
+        }
+
+        if (IsHard && rng.Below(2) == 0)
+        {
+            setup = setup with { MaxClockSkew = HardClockSkew };
         }
 
         var scenario = new Scenario
         {
             Name = Name,
             Seed = seed,
-            Network = new NetworkOptions { Latency = Latency },
+            Network = network,
             Commands = [.. commands.OrderBy(timed => timed.At)],
         };
-        return UserNodeProtocol.Attach(scenario, Workload.Prepare(
-            this, new UserNodeOptions(Name, Nodes) { HasServices = HasServices }));
+        return UserNodeProtocol.Attach(scenario, Workload.Prepare(this, setup));
     }
-
-    /// <summary>Returns a run with about six requests, which a person can follow.</summary>
-    /// <param name="seed">As for <see cref="Draw"/>.</param>
-    public Scenario DrawExample(ulong seed) =>
-        (Workload is DetectorWorkload ? this : this with { Duration = TimeSpan.FromSeconds(6), Rate = 1 }).Draw(seed);
 }
 
 /// <summary>The faults that the runs of a challenge have.</summary>

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Challenges.Workloads;
+using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Network;
 
 namespace GossipLab.Analysis.Challenges;
@@ -11,6 +12,16 @@ public static class ChallengeCatalog
     private const string OnlyFigures = "Maelstrom prints these figures for one run in real time, and does not judge "
         + "them. Its latencies include the time that nodes compute.";
 
+    // What a node that passes messages between its peers must stand. Its clients do not wait for each other.
+    private static readonly RunMix AnyNetwork = new()
+    {
+        Nodes = [3, 5, 7],
+        ClientsPerNode = [1, 4],
+        Latencies = [RunMix.Loopback, RunMix.DataCenter, RunMix.Region, RunMix.Internet],
+        MaxPartitions = RunMix.AllPartitions,
+        Reorders = true,
+    };
+
     private static readonly Challenge Echo = new("echo", "Echo", new EchoWorkload(), 1)
     {
         Task =
@@ -20,7 +31,9 @@ public static class ChallengeCatalog
         ],
         Hints = ["Press Run first, and read what is wrong.", "The text of the request is `request.body.echo`."],
         Duration = TimeSpan.FromSeconds(10),
+        Number = "1",
         Rate = 5,
+        Availability = Ratio.One,
         Seeds = 5,
         Maelstrom = "Maelstrom applies the same rule.",
     };
@@ -38,11 +51,14 @@ public static class ChallengeCatalog
             "Asking other nodes cannot work during a partition. The clock does not help: requests share a millisecond.",
             "One thing differs between nodes from the start: `node.id`. Combine it with the counter.",
         ],
-        Duration = TimeSpan.FromSeconds(3),
+        Number = "2",
+        Duration = TimeSpan.FromSeconds(30),
         Rate = 1_000,
+        Availability = Ratio.One,
+        Mix = AnyNetwork with { Nodes = [3, 5, 11], Durations = [TimeSpan.FromSeconds(2)] },
         Faults = ChallengeFaults.Partitions,
-        Seeds = 5,
-        Maelstrom = "Maelstrom applies the same rule, usually to one run of 30 s. Here each seed runs for 3 s.",
+        Seeds = 4,
+        Maelstrom = "Maelstrom applies the same rule to one run of 30 s, which is the first seed here.",
     };
 
     private static readonly Challenge OneNode = new("3a", "Broadcast: one node", new BroadcastWorkload(), 1)
@@ -54,6 +70,8 @@ public static class ChallengeCatalog
             "At its start the node is told its neighbors in `topology`. You will need them in the next challenge.",
         ],
         Hints = ["Add `request.body.message` to the set.", "JSON has no sets. `[...values]` makes a list."],
+        Number = "3a",
+        Availability = Ratio.One,
         Seeds = 5,
         Maelstrom = "Maelstrom also passes a node that invents values.",
     };
@@ -61,6 +79,7 @@ public static class ChallengeCatalog
     private static readonly Challenge Several = OneNode with
     {
         Name = "3b",
+        Number = "3b",
         Title = "Broadcast: five nodes",
         Nodes = 5,
         Continues = "3a",
@@ -76,6 +95,7 @@ public static class ChallengeCatalog
             "When a number arrives, send it on: `node.send(peer, {type: 'gossip', message})`.",
             "If receivers pass it on too, they must do so only for numbers that are new to them.",
         ],
+        Mix = AnyNetwork,
         Seeds = 10,
         Maelstrom = OneRun + LastRead,
     };
@@ -83,6 +103,7 @@ public static class ChallengeCatalog
     private static readonly Challenge Partitioned = Several with
     {
         Name = "3c",
+        Number = "3c",
         Title = "Broadcast: partitions",
         Continues = "3b",
         Task =
@@ -99,12 +120,14 @@ public static class ChallengeCatalog
             "Repeat the call until it succeeds. Or use `setInterval` to send all your numbers again and again.",
         ],
         Faults = ChallengeFaults.Partitions,
+        Availability = Ratio.Zero,
         Seeds = 20,
     };
 
     private static readonly Challenge Fast = Several with
     {
         Name = "3d",
+        Number = "3d",
         Title = "Broadcast: fast",
         Nodes = 25,
         Continues = "3c",
@@ -112,7 +135,7 @@ public static class ChallengeCatalog
         [
             "There are 25 nodes, and a message takes 100 ms. Use fewer than 30 messages per request of a client.",
             "The latency of a number lasts until no read lacks it. Its median must be below 400 ms, and its maximum "
-                + "below 600 ms. This run has no partitions.",
+                + "below 600 ms. The goals hold for runs without partitions. With partitions, no number may be lost.",
         ],
         Hints =
         [
@@ -123,13 +146,15 @@ public static class ChallengeCatalog
         Rate = 100,
         Latency = new LatencyOptions { Kind = LatencyKind.Fixed, Base = TimeSpan.FromMilliseconds(100) },
         Goals = [new(RunFigure.Messages, 30), new(RunFigure.MedianLatency, 400), new(RunFigure.MaxLatency, 600)],
-        Seeds = 2,
+        Mix = new RunMix { Rates = [5], MaxPartitions = RunMix.AllPartitions, AddsPartitions = true },
+        Seeds = 5,
         Maelstrom = OnlyFigures,
     };
 
     private static readonly Challenge Frugal = Fast with
     {
         Name = "3e",
+        Number = "3e",
         Title = "Broadcast: few messages",
         Continues = "3d",
         Task =
@@ -148,6 +173,7 @@ public static class ChallengeCatalog
     private static readonly Challenge Restarts = Partitioned with
     {
         Name = "restarts",
+        Number = null,
         Title = "Broadcast: restarts",
         Continues = "3c",
         Task =
@@ -182,8 +208,15 @@ public static class ChallengeCatalog
             "A write always sees the newest state. So write a new value to some other key before the read that counts.",
             "You can also do without the service: each node counts its own additions and gossips all counts.",
         ],
+        Number = "4",
         Rate = 100,
         Faults = ChallengeFaults.Partitions,
+        Mix = AnyNetwork with
+        {
+            Nodes = [2, 3, 5],
+            Rates = [10, 100],
+            Latencies = [RunMix.Loopback, RunMix.DataCenter, RunMix.Region],
+        },
         HasServices = true,
         Seeds = 10,
         Maelstrom = OneRun + "Its rule for the final reads is the same.",
@@ -206,6 +239,8 @@ public static class ChallengeCatalog
         ],
         Duration = TimeSpan.FromSeconds(10),
         Faults = ChallengeFaults.Partitions,
+        Availability = Ratio.One,
+        Mix = AnyNetwork,
         Seeds = 30,
     };
 
@@ -227,6 +262,8 @@ public static class ChallengeCatalog
         ],
         Duration = TimeSpan.FromSeconds(30),
         Faults = ChallengeFaults.CrashAndLoss,
+        Latency = RunMix.DataCenter,
+        Availability = Ratio.One,
         Goals = [new(RunFigure.Messages, 3)],
     };
 
@@ -250,8 +287,16 @@ public static class ChallengeCatalog
         ],
         Duration = TimeSpan.FromSeconds(15),
         Rate = 20,
+        ClientsPerNode = 2,
         Faults = ChallengeFaults.Partitions,
-        Seeds = 10,
+        Mix = AnyNetwork with
+        {
+            Nodes = [3, 3, 5],
+            Rates = [5, 20],
+            Durations = [TimeSpan.FromSeconds(30)],
+            MaxPartitions = [TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(10)],
+        },
+        Seeds = 20,
         Maelstrom = OneRun + "It does not check what the errors 20 and 22 say about a key.",
     };
 
@@ -259,7 +304,8 @@ public static class ChallengeCatalog
     public static IReadOnlyList<Challenge> All { get; } =
         [Echo, UniqueIds, OneNode, Several, Partitioned, Fast, Frugal, Restarts, Counter, Database, Detector, Register];
 
-    /// <summary>Returns the challenge with a name; null if there is none.</summary>
-    /// <param name="name">The name, such as <c>3c</c>.</param>
-    public static Challenge? Find(string? name) => All.FirstOrDefault(challenge => challenge.Name == name);
+    /// <summary>Returns the challenge with a name or a number; null if there is none.</summary>
+    /// <param name="name">The name, such as <c>3c</c>, <c>g-counter</c> or <c>4</c>.</param>
+    public static Challenge? Find(string? name) =>
+        name is null ? null : All.FirstOrDefault(challenge => challenge.Name == name || challenge.Number == name);
 }

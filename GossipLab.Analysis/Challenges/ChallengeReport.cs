@@ -20,16 +20,31 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     /// <summary>Number of runs that have passed.</summary>
     public int PassedSeeds { get; init; }
 
+    /// <summary>Number of runs without a wrong reply in which no request of some type succeeded.</summary>
+    public int UntestedSeeds { get; init; }
+
+    /// <summary>Whether the runs that the verdict rests on were played in real time.</summary>
+    public bool IsRealTime { get; init; }
+
+    /// <summary>Why the result of <see cref="Run"/> is no verdict, as sentences; null if it is one.</summary>
+    public string? Doubt { get; init; }
+
+    /// <summary>The failing run before it was shrunk, or else the first run; null unless it was asked for.</summary>
+    public ChallengeRun? WholeRun { get; init; }
+
+    /// <summary>Messages per operation by their <c>type</c>, in the measured run that has most.</summary>
+    public IReadOnlyList<RunFigure> MessagesByType { get; init; } = [];
+
     /// <summary>Number of requests that were judged, in all seeds.</summary>
     public long Operations { get; init; }
 
-    /// <summary>The worst value of each figure in any seed; empty if a reply was wrong.</summary>
+    /// <summary>The worst value of each figure in the measured seeds; empty if a reply was wrong.</summary>
     public IReadOnlyList<RunFigure> Figures { get; init; } = [];
 
     /// <summary>The trace hash of the first seed; null before it has ended.</summary>
     public string? TraceHash { get; init; }
 
-    /// <summary>The first line that differs in two runs of the first seed; null if none does.</summary>
+    /// <summary>The first line that differs in two runs of one seed; null if none does.</summary>
     public string? Difference { get; init; }
 
     /// <summary>The run that fails, as far as it was shrunk; null if none does.</summary>
@@ -48,8 +63,19 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     public bool FailsAtStart => Failure?.Crash is var (error, _, _)
         && Run?.Turns.FirstOrDefault(turn => turn.Error == error) is { Previous: null };
 
+    /// <summary>The verdict so far. A failure is one as soon as it is confirmed, before it is shrunk.</summary>
+    public Verdict Verdict => Run switch
+    {
+        null => Phase == CheckPhase.Done && PassedSeeds == PlannedSeeds ? Verdict.Passed : Verdict.Unknown,
+        { Failure.Kind: not FailureKind.Undecided } when Doubt is null => Verdict.Failed,
+        _ => Verdict.Unknown,
+    };
+
     /// <summary>Whether the check has ended and every planned run has passed.</summary>
-    public bool IsPassed => Phase == CheckPhase.Done && PassedSeeds == PlannedSeeds;
+    public bool IsPassed => Verdict == Verdict.Passed;
+
+    /// <summary>The nodes, clients and network of <see cref="Run"/> as a sentence; null if no run fails.</summary>
+    public string? Settings => Run is null ? null : RunSettingsText.Of(Run.Scenario);
 
     /// <summary>The requests and faults of the failing run as sentences; empty if it has more than six.</summary>
     public IReadOnlyList<string> Steps =>
@@ -93,11 +119,27 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
         : $"At {timed.At}: {CommandText.Of(timed.Command)}.";
 }
 
+/// <summary>The result of a check.</summary>
+public enum Verdict
+{
+    /// <summary>The runs do not show whether the node is right.</summary>
+    Unknown,
+
+    /// <summary>All runs are right.</summary>
+    Passed,
+
+    /// <summary>A run is wrong, and the node is to blame.</summary>
+    Failed,
+}
+
 /// <summary>What a check is doing.</summary>
 public enum CheckPhase
 {
     /// <summary>It plays one seed after the other.</summary>
     Searching,
+
+    /// <summary>It tries in real time whether a node that is not repeatable fails there too.</summary>
+    Confirming,
 
     /// <summary>It makes a failing run smaller, and explains it.</summary>
     Shrinking,

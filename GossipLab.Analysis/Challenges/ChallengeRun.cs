@@ -12,9 +12,14 @@ namespace GossipLab.Analysis.Challenges;
 /// Plays one scenario of a challenge with a user node, and judges it. It stands between the simulator and the code,
 /// where it sees all that clients ask and are told.
 /// </summary>
-public sealed class ChallengeRun : IUserCode, IClusterObserver
+public sealed class ChallengeRun : IUserCode, IMessageObserver
 {
+    private const int MaxMessageTypes = 20;
+    private static readonly TimeSpan Microsecond = TimeSpan.FromMicroseconds(1);
+
     private readonly IUserCode _code;
+    private readonly UserNodeOptions _setup;
+    private readonly Dictionary<string, long> _sent = [];
     private readonly SimulatedCluster _cluster;
     private readonly TraceHash _hash = new();
     private readonly List<UserNodeTurn> _turns = [];
@@ -26,7 +31,7 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
 
     /// <summary>Starts a run at time zero.</summary>
     /// <param name="challenge">The challenge that judges the run.</param>
-    /// <param name="scenario">A run of this challenge; see <see cref="Challenge.Draw"/>.</param>
+    /// <param name="scenario">A run of this challenge; see <see cref="Challenge.Draw(ulong)"/>.</param>
     /// <param name="code">The code of the nodes.</param>
     /// <param name="observers">Further observers of the run.</param>
     /// <exception cref="ArgumentException">The scenario is invalid, or its nodes run no user code.</exception>
@@ -36,9 +41,9 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
         Challenge = challenge;
         _code = code;
         Scenario = scenario;
-        var setup = scenario.UserCode ?? throw new ArgumentException("the nodes run no user code", nameof(scenario));
+        _setup = scenario.UserCode ?? throw new ArgumentException("the nodes run no user code", nameof(scenario));
         _lastCommand = scenario.Commands is [.., var last] ? last.At : Instant.Zero;
-        _cluster = new SimulatedCluster(UserNodeProtocol.Attach(scenario, setup, this), [this, _hash, .. observers]);
+        _cluster = new SimulatedCluster(UserNodeProtocol.Attach(scenario, _setup, this), [this, _hash, .. observers]);
     }
 
     /// <summary>The challenge that judges the run.</summary>
@@ -50,8 +55,18 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
     /// <summary>What is wrong; null if the run is right. Final when <see cref="Continue"/> returned true.</summary>
     public RunFailure? Failure { get; private set; }
 
-    /// <summary>What was measured; empty until the run has reached its end.</summary>
+    /// <summary>What was measured; empty until the run has reached its end, and if its figures do not count.</summary>
     public IReadOnlyList<RunFigure> Figures { get; private set; } = [];
+
+    /// <summary>Messages per operation by their <c>type</c>, the most frequent first; at most 21 entries.</summary>
+    public IReadOnlyList<RunFigure> MessagesByType =>
+    [
+        .. _sent.OrderByDescending(type => type.Value).ThenBy(type => type.Key, StringComparer.Ordinal)
+            .Select(type => new RunFigure(type.Key, (double)type.Value / Math.Max(1, _operations.Count))),
+    ];
+
+    /// <summary>How well the machine kept up with a run in real time; null in virtual time.</summary>
+    public RealTimeConditions? RealTime { get; set; }
 
     /// <summary>The requests that have reached a user node, in order.</summary>
     public IReadOnlyList<ClientOperation> Operations => _operations;
@@ -65,12 +80,23 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
     /// <summary>The simulated time that the run has reached.</summary>
     public Instant Now => _cluster.Now;
 
+    /// <summary>Whether the machine has disturbed the run so much that its verdict may be wrong.</summary>
+    public bool IsInDoubt => RealTime is { IsDisturbed: true } && (Failure?.DependsOnSpeed ?? HasGoalForTime);
+
+    private bool HasGoalForTime =>
+        Figures.Any(figure => figure.IsTime && Challenge.Goals.Any(goal => goal.Name == figure.Name));
+
+    /// <summary>Returns why the verdict is in doubt, as sentences; null if it is not.</summary>
+    public string? DescribeDisturbance() => !IsInDoubt ? null : FormattableString.Invariant(
+        $"The machine did not keep up: the clock of the run slipped by {RealTime?.Slip.TotalSeconds:0.0} s. ")
+        + "Try again when it has less to do, or in virtual time.";
+
     /// <summary>Plays on, and judges the run at its end.</summary>
     /// <param name="goesOn">Called before each event; the method returns when it returns false.</param>
     /// <returns>Whether the run is judged.</returns>
     public bool Continue(Func<bool> goesOn)
     {
-        while (!_isJudged && Failure is null && _stopped is null && _cluster.NextDue <= End)
+        while (!_isJudged && Failure is null && _stopped is null && !IsOver(_cluster.NextDue))
         {
             if (!goesOn())
             {
@@ -89,31 +115,18 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
         return true;
     }
 
-    // A node that has not answered init has read no request yet. It stops after 10 s.
-    private Instant End
-    {
-        get
-        {
-            if (_operations.Count == 0)
-            {
-                return _lastCommand + TimeSpan.FromSeconds(11);
-            }
-
-            return _open.Count == 0 ? _lastCommand : _lastCommand + Challenge.Workload.Timeout;
-        }
-    }
-
     /// <inheritdoc/>
     public UserNodeTurn Next(UserNodeTurn? previous, TurnInput input)
     {
         var turn = _code.Next(previous, input);
         _turns.Add(turn);
-        if (input.Line is { IsFromClient: true, Source: not UserNode.Starter and var client, Id: { } id } line
+        if (input.Line is { Command: > 0 and var command, Source: var client, Id: { } id } line
             && _open.TryAdd((client, id), _operations.Count))
         {
-            _operations.Add(new ClientOperation((int)id, input.Node, input.At, JsonElement.Parse(line.Body))
+            _operations.Add(new ClientOperation((int)command, input.Node, input.At, JsonElement.Parse(line.Body))
             {
-                IsFinal = Scenario.Commands[(int)id - 1].Command is SendRequest { IsFinal: true },
+                Client = client,
+                IsFinal = Scenario.Commands[(int)command - 1].Command is SendRequest { IsFinal: true },
             });
         }
 
@@ -139,6 +152,45 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
         }
     }
 
+    /// <inheritdoc/>
+    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
+    {
+        var type = (message.Body as UserNodeMessage)?.Line.Type is [_, ..] name ? NodeLine.Shorten(name) : "(no type)";
+        if (_sent.Count >= MaxMessageTypes && !_sent.ContainsKey(type))
+        {
+            type = "(other types)";
+        }
+
+        _sent[type] = _sent.GetValueOrDefault(type) + 1;
+    }
+
+    /// <inheritdoc/>
+    public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message)
+    {
+    }
+
+    /// <inheritdoc/>
+    public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
+    {
+    }
+
+    // Returns whether the run ends before an event at a time.
+    private bool IsOver(Instant next)
+    {
+        if (next <= _lastCommand)
+        {
+            return false;
+        }
+
+        // A node that has not answered init has read no request yet. It stops after 10 s.
+        if (_operations.Count == 0)
+        {
+            return next > _lastCommand + TimeSpan.FromSeconds(11);
+        }
+
+        return _open.Values.All(place => next > _operations[place].Start + _setup.ClientTimeout + Microsecond);
+    }
+
     private void Take(TurnInput input, NodeLine line)
     {
         if (line.InReplyTo is not { } id)
@@ -147,7 +199,7 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
                 + "to a client. A reply needs the msg_id of its request as in_reply_to.");
         }
         else if (_open.Remove((line.Destination, id), out var place)
-            && input.At - _operations[place].Start <= Challenge.Workload.Timeout)
+            && input.At - _operations[place].Start <= _setup.ClientTimeout)
         {
             var body = JsonElement.Parse(line.Body);
             var done = _operations[place] with
@@ -181,24 +233,46 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
     private RunFailure? Judge()
     {
         var workload = Challenge.Workload;
-        var mustSucceed = Challenge.Faults == ChallengeFaults.None || workload.IsAlwaysAvailable;
-        var refused = _operations.Find(one => !one.IsOk && (mustSucceed || one.IsFinal));
-
-        // The figures of a run that was shrunk mean nothing.
-        Figures = 2 * _operations.Count < Challenge.Rate * Challenge.Duration.TotalSeconds ? [] :
-        [
-            new RunFigure(RunFigure.Messages, (double)_cluster.Counters.Sent / _operations.Count),
-            .. workload.Measure(_operations, Scenario),
-        ];
-        if (refused is null)
+        if (_setup.IsMeasured && _operations.Count > 0)
         {
-            return workload.Check(_operations, Scenario) ?? FindUntested() ?? FindMissedGoal();
+            var messages = new RunFigure(RunFigure.Messages, (double)_cluster.Counters.Sent / _operations.Count);
+            Figures = [messages, .. workload.Measure(_operations, Scenario)];
         }
 
-        return new RunFailure(FailureKind.NotAnswered, $"{refused} {refused.Outcome}.", refused)
+        return FindRefused() ?? workload.Check(_operations, Scenario) ?? FindUntested() ?? FindUnavailable()
+            ?? FindMissedGoal();
+    }
+
+    private RunFailure? FindRefused()
+    {
+        var mustSucceed = _setup.Availability.Value >= 1;
+        if (_operations.Find(one => !one.IsOk && (mustSucceed || one.IsFinal)) is { } refused)
         {
-            Maelstrom = workload.IsAlwaysAvailable ? null : "Maelstrom lets single requests fail.",
-        };
+            return new RunFailure(FailureKind.NotAnswered, $"{refused} {refused.Outcome}.", refused)
+            {
+                Maelstrom = "Without --availability total, Maelstrom lets single requests fail.",
+            };
+        }
+
+        var sent = _operations.Where(one => one.IsFinal).Select(one => one.Number).ToHashSet();
+        foreach (var (place, timed) in Scenario.Commands.Index())
+        {
+            if (timed.Command is SendRequest { IsFinal: true } unsent && !sent.Contains(place + 1))
+            {
+                return new RunFailure(FailureKind.NotAnswered, $"{unsent.Node} did not get its final request at "
+                    + $"{timed.At}, because its clients still waited for earlier replies.");
+            }
+        }
+
+        return null;
+    }
+
+    private RunFailure? FindUnavailable()
+    {
+        var share = (double)_operations.Count(one => one.IsOk) / _operations.Count;
+        return share >= _setup.Availability.Value ? null : new RunFailure(FailureKind.MissedGoal,
+            FormattableString.Invariant($"No reply is wrong, but only {100 * share:0.#} % of the requests succeeded. ")
+            + $"The goal is {_setup.Availability}.");
     }
 
     private RunFailure? FindUntested()
@@ -224,5 +298,17 @@ public sealed class ChallengeRun : IUserCode, IClusterObserver
             $"All replies are right. {goal.Name}: {figure.Value:0.#}, and the goal is less than {goal.Below}."))
         {
             Maelstrom = "Maelstrom prints its figures, and does not judge them.",
+            Figure = figure,
         }).FirstOrDefault();
+}
+
+/// <summary>How well the machine kept up with a run in real time.</summary>
+/// <param name="Slip">Time for which the clock of the run stood still, because the checker had fallen behind.</param>
+/// <param name="WasCrowded">Whether the processors were fully used while other runs were played beside it.</param>
+public sealed record RealTimeConditions(TimeSpan Slip, bool WasCrowded)
+{
+    private static readonly TimeSpan MaxSlip = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Whether a late or missing reply, or a latency, may be the fault of the machine.</summary>
+    public bool IsDisturbed => WasCrowded || Slip > MaxSlip;
 }

@@ -6,7 +6,7 @@ using GossipLab.Simulation.UserNodes;
 namespace GossipLab.Analysis.Challenges;
 
 /// <summary>One request of a client that has reached a user node, and its reply.</summary>
-/// <param name="Number">The place of its command in the run, from 1. It is also its <c>msg_id</c>.</param>
+/// <param name="Number">The place of its command in the run, from 1.</param>
 /// <param name="Node">The node that received the request.</param>
 /// <param name="Start">Time at which the node read it.</param>
 /// <param name="Request">The body of the request.</param>
@@ -14,6 +14,9 @@ public sealed record ClientOperation(int Number, NodeId Node, Instant Start, Jso
 {
     /// <summary>The type of the request, such as <c>read</c>.</summary>
     public string Type { get; } = Request.Field("type").AsText() ?? "";
+
+    /// <summary>The name of the client that sent it. Default empty.</summary>
+    public string Client { get; init; } = "";
 
     /// <summary>Whether it is one of the last reads, after all faults have ended.</summary>
     public bool IsFinal { get; init; }

@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Challenges.Workloads;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Observers;
@@ -9,8 +10,7 @@ namespace GossipLab.Analysis.Challenges;
 /// <summary>Finds the cause of a failure in its messages, and tests it by a run without the fault.</summary>
 /// <param name="failed">The run that failed.</param>
 /// <param name="failure">What is wrong in it.</param>
-/// <param name="start">Creates another run of the node; null if it is not repeatable.</param>
-internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, Func<Scenario, ChallengeRun>? start)
+internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
 {
     private const int MaxTestedFaults = 3;
     private const int MaxEvents = 100_000;
@@ -18,56 +18,102 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, 
 
     private readonly List<string> _sentences = [];
     private Instant? _turningPoint;
+    private MessageSequence? _sequence;
 
     /// <summary>The answer so far.</summary>
     public FailureExplanation Result => new(
-        failure.Missing is var (value, node) ? $"Why does {node} not have {value}?" : "Which faults does it take?",
+        failure.Missing is var (value, node) ? $"Why does {node} not have {value}?" : "How does it happen?",
         _sentences,
-        new Instant(Math.Max(0, ((_turningPoint ?? failure.Crash?.At ?? FirstCause) - Microsecond).Microseconds)));
+        new Instant(Math.Max(0, ((_turningPoint ?? failure.Crash?.At ?? FirstCause) - Microsecond).Microseconds)))
+    {
+        Sequence = _sequence,
+    };
 
     private Instant FirstCause => failure.Kind is FailureKind.FalseDeath ? failure.Operations[0].Start
         : failed.Scenario.Commands.FirstOrDefault(timed =>
             FailureShrinker.IsRequest(timed) || timed.Command is KillNode)
             ?.At ?? Instant.Zero;
 
-    /// <summary>Returns the runs to play, each of which must be judged before the next one is taken.</summary>
-    public IEnumerable<ChallengeRun> Explain()
+    /// <summary>Repeats the record of the run, and reads the cause from its messages.</summary>
+    public void ReadMessages()
     {
         var scenario = failed.Scenario;
-        var faults = InjectedFault.Of(scenario.Commands);
-        if (failure.Missing is var (value, node))
+        var followed = failure.Missing?.Value > Workload.FirstValue ? failure.Missing?.Value : null;
+        var all = new Trace(MaxEvents, new TraceFilter { KeepsReport = static _ => false });
+        var ofValue = new Trace(MaxEvents, new TraceFilter
         {
-            var trace = new Trace(MaxEvents, new TraceFilter
-            {
-                KeepsReport = static _ => false,
-                KeepsMessage = (_, message) => message.Body is UserNodeMessage sent && sent.Line.Contains(value),
-            });
-            yield return new ChallengeRun(failed.Challenge, scenario, RecordedCode.Of(failed.Turns), trace);
-            Follow([.. trace.Entries], value, node);
+            KeepsReport = static _ => false,
+            KeepsMessage = (_, message) =>
+                followed is { } value && message.Body is UserNodeMessage sent && sent.Line.Contains(value),
+        });
+        new ChallengeRun(failed.Challenge, scenario, RecordedCode.Of(failed.Turns), all, ofValue)
+            .Continue(static () => true);
+        if (followed is not null && failure.Missing is var (lost, node))
+        {
+            Follow([.. ofValue.Entries], lost, node);
         }
 
-        if (faults.Count == 0 && failure.Crash is null && failed.Challenge.Faults != ChallengeFaults.None)
+        if (all.DroppedCount == 0)
+        {
+            _sequence = new SequenceBuilder(failed, failure, followed).Build(all.Entries);
+            NameOldRead(all.Entries);
+        }
+
+        var hasFault = InjectedFault.Of(scenario.Commands).Count > 0 || RunSettingsText.FaultsOf(scenario).Any();
+        if (!hasFault && failure.Crash is null && failed.Challenge.Faults != ChallengeFaults.None)
         {
             _sentences.Add("This happens without any fault.");
         }
+    }
 
-        if (start is null || failure.Kind == FailureKind.MissedCrash)
+    /// <summary>Returns runs that each lack one possible cause. Their results become sentences.</summary>
+    public RunBatch TestCauses(BatchMaker batchOf)
+    {
+        var scenario = failed.Scenario;
+        var faults = failure.Kind == FailureKind.MissedCrash ? [] : InjectedFault.Of(scenario.Commands);
+        var trials = faults.Take(MaxTestedFaults).Select(fault => (
+            Change: $"without the {fault.Noun} at {fault.At}",
+            Run: scenario with { Commands = [.. scenario.Commands.Except(fault.Commands)] })).ToList();
+        if (failure.Missing is var (value, _) && failed.Challenge.Workload.MakeTraceable(scenario) is { } larger)
         {
-            yield break;
+            trials.Add(($"with a larger number in place of {value}", larger));
         }
 
-        foreach (var fault in faults.Take(MaxTestedFaults))
+        var changes = new Queue<string>(trials.Select(trial => trial.Change));
+        return batchOf(trials.Select(trial => trial.Run), run =>
         {
-            var run = start(scenario with { Commands = [.. scenario.Commands.Except(fault.Commands)] });
-            yield return run;
-            var without = $"Checked: in the same run without the {fault.Noun} at {fault.At}";
-            _sentences.Add(run.Failure switch
+            var change = changes.Dequeue();
+            if (!run.IsInDoubt && run.Failure?.Kind is not (FailureKind.Undecided or FailureKind.NothingTested))
             {
-                { } same when same.Kind == failure.Kind => $"{without}, it still fails.",
-                { CanShrink: true } other => $"{without}, something else goes wrong. {other.Text}",
-                _ when failure.Missing is null => $"{without}, all replies are right.",
-                _ => $"{without}, every node gets the value.",
-            });
+                _sentences.Add($"Checked: in the same run {change}, {Outcome(run)}");
+            }
+
+            return true;
+        });
+    }
+
+    private string Outcome(ChallengeRun run) => run.Failure switch
+    {
+        { } same when same.Kind == failure.Kind => "it still fails.",
+        { CanShrink: true } other => $"something else goes wrong. {other.Text}",
+        _ when failure.Missing is null => "all replies are right.",
+        _ => "every node gets the value.",
+    };
+
+    // Only an old answer that a node got while it worked on a request that shows the failure.
+    private void NameOldRead(IEnumerable<TraceEntry> events)
+    {
+        var old = events.LastOrDefault(entry =>
+            entry is { Kind: TraceKind.Arrived, Message.Body: UserNodeMessage { NewestAnswer: not null } }
+            && failure.Operations.Any(
+                one => one.Node == entry.Flight.To && one.Start <= entry.Stamp.At && entry.Stamp.At <= one.End));
+        if (old?.Message.Body is UserNodeMessage { NewestAnswer: { } newest, Line.Source: "seq-kv" } answer)
+        {
+            _sentences.Add($"At {old.Flight.SentAt}, {answer.Line.Source} answered {old.Flight.To} from an old state "
+                + $"with {MessageStep.Summarize(answer.Line.Body)}. The newest state gives "
+                + $"{MessageStep.Summarize(newest)}.");
+            _sentences.Add($"{answer.Line.Source} may do that with every request that changes nothing, also with a cas "
+                + "to the same value. Only a write that changes something shows a node the newest state.");
         }
     }
 
@@ -129,4 +175,8 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure, 
 /// <param name="Question">The question that is answered.</param>
 /// <param name="Answer">The answer, in sentences; may be empty.</param>
 /// <param name="PauseAt">The last moment before the run goes wrong.</param>
-public sealed record FailureExplanation(string Question, IReadOnlyList<string> Answer, Instant PauseAt);
+public sealed record FailureExplanation(string Question, IReadOnlyList<string> Answer, Instant PauseAt)
+{
+    /// <summary>The few messages that lead to the failure; null if the run is too large for that.</summary>
+    public MessageSequence? Sequence { get; init; }
+}

@@ -1,5 +1,7 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
@@ -8,12 +10,18 @@ namespace GossipLab.Analysis.Challenges;
 /// (Zeller and Hildebrandt 2002). The result is small, but not always the smallest.
 /// </summary>
 /// <param name="failed">The run that failed.</param>
-/// <param name="start">Creates a run. The caller of <see cref="Shrink"/> plays it.</param>
-internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, ChallengeRun> start)
+/// <param name="batchOf">Creates runs. The caller of <see cref="Shrink"/> plays them.</param>
+internal sealed class FailureShrinker(ChallengeRun failed, BatchMaker batchOf)
 {
     // Limits of the effort. They count runs and turns instead of time, so the result is always the same.
-    private const int MaxRuns = 400;
+    private const int MaxRuns = 600;
     private const int MaxTurns = 400_000;
+
+    // In real time, a round takes as long as one run.
+    private const int MaxRounds = 6;
+    private const int CandidatesPerStep = 6;
+    private const int CandidatesPerRound = 20;
+
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(100);
 
     private int _runs;
@@ -28,52 +36,172 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
 
     private IReadOnlyList<InjectedFault> Faults => InjectedFault.Of(Commands);
 
+    private IReadOnlyList<ClientOperation> Evidence => Best.Failure?.Operations ?? [];
+
+    // Lazy: each candidate is made from the best run of its moment.
+    private Func<IEnumerable<Scenario>>[] Steps =>
+    [
+        Focus,
+        () => KeepEvidence().Select(With),
+        () => DropOthers().Select(With),
+        () => [With(Commands.Except(Faults.SelectMany(fault => fault.Commands)))],
+        () => Remove(() => [.. Requests.Select(request => new[] { request })], keep: 1).Select(With),
+        () => Remove(() => [.. Faults.Select(fault => fault.Commands)], keep: 0).Select(With),
+        () => Remove(() => [.. Faults.Where(fault => fault.Starts.Count > 1)
+            .SelectMany(fault => fault.Starts, (_, cut) => new[] { cut })], keep: 1).Select(With),
+        Simplify,
+        () => JoinFaults().Select(With),
+        () => ShortenFaults().Select(With),
+        () => NarrowPartitions().Select(With),
+        () => [With(EndEarlier(Commands))],
+        () => [With(StartEarlier([.. Commands]))],
+    ];
+
     /// <summary>Returns whether a command is a request other than a final read.</summary>
     public static bool IsRequest(TimedCommand timed) => timed.Command is SendRequest { IsFinal: false } or SetValue;
 
-    /// <summary>Returns the runs to play, each of which must be judged before the next one is taken.</summary>
-    public IEnumerable<ChallengeRun> Shrink()
+    /// <summary>Returns the runs to play. Each batch must have ended before the next one is taken.</summary>
+    public IEnumerable<RunBatch> Shrink() => Best.RealTime is null ? ShrinkOneByOne() : ShrinkInRounds();
+
+    private static List<TimedCommand> EndEarlier(IReadOnlyList<TimedCommand> commands)
+    {
+        var finals = commands.Where(timed => timed.Command is SendRequest { IsFinal: true }).ToHashSet();
+        var last = commands.Except(finals).Select(timed => timed.At).DefaultIfEmpty(Instant.Zero).Max();
+        var gain = finals.Count == 0 ? TimeSpan.Zero : finals.Min(timed => timed.At) - (last + Challenge.QuietTime);
+        var moved = gain > Margin ? finals : [];
+        return [.. commands.Select(one => moved.Contains(one) ? one with { At = one.At - gain } : one)];
+    }
+
+    private static List<TimedCommand> StartEarlier(List<TimedCommand> commands)
+    {
+        var start = Challenge.Begin + Margin;
+        var gain = commands.Find(IsRequest)?.At - start ?? TimeSpan.Zero;
+        return gain <= Margin ? commands : commands.ConvertAll(
+            timed => timed with { At = timed.At - gain > Challenge.Begin ? timed.At - gain : Challenge.Begin });
+    }
+
+    private IEnumerable<RunBatch> ShrinkOneByOne()
     {
         for (var before = int.MaxValue; Commands.Count < before;)
         {
             before = Commands.Count;
-            foreach (var commands in Candidates().TakeWhile(_ => _runs < MaxRuns && _turns < MaxTurns))
+            var candidates = Steps.SelectMany(step => step()).Where(IsNew);
+            foreach (var candidate in candidates.TakeWhile(_ => _runs < MaxRuns && _turns < MaxTurns))
             {
-                var run = start(Best.Scenario with { Commands = [.. commands.OrderBy(timed => timed.At)] });
-                yield return run;
-                _runs++;
-                _turns += run.Turns.Count;
-                if (run.Failure?.Kind == Best.Failure?.Kind
-                    && run.Failure?.Crash?.Error.Line == Best.Failure?.Crash?.Error.Line)
-                {
-                    Best = run;
-                }
+                yield return batchOf([candidate], Take);
+            }
+        }
+
+        // Also after the limits, because the explanation needs it.
+        if (Best.Challenge.Workload.MakeTraceable(Best.Scenario) is { } traceable)
+        {
+            yield return batchOf([traceable], Take);
+        }
+    }
+
+    // The candidates of a round are played side by side, and the first one that fails is kept.
+    private IEnumerable<RunBatch> ShrinkInRounds()
+    {
+        ChallengeRun? before = null;
+        for (var round = 0; round < MaxRounds && Best != before; round++)
+        {
+            before = Best;
+            var candidates = Steps.SelectMany(step => step().Where(IsNew).Take(CandidatesPerStep))
+                .Take(CandidatesPerRound).ToList();
+            var traceable = candidates.Take(CandidatesPerStep).Select(Best.Challenge.Workload.MakeTraceable);
+            yield return batchOf([.. traceable.OfType<Scenario>(), .. candidates], Take);
+            if (RunExtent.Of(Best.Scenario) is { Requests: <= 2, Faults: <= 1 })
+            {
+                yield break;
             }
         }
     }
 
-    // Lazy: each list is made from the best run of its moment.
-    private IEnumerable<IEnumerable<TimedCommand>> Candidates() => new Func<IEnumerable<IEnumerable<TimedCommand>>>[]
+    // Returns whether the run is of no use.
+    private bool Take(ChallengeRun run)
     {
-        KeepEvidence,
-        () => Remove(() => [.. Requests.Select(request => new[] { request })], keep: 1),
-        () => Remove(() => [.. Faults.Select(fault => fault.Commands)], keep: 0),
-        () => Remove(() => [.. Faults.Where(fault => fault.Starts.Count > 1)
-            .SelectMany(fault => fault.Starts, (_, cut) => new[] { cut })], keep: 1),
-        JoinFaults,
-        ShortenFaults,
-        NarrowPartitions,
-        EndEarlier,
-    }.SelectMany(step => step());
+        _runs++;
+        _turns += run.Turns.Count;
+        var isSame = !run.IsInDoubt && run.Failure?.Kind == Best.Failure?.Kind
+            && run.Failure?.Crash?.Error.Line == Best.Failure?.Crash?.Error.Line;
+        if (isSame)
+        {
+            Best = run;
+        }
+
+        return !isSame;
+    }
+
+    private bool IsNew(Scenario candidate) => !candidate.Commands.SequenceEqual(Commands)
+        || candidate.Network != Best.Scenario.Network || candidate.UserCode != Best.Scenario.UserCode;
+
+    private Scenario With(IEnumerable<TimedCommand> commands) =>
+        With(Best.Scenario with { Commands = [.. commands.OrderBy(timed => timed.At)] }, setup => setup);
+
+    // The figures of a changed run mean nothing.
+    private static Scenario With(Scenario scenario, Func<UserNodeOptions, UserNodeOptions> change) =>
+        scenario.UserCode is { } setup
+            ? UserNodeProtocol.Attach(scenario, change(setup) with { IsMeasured = false }) : scenario;
+
+    // Often the requests that show the failure are enough, with no fault or with those of their time.
+    private IEnumerable<Scenario> Focus()
+    {
+        if (KeepEvidence().FirstOrDefault()?.ToList() is not { } kept)
+        {
+            yield break;
+        }
+
+        var requests = kept.FindAll(IsRequest);
+        var faults = InjectedFault.Of(kept);
+        var far = faults.Where(fault => fault.At > requests[^1].At + Margin || fault.End?.At < requests[0].At);
+        foreach (var removed in faults.Count == 0 ? [faults] : new[] { faults, far })
+        {
+            var rest = kept.Except(removed.SelectMany(fault => fault.Commands)).ToList();
+            yield return With(EndEarlier(StartEarlier(rest)));
+        }
+    }
 
     private IEnumerable<IEnumerable<TimedCommand>> KeepEvidence()
     {
-        var named = Best.Failure?.Operations.Select(one => Commands[one.Number - 1]).Where(IsRequest).ToList() ?? [];
+        var named = Evidence.Select(one => Commands[one.Number - 1]).Where(IsRequest).ToList();
         var others = Requests.Except(named.Count > 0 ? named : Requests.Take(1)).ToList();
         if (others.Count > 0)
         {
             yield return Commands.Except(others);
         }
+    }
+
+    // Requests after the failure, and those at nodes that are not involved.
+    private IEnumerable<IEnumerable<TimedCommand>> DropOthers()
+    {
+        if (Evidence.Count == 0)
+        {
+            yield break;
+        }
+
+        var end = Evidence.Max(one => one.End == Instant.Max ? one.Start : one.End);
+        var nodes = Evidence.Select(one => one.Node).ToHashSet();
+        yield return Commands.Where(timed => !IsRequest(timed) || timed.At <= end);
+        yield return Commands.Where(
+            timed => timed.Command is not SendRequest { IsFinal: false } request || nodes.Contains(request.Node));
+    }
+
+    // The settings that remain are those that the failure needs.
+    private IEnumerable<Scenario> Simplify()
+    {
+        Func<NetworkOptions, NetworkOptions>[] changes =
+        [
+            network => network with { Duplicate = Ratio.Zero },
+            network => network with { Reorder = Ratio.Zero },
+            network => network with { Latency = Best.Challenge.Latency },
+        ];
+        foreach (var change in changes)
+        {
+            yield return With(Best.Scenario with { Network = change(Best.Scenario.Network) }, setup => setup);
+        }
+
+        yield return With(Best.Scenario, setup => setup with { MaxClockSkew = TimeSpan.Zero });
+        yield return With(Best.Scenario, setup => setup with { ClientsPerNode = Best.Challenge.ClientsPerNode });
     }
 
     private IEnumerable<IEnumerable<TimedCommand>> Remove(Func<List<IEnumerable<TimedCommand>>> parts, int keep)
@@ -152,16 +280,6 @@ internal sealed class FailureShrinker(ChallengeRun failed, Func<Scenario, Challe
                 var narrow = wide with { Command = partition with { Side = [node] } };
                 yield return Commands.Select(one => one == wide ? narrow : one);
             }
-        }
-    }
-
-    private IEnumerable<IEnumerable<TimedCommand>> EndEarlier()
-    {
-        var finals = Commands.Where(timed => timed.Command is SendRequest { IsFinal: true }).ToList();
-        var last = Commands.Except(finals).Select(timed => timed.At).DefaultIfEmpty(Instant.Zero).Max();
-        if (finals is [var first, ..] && first.At - (last + Challenge.QuietTime) is var gain && gain > Margin)
-        {
-            yield return Commands.Select(one => finals.Contains(one) ? one with { At = one.At - gain } : one);
         }
     }
 }

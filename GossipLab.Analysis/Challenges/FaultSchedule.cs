@@ -7,21 +7,27 @@ namespace GossipLab.Analysis.Challenges;
 /// <summary>Draws the faults of a run.</summary>
 internal static class FaultSchedule
 {
-    // Maelstrom's faults last up to the first time. Short ones begin and end more often, which finds other bugs.
-    private static readonly int[] MaxSeconds = [20, 5, 1];
     private static readonly TimeSpan MinLength = TimeSpan.FromMilliseconds(1);
 
     // A restarted node needs some time to catch up before the next one loses its memory.
     private static readonly TimeSpan Recovery = TimeSpan.FromSeconds(3);
 
+    // Shorter than the timeout of a client.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(2);
+
     public static List<TimedCommand> Draw(Challenge challenge, ref Rng rng)
     {
         var commands = new List<TimedCommand>();
         var end = Challenge.Begin + challenge.Duration;
-        var longest = TimeSpan.FromSeconds(MaxSeconds[rng.Below(MaxSeconds.Length)]);
+        var longest = challenge.MaxPartition;
+        if (challenge is { IsHard: true, Faults: ChallengeFaults.None or ChallengeFaults.Partitions } && rng.Below(2) == 0)
+        {
+            commands.AddRange(DrawPauses(challenge, ref rng));
+        }
+
         switch (challenge.Faults)
         {
-            case ChallengeFaults.Partitions:
+            case ChallengeFaults.Partitions when challenge.Nodes > 1:
                 for (var at = Challenge.Begin; at < end; at += Below(longest, ref rng))
                 {
                     var start = at;
@@ -52,6 +58,21 @@ internal static class FaultSchedule
         return commands;
     }
 
+    private static List<TimedCommand> DrawPauses(Challenge challenge, ref Rng rng)
+    {
+        var commands = new List<TimedCommand>();
+        var end = Challenge.Begin + challenge.Duration;
+        for (var at = Challenge.Begin + Below(MaxPause, ref rng); at < end; at += Below(MaxPause, ref rng))
+        {
+            var node = new NodeId(rng.Below(challenge.Nodes));
+            commands.Add(new TimedCommand(at, new PauseNode(node, null)));
+            at += Below(MaxPause, ref rng);
+            commands.Add(new TimedCommand(at < end ? at : end, new ResumeNode(node)));
+        }
+
+        return commands;
+    }
+
     private static TimeSpan Below(TimeSpan longest, ref Rng rng) =>
         MinLength + TimeSpan.FromMilliseconds(rng.Below((long)longest.TotalMilliseconds));
 
@@ -69,7 +90,13 @@ internal static class FaultSchedule
 
         var shape = rng.Below(count < 4 ? 2 : 3);
         var size = shape == 0 ? 1 : count / 2;
-        if (shape < 2 && !challenge.HasServices)
+        var bothWays = !challenge.IsHard || rng.Below(2) == 0;
+        if (!bothWays && rng.Below(2) == 0)
+        {
+            size = count - size; // The larger side is not heard.
+        }
+
+        if (shape < 2 && bothWays && !challenge.HasServices)
         {
             return [new CreatePartition("split", [.. order[..size].Order()])];
         }
@@ -81,7 +108,7 @@ internal static class FaultSchedule
                from second in Enumerable.Range(first + 1, count - first - 1)
                where shape < 2 ? first < size && second >= size
                    : Math.Min(second - first, count - second + first) > (count + 2) / 4
-               select new CutLink(order[first], order[second], BothWays: true),
+               select new CutLink(order[first], order[second], bothWays),
         ];
     }
 }

@@ -24,6 +24,7 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
         CreatePartition => "partition",
         CutLink => Starts.Count == 1 ? "cut link" : "partition",
         KillNode => "crash",
+        PauseNode => "pause",
         SetNetwork => "message loss",
         DropMessage => "drop",
         _ => "fault",
@@ -60,13 +61,14 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
     {
         var time = End is null ? $"from {At} on" : $"from {At} to {End.At}";
         var links = string.Join(", ", Starts.Select(timed => timed.Command).OfType<CutLink>()
-            .Select(cut => $"{cut.From}–{cut.To}"));
+            .Select(cut => $"{cut.From}{(cut.BothWays ? '–' : '→')}{cut.To}"));
         return Starts[0].Command switch
         {
             CreatePartition partition => $"A partition cuts off {string.Join(" and ", partition.Side)} {time}.",
             CutLink => Starts.Count == 1 ? $"The link {links} is cut {time}." : $"The links {links} are cut {time}.",
             KillNode kill => $"{kill.Node} is killed at {At}"
                 + (End is null ? "." : $", and restarts with empty memory at {End.At}."),
+            PauseNode { Duration: null } pause => $"{pause.Node} is paused {time}.",
             SetNetwork { Loss: { } loss } => $"The network loses {loss} of all messages {time}.",
             var other => $"At {At}: {CommandText.Of(other)}.",
         };

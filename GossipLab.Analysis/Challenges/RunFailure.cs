@@ -16,6 +16,9 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
     /// <summary>The value that a node lacks at the end; null for other kinds.</summary>
     public (long Value, NodeId Node)? Missing { get; init; }
 
+    /// <summary>The figure that has missed its goal; null for other failures.</summary>
+    public RunFigure? Figure { get; init; }
+
     /// <summary>Why Maelstrom could pass this run, as sentences; null if it would fail it too.</summary>
     public string? Maelstrom { get; init; }
 
@@ -40,6 +43,16 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
 
     /// <summary>Whether a smaller run can show the same. Figures and missing evidence need the whole run.</summary>
     public bool CanShrink => Kind is not (FailureKind.NothingTested or FailureKind.MissedGoal or FailureKind.Undecided);
+
+    /// <summary>Whether a right node can fail in this way if the machine is too slow for it.</summary>
+    public bool DependsOnSpeed => Kind switch
+    {
+        FailureKind.UserCodeError => Crash?.Error.IsTimeout is true,
+        FailureKind.NotAnswered or FailureKind.NothingTested or FailureKind.LostValue or FailureKind.TooLow => true,
+        FailureKind.Disagreement or FailureKind.FalseDeath or FailureKind.MissedCrash => true,
+        FailureKind.MissedGoal => Figure?.IsTime ?? true,
+        _ => false,
+    };
 }
 
 /// <summary>The kinds of failure of a run.</summary>

@@ -48,9 +48,9 @@ public static class ChallengeBenchmark
             }
 
             var (report, seconds) = Measure(challenge, ExampleNodes.SolutionOf(challenge.Name), seeds);
-            holds &= report.IsPassed && report.Difference is null;
+            holds &= report.IsPassed;
             Console.WriteLine(Invariant($"{challenge.Name}, solution: {report.PassedSeeds} of {seeds} seeds passed; ")
-                + Invariant($"{seconds / (report.PassedSeeds + 1):0.00} s of CPU time per run {report.Failure?.Text}"));
+                + Invariant($"{seconds / seeds:0.00} s of CPU time per seed {report.Failure?.Text}"));
         }
 
         return holds;

@@ -1,19 +1,16 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using System.Diagnostics;
 using GossipLab.Analysis.Challenges;
 using GossipLab.Simulation.Scenarios;
-using GossipLab.Simulation.UserNodes;
 using GossipLab.UserNodes;
 
 namespace GossipLab.Cli.Challenges;
 
-/// <summary>Judges a node that a user wrote.</summary>
+/// <summary>Judges a node that a user wrote, or all nodes of a course.</summary>
 internal sealed class ChallengeCommand
 {
-    private const int MaxSeeds = 100_000;
-    private static readonly string Names = string.Join(", ", ChallengeCatalog.All.Select(one => one.Name));
-    private static readonly TimeSpan ProgressEvery = TimeSpan.FromSeconds(5);
+    private static readonly string Names = string.Join(", ", ChallengeCatalog.All.Select(
+        one => one.Number is { } number && number != one.Name ? $"{one.Name} ({number})" : one.Name));
 
     private readonly Argument<string> _name = new("challenge") { Description = $"One of {Names}" };
 
@@ -22,31 +19,39 @@ internal sealed class ChallengeCommand
         Description = "A .js or .wasm file, or -- and any command. Without it, the task is printed",
     };
 
-    private readonly Option<ulong?> _seed =
-        CommandOptions.WholeNumber("--seed", "The first seed. Default: 1", 0UL, (ulong)long.MaxValue);
-
-    private readonly Option<int?> _seeds = CommandOptions.WholeNumber("--seeds",
-        "Number of seeds. Default: 2 to 30 by challenge; 1 with --seed and in real time", 1, MaxSeeds);
-
-    private readonly Option<bool> _json = new("--json") { Description = "Prints the verdict as JSON" };
-
     private readonly Option<string?> _out = CommandOptions.OutputFile(
         "--out", "The file for a failure, which the dashboard opens. Default: CHALLENGE-failure.gossiplab.json");
 
     private readonly Option<string?> _replay =
         new("--replay") { Description = "Runs the failure of such a file again, in place of seeds", HelpName = "FILE" };
 
+    private readonly Option<string?> _store = new("--store")
+    {
+        Description = "Leaves the history, the messages and the logs of a run in a new folder within this one",
+        HelpName = "FOLDER",
+    };
+
     private readonly Option<NeighborShape?> _topology =
         new("--topology") { Description = "The neighbors that broadcast nodes are told. Default: grid" };
-
-    private readonly Option<bool> _realTime =
-        new("--real-time") { Description = "Runs also Node.js and Python in real time, without a shim" };
 
     private readonly Option<string?> _starter = new Option<string?>("--starter")
     {
         Description = "Prints a node to begin with",
     }.AcceptOnlyFromAmong([.. ExampleNodes.Languages]);
 
+    private readonly Option<string?> _grade = new("--grade")
+    {
+        Description = "Judges each file or folder in this one as a submission, with secret seeds",
+        HelpName = "FOLDER",
+    };
+
+    private readonly Option<string?> _results =
+        new("--results") { Description = "The folder for the grades. Default: CHALLENGE-grades", HelpName = "FOLDER" };
+
+    private readonly Option<TimeSpan?> _limit =
+        CommandOptions.Duration("--limit", "Time for one submission. Default: 5m");
+
+    private readonly SearchOptions _search = new("Default: 4 to 30 by challenge");
     private readonly Terminal _terminal;
 
     private ChallengeCommand(Terminal terminal) => _terminal = terminal;
@@ -58,9 +63,15 @@ internal sealed class ChallengeCommand
         var command = new Command("challenge", "Judges a node that you wrote against Maelstrom's protocol. Exit code 0 "
             + "for a pass, 3 otherwise. Try: gossiplab challenge echo --starter js > node.js")
         {
-            self._name, self._code, self._seed, self._seeds, self._json, self._out, self._replay, self._topology,
-            self._realTime, self._starter,
+            self._name, self._code,
         };
+        self._search.AddTo(command);
+        Option[] options =
+        [
+            self._out, self._replay, self._store, self._topology, self._starter, self._grade, self._results,
+            self._limit,
+        ];
+        Array.ForEach(options, command.Add);
         command.SetAction((given, interrupt) => Task.FromResult(self.Run(given, interrupt)));
         return command;
     }
@@ -72,42 +83,84 @@ internal sealed class ChallengeCommand
             throw new FormatException($"--replay: {file}: {errors[0]}");
         }
 
-        if (scenario.UserCode?.Challenge == challenge.Name)
+        var name = scenario.UserCode?.Challenge;
+        if (name == challenge.Name)
         {
             return scenario;
         }
 
-        throw new FormatException($"--replay: {file}: is no run of the challenge {challenge.Name}");
+        var other = ChallengeCatalog.Find(name) is { } its ? $", but of {its.Name}" : "";
+        throw new FormatException($"--replay: {file}: is no run of the challenge {challenge.Name}{other}");
     }
 
-    // Without a script, the file has the record of the run, or as much of its beginning as fits.
-    private static (string Text, bool IsWhole) FileOf(ChallengeReport report, ChallengeRun run, string? script)
-    {
-        var setup = run.Scenario.UserCode! with { Script = script, Record = null }; // Such a run has user code.
-        var scenario = report.Failure is { CanShrink: true } ? report.ToScenario(script).Scenario : run.Scenario;
-        for (var turns = run.Turns.Count; ; turns /= 2)
-        {
-            var record = script is null ? RecordedCode.Write(run.Turns.Take(turns)) : null;
-            var text = ScenarioJson.Write(UserNodeProtocol.Attach(scenario, setup with { Record = record }));
-            if (script is not null || turns == 0 || (record is not null && text.Length < ScenarioJson.MaxBytes))
-            {
-                return (text, turns == run.Turns.Count);
-            }
-        }
-    }
+    private static string? FindGiven(ParseResult given, params Option[] options) =>
+        Array.Find(options, option => given.GetResult(option) is { Implicit: false })?.Name;
 
     private int Run(ParseResult given, CancellationToken interrupt)
     {
         var name = given.GetRequiredValue(_name);
-        var challenge = ChallengeCatalog.Find(name) ?? throw new FormatException($"{name}: must be one of {Names}");
-        challenge = challenge with { Topology = given.GetValue(_topology) ?? challenge.Topology };
+        var stated = ChallengeCatalog.Find(name) ?? throw new FormatException($"{name}: must be one of {Names}");
+        var challenge = _search.Apply(given, stated) with { Topology = given.GetValue(_topology) ?? stated.Topology };
         if (given.GetValue(_starter) is { } language)
         {
             _terminal.Out.Write(
-                ExampleNodes.FindStarterIn(language) ?? ExampleNodes.StarterOf(name, challenge.Continues));
+                ExampleNodes.FindStarterIn(language) ?? ExampleNodes.StarterOf(challenge.Name, challenge.Continues));
             return ExitCode.Done;
         }
 
+        if (given.GetValue(_grade) is { } submissions)
+        {
+            return Grade(given, challenge, submissions, interrupt);
+        }
+
+        return FindGiven(given, _results, _limit) is { } option
+            ? throw new FormatException($"{option}: needs --grade") : Judge(given, challenge, interrupt);
+    }
+
+    private int Grade(ParseResult given, Challenge challenge, string submissions, CancellationToken interrupt)
+    {
+        var unused = given.GetValue(_code)?.FirstOrDefault()
+            ?? FindGiven(given, _out, _replay, _store) ?? _search.FindOptionForOne(given);
+        if (unused is not null)
+        {
+            throw new FormatException($"{unused}: cannot be combined with --grade");
+        }
+
+        var grader = new CourseGrader(challenge, given.GetValue(_results) ?? $"{challenge.Name}-grades", _terminal)
+        {
+            Seeds = _search.Read(given).Seeds,
+            Limit = given.GetValue(_limit) ?? TimeSpan.FromMinutes(5),
+            ForcesRealTime = _search.ForcesRealTime(given),
+        };
+        return grader.Grade(submissions, interrupt);
+    }
+
+    private int Judge(ParseResult given, Challenge challenge, CancellationToken interrupt)
+    {
+        var replay = given.GetValue(_replay) is { } file ? ReadFailure(file, challenge) : null;
+        var store = given.GetValue(_store);
+        var options = _search.Read(given) with { Replay = replay, KeepsWholeRun = store is not null };
+        using var code = OpenCode(given, challenge);
+        var folder = store is null ? null : RunFolder.Create(store, challenge.Name, DateTimeOffset.Now);
+        try
+        {
+            var report = new CheckSession(_terminal.Notes, interrupt).Run(challenge, code, options);
+            var path = given.GetValue(_out) ?? (folder is null ? $"{challenge.Name}-failure.gossiplab.json" : null);
+            return _search.Print(given, _terminal, report, () =>
+            {
+                var output = new VerdictOutput(report, challenge.Name, code.Way);
+                output = folder?.Write(output, code.Script) ?? output;
+                return path is null ? output : output.SaveFailure(path, code.Script);
+            });
+        }
+        finally
+        {
+            folder?.RemoveIfEmpty();
+        }
+    }
+
+    private UserCodeSource OpenCode(ParseResult given, Challenge challenge)
+    {
         if (given.GetValue(_code) is not [_, ..] words)
         {
             _terminal.Notes.WriteLine(string.Join("\n\n", [challenge.Title, .. challenge.Task, ""]).TrimEnd());
@@ -123,60 +176,11 @@ internal sealed class ChallengeCommand
             throw new FormatException($"{unknown}: unknown option; a command must follow --");
         }
 
-        var replay = given.GetValue(_replay) is { } file ? ReadFailure(file, challenge) : null;
-        using var code = isCommand
-            ? new UserCodeSource(words, given.GetValue(_realTime))
-            : new UserCodeSource(words[0]);
-        var isExact = code.MaxDelay is null;
-        using var check = new ChallengeCheck(challenge, code.Open, new CheckOptions
+        if (!isCommand && _search.ForcesRealTime(given))
         {
-            FirstSeed = given.GetValue(_seed) ?? 1,
-            Seeds = given.GetValue(_seeds) ?? (given.GetValue(_seed) is null && isExact ? null : 1),
-            Replay = replay,
-            IsExact = isExact,
-        });
-        return Play(check, interrupt) ? Report(given, check.Report, code) : ExitCode.Interrupted;
-    }
-
-    private bool Play(ChallengeCheck check, CancellationToken interrupt)
-    {
-        for (var slice = Stopwatch.StartNew();
-            !check.Continue(() => !interrupt.IsCancellationRequested && slice.Elapsed < ProgressEvery); slice.Restart())
-        {
-            if (interrupt.IsCancellationRequested)
-            {
-                _terminal.Notes.WriteLine("interrupted");
-                return false;
-            }
-
-            var report = check.Report;
-            _terminal.Notes.WriteLine(report.Run is { } run
-                ? $"shrinking a failure: {RunExtent.Of(run.Scenario)}"
-                : $"running: {report.PassedSeeds} of {report.PlannedSeeds} seeds have passed");
+            throw new FormatException("--real-time: needs a command after --, such as: -- node node.js");
         }
 
-        return true;
-    }
-
-    private int Report(ParseResult given, ChallengeReport report, UserCodeSource code)
-    {
-        var output = new VerdictOutput(report, code.Way, code.MaxDelay);
-        if (report.Run is { } run)
-        {
-            var file = given.GetValue(_out) ?? $"{report.Challenge.Name}-failure.gossiplab.json";
-            var (text, isWhole) = FileOf(report, run, code.Script);
-            try
-            {
-                OutputFile.Write(file, text);
-                output = output with { File = file, IsFileWhole = isWhole };
-            }
-            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-            {
-                _terminal.Notes.WriteLine($"warning: the failure was not saved: {error.Message}");
-            }
-        }
-
-        _terminal.Out.WriteLine(given.GetValue(_json) ? output.ToJson() : output.ToText());
-        return output.Verdict == VerdictOutput.Passed ? ExitCode.Done : ExitCode.NotWhole;
+        return isCommand ? new UserCodeSource(words, _search.ForcesRealTime(given)) : new UserCodeSource(words[0]);
     }
 }

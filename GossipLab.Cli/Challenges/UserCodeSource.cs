@@ -1,3 +1,4 @@
+using GossipLab.Analysis.Challenges;
 using GossipLab.Simulation.UserNodes;
 using GossipLab.UserNodes;
 using GossipLab.UserNodes.Commands;
@@ -5,16 +6,15 @@ using GossipLab.UserNodes.Scripts;
 
 namespace GossipLab.Cli.Challenges;
 
-/// <summary>The code that the command line names, and the way in which it is run.</summary>
+/// <summary>The code that the command line names, and the ways in which it can run. Thread-safe.</summary>
 internal sealed class UserCodeSource : IDisposable
 {
     private const long MaxScriptBytes = 16 << 20;
     private const long MaxRunBytes = 4L << 30;
 
-    private readonly Func<INodeHost> _createHost;
+    private readonly Func<RunClock?, INodeHost> _createHost;
     private readonly ScriptHost? _script;
     private readonly WasmHost? _module;
-    private readonly UserCommand? _command;
 
     /// <summary>Prepares a file that GossipLab runs itself.</summary>
     /// <exception cref="FormatException">The file is missing or of another kind.</exception>
@@ -27,12 +27,12 @@ internal sealed class UserCodeSource : IDisposable
                 Script = source.Length <= UserNodeOptions.MaxScriptLength ? source : null;
                 var host = new ScriptHost(source, name => FindModule(file, name));
                 _script = host;
-                _createHost = () => host;
+                _createHost = _ => host;
                 Way = "JavaScript interpreter";
                 break;
             case ".wasm":
                 _module = File.Exists(file) ? new WasmHost(file) : throw new FormatException($"{file}: file not found");
-                _createHost = _module.CreateHost;
+                _createHost = _ => _module.CreateHost();
                 Way = "WebAssembly";
                 break;
             default:
@@ -42,11 +42,15 @@ internal sealed class UserCodeSource : IDisposable
     }
 
     /// <summary>Prepares a command.</summary>
-    public UserCodeSource(IReadOnlyList<string> words, bool forcesRealTime)
+    /// <param name="words">The executable and its arguments.</param>
+    /// <param name="forcesRealTime">Whether Node.js and Python also run in real time.</param>
+    /// <param name="folder">The working directory of the nodes; null for that of this process.</param>
+    public UserCodeSource(IReadOnlyList<string> words, bool forcesRealTime, string? folder = null)
     {
-        _command = new UserCommand(words, forcesRealTime);
-        _createHost = _command.CreateHost;
-        Way = _command.Shim ?? "process";
+        Command = new UserCommand(words) { Folder = folder };
+        _createHost = Command.CreateHost;
+        IsRealTime = forcesRealTime || Command.Shim is null;
+        Way = IsRealTime ? "process" : Command.Shim ?? "";
     }
 
     /// <summary>What runs the code, such as <c>WebAssembly</c>.</summary>
@@ -55,17 +59,30 @@ internal sealed class UserCodeSource : IDisposable
     /// <summary>The source if it is one file that the dashboard can run; otherwise null.</summary>
     public string? Script { get; private set; }
 
-    /// <summary>In real time, the most that the simulator was behind the clock; null in virtual time.</summary>
-    public TimeSpan? MaxDelay => _command is { Shim: null } ? _command.MaxDelay : null;
+    /// <summary>The command; null for a file that GossipLab runs itself.</summary>
+    public UserCommand? Command { get; }
+
+    /// <summary>Whether all runs are played in real time.</summary>
+    public bool IsRealTime { get; }
+
+    /// <summary>Adds to the options of a check what this code allows. Only a process reads the outside.</summary>
+    public CheckOptions Complete(CheckOptions options) => options with
+    {
+        IsRealTime = IsRealTime,
+        CanUseRealTime = Command is not null,
+        RepeatsRuns = Command is not null,
+    };
 
     /// <summary>Returns the code for one run.</summary>
-    public IUserCode Open() => new RememberedCode(_createHost(), MaxRunBytes);
+    /// <param name="clock">The clock of a run in real time; null for virtual time.</param>
+    [System.Diagnostics.CodeAnalysis.SuppressMessage("Reliability", "CA2000", Justification = "The result owns it.")]
+    public RememberedCode Open(RunClock? clock) => new(_createHost(clock), MaxRunBytes);
 
     public void Dispose()
     {
         _script?.Dispose();
         _module?.Dispose();
-        _command?.Dispose();
+        Command?.Dispose();
     }
 
     // Only scripts in the folder of the main script and below it.

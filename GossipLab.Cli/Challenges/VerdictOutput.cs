@@ -6,17 +6,13 @@ using static System.FormattableString;
 namespace GossipLab.Cli.Challenges;
 
 /// <summary>The verdict on a user node, as text and as JSON.</summary>
-/// <param name="Report">The check that has ended.</param>
+/// <param name="Report">The check.</param>
+/// <param name="Name">The challenge or workload, as the user knows it.</param>
 /// <param name="Way">What ran the node.</param>
-/// <param name="MaxDelay">In real time, the most that the simulator was behind the clock; null in virtual time.</param>
-internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpan? MaxDelay)
+internal sealed record VerdictOutput(ChallengeReport Report, string Name, string Way)
 {
-    public const string Passed = "passed";
-
-    // Beyond this, the machine was too busy for the latencies to say anything about the node.
-    private static readonly TimeSpan MaxTrustedDelay = TimeSpan.FromMilliseconds(50);
-
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    /// <summary>The format of all JSON about verdicts.</summary>
+    public static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
         WriteIndented = true,
         NewLine = "\n",
@@ -24,52 +20,76 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
     };
 
     /// <summary>The file of the failure; null if none was written.</summary>
-    public string? File { get; init; }
+    public string? File { get; private init; }
 
-    /// <summary>Whether that file has the whole run.</summary>
-    public bool IsFileWhole { get; init; }
+    /// <summary>Sentences about the files, and others that only the caller knows.</summary>
+    public IReadOnlyList<string> MoreNotes { get; init; } = [];
 
     /// <summary>"passed", "failed" or "unknown".</summary>
-    public string Verdict
-    {
-        get
-        {
-            if (Report.Failure?.Kind == FailureKind.Undecided || HasUnknownLatency)
-            {
-                return "unknown";
-            }
+    public string Verdict => JsonNamingPolicy.CamelCase.ConvertName(Report.Verdict.ToString());
 
-            return Report.IsPassed ? Passed : "failed";
+    /// <summary>The exit code of the command.</summary>
+    public int Code => Report.IsPassed ? ExitCode.Done : ExitCode.NotWhole;
+
+    /// <summary>Writes the run that fails, if there is one, and returns the output that says where it is.</summary>
+    /// <param name="path">The file.</param>
+    /// <param name="script">The source code if the dashboard can run it; otherwise null.</param>
+    /// <param name="shownAs">The name of the file in the text; default its path.</param>
+    public VerdictOutput SaveFailure(string path, string? script, string? shownAs = null)
+    {
+        if (Report.Run is null)
+        {
+            return this;
         }
+
+        if (FailureFile.Of(Report, script) is not { } file)
+        {
+            return WithNote("The run is too large for a file.");
+        }
+
+        try
+        {
+            OutputFile.Write(path, file.Text);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return WithNote($"The failure was not saved: {error.Message}");
+        }
+
+        var cut = file.IsWhole ? "" : " The run is too large, so the file has only its beginning.";
+        var note = $"To watch the run, open {shownAs ?? path} on the page /build of the dashboard.{cut}";
+        return WithNote(note) with { File = shownAs ?? path };
     }
 
-    private bool HasUnknownLatency =>
-        MaxDelay > MaxTrustedDelay && Report.Failure is null or { Kind: FailureKind.MissedGoal }
-        && Report.Figures.Any(figure => figure.IsTime && GoalOf(figure) is not null)
-        && Report.Figures.All(figure => figure.IsTime || !(figure.Value >= GoalOf(figure)));
+    /// <summary>Returns the output with one more sentence at its end.</summary>
+    public VerdictOutput WithNote(string note) => this with { MoreNotes = [.. MoreNotes, note] };
 
     public string ToJson() => JsonSerializer.Serialize(new
     {
-        challenge = Report.Challenge.Name,
+        challenge = Name,
         verdict = Verdict,
         way = Way,
-        virtualTime = MaxDelay is null,
-        maxDelayMs = MaxDelay?.TotalMilliseconds,
+        virtualTime = !Report.IsRealTime,
         seeds = new { planned = Report.PlannedSeeds, passed = Report.PassedSeeds },
         operations = Report.Operations,
         traceHash = Report.TraceHash,
         difference = Report.Difference,
+        doubt = Report.Doubt,
         figures = Report.Figures.Select(figure => new { figure.Name, figure.Value, below = GoalOf(figure) }),
+        messagesByType = Report.MessagesByType.Select(type => new { type = type.Name, perOperation = type.Value }),
         failure = Report is not { Run: { } run, Failure: { } failure } ? null : new
         {
             kind = NameOf(failure.Kind),
             text = failure.Text,
             line = failure.Crash?.Error.Line,
             seed = run.Scenario.Seed,
+            settings = Report.Settings,
             found = Report.Found,
             shrunk = RunExtent.Of(run.Scenario),
             steps = Report.Steps,
             explanation = Report.Explanation?.Answer ?? [],
+            messages = (Report.Explanation?.Sequence?.Steps ?? []).Select(
+                step => new { ms = step.At.Milliseconds, step.From, step.To, step.Text, step.Note }),
             file = File,
         },
         notes = Notes(),
@@ -77,20 +97,21 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
 
     public string ToText()
     {
+        var time = Report.IsRealTime ? "real" : "virtual";
         List<string> lines =
         [
-            Invariant($"{Report.Challenge.Name}: {Verdict} ({Report.PassedSeeds} of {Report.PlannedSeeds} seeds ")
-                + Invariant($"passed, {Report.Operations:N0} requests, {Way}, ")
-                + $"{(MaxDelay is null ? "virtual" : "real")} time)",
-            .. Report.Figures.Select(figure => Invariant($"  {figure.Name}: {figure.Value:0.#}")
-                + (GoalOf(figure) is { } goal ? Invariant($" (goal: less than {goal})") : "")),
+            Invariant($"{Name}: {Verdict} ({Report.PassedSeeds} of {Report.PlannedSeeds} seeds passed, ")
+                + Invariant($"{Report.Operations:N0} requests, {Way}, {time} time)"),
+            .. Report.Figures.SelectMany(LinesOf),
         ];
-        if (Report is { Run: { } run, Failure: { } failure } && !HasUnknownLatency)
+        if (Report.Doubt is { } doubt)
         {
-            var size = RunExtent.Of(run.Scenario);
-            lines.AddRange(["", $"{failure.Title}. {failure.Text}", "", Invariant($"Seed {run.Scenario.Seed}")
-                + (size == Report.Found ? $" has {size}." : $" was shrunk from {Report.Found} to {size}.")]);
-            lines.AddRange(Report.Steps.Select(step => $"  {step}"));
+            lines.AddRange(["", $"No verdict. {doubt}"]);
+        }
+
+        if (Report is { Run: { } run, Failure: { } failure })
+        {
+            lines.AddRange(LinesOf(run, failure));
         }
 
         if (Report.Explanation is { Answer.Count: > 0 } explanation)
@@ -98,29 +119,78 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Way, TimeSpa
             lines.AddRange(["", explanation.Question, .. explanation.Answer.Select(sentence => $"  {sentence}")]);
         }
 
-        return string.Join('\n', [.. lines, "", .. Notes(), $"Trace hash of the first seed: {Report.TraceHash}"]);
+        return string.Join('\n', [.. lines, "", .. Notes()]);
     }
-
-    private double? GoalOf(RunFigure figure) =>
-        Report.Challenge.Goals.FirstOrDefault(goal => goal.Name == figure.Name)?.Below;
-
-    private IEnumerable<string> Notes() => new[]
-    {
-        Report.PlannedSeeds > 1 && Report.Figures.Count > 0 ? "Each figure is the worst of all seeds." : null,
-        Report.Difference is null ? null : $"The node is not repeatable, so nothing is shrunk. {Report.Difference}",
-        MaxDelay is not { } delay ? null : "In real time, the same seed does not give the same run again, a failure "
-            + "cannot be shrunk, and figures depend on the machine. One seed can miss a bug; use --seeds. The "
-            + Invariant($"simulator was at most {delay.TotalMilliseconds:0} ms behind the clock."),
-        HasUnknownLatency ? "All replies are right, but that delay is too large for a verdict on latency." : null,
-        Report.Failure is null ? Report.Challenge.Maelstrom : Report.Failure.Maelstrom,
-        File is null ? null : DescribeFile(),
-    }.OfType<string>();
 
     // Scripts of users read these names, so they do not follow renames.
     private static string NameOf(FailureKind kind) => kind == FailureKind.UserCodeError
         ? "program-error"
         : JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
 
-    private string DescribeFile() => $"To watch the failure, open {File} on the page /build of the dashboard."
-        + (IsFileWhole ? "" : " The run is too large, so the file has only its beginning.");
+    private IEnumerable<string> LinesOf(RunFigure figure)
+    {
+        var goal = GoalOf(figure) is { } below ? Invariant($" (goal: less than {below})") : "";
+        yield return Invariant($"  {figure.Name}: {figure.Value:0.#}{goal}");
+        foreach (var type in figure.Name == RunFigure.Messages ? Report.MessagesByType : [])
+        {
+            yield return Invariant($"    {type.Name}: {type.Value:0.##}");
+        }
+    }
+
+    private IEnumerable<string> LinesOf(ChallengeRun run, RunFailure failure)
+    {
+        var size = RunExtent.Of(run.Scenario);
+        var extent = size == Report.Found ? $"has {size}" : $"was shrunk from {Report.Found} to {size}";
+        var title = Report.Doubt is null ? failure.Title : $"What was seen: {failure.Title}";
+        string[] head = ["", $"{title}. {failure.Text}", "", Invariant($"Seed {run.Scenario.Seed} {extent}.")];
+        return Report.Explanation?.Sequence is { } sequence
+            ? [.. head, Report.Settings ?? "", "", .. SequenceText.Draw(sequence)]
+            : [.. head, Report.Settings ?? "", .. Report.Steps.Select(step => $"  {step}")];
+    }
+
+    private double? GoalOf(RunFigure figure) =>
+        Report.Challenge.Goals.FirstOrDefault(goal => goal.Name == figure.Name)?.Below;
+
+    private IEnumerable<string> Notes()
+    {
+        if (Report.PlannedSeeds > 1 && Report.Figures.Count > 0)
+        {
+            yield return "Each figure is the worst of the seeds that have the stated settings.";
+        }
+
+        if (Report is { IsPassed: true, UntestedSeeds: > 0 and var untested })
+        {
+            yield return Invariant($"In {untested} of the seeds, no request of some type succeeded.");
+        }
+
+        if (Report.Difference is { } difference)
+        {
+            yield return $"The node reads something that virtual time does not control. {difference}";
+        }
+
+        if (Report.IsRealTime)
+        {
+            yield return "In real time, a seed gives the same requests and faults again, but not the same timing.";
+        }
+
+        if (Way == "WebAssembly")
+        {
+            yield return "WebAssembly has one thread, which hides data races. Also run the native program.";
+        }
+
+        if ((Report.Run is null ? Report.Challenge.Maelstrom : Report.Failure?.Maelstrom) is { } maelstrom)
+        {
+            yield return maelstrom;
+        }
+
+        foreach (var note in MoreNotes)
+        {
+            yield return note;
+        }
+
+        if (!Report.IsRealTime && Report.TraceHash is { } hash)
+        {
+            yield return $"Trace hash of the first seed: {hash}";
+        }
+    }
 }

@@ -12,7 +12,7 @@ public sealed record SetValue(NodeId Node, long Value) : ClusterCommand;
 
 /// <summary>Gives a node the request of a client, without latency. Most protocols ignore it.</summary>
 /// <param name="Node">The node that receives the request.</param>
-/// <param name="Body">A JSON object with a type. The place of the command in the run becomes its <c>msg_id</c>.</param>
+/// <param name="Body">A JSON object with a type. The client that sends it adds a <c>msg_id</c>.</param>
 public sealed record SendRequest(NodeId Node, string Body) : ClusterCommand
 {
     /// <summary>The number in the request that the stage follows from node to node. Default none.</summary>

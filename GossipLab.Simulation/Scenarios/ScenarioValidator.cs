@@ -110,9 +110,10 @@ public static class ScenarioValidator
     private static void CheckCommands(
         Scenario scenario, string list, IReadOnlyList<TimedCommand> commands, Instant after, List<ScenarioError> errors)
     {
-        if (commands.Count > Scenario.MaxCommands)
+        var maxCommands = scenario.UserCode is null ? Scenario.MaxCommands : UserNodes.UserNodeOptions.MaxCommands;
+        if (commands.Count > maxCommands)
         {
-            errors.Add(new ScenarioError(list, $"at most {Scenario.MaxCommands} commands"));
+            errors.Add(new ScenarioError(list, $"at most {maxCommands} commands"));
             return;
         }
 

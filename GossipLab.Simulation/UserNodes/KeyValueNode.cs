@@ -52,9 +52,10 @@ internal sealed class KeyValueNode : INode
 
         var request = JsonElement.Parse(line.Body);
         string fields;
+        string? newest = null;
         if (line.Destination == Sequential)
         {
-            fields = RunSequential(turn, from, request);
+            (fields, newest) = RunSequential(turn, from, request);
         }
         else
         {
@@ -62,8 +63,15 @@ internal sealed class KeyValueNode : INode
         }
 
         var number = line.Id is { } id ? FormattableString.Invariant($",\"in_reply_to\":{id}") : "";
-        var reply = new NodeLine(line.Destination, from.ToString(), $"{{{fields}{number}}}") { InReplyTo = line.Id };
-        turn.Send(from, new UserNodeMessage(reply) { Hops = Math.Min(received.Hops, 1) }.ToMessage());
+        var body = $"{{{fields}{number}}}";
+        var type = JsonElement.Parse(body).Field("type").AsText() ?? "";
+        var reply = new NodeLine(line.Destination, from.ToString(), body) { Type = type, InReplyTo = line.Id };
+        turn.Send(from, new UserNodeMessage(reply)
+        {
+            Hops = Math.Min(received.Hops, 1),
+            IsService = true,
+            NewestAnswer = newest is null || newest == fields ? null : $"{{{newest}}}",
+        }.ToMessage());
     }
 
     public void SyncState(StateSerializer state) => (_linear, _states, _newest, _seen) =
@@ -104,20 +112,22 @@ internal sealed class KeyValueNode : INode
     private static string Error(int code, string text) =>
         FormattableString.Invariant($"\"type\":\"error\",\"code\":{code},\"text\":\"{text}\"");
 
-    private string RunSequential(in Turn<DriverEffects> turn, NodeId from, JsonElement request)
+    // Returns the fields of the reply, and those that the newest state gives.
+    private (string Fields, string Newest) RunSequential(in Turn<DriverEffects> turn, NodeId from, JsonElement request)
     {
         var oldest = Math.Max(_seen.GetValueOrDefault(from.Index), _newest - _states.Count + 1);
         var chosen = oldest + turn.Draw(DrawPurpose.Protocol, (ulong)from.Index).Below(_newest - oldest + 1);
         var before = _states[^(int)(_newest - chosen + 1)];
         var (after, fields) = Run(before, request);
+        var (next, newest) = Run(_states[^1], request);
         if (after != before)
         {
-            (after, fields) = Run(_states[^1], request);
-            _states = (_states.Count == KeptStates ? _states.RemoveAt(0) : _states).Add(after);
+            fields = newest;
+            _states = (_states.Count == KeptStates ? _states.RemoveAt(0) : _states).Add(next);
             chosen = ++_newest;
         }
 
         _seen = _seen.SetItem(from.Index, chosen);
-        return fields;
+        return (fields, newest);
     }
 }

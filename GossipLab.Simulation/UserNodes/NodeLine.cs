@@ -25,6 +25,9 @@ public sealed record NodeLine(string Source, string Destination, string Body)
     /// <summary>Whether a client itself sent the line, and not a node in its name.</summary>
     public bool IsFromClient { get; private init; }
 
+    /// <summary>The place in the run of the command that a client sends with this line, from 1; otherwise 0.</summary>
+    public long Command { get; init; }
+
     /// <summary>Whether the receiver is a client: <c>c</c> and a number.</summary>
     public bool IsForClient => Destination is ['c', >= '0' and <= '9', ..];
 

@@ -99,7 +99,7 @@ public sealed class RecordedCode : IUserCode
                 continue;
             }
 
-            var (node, at, line, _) = turn.Input;
+            var (node, at, line, _, _) = turn.Input;
             string[] lines = [.. turn.Output.Select(one => one.ToString())];
             kept.Add(new RecordedTurn(node.Index, at.Microseconds, HashOf(line), lines, turn.Log, wake, turn.Error));
             wake = line is null ? at.Microseconds : KeepAfter(wake, at);

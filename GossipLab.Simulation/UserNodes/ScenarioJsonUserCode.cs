@@ -6,6 +6,8 @@ namespace GossipLab.Simulation.UserNodes;
 internal static class ScenarioJsonUserCode
 {
     private const int MaxRequestLength = 65_536;
+    private static readonly TimeSpan MaxSpan = TimeSpan.FromMinutes(10);
+    private static readonly UserNodeOptions Usual = new("", 1);
 
     public static void Write(ScenarioJsonFields json, UserNodeOptions setup) => json.PutObject("program", fields =>
     {
@@ -13,6 +15,11 @@ internal static class ScenarioJsonUserCode
         fields.Put("services", setup.HasServices, usual: false);
         fields.Put("detectsFailures", setup.DetectsFailures, usual: false);
         fields.Put("followsValues", setup.FollowsValues, usual: false);
+        fields.Put("clientsPerNode", setup.ClientsPerNode, Usual.ClientsPerNode);
+        fields.Put("clientTimeoutMs", setup.ClientTimeout, Usual.ClientTimeout);
+        fields.Put("availability", setup.Availability, Usual.Availability);
+        fields.Put("measured", setup.IsMeasured, usual: false);
+        fields.Put("maxClockSkewMs", setup.MaxClockSkew, Usual.MaxClockSkew);
         (string Name, string? Text)[] texts =
         [
             ("afterInit", setup.AfterInit), ("write", setup.Write), ("script", setup.Script), ("record", setup.Record),
@@ -53,12 +60,18 @@ internal static class ScenarioJsonUserCode
             HasServices = hasServices,
             DetectsFailures = json.Flag("detectsFailures", false),
             FollowsValues = json.Flag("followsValues", false),
+            ClientsPerNode = json.Count("clientsPerNode", Usual.ClientsPerNode),
+            ClientTimeout = json.Span("clientTimeoutMs", Usual.ClientTimeout),
+            Availability = json.Chance("availability", Usual.Availability),
+            IsMeasured = json.Flag("measured", false),
+            MaxClockSkew = json.Span("maxClockSkewMs", Usual.MaxClockSkew),
             AfterInit = TextOf("afterInit", IsRequest, Request),
             Write = TextOf("write", IsRequest, Request),
             Script = TextOf("script", text => text.Length <= UserNodeOptions.MaxScriptLength,
                 $"at most {UserNodeOptions.MaxScriptLength} characters long"),
             Record = TextOf("record", text => RecordedCode.Read(text) is not null, "written by gossiplab challenge"),
         };
+        CheckRanges(json, setup);
         json.Finish();
         if (nodes != setup.Nodes)
         {
@@ -69,4 +82,22 @@ internal static class ScenarioJsonUserCode
     }
 
     public static bool IsRequest(string body) => body.Length <= MaxRequestLength && NodeLine.IsRequest(body);
+
+    private static void CheckRanges(ScenarioJsonObject json, UserNodeOptions setup)
+    {
+        if (setup.ClientsPerNode is < 1 or > UserNodeOptions.MaxClientsPerNode)
+        {
+            json.AddError("clientsPerNode", $"must be from 1 to {UserNodeOptions.MaxClientsPerNode}");
+        }
+
+        if (setup.ClientTimeout < TimeSpan.FromMilliseconds(1) || setup.ClientTimeout > MaxSpan)
+        {
+            json.AddError("clientTimeoutMs", "must be from 1 to 600000");
+        }
+
+        if (setup.MaxClockSkew < TimeSpan.Zero || setup.MaxClockSkew > MaxSpan)
+        {
+            json.AddError("maxClockSkewMs", "must be from 0 to 600000");
+        }
+    }
 }

@@ -19,7 +19,7 @@ public sealed class UserNode : INode
     /// <summary>Maximum of <see cref="UserNodeMessage.Hops"/>. It ends messages that run in circles.</summary>
     public const int MaxHops = 500;
 
-    /// <summary>The client that sends <c>init</c>. Node n has the client n + 1 for all other requests.</summary>
+    /// <summary>The client that sends <c>init</c> and <c>topology</c>.</summary>
     public const string Starter = "c0";
 
     private const int MaxLogLines = 40;
@@ -30,7 +30,8 @@ public sealed class UserNode : INode
     private readonly UserNodeOptions _setup;
     private readonly IUserCode _code;
     private UserNodeTurn? _last;
-    private ImmutableQueue<UserNodeMessage> _waiting = [];
+    private ImmutableList<UserNodeMessage> _waiting = [];
+    private NodeClients _clients;
     private Instant _timerAt = Instant.Max;
     private long _second;
     private int _inSecond;
@@ -42,6 +43,7 @@ public sealed class UserNode : INode
     {
         _setup = setup;
         _code = code;
+        _clients = new NodeClients(setup);
     }
 
     /// <summary>Why the node no longer runs; null while it does.</summary>
@@ -117,7 +119,7 @@ public sealed class UserNode : INode
         {
             var type = _answered == 0 ? "init" : "topology";
             Stop(turn, new UserCodeError($"The node did not answer {type} within 10 s. It must reply with the type "
-                + $"{type}_ok, and with the msg_id of the request as in_reply_to."));
+                + $"{type}_ok, and with the msg_id of the request as in_reply_to.") { IsTimeout = true });
         }
 
         Continue(turn, null);
@@ -137,27 +139,33 @@ public sealed class UserNode : INode
     {
         if (request is ClientRequest.Call call)
         {
-            var client = FormattableString.Invariant($"c{turn.Self.Index + 1}");
-            var line = NodeLine.Request(client, turn.Self.ToString(), call.Body, call.Number);
-            Continue(turn, new UserNodeMessage(line) { Value = call.Value, Hops = 1 });
+            _clients = _clients.Add(call, turn.Now);
+            NoteValue(call.Value);
+            Continue(turn, null);
         }
     }
 
     /// <inheritdoc/>
     public void SyncState(StateSerializer state) =>
-        (_last, _waiting, _timerAt, _second, _inSecond, _answered, Error, Value) = state.SyncValue(
-            (_last, _waiting, _timerAt, _second, _inSecond, _answered, Error, Value), static immutable => immutable);
+        (_last, _waiting, _clients, _timerAt, _second, _inSecond, _answered, Error, Value) = state.SyncValue(
+            (_last, _waiting, _clients, _timerAt, _second, _inSecond, _answered, Error, Value),
+            static immutable => immutable);
+
+    private void NoteValue(VersionedValue? value)
+    {
+        if (Error is null && value?.Generation > (Value?.Generation ?? Generation.Zero))
+        {
+            Value = value;
+        }
+    }
 
     // Timers that are due come before a line, so the order of the engine's events at one instant does not matter.
     private void Continue(in Turn<DriverEffects> turn, UserNodeMessage? received)
     {
         if (received is not null && Error is null)
         {
-            _waiting = _waiting.Enqueue(received);
-            if (received.Value?.Generation > (Value?.Generation ?? Generation.Zero))
-            {
-                Value = received.Value;
-            }
+            _waiting = _waiting.Add(received);
+            NoteValue(received.Value);
         }
 
         while (Error is null && _last is not null)
@@ -166,17 +174,55 @@ public sealed class UserNode : INode
             {
                 Run(turn, null);
             }
-            else if (IsReady && !_waiting.IsEmpty)
+            else if ((TakeMessage() ?? TakeRequest(turn)) is { } next)
             {
-                _waiting = _waiting.Dequeue(out var next);
                 Run(turn, next);
             }
             else
             {
-                SetTimer(turn, _last.Wake);
+                var timeout = _clients.NextTimeout;
+                SetTimer(turn, timeout < _last.Wake ? timeout : _last.Wake);
                 return;
             }
         }
+    }
+
+    // A node that starts gets only answers to its own requests. It may need a service before it can answer init.
+    private UserNodeMessage? TakeMessage()
+    {
+        var place = _waiting.FindIndex(message => IsReady || message.IsService || message.Line.InReplyTo is not null);
+        if (place < 0)
+        {
+            return null;
+        }
+
+        var next = _waiting[place];
+        _waiting = _waiting.RemoveAt(place);
+        return next;
+    }
+
+    private UserNodeMessage? TakeRequest(in Turn<DriverEffects> turn)
+    {
+        if (!IsReady)
+        {
+            return null;
+        }
+
+        (_clients, var request) = _clients.Send(turn.Self, turn.Now);
+        return request;
+    }
+
+    private TurnInput InputOf(in Turn<DriverEffects> turn, NodeLine? line)
+    {
+        if (_last is not null)
+        {
+            return new TurnInput(turn.Self, turn.Now, line);
+        }
+
+        var rng = turn.Draw(DrawPurpose.Protocol, 1);
+        var seed = (uint)rng.Next();
+        var skew = TimeSpan.FromMilliseconds(rng.Below((long)_setup.MaxClockSkew.TotalMilliseconds + 1));
+        return new TurnInput(turn.Self, turn.Now, line, seed, skew);
     }
 
     private void SetTimer(in Turn<DriverEffects> turn, Instant wake)
@@ -196,8 +242,7 @@ public sealed class UserNode : INode
             return;
         }
 
-        var seed = _last is null ? (uint)turn.Draw(DrawPurpose.Protocol, 1).Next() : 0;
-        var done = _code.Next(_last, new TurnInput(turn.Self, turn.Now, input?.Line, seed));
+        var done = _code.Next(_last, InputOf(turn, input?.Line));
         _last = done;
         var second = turn.Now.Microseconds / TimeSpan.MicrosecondsPerSecond;
         _inSecond = (second == _second ? _inSecond : 0) + done.Output.Count + (input is null ? 1 : 0);
@@ -231,6 +276,7 @@ public sealed class UserNode : INode
         }
         else if (line.IsForClient)
         {
+            _clients = _clients.Receive(line, turn.Now);
             Replied?.Invoke(line);
             turn.Report(UserNodeProtocol.Replied.Create(turn.Self, line.InReplyTo ?? 0) with
             {
@@ -245,7 +291,9 @@ public sealed class UserNode : INode
         else if (FindReceiver(line.Destination) is { } receiver)
         {
             var value = Value is { } held && line.Contains(held.Value) ? Value : null;
-            turn.Send(receiver, new UserNodeMessage(line) { Value = value, Hops = hops }.ToMessage());
+            var isService = KeyValueNode.IsService(line.Destination);
+            var message = new UserNodeMessage(line) { Value = value, Hops = hops, IsService = isService };
+            turn.Send(receiver, message.ToMessage());
         }
         else
         {
@@ -283,7 +331,7 @@ public sealed class UserNode : INode
 
         if (name[0] != 'n'
             || !int.TryParse(name.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out var index))
-            {
+        {
             return null;
         }
 

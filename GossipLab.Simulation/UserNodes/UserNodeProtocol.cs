@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Core.Nodes;
+using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
@@ -25,7 +26,9 @@ public sealed class UserNodeProtocol : ProtocolDefinition
         MaxNodes = setup.Nodes + (setup.HasServices ? 1 : 0);
         DetectsFailures = setup.DetectsFailures;
         HandlesWrites = true;
-        Messages = [UserNodeMessage.Request, UserNodeMessage.Reply, UserNodeMessage.Plain];
+        MessageType[] ofServices = [UserNodeMessage.ServiceRequest, UserNodeMessage.ServiceReply];
+        MessageType[] ofNodes = [UserNodeMessage.Request, UserNodeMessage.Reply, UserNodeMessage.Plain];
+        Messages = setup.HasServices ? [.. ofNodes, .. ofServices] : ofNodes;
         Timers = [UserNode.OwnTimer, UserNode.StartTimer];
         Rules = [Replied, Stopped, Listed];
     }
@@ -91,6 +94,12 @@ public sealed record UserNodeOptions(string Challenge, int Nodes)
     /// <summary>Maximum number of nodes that run user code.</summary>
     public const int MaxNodes = 50;
 
+    /// <summary>Maximum number of clients of one node.</summary>
+    public const int MaxClientsPerNode = 100;
+
+    /// <summary>Maximum number of commands of a run that is drawn. A file has at most 10,000.</summary>
+    public const int MaxCommands = 250_000;
+
     /// <summary>Maximum length of a script, in characters.</summary>
     public const int MaxScriptLength = 65_536;
 
@@ -99,6 +108,21 @@ public sealed record UserNodeOptions(string Challenge, int Nodes)
 
     /// <summary>Whether one more node hosts <c>seq-kv</c> and <c>lin-kv</c>. Default false.</summary>
     public bool HasServices { get; init; }
+
+    /// <summary>Number of clients of each node, of which each has one open request; 1 to 100. Default 8.</summary>
+    public int ClientsPerNode { get; init; } = 8;
+
+    /// <summary>Time for which a client waits for a reply; 1 ms to 10 min. Default 5 s, as in Maelstrom.</summary>
+    public TimeSpan ClientTimeout { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>Share of the requests that must succeed. Default 0.</summary>
+    public Ratio Availability { get; init; }
+
+    /// <summary>Whether the figures of the run count, because it has the stated settings. Default false.</summary>
+    public bool IsMeasured { get; init; }
+
+    /// <summary>The clock of each process is ahead by a random time up to this; 0 to 10 min. Default 0.</summary>
+    public TimeSpan MaxClockSkew { get; init; }
 
     /// <summary>Whether the list <c>dead</c> in a reply is shown as the node's beliefs. Default false.</summary>
     public bool DetectsFailures { get; init; }
@@ -129,6 +153,18 @@ public sealed record UserNodeMessage(NodeLine Line) : MessageBody
 
     internal static MessageType Plain { get; } = new(2, "message") { Mark = MessageMark.Diamond };
 
+    // Services are reached over connections, so that their messages are never lost, reordered or duplicated.
+    internal static MessageType ServiceRequest { get; } =
+        new(3, "service request") { Mark = Request.Mark, IsStream = true };
+
+    internal static MessageType ServiceReply { get; } = new(4, "service reply") { Mark = Reply.Mark, IsStream = true };
+
+    /// <summary>Whether a service is the sender or the receiver.</summary>
+    public bool IsService { get; init; }
+
+    /// <summary>If a service has answered from an old state: the body that its newest state would have given.</summary>
+    public string? NewestAnswer { get; init; }
+
     /// <summary>The value that the stage follows, if the sender has it and the line contains it.</summary>
     public VersionedValue? Value { get; init; }
 
@@ -146,6 +182,8 @@ public sealed record UserNodeMessage(NodeLine Line) : MessageBody
 
     internal Message ToMessage() => Line switch
     {
+        _ when IsService && KeyValueNode.IsService(Line.Destination) => ServiceRequest.Create(this),
+        _ when IsService => ServiceReply.Create(this),
         { InReplyTo: not null } => Reply.Create(this),
         { Id: not null } => Request.Create(this),
         _ => Plain.Create(this),

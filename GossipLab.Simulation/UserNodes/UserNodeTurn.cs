@@ -82,10 +82,12 @@ public sealed class UserNodeTurn
 
 /// <summary>What a user node is given in one turn.</summary>
 /// <param name="Node">The node that runs the code.</param>
-/// <param name="At">The time on its clock.</param>
+/// <param name="At">The simulated time.</param>
 /// <param name="Line">The line on its standard input; null at its start and for a timer.</param>
 /// <param name="Seed">The seed of its random numbers; used only by the first turn.</param>
-public readonly record struct TurnInput(NodeId Node, Instant At, NodeLine? Line, uint Seed = 0);
+/// <param name="ClockSkew">How far the clock of the process is ahead of the run; used only by the first turn.</param>
+public readonly record struct TurnInput(
+    NodeId Node, Instant At, NodeLine? Line, uint Seed = 0, TimeSpan ClockSkew = default);
 
 /// <summary>What a user node did in one turn, as it was written.</summary>
 /// <param name="Lines">The lines of standard output.</param>
@@ -107,6 +109,9 @@ public sealed record UserCodeError(string Message, int? Line = null)
 {
     /// <summary>Whether the node addressed a service in a run without services.</summary>
     public bool NeedsServices { get; init; }
+
+    /// <summary>Whether the node took too long to start.</summary>
+    public bool IsTimeout { get; init; }
 
     /// <summary>Returns the line and the reason.</summary>
     public override string ToString() =>

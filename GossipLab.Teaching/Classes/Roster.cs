@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using System.Text.RegularExpressions;
 using GossipLab.Labs.Clusters;
 
 namespace GossipLab.Teaching.Classes;
@@ -11,7 +9,7 @@ namespace GossipLab.Teaching.Classes;
 /// <param name="saved">The stored state of the class.</param>
 /// <param name="limits">The limits of the server.</param>
 /// <param name="notices">Tells the teacher when a limit is reached.</param>
-internal sealed partial class Roster(SavedClass saved, ClassLimits limits, ClassNotices notices)
+internal sealed class Roster(SavedClass saved, ClassLimits limits, ClassNotices notices)
 {
     private const int TokenLength = 32;
 
@@ -119,9 +117,8 @@ internal sealed partial class Roster(SavedClass saved, ClassLimits limits, Class
                 answer.Round == 0 ? "exercise" : $"prediction {answer.Round}", answer.Seed, answer.Text,
                 answer.Expected, answer.Mark,
             };
-        return string.Concat(rows
-            .Prepend(["student", "nickname", "lesson", "step", "kind", "seed", "answer", "answer of the run", "mark"])
-            .Select(row => string.Join(',', row.Select(CellOf)) + "\r\n"));
+        return CsvTable.Write(rows
+            .Prepend(["student", "nickname", "lesson", "step", "kind", "seed", "answer", "answer of the run", "mark"]));
     }
 
     private Refusal? FindRefusal(string name)
@@ -133,18 +130,6 @@ internal sealed partial class Roster(SavedClass saved, ClassLimits limits, Class
 
         var isTaken = name.Length > 0 && saved.Students.Exists(other => Nickname.LookAlike(other.Nickname, name));
         return isTaken ? ClassRefusals.NicknameTaken : null;
-    }
-
-    // A spreadsheet takes a cell that begins with one of these signs for a formula. In many countries it separates
-    // cells at semicolons, and then ignores our quotes.
-    [GeneratedRegex("""(^|;)([\s"]*[=+\-@])""", RegexOptions.NonBacktracking)]
-    private static partial Regex FormulaStart();
-
-    private static string CellOf(object value)
-    {
-        var text = FormulaStart().Replace(Convert.ToString(value, CultureInfo.InvariantCulture) ?? "", "$1'$2");
-        return text.AsSpan().ContainsAny(",;\"\r\n")
-            ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
     }
 
     private static string HashOf(string token) =>

@@ -80,7 +80,7 @@ public sealed class ChallengeCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("3z node.js", "3z: must be one of echo, unique-ids, 3a")]
+    [InlineData("3z node.js", "3z: must be one of echo (1), unique-ids (2), 3a")]
     [InlineData("echo", "name a .js or .wasm file")]
     [InlineData("echo missing.js", "missing.js: file not found")]
     [InlineData("echo node.py", "write any other executable after --")]
@@ -135,7 +135,7 @@ public sealed class ChallengeCommandTests : IDisposable
             RecordedCode.Read(scenario.UserCode!.Record!)!);
         again.Continue(() => true);
         Assert.Equal(verdict.GetProperty("failure").GetProperty("text").GetString(), again.Failure?.Text);
-        Assert.Contains("the same seed does not give the same run", Fields(verdict, "notes"), StringComparison.Ordinal);
+        Assert.Contains("but not the same timing", Fields(verdict, "notes"), StringComparison.Ordinal);
     }
 
     [Fact]

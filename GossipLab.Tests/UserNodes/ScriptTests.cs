@@ -62,7 +62,7 @@ public sealed class ScriptTests
     public void A_flood_of_messages_or_timers_stops_the_node(string script)
     {
         var report = ChallengeBenchmark.Check(ChallengeCatalog.All[0],
-            ExampleNodes.WithLibrary($"const node = createNode(); {script}"), new() { IsExact = false });
+            ExampleNodes.WithLibrary($"const node = createNode(); {script}"), new() { Shrinks = false });
 
         Assert.Contains("more than 10,000 messages and timers", report.Failure?.Text, StringComparison.Ordinal);
     }

@@ -12,11 +12,16 @@ internal sealed class CommandProcess : IDisposable
     private static readonly TimeSpan MaxTurn = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(2);
 
+    // Most nodes end with their input. To kill a tree of processes, all processes of the machine must be read.
+    private static readonly TimeSpan OwnEnd = TimeSpan.FromMilliseconds(30);
+
     private readonly Process _process;
     private readonly Timer _watchdog;
     private readonly TurnWriter _writer = new();
     private readonly List<Thread> _readers = [];
     private volatile bool _isStuck;
+    private volatile bool _hasClosedOutput;
+    private volatile bool _isDisposed;
 
     /// <exception cref="FormatException">The node cannot be started.</exception>
     public CommandProcess(ProcessStartInfo start)
@@ -48,11 +53,31 @@ internal sealed class CommandProcess : IDisposable
 
     public StreamReader Output => _process.StandardOutput;
 
-    public bool HasExited => _process.HasExited;
+    /// <summary>Whether <see cref="Follow"/> has reached the end of standard output.</summary>
+    public bool HasClosedOutput => _hasClosedOutput;
+
+    public bool IsDisposed => _isDisposed;
+
+    /// <summary>The processor time that the process has used; null if it has ended.</summary>
+    public TimeSpan? ProcessorTime
+    {
+        get
+        {
+            try
+            {
+                return _process.TotalProcessorTime;
+            }
+            catch (Exception error) when (error is InvalidOperationException or Win32Exception)
+            {
+                return null;
+            }
+        }
+    }
 
     /// <summary>Reads a stream on a thread of its own, until it ends.</summary>
     public void Follow(StreamReader stream, Action<ReadOnlyMemory<char>> take)
     {
+        var isOutput = stream == Output;
         _readers.Add(new Thread(() =>
         {
             var part = new char[1 << 14];
@@ -66,6 +91,11 @@ internal sealed class CommandProcess : IDisposable
             catch (Exception error) when (error is IOException or ObjectDisposedException)
             {
                 // The process was ended.
+            }
+
+            if (isOutput)
+            {
+                _hasClosedOutput = true;
             }
         })
         { IsBackground = true });
@@ -108,7 +138,6 @@ internal sealed class CommandProcess : IDisposable
 
     public TurnOutput Take(Instant wake)
     {
-        EndTurn();
         lock (_writer)
         {
             return _writer.Take(wake);
@@ -133,9 +162,8 @@ internal sealed class CommandProcess : IDisposable
 
     public void Dispose()
     {
+        _isDisposed = true;
         _watchdog.Dispose();
-        Kill();
-        _process.WaitForExit(LastWords);
         try
         {
             _process.StandardInput.Dispose();
@@ -145,12 +173,19 @@ internal sealed class CommandProcess : IDisposable
             // The node had not read all of its input.
         }
 
+        if (!_process.WaitForExit(OwnEnd))
+        {
+            Kill();
+            _process.WaitForExit(LastWords);
+        }
+
         Output.Dispose();
         _process.StandardError.Dispose();
         _process.Dispose();
     }
 
-    private void Kill()
+    /// <summary>Ends the process and its children, also in the middle of a turn.</summary>
+    public void Kill()
     {
         try
         {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.UserNodes;
@@ -6,32 +5,30 @@ using GossipLab.Simulation.UserNodes;
 namespace GossipLab.UserNodes.Commands;
 
 /// <summary>
-/// Any executable, in real time. Each turn waits until the clock has reached its time, and a timer collects the output
-/// every 2 ms. No two nodes do that in the same microsecond, so a record gives the same events again.
+/// Any executable, in real time. Each turn waits until the clock has reached its time. A timer collects the output:
+/// each millisecond after the last line, and later every 8 ms. No two nodes do that in the same microsecond, so a
+/// record gives the same events again.
 /// </summary>
 internal sealed class RealTimeNode : IRunningNode
 {
-    private const int PollMicroseconds = 2_000;
+    private const int MaxPollMilliseconds = 8;
     private static readonly TimeSpan MaxStart = TimeSpan.FromSeconds(10);
 
     private readonly CommandProcess _process;
     private readonly NodeId _node;
-    private readonly Stopwatch _clock;
-    private readonly UserCommand _command;
+    private readonly RunClock _clock;
     private volatile bool _hasWritten;
     private bool _isStarting = true;
+    private Instant _lastLine;
 
-    /// <param name="start">The command to start.</param>
+    /// <param name="process">The process that has just started; disposed with the node.</param>
     /// <param name="node">The node that runs it.</param>
-    /// <param name="clock">The time of the run. It stands still while a user node starts.</param>
-    /// <param name="command">Is told how far the run is behind the clock.</param>
-    public RealTimeNode(ProcessStartInfo start, NodeId node, Stopwatch clock, UserCommand command)
+    /// <param name="clock">The time of the run. It stands still until the process has written something.</param>
+    public RealTimeNode(CommandProcess process, NodeId node, RunClock clock)
     {
         _node = node;
         _clock = clock;
-        _command = command;
-        clock.Stop();
-        _process = new CommandProcess(start);
+        _process = process;
         _process.Follow(_process.Output, text =>
         {
             _process.Write(text.Span);
@@ -41,19 +38,14 @@ internal sealed class RealTimeNode : IRunningNode
 
     public TurnOutput Turn(Instant now, string? line)
     {
-        _clock.Start();
-        var delay = _clock.Elapsed - (now - Instant.Zero);
-        if (delay > _command.MaxDelay)
+        if (!_isStarting && _clock.Advance(now) is { Ticks: > 0 } wait)
         {
-            _command.MaxDelay = delay;
+            Thread.Sleep((int)Math.Ceiling(wait.TotalMilliseconds));
         }
 
-        Thread.Sleep(delay < TimeSpan.Zero ? -delay : TimeSpan.Zero);
-        var polls = (now.Microseconds - _node.Index) / PollMicroseconds;
-        var next = new Instant((polls + 1) * PollMicroseconds + _node.Index);
         if (line is null)
         {
-            return _process.HasExited ? _process.End("The node does not read its input.") : _process.Take(next);
+            return _process.HasClosedOutput ? _process.End("The node does not read its input.") : Collect(now);
         }
 
         _process.Send(line);
@@ -61,13 +53,32 @@ internal sealed class RealTimeNode : IRunningNode
         if (_isStarting)
         {
             _isStarting = false;
-            _clock.Stop();
-            SpinWait.SpinUntil(() => _hasWritten || _process.HasExited, MaxStart);
-            _clock.Start();
+            SpinWait.SpinUntil(() => _hasWritten || _process.HasClosedOutput, MaxStart);
+            _clock.Resume(now);
         }
 
-        return new TurnOutput([], [], next);
+        _lastLine = now;
+        return new TurnOutput([], [], NextPoll(now));
     }
 
     public void Dispose() => _process.Dispose();
+
+    private TurnOutput Collect(Instant now)
+    {
+        var output = _process.Take(Instant.Max);
+        if (output.Lines.Count > 0)
+        {
+            _lastLine = now;
+        }
+
+        return output with { Wake = NextPoll(now) };
+    }
+
+    // Idle nodes of a run are asked in the same millisecond, so that its thread wakes once for all.
+    private Instant NextPoll(Instant now)
+    {
+        var idle = (ulong)Math.Clamp((now - _lastLine).TotalMilliseconds / 2, 1, MaxPollMilliseconds);
+        var gap = TimeSpan.MicrosecondsPerMillisecond << (int)ulong.Log2(idle);
+        return new Instant(((now.Microseconds - _node.Index) / gap + 1) * gap + _node.Index);
+    }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using GossipLab.Core.Primitives;
@@ -10,11 +9,11 @@ namespace GossipLab.UserNodes.Commands;
 /// A user node under a shim. A turn begins with the line "TIME INPUT". Within the output, the shim writes notes between
 /// the characters 1 and 2, which JSON never has: L and text of the log, or W and the next timer, which ends the turn.
 /// </summary>
-internal sealed class ShimNode(ProcessStartInfo start) : IRunningNode
+internal sealed class ShimNode(CommandProcess process) : IRunningNode
 {
     private const int MaxNoteLength = 4_000;
 
-    private readonly CommandProcess _process = new(start);
+    private readonly CommandProcess _process = process;
     private readonly StringBuilder _note = new();
 
     public TurnOutput Turn(Instant now, string? line)
@@ -33,6 +32,7 @@ internal sealed class ShimNode(ProcessStartInfo start) : IRunningNode
                 if (_note.ToString() is ['W', .. var time]
                     && long.TryParse(time, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var wake))
                 {
+                    _process.EndTurn();
                     return _process.Take(wake < 0 ? Instant.Max : new Instant(wake));
                 }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using GossipLab.Core.Protocol;
 
@@ -6,19 +7,22 @@ namespace GossipLab.UserNodes.Commands;
 /// <summary>
 /// A command that starts one node, with all rights of its user. It must come from the command line, never from a page
 /// or a file. Node.js and Python get virtual time through shims; other executables run in real time.
+/// Thread-safe.
 /// </summary>
 public sealed class UserCommand : IDisposable
 {
     private readonly IReadOnlyList<string> _words;
     private readonly DirectoryInfo? _shims;
 
+    // Each with its processor time when that was last read.
+    private readonly ConcurrentDictionary<CommandProcess, TimeSpan> _processes = [];
+
     /// <summary>Prepares a command. Nothing is started.</summary>
     /// <param name="words">The executable and its arguments.</param>
-    /// <param name="forcesRealTime">Whether Node.js and Python also run in real time.</param>
-    public UserCommand(IReadOnlyList<string> words, bool forcesRealTime)
+    public UserCommand(IReadOnlyList<string> words)
     {
         _words = words;
-        Shim = forcesRealTime ? null : FindShim(words[0]);
+        Shim = FindShim(words[0]);
         if (Shim is not null)
         {
             _shims = Directory.CreateTempSubdirectory("gossiplab-shims-");
@@ -28,14 +32,39 @@ public sealed class UserCommand : IDisposable
         }
     }
 
-    /// <summary>"Node.js" or "Python" if the node runs in virtual time; otherwise null.</summary>
+    /// <summary>"Node.js" or "Python" if the node can run in virtual time; otherwise null.</summary>
     public string? Shim { get; }
 
-    /// <summary>In real time, the most that the simulator has been behind the clock in any run.</summary>
-    public TimeSpan MaxDelay { get; internal set; }
+    /// <summary>The working directory of the nodes. Default: that of this process.</summary>
+    public string? Folder { get; init; }
 
     /// <summary>Returns the host for one run.</summary>
-    public INodeHost CreateHost() => new Host(this, new Stopwatch());
+    /// <param name="clock">The clock of a run in real time; null for virtual time, which needs a shim.</param>
+    public INodeHost CreateHost(RunClock? clock) => new Host(this, clock);
+
+    /// <summary>Returns the processor time that the running nodes have used since the last call.</summary>
+    public TimeSpan TakeProcessorTime()
+    {
+        var sum = TimeSpan.Zero;
+        foreach (var (process, before) in _processes)
+        {
+            if (!process.IsDisposed && process.ProcessorTime is { } used && _processes.TryUpdate(process, used, before))
+            {
+                sum += used - before;
+            }
+        }
+
+        return sum;
+    }
+
+    /// <summary>Ends all nodes that run, also in the middle of a turn.</summary>
+    public void KillAll()
+    {
+        foreach (var process in _processes.Keys.Where(process => !process.IsDisposed))
+        {
+            process.Kill();
+        }
+    }
 
     /// <inheritdoc/>
     public void Dispose() => _shims?.Delete(recursive: true);
@@ -62,19 +91,32 @@ public sealed class UserCommand : IDisposable
 
     private string PathOf(string name) => Path.Combine(_shims?.FullName ?? "", name);
 
-    private ProcessStartInfo StartOf(uint seed)
+    private CommandProcess Start(uint seed, string? shim)
+    {
+        foreach (var ended in _processes.Keys.Where(process => process.IsDisposed))
+        {
+            _processes.TryRemove(ended, out _);
+        }
+
+        var process = new CommandProcess(StartOf(seed, shim));
+        _processes[process] = TimeSpan.Zero;
+        return process;
+    }
+
+    private ProcessStartInfo StartOf(uint seed, string? shim)
     {
         var start = new ProcessStartInfo(File.Exists(_words[0])
             ? Path.GetFullPath(_words[0]) : _words[0], _words.Skip(1));
+        start.WorkingDirectory = Folder ?? "";
         var variables = start.Environment;
         variables["GOSSIPLAB_SEED"] = $"{seed}";
-        if (Shim == "Python")
+        if (shim == "Python")
         {
             variables["PYTHONHASHSEED"] = "0";
             variables["PYTHONPATH"] = variables.TryGetValue("PYTHONPATH", out var own) && own is [_, ..]
                 ? $"{PathOf("")}{Path.PathSeparator}{own}" : PathOf("");
         }
-        else if (Shim is not null)
+        else if (shim is not null)
         {
             variables.TryGetValue("NODE_OPTIONS", out var own);
             variables["NODE_OPTIONS"] = $"--require \"{PathOf("preload.cjs").Replace('\\', '/')}\" {own}";
@@ -83,10 +125,12 @@ public sealed class UserCommand : IDisposable
         return start;
     }
 
-    private sealed class Host(UserCommand command, Stopwatch clock) : INodeHost
+    private sealed class Host(UserCommand command, RunClock? clock) : INodeHost
     {
-        public IRunningNode Start(NodeId node, uint seed) => command.Shim is null
-            ? new RealTimeNode(command.StartOf(seed), node, clock, command) : new ShimNode(command.StartOf(seed));
+        [System.Diagnostics.CodeAnalysis.SuppressMessage("Reliability", "CA2000", Justification = "The node owns it.")]
+        public IRunningNode Start(NodeId node, uint seed) => clock is null
+            ? new ShimNode(command.Start(seed, command.Shim))
+            : new RealTimeNode(command.Start(seed, shim: null), node, clock);
 
         public void Dispose()
         {

@@ -21,7 +21,7 @@ public sealed class ScriptHost(string script, Func<string, string?>? findModule 
     /// <inheritdoc/>
     public IRunningNode Start(NodeId node, uint seed) => new ScriptNode(this, seed);
 
-    /// <summary>Does nothing, so one host can serve many runs, and parses its script only once.</summary>
+    /// <summary>Does nothing, so one host can serve many runs at once, and parses its script only once.</summary>
     public void Dispose()
     {
     }
@@ -30,14 +30,17 @@ public sealed class ScriptHost(string script, Func<string, string?>? findModule 
     /// <exception cref="ScriptStoppedException">The module has a syntax error.</exception>
     internal Prepared<Script>? Find(string name)
     {
-        if (!_modules.TryGetValue(name, out var module))
+        lock (_modules)
         {
-            var source = name == MainName ? script : findModule?.Invoke(name);
-            module = source is null ? null : Prepare(name, source);
-            _modules[name] = module;
-        }
+            if (!_modules.TryGetValue(name, out var module))
+            {
+                var source = name == MainName ? script : findModule?.Invoke(name);
+                module = source is null ? null : Prepare(name, source);
+                _modules[name] = module;
+            }
 
-        return module;
+            return module;
+        }
     }
 
     private static Prepared<Script> Prepare(string name, string source)

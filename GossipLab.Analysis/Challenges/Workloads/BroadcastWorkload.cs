@@ -26,6 +26,28 @@ internal sealed class BroadcastWorkload : Workload
         };
     }
 
+    // The values count from 0, as in Maelstrom.
+    internal override List<TimedCommand> DrawRequests(Challenge challenge, ref Rng rng)
+    {
+        var requests = base.DrawRequests(challenge, ref rng);
+        var next = 0;
+        return requests.ConvertAll(timed => ValueOf(timed) is null ? timed : WithValue(timed, next++));
+    }
+
+    internal override Scenario? MakeTraceable(Scenario scenario)
+    {
+        if (!scenario.Commands.Any(timed => ValueOf(timed) <= FirstValue))
+        {
+            return null;
+        }
+
+        var next = FirstValue;
+        return scenario with
+        {
+            Commands = [.. scenario.Commands.Select(one => ValueOf(one) is null ? one : WithValue(one, ++next))],
+        };
+    }
+
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)
     {
         var writes = operations.Where(one => one.Type == "broadcast").ToList();
@@ -84,17 +106,25 @@ internal sealed class BroadcastWorkload : Workload
     }
 
     private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
-        IsRead(number, ref rng) ? new(node, """{"type":"read"}""")
-        : Request(node, $$"""{"type":"broadcast","message":{{FirstValue + number}}}""") with
-        {
-            Follows = FirstValue + number,
-        };
+        IsRead(number, ref rng) ? new(node, """{"type":"read"}""") : Broadcast(node, number);
 
     private protected override string? FieldOf(string type) => type == "read" ? "messages" : null;
 
     private protected override string? FindProblem(JsonElement value) =>
         value.AsList()?.All(item => item.AsWhole() is not null) is true ? null
         : "Its messages must be a list of whole numbers.";
+
+    private static SendRequest Broadcast(NodeId node, long value) =>
+        Request(node, $$"""{"type":"broadcast","message":{{value}}}""");
+
+    private static TimedCommand WithValue(TimedCommand timed, long value)
+    {
+        var request = Broadcast(((SendRequest)timed.Command).Node, value);
+        return timed with { Command = value > FirstValue ? request with { Follows = value } : request };
+    }
+
+    private static long? ValueOf(TimedCommand timed) =>
+        timed.Command is SendRequest request ? JsonElement.Parse(request.Body).Field("message").AsWhole() : null;
 
     private static long ValueOf(ClientOperation write) => write.Request.Field("message").AsWhole() ?? 0;
 

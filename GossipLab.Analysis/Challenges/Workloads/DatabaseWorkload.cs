@@ -11,8 +11,6 @@ namespace GossipLab.Analysis.Challenges.Workloads;
 /// </summary>
 internal sealed class DatabaseWorkload : Workload
 {
-    internal override bool IsAlwaysAvailable => true;
-
     internal override IReadOnlyList<string> MustSucceed => ["write", "read"];
 
     internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) => setup with

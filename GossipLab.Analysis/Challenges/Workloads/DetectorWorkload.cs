@@ -16,7 +16,7 @@ internal sealed class DetectorWorkload : Workload
 
     internal override string? FinalRead => null;
 
-    internal override bool IsAlwaysAvailable => true;
+    internal override bool AsksAllTheTime => true;
 
     internal override IReadOnlyList<string> MustSucceed => ["status"];
 

@@ -10,8 +10,6 @@ internal sealed class EchoWorkload : Workload
 {
     internal override string? FinalRead => null;
 
-    internal override bool IsAlwaysAvailable => true;
-
     internal override IReadOnlyList<string> MustSucceed => ["echo"];
 
     internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>

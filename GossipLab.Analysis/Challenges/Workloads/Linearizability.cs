@@ -9,8 +9,8 @@ namespace GossipLab.Analysis.Challenges.Workloads;
 /// </summary>
 public static class Linearizability
 {
-    /// <summary>Maximum number of requests that can have an effect or tell a value.</summary>
-    public const int MaxOperations = 128;
+    /// <summary>Maximum number of requests that are open at once, and of those whose outcome stays unknown.</summary>
+    public const int MaxOpen = 128;
 
     /// <summary>Maximum number of states that are tried for one reply.</summary>
     public const int MaxStates = 200_000;
@@ -24,24 +24,29 @@ public static class Linearizability
     /// </param>
     public static RunFailure? Check(string key, IEnumerable<ClientOperation> history)
     {
-        Step[] steps = [.. history.Select(StepOf).OfType<Step>()];
+        var steps = WithoutUnseen([.. history.Select(StepOf).OfType<Step>()]);
         var undecided = new RunFailure(
             FailureKind.Undecided, $"The requests of key {key} have too many possible orders to check them all.");
-        if (steps.Length > MaxOperations)
+        var unstarted = new Queue<Step>(steps);
+        var open = new OpenSteps();
+        List<RegisterState> states = [new(Absent, 0, 0)];
+        foreach (var step in steps.Where(one => one.IsCertain).OrderBy(one => one.Operation.End))
         {
-            return undecided;
-        }
+            while (unstarted.TryPeek(out var next) && next.Operation.Start <= step.Operation.End)
+            {
+                open.Add(unstarted.Dequeue());
+            }
 
-        List<RegisterState> states = [new(Absent, 0)];
-        foreach (var (place, step) in steps.Index().Where(one => one.Item.IsCertain)
-            .OrderBy(one => one.Item.Operation.End))
-        {
-            if (Reach(steps, place, states) is not { } reached)
+            var place = open.Certain.IndexOf(step);
+            if (open.IsOverfull || Reach(open, place, states) is not { } reached)
             {
                 return undecided;
             }
 
-            states = reached.FindAll(state => state.Has(place));
+            var bit = UInt128.One << place;
+            states = [.. reached.Where(state => (state.Placed & bit) != 0)
+                .Select(state => state with { Placed = state.Placed & ~bit })];
+            open.Certain[place] = null;
             if (states.Count == 0)
             {
                 return Describe(key, steps, step, reached);
@@ -51,29 +56,40 @@ public static class Linearizability
         return null;
     }
 
-    // Places open requests in all orders, until the one with the reply is placed.
-    private static List<RegisterState>? Reach(Step[] steps, int replied, List<RegisterState> states)
+    // A request with an unknown outcome explains nothing if no other request has met its value.
+    private static Step[] WithoutUnseen(Step[] steps)
     {
-        var now = steps[replied].Operation.End;
-        var reached = new List<RegisterState>(states);
-        var known = new HashSet<RegisterState>(states);
-        for (var next = 0; next < reached.Count && reached.Count <= MaxStates; next++)
+        if (Array.Exists(steps, step => step.Operation.ErrorCode == 22))
         {
-            var state = reached[next];
-            for (var place = 0; !state.Has(replied) && steps.ElementAtOrDefault(place)?.Operation.Start <= now; place++)
+            return steps;
+        }
+
+        var seen = steps.Select(step => step.Expects).ToHashSet();
+        return Array.FindAll(steps, step => step.IsCertain || seen.Contains(step.Writes));
+    }
+
+    // Places open requests in all orders, until the one with the reply is placed.
+    private static List<RegisterState>? Reach(OpenSteps open, int replied, List<RegisterState> states)
+    {
+        var reached = new ReachedStates();
+        foreach (var state in states.OrderBy(state => UInt128.PopCount(state.Used)))
+        {
+            reached.Add(state);
+        }
+
+        for (var next = 0; next < reached.All.Count && reached.All.Count <= MaxStates; next++)
+        {
+            var state = reached.All[next];
+            foreach (var after in Has(state.Placed, replied) ? [] : open.Follow(state))
             {
-                // A request with an unknown outcome that changes nothing may as well not have happened.
-                if (!state.Has(place) && steps[place].Apply(state.Value) is { } value
-                    && (steps[place].IsCertain || value != state.Value)
-                    && new RegisterState(value, state.Placed | UInt128.One << place) is var after && known.Add(after))
-                {
-                    reached.Add(after);
-                }
+                reached.Add(after);
             }
         }
 
-        return reached.Count > MaxStates ? null : reached;
+        return reached.All.Count > MaxStates ? null : reached.All;
     }
+
+    private static bool Has(UInt128 set, int place) => (set >> place & 1) == 1;
 
     private static Step? StepOf(ClientOperation one)
     {
@@ -82,12 +98,12 @@ public static class Linearizability
         var value = (one.Type == "read" ? one.Reply : one.Request).Field("value").Canonical();
         return (one.Type, one.ErrorCode) switch
         {
-            ("read", null) when one.IsOk => new(one, true, held => held == value ? held : null),
-            ("read" or "cas", 20) => new(one, true, held => held == Absent ? held : null),
-            ("cas", 22) => new(one, true, held => held != from ? held : null),
+            ("read", null) when one.IsOk => new(one, true) { Expects = value },
+            ("read" or "cas", 20) => new(one, true) { Expects = Absent },
+            ("cas", 22) => new(one, true) { Excludes = from },
             _ when one.IsRefused => null,
-            ("write", _) => new(one, one.IsOk, _ => value),
-            ("cas", _) => new(one, one.IsOk, held => held == from ? to : null),
+            ("write", _) => new(one, one.IsOk) { Writes = value },
+            ("cas", _) => new(one, one.IsOk) { Expects = from, Writes = to },
             _ => null,
         };
     }
@@ -122,11 +138,95 @@ public static class Linearizability
         };
     }
 
-    // Apply returns the value after the request; null if the request cannot have this outcome.
-    private sealed record Step(ClientOperation Operation, bool IsCertain, Func<string, string?> Apply);
-
-    private readonly record struct RegisterState(string Value, UInt128 Placed)
+    private sealed class Step(ClientOperation operation, bool isCertain)
     {
-        public bool Has(int place) => (Placed >> place & 1) == 1;
+        public ClientOperation Operation => operation;
+
+        public bool IsCertain => isCertain;
+
+        public string? Expects { get; init; }
+
+        public string? Excludes { get; init; }
+
+        public string? Writes { get; init; }
+
+        // Returns the value after the request; null if the request cannot have this outcome.
+        public string? Apply(string held) => held == (Expects ?? held) && held != Excludes ? Writes ?? held : null;
+    }
+
+    // Placed has a bit for each open request that will get a reply, Used for each one with an unknown outcome.
+    private readonly record struct RegisterState(string Value, UInt128 Placed, UInt128 Used);
+
+    // The requests that have started and are not answered. The place of an answered one is used again.
+    private sealed class OpenSteps
+    {
+        // Each with the place of the last one before it that does the same, or -1.
+        private readonly List<(Step Step, int Twin)> _unknown = [];
+
+        public List<Step?> Certain { get; } = [];
+
+        public bool IsOverfull => Certain.Count > MaxOpen || _unknown.Count > MaxOpen;
+
+        public void Add(Step step)
+        {
+            if (!step.IsCertain)
+            {
+                var twin = _unknown.FindLastIndex(
+                    other => other.Step.Expects == step.Expects && other.Step.Writes == step.Writes);
+                _unknown.Add((step, twin));
+            }
+            else if (Certain.IndexOf(null) is >= 0 and var free)
+            {
+                Certain[free] = step;
+            }
+            else
+            {
+                Certain.Add(step);
+            }
+        }
+
+        // Returns the states after one more request.
+        public IEnumerable<RegisterState> Follow(RegisterState state)
+        {
+            foreach (var (place, step) in Certain.Index())
+            {
+                if (!Has(state.Placed, place) && step?.Apply(state.Value) is { } value)
+                {
+                    yield return state with { Value = value, Placed = state.Placed | UInt128.One << place };
+                }
+            }
+
+            foreach (var (place, (step, twin)) in _unknown.Index())
+            {
+                var isNext = !Has(state.Used, place) && (twin < 0 || Has(state.Used, twin));
+                if (isNext && step.Apply(state.Value) is { } value)
+                {
+                    yield return state with { Value = value, Used = state.Used | UInt128.One << place };
+                }
+            }
+        }
+    }
+
+    // A state is left out if an equal one has used only a part of its unknown requests, which can still happen there.
+    private sealed class ReachedStates
+    {
+        private readonly Dictionary<(string Value, UInt128 Placed), List<UInt128>> _used = [];
+
+        public List<RegisterState> All { get; } = [];
+
+        public void Add(RegisterState state)
+        {
+            if (!_used.TryGetValue((state.Value, state.Placed), out var known))
+            {
+                known = [];
+                _used.Add((state.Value, state.Placed), known);
+            }
+
+            if (!known.Exists(used => (used & ~state.Used) == 0))
+            {
+                known.Add(state.Used);
+                All.Add(state);
+            }
+        }
     }
 }

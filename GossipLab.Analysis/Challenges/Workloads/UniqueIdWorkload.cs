@@ -10,8 +10,6 @@ internal sealed class UniqueIdWorkload : Workload
 {
     internal override string? FinalRead => null;
 
-    internal override bool IsAlwaysAvailable => true;
-
     internal override IReadOnlyList<string> MustSucceed => ["generate"];
 
     internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>

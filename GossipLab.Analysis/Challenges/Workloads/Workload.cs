@@ -8,20 +8,20 @@ namespace GossipLab.Analysis.Challenges.Workloads;
 /// <summary>What clients ask a user node, and the rule that its replies must follow.</summary>
 public abstract class Workload
 {
-    /// <summary>Values begin above this number, so that a message's counter is never taken for one.</summary>
+    /// <summary>A value above this number can be traced in messages: no counter of a node is taken for it.</summary>
     internal const long FirstValue = 7_000;
-
-    /// <summary>Time for which a client waits. Default 5 s, as in Maelstrom.</summary>
-    internal virtual TimeSpan Timeout => TimeSpan.FromSeconds(5);
 
     /// <summary>The request that each node gets at the end; null for none.</summary>
     internal virtual string? FinalRead => """{"type":"read"}""";
 
-    /// <summary>Whether every request must succeed, also during faults.</summary>
-    internal virtual bool IsAlwaysAvailable => false;
+    /// <summary>Whether the requests only watch the nodes, so that an example has as many as any run.</summary>
+    internal virtual bool AsksAllTheTime => false;
 
     /// <summary>The types of which one request at least must succeed. Otherwise nothing was tested.</summary>
     internal abstract IReadOnlyList<string> MustSucceed { get; }
+
+    /// <summary>Returns the time for which a client waits. Default 5 s, as in Maelstrom.</summary>
+    internal virtual TimeSpan TimeoutOf(Challenge challenge) => TimeSpan.FromSeconds(5);
 
     /// <summary>Returns the setup with the requests that nodes get at their start, and for a set.</summary>
     internal virtual UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) => setup;
@@ -32,7 +32,7 @@ public abstract class Workload
     internal virtual List<TimedCommand> DrawRequests(Challenge challenge, ref Rng rng)
     {
         var requests = new List<TimedCommand>();
-        var maxGap = 2 * TimeSpan.MicrosecondsPerSecond / challenge.Rate;
+        var maxGap = (long)(2 * TimeSpan.MicrosecondsPerSecond / challenge.Rate);
         for (var at = Challenge.Begin + TimeSpan.FromMilliseconds(1); at < Challenge.Begin + challenge.Duration;
             at += TimeSpan.FromMicroseconds(1 + rng.Below(maxGap)))
         {
@@ -42,6 +42,22 @@ public abstract class Workload
 
         return requests;
     }
+
+    /// <summary>Returns the requests after the last fault. Default: <see cref="FinalRead"/> at each node.</summary>
+    /// <param name="challenge">The settings of the run.</param>
+    /// <param name="requests">The requests that were drawn.</param>
+    internal virtual IEnumerable<TimedCommand> LastRequests(Challenge challenge, IReadOnlyList<TimedCommand> requests)
+    {
+        var start = Challenge.Begin + challenge.Duration + Challenge.QuietTime;
+        for (var node = 0; FinalRead is not null && node < challenge.Nodes; node++)
+        {
+            var read = new SendRequest(new NodeId(node), FinalRead) { IsFinal = true };
+            yield return new TimedCommand(start + TimeSpan.FromMilliseconds(node), read);
+        }
+    }
+
+    /// <summary>Returns the same run with values that can be traced; null if it has no others.</summary>
+    internal virtual Scenario? MakeTraceable(Scenario scenario) => null;
 
     /// <summary>Judges the requests of a run that has ended.</summary>
     /// <returns>Null if the rule holds.</returns>

@@ -17,7 +17,7 @@ public sealed class ChallengeCheckTests
     [MemberData(nameof(Names))]
     public void The_solution_of_a_challenge_passes_it(string name)
     {
-        var report = Check(name, ExampleNodes.SolutionOf(name), new() { Seeds = 1, IsExact = false });
+        var report = Check(name, ExampleNodes.SolutionOf(name), new() { Seeds = 1, Shrinks = false });
 
         Assert.True(report.IsPassed, report.Failure?.Text);
         Assert.Superset(
@@ -31,7 +31,7 @@ public sealed class ChallengeCheckTests
     {
         var starter = ExampleNodes.StarterOf(name, ChallengeCatalog.Find(name)!.Continues);
 
-        var failure = Check(name, starter, new() { IsExact = false }).Failure;
+        var failure = Check(name, starter, new() { Shrinks = false }).Failure;
 
         Assert.NotNull(failure);
         Assert.Null(failure.Crash);
@@ -108,7 +108,7 @@ public sealed class ChallengeCheckTests
             node.on('topology', (request) => node.reply(request, { type: 'topology_ok' }));
             node.on('read', (request) => node.reply(request, { type: 'read_ok', messages: null }));
             node.on('broadcast', (request) => { {{handler}} });
-            """), new() { IsExact = false });
+            """), new() { Shrinks = false });
 
         Assert.False(report.IsPassed);
         Assert.Contains(expected, report.Failure!.Text, StringComparison.Ordinal);
@@ -168,7 +168,7 @@ public sealed class ChallengeCheckTests
         var challenge = ChallengeCatalog.Find("3d")! with { Topology = shape, Goals = [] };
 
         var figures = ChallengeBenchmark.Check(
-            challenge, ExampleNodes.SolutionOf("3b"), new() { Seeds = 1, IsExact = false }).Figures;
+            challenge, ExampleNodes.SolutionOf("3b"), new() { Seeds = 1, Shrinks = false }).Figures;
 
         Assert.All(figures.Zip([messages, median, maximum]),
             pair => Assert.InRange(pair.First.Value, 0.95 * pair.Second, 1.05 * pair.Second));
@@ -181,7 +181,8 @@ public sealed class ChallengeCheckTests
         var runs = 0;
         using var check = new ChallengeCheck(ChallengeCatalog.Find("echo")!, () => new RememberedCode(
             new GossipLab.UserNodes.Scripts.ScriptHost(ExampleNodes.SolutionOf("echo").Replace(
-                "'echo_ok',", $"'echo_ok', msg_id: {++runs},", StringComparison.Ordinal)), long.MaxValue), new());
+                "'echo_ok',", $"'echo_ok', msg_id: {++runs},", StringComparison.Ordinal)), long.MaxValue),
+            new() { RepeatsRuns = true });
 
         check.Continue(() => true);
 

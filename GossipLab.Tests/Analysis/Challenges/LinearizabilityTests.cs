@@ -35,9 +35,24 @@ public sealed class LinearizabilityTests
     [Fact]
     public void Too_many_possible_orders_give_no_verdict()
     {
-        Call[] history = [.. Enumerable.Range(0, 20).Select(value => Write(value, Never, value)), Read(30, 31, 99)];
+        Call[] history = [.. Enumerable.Range(0, 20).Select(value => Write(value, 40, value)), Read(30, 31, 99)];
 
         Assert.Equal(FailureKind.Undecided, Check(history)?.Kind);
+    }
+
+    [Fact]
+    public void A_key_with_thousands_of_requests_and_a_hundred_unanswered_writes_gets_a_verdict()
+    {
+        Call[] history =
+        [
+            .. Enumerable.Range(0, 100).Select(place => Write(place, Never, place % 5)),
+            .. Enumerable.Range(20, 1_000).SelectMany(place =>
+                new[] { Write(10 * place, 10 * place + 1, place), Read(10 * place + 2, 10 * place + 3, place) }),
+            Read(20_000, 20_001, 3),
+        ];
+
+        Assert.Null(Check(history));
+        Assert.Equal(FailureKind.NotLinearizable, Check([.. history, Read(20_002, 20_003, 1_019)])?.Kind);
     }
 
     [Fact]
@@ -47,10 +62,10 @@ public sealed class LinearizabilityTests
         var linearizable = 0;
         for (var number = 0; number < 2_000; number++)
         {
-            var history = new Call[6];
+            var history = new Call[7];
             for (var place = 0; place < history.Length; place++)
             {
-                var end = rng.Below(5) == 0 ? Never : 10 * (place + rng.Below(4)) + 1 + place;
+                var end = rng.Below(3) == 0 ? Never : 10 * (place + rng.Below(4)) + 1 + place;
                 var kind = place == 0 ? "write" : new[] { "read", "write", "cas", "refused" }[rng.Below(4)];
                 history[place] = new Call(kind, 10 * place, end, rng.Below(2), rng.Below(2));
             }

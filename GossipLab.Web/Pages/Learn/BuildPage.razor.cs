@@ -189,7 +189,7 @@ public sealed partial class BuildPage(
         Name = challenge.Name;
         navigation.NavigateTo(PageRoutes.Challenge(challenge.Name));
         var record = RecordedCode.Read(setup.Record ?? "") ?? RecordedCode.Of([]);
-        var options = new CheckOptions { Replay = scenario, IsExact = setup.Script is not null };
+        var options = new CheckOptions { Replay = scenario, Shrinks = setup.Script is not null };
         if (await CheckAsync(() => setup.Script is null ? record : OpenScript(setup.Script), options) is { } report)
         {
             _opened = setup;
@@ -205,7 +205,7 @@ public sealed partial class BuildPage(
         await StopAsync();
         using var checking = new CancellationTokenSource();
         _checking = checking;
-        using var check = new ChallengeCheck(_challenge, open, options with { RepeatsFirstSeed = false });
+        using var check = new ChallengeCheck(_challenge, open, options);
         _progress = check.Report;
         _report = null;
         _problem = null;

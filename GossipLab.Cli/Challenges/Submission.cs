@@ -1,0 +1,65 @@
+namespace GossipLab.Cli.Challenges;
+
+/// <summary>What one student has handed in: a file, or a folder with one.</summary>
+/// <param name="Entry">The file or the folder.</param>
+internal sealed record Submission(FileSystemInfo Entry)
+{
+    private static readonly string[] MainNames = ["run", "node", "main", "index"];
+
+    /// <summary>The name of the folder, or of the file without its ending.</summary>
+    public string Student => Entry is FileInfo ? Path.GetFileNameWithoutExtension(Entry.Name) : Entry.Name;
+
+    /// <summary>Returns the submissions in a folder, by name. Hidden entries are none.</summary>
+    /// <exception cref="FormatException">The folder does not exist, or has none.</exception>
+    public static List<Submission> FindAll(string folder)
+    {
+        if (!Directory.Exists(folder))
+        {
+            throw new FormatException($"--grade: {folder}: folder not found");
+        }
+
+        List<Submission> all =
+        [
+            .. new DirectoryInfo(folder).EnumerateFileSystemInfos().Where(entry => entry.Name[0] != '.')
+                .OrderBy(entry => entry.Name, StringComparer.Ordinal).Select(entry => new Submission(entry)),
+        ];
+        return all.Count > 0 ? all : throw new FormatException($"--grade: {folder}: has no submissions");
+    }
+
+    /// <summary>Returns whether the system can execute a file.</summary>
+    public static bool IsExecutable(string file) => OperatingSystem.IsWindows()
+        ? Path.GetExtension(file) is ".exe" or ".cmd" or ".bat"
+        : File.GetUnixFileMode(file).HasFlag(UnixFileMode.UserExecute);
+
+    /// <summary>Returns the node. A process runs in the folder of its file.</summary>
+    /// <exception cref="FormatException">The submission has no node, or several.</exception>
+    public UserCodeSource Open(bool forcesRealTime)
+    {
+        var file = FindMain();
+        var python = OperatingSystem.IsWindows() ? "python" : "python3";
+        return file.Extension switch
+        {
+            ".js" or ".cjs" or ".wasm" => new UserCodeSource(file.FullName),
+            ".py" => new UserCodeSource([python, file.FullName], forcesRealTime, file.DirectoryName),
+            _ => new UserCodeSource([file.FullName], forcesRealTime, file.DirectoryName),
+        };
+    }
+
+    private static bool IsNode(FileInfo file) =>
+        file.Extension is ".js" or ".cjs" or ".wasm" or ".py" || IsExecutable(file.FullName);
+
+    private FileInfo FindMain()
+    {
+        var files = Entry is DirectoryInfo folder ? folder.GetFiles() : [(FileInfo)Entry];
+        var nodes = Array.FindAll(files, IsNode);
+        var named = MainNames
+            .Select(name => Array.FindAll(nodes, file => Path.GetFileNameWithoutExtension(file.Name) == name))
+            .FirstOrDefault(found => found.Length > 0);
+        return (named ?? nodes) switch
+        {
+            [var only] => only,
+            [] => throw new FormatException("The submission has no .js, .wasm or .py file, and no executable."),
+            _ => throw new FormatException("The submission has several programs. Name one of them run, node or main."),
+        };
+    }
+}
