@@ -62,6 +62,9 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>Maximum length of a partition, and of the time between two. Default 20 s, as in Maelstrom.</summary>
     public TimeSpan MaxPartition { get; init; } = TimeSpan.FromSeconds(20);
 
+    /// <summary>Whether partitions begin while the messages of a request are on their way. Default false.</summary>
+    public bool AimsPartitions { get; init; }
+
     /// <summary>What the seeds vary. Default none: all seeds have the stated settings.</summary>
     public RunMix? Mix { get; init; }
 
@@ -124,8 +127,8 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
 
     private Scenario Draw(ulong seed, ref Rng rng, bool isMeasured)
     {
-        var faults = FaultSchedule.Draw(this, ref rng);
         var requests = Workload.DrawRequests(this, ref rng);
+        var faults = FaultSchedule.Draw(this, requests, ref rng);
         var last = Workload.LastRequests(this, requests);
         List<TimedCommand> commands = [.. requests, .. faults, .. last];
         var network = new NetworkOptions { Latency = Latency, Reorder = Reorder };

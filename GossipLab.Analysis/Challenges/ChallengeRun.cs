@@ -278,8 +278,9 @@ public sealed class ChallengeRun : IUserCode, IMessageObserver
     private RunFailure? FindUntested()
     {
         // A run that was shrunk may have no request of some type.
-        if (Challenge.Workload.MustSucceed.FirstOrDefault(type => _operations.Count == 0
-            || (_operations.FindAll(one => one.Type == type) is [_, ..] all && !all.Exists(one => one.IsOk)))
+        var workload = Challenge.Workload;
+        if (workload.MustSucceed.FirstOrDefault(type => _operations.Count == 0
+            || (_operations.FindAll(one => one.Type == type) is [_, ..] all && !all.Exists(workload.IsServed)))
             is not { } untested)
         {
             return null;

@@ -15,12 +15,13 @@ internal static class FaultSchedule
     // Shorter than the timeout of a client.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(2);
 
-    public static List<TimedCommand> Draw(Challenge challenge, ref Rng rng)
+    public static List<TimedCommand> Draw(Challenge challenge, List<TimedCommand> requests, ref Rng rng)
     {
         var commands = new List<TimedCommand>();
         var end = Challenge.Begin + challenge.Duration;
         var longest = challenge.MaxPartition;
-        if (challenge is { IsHard: true, Faults: ChallengeFaults.None or ChallengeFaults.Partitions } && rng.Below(2) == 0)
+        var mayPause = challenge is { IsHard: true, Faults: ChallengeFaults.None or ChallengeFaults.Partitions };
+        if (mayPause && rng.Below(2) == 0)
         {
             commands.AddRange(DrawPauses(challenge, ref rng));
         }
@@ -30,9 +31,9 @@ internal static class FaultSchedule
             case ChallengeFaults.Partitions when challenge.Nodes > 1:
                 for (var at = Challenge.Begin; at < end; at += Below(longest, ref rng))
                 {
-                    var start = at;
+                    var start = challenge.AimsPartitions ? Aim(challenge, requests, at, ref rng) : at;
                     commands.AddRange(Partition(challenge, ref rng).Select(cut => new TimedCommand(start, cut)));
-                    at += Below(longest, ref rng);
+                    at = start + Below(longest, ref rng);
                     commands.Add(new TimedCommand(at < end ? at : end, new HealNetwork()));
                 }
 
@@ -56,6 +57,15 @@ internal static class FaultSchedule
         }
 
         return commands;
+    }
+
+    // Within three hops of the next request. A partition at a random time seldom parts a message from its reply.
+    private static Instant Aim(Challenge challenge, List<TimedCommand> requests, Instant earliest, ref Rng rng)
+    {
+        var hop = challenge.Latency.Base + challenge.Latency.Spread / 2;
+        var delay = TimeSpan.FromMicroseconds(1 + rng.Below(3 * (long)hop.TotalMicroseconds + 1));
+        var aimed = requests.Find(request => request.At >= earliest)?.At + delay;
+        return aimed < Challenge.Begin + challenge.Duration ? aimed.Value : earliest;
     }
 
     private static List<TimedCommand> DrawPauses(Challenge challenge, ref Rng rng)

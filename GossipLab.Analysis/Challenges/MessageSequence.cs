@@ -51,7 +51,7 @@ public sealed record MessageStep(Instant At, string? From, string? To, string Te
 /// <summary>What is special about a message in a sequence diagram.</summary>
 public enum StepMark
 {
-    /// <summary>Nothing is special.</summary>
+    /// <summary>Nothing about it is special.</summary>
     None,
 
     /// <summary>It did not arrive.</summary>

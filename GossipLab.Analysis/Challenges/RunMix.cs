@@ -25,7 +25,7 @@ public sealed record RunMix
     public static readonly IReadOnlyList<TimeSpan> AllPartitions =
         [TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(20), TimeSpan.FromHours(1)];
 
-    /// <summary>Numbers of nodes.</summary>
+    /// <summary>Numbers of nodes in the cluster.</summary>
     public IReadOnlyList<int> Nodes { get; init; } = [];
 
     /// <summary>Numbers of clients of each node.</summary>
@@ -37,7 +37,7 @@ public sealed record RunMix
     /// <summary>Times in which clients send requests.</summary>
     public IReadOnlyList<TimeSpan> Durations { get; init; } = [];
 
-    /// <summary>Latencies between nodes.</summary>
+    /// <summary>Latencies of messages between nodes.</summary>
     public IReadOnlyList<LatencyOptions> Latencies { get; init; } = [];
 
     /// <summary>Values of <see cref="Challenge.MaxPartition"/>.</summary>
@@ -60,6 +60,7 @@ public sealed record RunMix
         Duration = Pick(Durations, stated.Duration, ref rng),
         Latency = Pick(Latencies, stated.Latency, ref rng),
         MaxPartition = Pick(MaxPartitions, stated.MaxPartition, ref rng),
+        AimsPartitions = rng.Below(2) == 0,
         Reorder = Reorders && rng.Below(2) == 0 ? Ratio.Percent(10) : stated.Reorder,
         Faults = AddsPartitions ? ChallengeFaults.Partitions : stated.Faults,
         Availability = AddsPartitions ? Ratio.Zero : stated.Availability,

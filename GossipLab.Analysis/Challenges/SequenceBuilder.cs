@@ -143,8 +143,7 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
     {
         var text = MessageStep.Summarize(one.Request.GetRawText());
         var step = new MessageStep(one.Start, MessageSequence.Client, one.Node.ToString(), text);
-        return one.End < Instant.Max
-            ? step : step with { Note = "no reply", Mark = IsEvidence(one) ? StepMark.Evidence : StepMark.None };
+        return one.End < Instant.Max ? step : step with { Note = "no reply", Mark = MarkOf(one) };
     }
 
     private IEnumerable<MessageStep> ReplyOf(ClientOperation one)
@@ -152,12 +151,11 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         if (one.End < Instant.Max)
         {
             var text = MessageStep.Summarize(one.Reply.GetRawText());
-            yield return new MessageStep(one.End, one.Node.ToString(), MessageSequence.Client, text)
-            {
-                Mark = IsEvidence(one) ? StepMark.Evidence : StepMark.None,
-            };
+            yield return new MessageStep(one.End, $"{one.Node}", MessageSequence.Client, text) { Mark = MarkOf(one) };
         }
     }
+
+    private StepMark MarkOf(ClientOperation one) => IsEvidence(one) ? StepMark.Evidence : StepMark.None;
 
     // With many faults, the notes on lost messages must do.
     private IEnumerable<MessageStep> FaultSteps()

@@ -119,7 +119,7 @@ public sealed class ScriptTests
         var causes = Ask(CauseQuestion.OfValue(new NodeId(2))).Explain()!.Nodes;
         var absence = Ask(CauseQuestion.OfNotInformed(new NodeId(0))).ExplainNot()!;
 
-        Assert.Equal("n2 received 7001 from n1 at 0.202 s", causes[0].Text);
+        Assert.Equal("n2 received 7001 from n1 at 0.203 s", causes[0].Text);
         Assert.Contains(causes, cause => cause.Form == CauseForm.Command);
         Assert.Equal((2, ""), (absence.OpportunityCount, absence.Model)); // n1 and n3 are the neighbors of n0.
     }

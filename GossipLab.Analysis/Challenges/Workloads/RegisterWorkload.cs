@@ -49,6 +49,9 @@ internal sealed class RegisterWorkload : Workload
         }
     }
 
+    internal override bool IsServed(ClientOperation one) =>
+        one.IsOk || (one.Type != "write" && one.ErrorCode is 20 or 22);
+
     internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>
         setup with { Write = $$"""{"type":"write","key":0,"value":{{UserNodeOptions.ValueMark}}}""" };
 
@@ -61,7 +64,7 @@ internal sealed class RegisterWorkload : Workload
     internal override IEnumerable<RunFigure> Measure(IReadOnlyList<ClientOperation> operations, Scenario scenario) =>
     [
         new(RunFigure.Unserved,
-            100.0 * operations.Count(one => !one.IsOk && one.ErrorCode is not (20 or 22)) / operations.Count),
+            100.0 * operations.Count(one => !IsServed(one)) / operations.Count),
     ];
 
     private protected override SendRequest Draw(NodeId node, int number, ref Rng rng)

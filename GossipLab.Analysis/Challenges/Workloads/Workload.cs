@@ -56,6 +56,9 @@ public abstract class Workload
         }
     }
 
+    /// <summary>Returns whether the reply to a request tells something about the data.</summary>
+    internal virtual bool IsServed(ClientOperation one) => one.IsOk;
+
     /// <summary>Returns the same run with values that can be traced; null if it has no others.</summary>
     internal virtual Scenario? MakeTraceable(Scenario scenario) => null;
 

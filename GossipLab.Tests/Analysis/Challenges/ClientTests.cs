@@ -1,0 +1,191 @@
+using GossipLab.Analysis.Challenges;
+using GossipLab.Benchmarks.Challenges;
+using GossipLab.Core.Primitives;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
+using GossipLab.UserNodes;
+
+namespace GossipLab.Tests.Analysis.Challenges;
+
+/// <summary>What clients look like to a node. Source: Maelstrom at cb7f072, client.clj and db.clj.</summary>
+public sealed class ClientTests
+{
+    private static readonly Challenge Echo = ChallengeCatalog.Find("1")!;
+
+    [Fact]
+    public void Each_client_counts_its_requests_from_1()
+    {
+        var run = Play(Echo with { ClientsPerNode = 2 }, ExampleNodes.SolutionOf("echo"));
+
+        var clients = run.Operations.GroupBy(one => one.Client, IdOf).ToList();
+
+        Assert.Equal(2, clients.Count);
+        Assert.All(clients, ids => Assert.Equal(Enumerable.Range(1, ids.Count()), ids));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_node_never_has_more_open_requests_than_clients(int clients)
+    {
+        var run = Play(Echo with { ClientsPerNode = clients, Rate = 50 }, EchoAfter(500));
+
+        var open = run.Operations.Max(
+            one => run.Operations.Count(other => other.Start <= one.Start && one.Start < other.End));
+
+        Assert.Null(run.Failure);
+        Assert.Equal(clients, open);
+    }
+
+    [Fact]
+    public void A_client_that_has_given_up_is_replaced_by_a_new_one()
+    {
+        var operations = Play(Echo, EchoAfter(6_000)).Operations;
+
+        Assert.Equal([1, 1, 1], operations.Select(IdOf));
+        Assert.Distinct(operations.Select(one => one.Client));
+        Assert.Equal(5_000_001, (operations[1].Start - operations[0].Start).TotalMicroseconds);
+    }
+
+    [Fact]
+    public void A_node_may_ask_a_service_before_it_answers_init()
+    {
+        var script = ExampleNodes.SolutionOf("echo").Replace(
+            "node.reply(message, { type: 'init_ok' });",
+            "node.call('lin-kv', { type: 'write', key: 0, value: 0 })"
+                + ".then(() => node.reply(message, { type: 'init_ok' }));",
+            StringComparison.Ordinal);
+
+        var report = ChallengeBenchmark.Check(Echo, script);
+
+        Assert.True(report is { IsPassed: true, Challenge.HasServices: true }, report.Failure?.Text);
+    }
+
+    [Fact]
+    public void Values_begin_at_0_and_a_failure_that_needs_this_number_says_so()
+    {
+        var script = ExampleNodes.SolutionOf("3a")
+            .Replace("[...values]", "[...values].filter(Boolean)", StringComparison.Ordinal);
+
+        var report = ChallengeBenchmark.Check(ChallengeCatalog.Find("3a")!, script);
+
+        Assert.Equal(
+            ["Checked: in the same run with a larger number in place of 0, every node gets the value."],
+            report.Explanation?.Answer);
+    }
+
+    [Fact]
+    public void Ids_that_repeat_after_4096_requests_fail_at_the_real_rate_and_length()
+    {
+        var script = ExampleNodes.SolutionOf("unique-ids")
+            .Replace("${count}", "${count % 4096}", StringComparison.Ordinal);
+
+        var report = ChallengeBenchmark.Check(ChallengeCatalog.Find("2")!, script, new() { Shrinks = false });
+
+        Assert.Equal((FailureKind.WrongReply, 0), (report.Failure?.Kind, report.PassedSeeds));
+        Assert.InRange(report.Operations, 29_000, 31_000);
+    }
+
+    [Theory]
+    [InlineData("3d")]
+    [InlineData("3e")]
+    public void The_efficient_challenges_have_seeds_with_partitions_whose_figures_do_not_count(string name)
+    {
+        var challenge = ChallengeCatalog.Find(name)!;
+
+        var seeds = Enumerable.Range(1, challenge.Seeds).Select(seed => challenge.Draw((ulong)seed))
+            .Select(run => (run.UserCode!.IsMeasured, RunExtent.Of(run).Faults > 0));
+
+        Assert.Equal([(true, false), (false, true), (false, true), (false, true), (true, false)], seeds);
+    }
+
+    [Fact]
+    public void Seeds_draw_their_own_settings_and_only_hard_ones_add_further_faults()
+    {
+        var challenge = ChallengeCatalog.Find("lin-kv")!;
+        static string[] FaultsOf(Scenario run) =>
+        [
+            .. run.Network.Duplicate.IsZero ? [] : (string[])["duplicates"],
+            .. run.UserCode!.MaxClockSkew == TimeSpan.Zero ? [] : (string[])["skew"],
+            .. run.Commands.Where(timed => timed.Command is PauseNode).Select(_ => "pause"),
+            .. run.Commands.Where(timed => timed.Command is CutLink { BothWays: false }).Select(_ => "one way"),
+        ];
+
+        var usual = Enumerable.Range(1, 20).Select(seed => challenge.Draw((ulong)seed)).ToList();
+        var hard = Enumerable.Range(1, 20).Select(seed => (challenge with { IsHard = true }).Draw((ulong)seed));
+
+        Assert.Equal([3, 5], usual.Select(run => run.Nodes).Distinct().Order());
+        Assert.Equal(4, usual.Select(run => run.Network.Latency).Distinct().Count());
+        Assert.Equal(2, usual.Select(run => run.Network.Reorder).Distinct().Count());
+        Assert.Empty(usual.SelectMany(FaultsOf));
+        Assert.Equal(["duplicates", "one way", "pause", "skew"], hard.SelectMany(FaultsOf).Distinct().Order());
+    }
+
+    [Fact]
+    public void A_skewed_clock_shows_another_date_but_its_timers_are_as_long()
+    {
+        var drawn = (Echo with { Nodes = 2, ClientsPerNode = 8 }).Draw(1);
+        var skewed = UserNodeProtocol.Attach(drawn, drawn.UserCode! with { MaxClockSkew = TimeSpan.FromSeconds(9) });
+        var script = $"console.error(Date.now());\n{EchoAfter(100)}";
+
+        var run = ChallengeBenchmark.Check(Echo, script, new() { Replay = skewed, KeepsWholeRun = true }).WholeRun!;
+
+        var dates = run.Turns.SelectMany(turn => turn.Log).Select(long.Parse).ToList();
+        Assert.InRange(Math.Abs(dates[0] - dates[1]), 200, 9_100);
+        Assert.All(run.Operations, one => Assert.Equal(100, (one.End - one.Start).TotalMilliseconds));
+    }
+
+    [Fact]
+    public void A_file_keeps_the_clients_and_the_skew_of_its_run()
+    {
+        var drawn = Echo.Draw(1);
+        var setup = drawn.UserCode! with
+        {
+            ClientsPerNode = 3,
+            ClientTimeout = TimeSpan.FromSeconds(2),
+            Availability = Ratio.FromDecimal(0.5m),
+            MaxClockSkew = TimeSpan.FromSeconds(1),
+        };
+        var text = ScenarioJson.Write(UserNodeProtocol.Attach(drawn, setup));
+
+        Assert.True(ScenarioJson.TryRead(text, out var read, out _));
+        Assert.Equal(setup, read.UserCode);
+        var none = text.Replace("\"clientsPerNode\": 3", "\"clientsPerNode\": 0", StringComparison.Ordinal);
+        Assert.False(ScenarioJson.TryRead(none, out _, out var errors));
+        Assert.Contains("clientsPerNode: must be from 1 to 100", $"{errors[0]}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_register_that_forgets_a_key_after_2_s_fails()
+    {
+        var script = ExampleNodes.WithLibrary("""
+            const node = createNode();
+            const held = new Map();
+            const find = (key) => Date.now() - held.get(key)?.at < 2000 ? held.get(key).value : undefined;
+            for (const type of ['read', 'write', 'cas']) node.on(type, (request) => {
+              const { key, value, from, to } = request.body;
+              if (type !== 'write' && find(key) === undefined) return node.reply(request, { type: 'error', code: 20 });
+              if (type === 'read') return node.reply(request, { type: 'read_ok', value: find(key) });
+              if (type === 'cas' && find(key) !== from) return node.reply(request, { type: 'error', code: 22 });
+              held.set(key, { value: value ?? to, at: Date.now() });
+              node.reply(request, { type: `${type}_ok` });
+            });
+            """);
+
+        var report = ChallengeBenchmark.Check(ChallengeCatalog.Find("lin-kv")! with { Nodes = 1 }, script);
+
+        Assert.Equal((FailureKind.NotLinearizable, 0), (report.Failure?.Kind, report.PassedSeeds));
+        Assert.Equal(new RunExtent(2, 0), RunExtent.Of(report.Run!.Scenario));
+    }
+
+    private static int IdOf(ClientOperation one) => one.Request.GetProperty("msg_id").GetInt32();
+
+    private static string EchoAfter(int milliseconds) => ExampleNodes.WithLibrary($$"""
+        const node = createNode();
+        node.on('echo', (request) =>
+          setTimeout(() => node.reply(request, { type: 'echo_ok', echo: request.body.echo }), {{milliseconds}}));
+        """);
+
+    private static ChallengeRun Play(Challenge challenge, string script) => ChallengeBenchmark.Check(
+        challenge, script, new() { Seeds = 1, Shrinks = false, KeepsWholeRun = true }).WholeRun!;
+}
