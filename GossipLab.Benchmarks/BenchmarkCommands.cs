@@ -30,7 +30,8 @@ internal static class BenchmarkCommands
             Workers(), Trust(), Memory(), Growth(), LiveClusterCommands.Chaos(), LiveClusterCommands.Member(),
             LiveClusterCommands.Verdicts(), LessonBandBenchmark.CreateCommand(), ClassBenchmark.CreateCommand(),
             DetectorBenchmark.CreateCommand(), AkkaCluster.CreateNodeCommand(),
-            Challenges.ChallengeBenchmark.CreateCommand(), PictureBenchmark.CreateCommand(),
+            Challenges.ChallengeBenchmark.CreateCommand(), Challenges.SeedBenchmark.CreateCommand(),
+            PictureBenchmark.CreateCommand(),
             StillnessBenchmark.CreateCommand(), Visitors.VisitorBenchmark.CreateCommand(),
         };
         return root.Parse(words).InvokeAsync();

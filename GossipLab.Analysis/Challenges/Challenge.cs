@@ -65,6 +65,9 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>Whether partitions begin while the messages of a request are on their way. Default false.</summary>
     public bool AimsPartitions { get; init; }
 
+    /// <summary>Whether each partition follows the last one before nodes recover. Default false.</summary>
+    public bool ChainsPartitions { get; init; }
+
     /// <summary>What the seeds vary. Default none: all seeds have the stated settings.</summary>
     public RunMix? Mix { get; init; }
 

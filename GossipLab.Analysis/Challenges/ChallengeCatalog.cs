@@ -292,9 +292,12 @@ public static class ChallengeCatalog
         Mix = AnyNetwork with
         {
             Nodes = [3, 3, 5],
-            Rates = [5, 20],
-            Durations = [TimeSpan.FromSeconds(30)],
-            MaxPartitions = [TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(10)],
+            ClientsPerNode = [2, 8],
+            Rates = [5, 10, 30],
+            Durations = [TimeSpan.FromSeconds(20)],
+            Latencies = [RunMix.Loopback, RunMix.DataCenter, RunMix.Region, RunMix.Internet, RunMix.Internet],
+            MaxPartitions =
+                [TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(2), TimeSpan.FromSeconds(10)],
         },
         Seeds = 20,
         Maelstrom = OneRun + "It does not check what the errors 20 and 22 say about a key.",

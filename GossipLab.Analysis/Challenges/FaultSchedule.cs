@@ -20,6 +20,8 @@ internal static class FaultSchedule
         var commands = new List<TimedCommand>();
         var end = Challenge.Begin + challenge.Duration;
         var longest = challenge.MaxPartition;
+        var longestCalm = challenge.ChainsPartitions ? MinLength : longest;
+        var isAimed = challenge is { AimsPartitions: true, ChainsPartitions: false };
         var mayPause = challenge is { IsHard: true, Faults: ChallengeFaults.None or ChallengeFaults.Partitions };
         if (mayPause && rng.Below(2) == 0)
         {
@@ -29,9 +31,9 @@ internal static class FaultSchedule
         switch (challenge.Faults)
         {
             case ChallengeFaults.Partitions when challenge.Nodes > 1:
-                for (var at = Challenge.Begin; at < end; at += Below(longest, ref rng))
+                for (var at = Challenge.Begin; at < end; at += Below(longestCalm, ref rng))
                 {
-                    var start = challenge.AimsPartitions ? Aim(challenge, requests, at, ref rng) : at;
+                    var start = isAimed ? Aim(challenge, requests, at, ref rng) : at;
                     commands.AddRange(Partition(challenge, ref rng).Select(cut => new TimedCommand(start, cut)));
                     at = start + Below(longest, ref rng);
                     commands.Add(new TimedCommand(at < end ? at : end, new HealNetwork()));

@@ -61,6 +61,7 @@ public sealed record RunMix
         Latency = Pick(Latencies, stated.Latency, ref rng),
         MaxPartition = Pick(MaxPartitions, stated.MaxPartition, ref rng),
         AimsPartitions = rng.Below(2) == 0,
+        ChainsPartitions = rng.Below(3) == 0,
         Reorder = Reorders && rng.Below(2) == 0 ? Ratio.Percent(10) : stated.Reorder,
         Faults = AddsPartitions ? ChallengeFaults.Partitions : stated.Faults,
         Availability = AddsPartitions ? Ratio.Zero : stated.Availability,
