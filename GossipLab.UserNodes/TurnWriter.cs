@@ -19,6 +19,11 @@ public sealed class TurnWriter
     private readonly StringBuilder _logLine = new();
     private readonly Queue<string> _log = [];
     private bool _isLogCut;
+    private bool _hasWritten;
+    private string? _unflushed;
+
+    /// <summary>Whether the node may keep output in a buffer that nobody can see. Default false.</summary>
+    public bool MayBuffer { get; init; }
 
     /// <summary>Whether the output has exceeded its limit. The turn then ends with an error.</summary>
     public bool IsFull { get; private set; }
@@ -29,7 +34,12 @@ public sealed class TurnWriter
     {
         IsFull |= _output.Length + text.Length > MaxCharacters;
         _output.Append(IsFull ? [] : text);
+        _hasWritten |= !text.IsEmpty;
     }
+
+    /// <summary>Notes that output is still in a buffer of the node at the end of this turn.</summary>
+    /// <param name="text">The beginning of that output.</param>
+    public void NoteUnflushed(string text) => _unflushed = text;
 
     /// <summary>Adds text of standard error. The last lines are kept.</summary>
     /// <param name="text">Any part of the log, with its line breaks.</param>
@@ -59,8 +69,13 @@ public sealed class TurnWriter
         _output.Clear().Append(lines[^1]);
         _log.Clear();
         _isLogCut = false;
+        var unsent = DescribeUnsent(lines[^1]);
+        _unflushed = null;
         return new TurnOutput(lines[..^1], log, wake, IsFull
-            ? new UserCodeError("The node writes more than 4,000,000 characters at once.", error?.Line) : error);
+            ? new UserCodeError("The node writes more than 4,000,000 characters at once.", error?.Line) : error)
+        {
+            Unsent = unsent,
+        };
     }
 
     /// <summary>Ends the last turn of a user node that has ended itself. The error quotes the end of its log.</summary>
@@ -71,5 +86,23 @@ public sealed class TurnWriter
         Log(_logLine.Length > 0 ? "\n" : "");
         var last = string.Join('\n', _log.Where(line => line.Length > 0).TakeLast(QuotedLines));
         return Take(Instant.Max, new UserCodeError(last.Length == 0 ? how : $"{how} Its log ends with:\n{last}"));
+    }
+
+    private string? DescribeUnsent(string unfinished)
+    {
+        if (_unflushed is not null)
+        {
+            return "It has not flushed standard output, so what it wrote was never sent. Flush after each message, as "
+                + $"in print(text, flush=True). The buffer holds: {NodeLine.Shorten(_unflushed.Trim())}";
+        }
+
+        if (!string.IsNullOrWhiteSpace(unfinished))
+        {
+            return "Its output ends without a line break, so that line was never sent. End each message with \\n, and "
+                + $"flush. The line is: {NodeLine.Shorten(unfinished)}";
+        }
+
+        return MayBuffer && !_hasWritten
+            ? "Nothing has arrived on its standard output. If it has written a reply, it must also flush it." : null;
     }
 }

@@ -109,7 +109,7 @@ public sealed class ChallengeRun : IUserCode, IMessageObserver
         if (!_isJudged)
         {
             _isJudged = true;
-            Failure ??= FindCrash() ?? FindUnfair() ?? Judge();
+            Failure ??= FindCrash() ?? FindUnfair() ?? ExplainUnsent(Judge());
         }
 
         return true;
@@ -228,6 +228,20 @@ public sealed class ChallengeRun : IUserCode, IMessageObserver
             || InjectedFault.Of(Scenario.Commands).Any(fault => fault.Lasts));
         return !isUnfair ? null : new RunFailure(FailureKind.Undecided, "The final reads need 10 s without requests "
             + $"and faults before them. End every fault, and send the last request, before {quiet ?? Instant.Zero}.");
+    }
+
+    // Output that a node has written but not sent can be the cause of any missing reply or value.
+    private RunFailure? ExplainUnsent(RunFailure? failure)
+    {
+        if (failure is not { DependsOnSpeed: true })
+        {
+            return failure;
+        }
+
+        var holder = Enumerable.Reverse(_turns).DistinctBy(turn => turn.Input.Node)
+            .Where(turn => turn.Unsent is not null).MinBy(turn => turn.Input.Node.Index);
+        return holder is null ? failure
+            : failure with { Text = $"{failure.Text} {holder.Input.Node} holds output back. {holder.Unsent}" };
     }
 
     private RunFailure? Judge()

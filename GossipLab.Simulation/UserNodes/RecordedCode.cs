@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using GossipLab.Core.Primitives;
 
 namespace GossipLab.Simulation.UserNodes;
@@ -70,7 +71,8 @@ public sealed class RecordedCode : IUserCode
         var turn = _processes.GetValueOrDefault((input.Node.Index, start.Microseconds))
             ?.ElementAtOrDefault(previous is null ? 0 : previous.Number + 1);
         return new UserNodeTurn(previous, input, turn?.At == input.At.Microseconds && turn.Input == HashOf(input.Line)
-            ? new TurnOutput(turn.Lines, turn.Log, new Instant(turn.Wake), turn.Error) : TurnOutput.Failed(Beyond));
+            ? new TurnOutput(turn.Lines, turn.Log, new Instant(turn.Wake), turn.Error) { Unsent = turn.Unsent }
+            : TurnOutput.Failed(Beyond));
     }
 
     internal static uint HashOf(NodeLine? line)
@@ -94,14 +96,18 @@ public sealed class RecordedCode : IUserCode
         var wake = long.MaxValue;
         foreach (var turn in process.Reverse())
         {
-            if (turn is { Input.Line: null, Number: > 0, Output.Count: 0, Log.Count: 0, Error: null })
+            if (turn is { Input.Line: null, Number: > 0, Output.Count: 0, Log.Count: 0, Error: null }
+                && turn.Unsent == turn.Previous?.Unsent)
             {
                 continue;
             }
 
             var (node, at, line, _, _) = turn.Input;
             string[] lines = [.. turn.Output.Select(one => one.ToString())];
-            kept.Add(new RecordedTurn(node.Index, at.Microseconds, HashOf(line), lines, turn.Log, wake, turn.Error));
+            kept.Add(new RecordedTurn(node.Index, at.Microseconds, HashOf(line), lines, turn.Log, wake, turn.Error)
+            {
+                Unsent = turn.Unsent,
+            });
             wake = line is null ? at.Microseconds : KeepAfter(wake, at);
         }
 
@@ -128,5 +134,9 @@ public sealed class RecordedCode : IUserCode
 
     internal sealed record RecordedTurn(
         int Node, long At, uint Input, IReadOnlyList<string> Lines, IReadOnlyList<string> Log, long Wake,
-        UserCodeError? Error);
+        UserCodeError? Error)
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Unsent { get; init; }
+    }
 }

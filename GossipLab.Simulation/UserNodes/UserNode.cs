@@ -118,8 +118,9 @@ public sealed class UserNode : INode
         else if (timer.Kind == StartTimer.Kind && !IsReady)
         {
             var type = _answered == 0 ? "init" : "topology";
-            Stop(turn, new UserCodeError($"The node did not answer {type} within 10 s. It must reply with the type "
-                + $"{type}_ok, and with the msg_id of the request as in_reply_to.") { IsTimeout = true });
+            var advice = _last?.Unsent
+                ?? $"It must reply with the type {type}_ok, and with the msg_id of the request as in_reply_to.";
+            Stop(turn, new UserCodeError($"The node did not answer {type} within 10 s. {advice}") { IsTimeout = true });
         }
 
         Continue(turn, null);

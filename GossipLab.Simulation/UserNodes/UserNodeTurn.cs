@@ -18,13 +18,17 @@ public sealed class UserNodeTurn
         Input = input;
         Log = output.Log;
         Error = output.Error;
+        Unsent = output.Unsent;
         var lines = new List<NodeLine>(output.Lines.Count);
         foreach (var text in output.Lines.Where(text => !string.IsNullOrWhiteSpace(text)))
         {
             if (NodeLine.Read(text) is not { } line)
             {
+                var advice = text.Contains("}{", StringComparison.Ordinal)
+                    ? "A line break is missing between two objects: end each message with \\n."
+                    : "Write your log to standard error.";
                 Error = new UserCodeError("Standard output is only for messages: one JSON object per line, with src, "
-                    + $"dest and body. Write your log to standard error. The line was: {NodeLine.Shorten(text)}");
+                    + $"dest and body. {advice} The line was: {NodeLine.Shorten(text)}");
                 break;
             }
 
@@ -58,6 +62,9 @@ public sealed class UserNodeTurn
 
     /// <summary>Why the node ended in this turn; null if it continues.</summary>
     public UserCodeError? Error { get; }
+
+    /// <inheritdoc cref="TurnOutput.Unsent"/>
+    public string? Unsent { get; }
 
     /// <summary>Returns how another turn differs from this one, in words; null if it did the same.</summary>
     /// <param name="again">The corresponding turn of a second run.</param>
@@ -97,6 +104,9 @@ public readonly record struct TurnInput(
 public sealed record TurnOutput(
     IReadOnlyList<string> Lines, IReadOnlyList<string> Log, Instant Wake, UserCodeError? Error = null)
 {
+    /// <summary>Why some output of the node has not been sent so far, and what to do, as sentences; or null.</summary>
+    public string? Unsent { get; init; }
+
     /// <summary>Creates the output of a turn that ends the node.</summary>
     /// <param name="message">The reason, as sentences.</param>
     public static TurnOutput Failed(string message) => new([], [], Instant.Max, new UserCodeError(message));

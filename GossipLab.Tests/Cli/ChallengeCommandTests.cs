@@ -153,6 +153,26 @@ public sealed class ChallengeCommandTests : IDisposable
         Assert.NotEqual(text[^8..], (await LineAsync("2"))[^8..]);
     }
 
+    [Theory]
+    [InlineData("init_ok", "did not answer init within 10 s. Its output ends without a line break")]
+    [InlineData("echo_ok", "n0 holds output back. Its output ends without a line break")]
+    public async Task A_reply_without_a_line_break_is_quoted(string broken, string expected)
+    {
+        var script = Save("node.js", $$"""
+            require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
+              const { src, dest, body } = JSON.parse(line);
+              const reply = { type: body.type + "_ok", echo: body.echo, in_reply_to: body.msg_id };
+              const end = reply.type === "{{broken}}" ? "" : "\n";
+              process.stdout.write(JSON.stringify({ src: dest, dest: src, body: reply }) + end);
+            });
+            """);
+
+        var text = Fields((await JudgeAsync("echo", "--seed", "1", script)).GetProperty("failure"), "text");
+
+        Assert.Contains(expected, text, StringComparison.Ordinal);
+        Assert.Contains($"\"type\":\"{broken}\"", text, StringComparison.Ordinal);
+    }
+
     private static string Fields(JsonElement json, params string[] names) =>
         string.Join(' ', names.Select(name => json.GetProperty(name)));
 

@@ -17,15 +17,18 @@ internal sealed class CommandProcess : IDisposable
 
     private readonly Process _process;
     private readonly Timer _watchdog;
-    private readonly TurnWriter _writer = new();
+    private readonly TurnWriter _writer;
     private readonly List<Thread> _readers = [];
     private volatile bool _isStuck;
     private volatile bool _hasClosedOutput;
     private volatile bool _isDisposed;
 
+    /// <param name="start">The command.</param>
+    /// <param name="hasShim">Whether a shim tells what is in the buffers of the process.</param>
     /// <exception cref="FormatException">The node cannot be started.</exception>
-    public CommandProcess(ProcessStartInfo start)
+    public CommandProcess(ProcessStartInfo start, bool hasShim)
     {
+        _writer = new TurnWriter { MayBuffer = !hasShim };
         var encoding = new UTF8Encoding();
         start.RedirectStandardInput = true;
         start.RedirectStandardOutput = true;
@@ -131,6 +134,14 @@ internal sealed class CommandProcess : IDisposable
         lock (_writer)
         {
             _writer.Log(text);
+        }
+    }
+
+    public void NoteUnflushed(string text)
+    {
+        lock (_writer)
+        {
+            _writer.NoteUnflushed(text);
         }
     }
 

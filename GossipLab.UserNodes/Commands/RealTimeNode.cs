@@ -20,6 +20,7 @@ internal sealed class RealTimeNode : IRunningNode
     private volatile bool _hasWritten;
     private bool _isStarting = true;
     private Instant _lastLine;
+    private string? _unsent;
 
     /// <param name="process">The process that has just started; disposed with the node.</param>
     /// <param name="node">The node that runs it.</param>
@@ -58,7 +59,7 @@ internal sealed class RealTimeNode : IRunningNode
         }
 
         _lastLine = now;
-        return new TurnOutput([], [], NextPoll(now));
+        return new TurnOutput([], [], NextPoll(now)) { Unsent = _unsent };
     }
 
     public void Dispose() => _process.Dispose();
@@ -66,6 +67,7 @@ internal sealed class RealTimeNode : IRunningNode
     private TurnOutput Collect(Instant now)
     {
         var output = _process.Take(Instant.Max);
+        _unsent = output.Unsent;
         if (output.Lines.Count > 0)
         {
             _lastLine = now;

@@ -7,7 +7,8 @@ namespace GossipLab.UserNodes.Commands;
 
 /// <summary>
 /// A user node under a shim. A turn begins with the line "TIME INPUT". Within the output, the shim writes notes between
-/// the characters 1 and 2, which JSON never has: L and text of the log, or W and the next timer, which ends the turn.
+/// the characters 1 and 2, which JSON never has: L and text of the log, U and output that is not flushed, or W and the
+/// next timer, which ends the turn.
 /// </summary>
 internal sealed class ShimNode(CommandProcess process) : IRunningNode
 {
@@ -36,7 +37,7 @@ internal sealed class ShimNode(CommandProcess process) : IRunningNode
                     return _process.Take(wake < 0 ? Instant.Max : new Instant(wake));
                 }
 
-                _process.Log(_note.ToString().AsSpan(Math.Min(1, _note.Length)));
+                TakeNote(_note.ToString());
             }
             else if (isNote && (_note.Length < MaxNoteLength || letter == '\n'))
             {
@@ -53,4 +54,16 @@ internal sealed class ShimNode(CommandProcess process) : IRunningNode
     }
 
     public void Dispose() => _process.Dispose();
+
+    private void TakeNote(string note)
+    {
+        if (note is ['U', .. var unflushed])
+        {
+            _process.NoteUnflushed(unflushed);
+        }
+        else
+        {
+            _process.Log(note.AsSpan(Math.Min(1, note.Length)));
+        }
+    }
 }

@@ -98,7 +98,7 @@ public sealed class UserCommand : IDisposable
             _processes.TryRemove(ended, out _);
         }
 
-        var process = new CommandProcess(StartOf(seed, shim));
+        var process = new CommandProcess(StartOf(seed, shim), hasShim: shim is not null);
         _processes[process] = TimeSpan.Zero;
         return process;
     }
@@ -110,6 +110,9 @@ public sealed class UserCommand : IDisposable
         start.WorkingDirectory = Folder ?? "";
         var variables = start.Environment;
         variables["GOSSIPLAB_SEED"] = $"{seed}";
+
+        // Many containers set this. Whether output arrives must not depend on the machine that judges the node.
+        variables.Remove("PYTHONUNBUFFERED");
         if (shim == "Python")
         {
             variables["PYTHONHASHSEED"] = "0";

@@ -18,8 +18,9 @@ internal static class ScriptWorker
         var output = ReadLines();
         var log = ReadLines();
         var wake = new Instant(reader.ReadInt64());
+        var unsent = reader.ReadBoolean() ? reader.ReadString() : null;
         var hasError = reader.ReadBoolean();
-        return new TurnOutput(output, log, wake, hasError ? ReadError(reader) : null);
+        return new TurnOutput(output, log, wake, hasError ? ReadError(reader) : null) { Unsent = unsent };
     }
 
     private static UserCodeError ReadError(BinaryReader reader)
@@ -84,6 +85,12 @@ internal static class ScriptWorker
         }
 
         writer.Write(output.Wake.Microseconds);
+        writer.Write(output.Unsent is not null);
+        if (output.Unsent is { } unsent)
+        {
+            writer.Write(unsent);
+        }
+
         writer.Write(output.Error is not null);
         if (output.Error is { } error)
         {
