@@ -44,11 +44,46 @@ const stream = (write) => emitter(null, { write: (text) => { write(String(text))
 const later = (action, ...values) => { Promise.resolve().then(() => action(...values)); };
 const [out, log] = [printer(host.write), printer(host.log)];
 
+class AbortSignal {
+  aborted = false;
+  listeners = new Set();
+
+  static timeout(ms) {
+    const reason = Object.assign(new Error("The operation was aborted due to timeout"), { name: "TimeoutError" });
+    return clock.abortAfter(new AbortController(), ms, reason);
+  }
+
+  addEventListener(_, listener) { this.listeners.add(listener); }
+  removeEventListener(_, listener) { this.listeners.delete(listener); }
+  throwIfAborted() { if (this.aborted) throw this.reason; }
+}
+
+class AbortController {
+  signal = new AbortSignal();
+
+  abort(reason = Object.assign(new Error("This operation was aborted"), { name: "AbortError" })) {
+    const { signal } = this;
+    if (signal.aborted) return;
+    Object.assign(signal, { aborted: true, reason });
+    for (const listener of [signal.onabort, ...signal.listeners]) listener?.({ type: "abort", target: signal });
+  }
+}
+
+function promisify(action) {
+  return action[Symbol.for("nodejs.util.promisify.custom")] ?? function (...values) {
+    return new Promise((resolve, reject) => {
+      action.call(this, ...values, (error, value) => (error ? reject(error) : resolve(value)));
+    });
+  };
+}
+
 Object.assign(globalThis, {
+  AbortController,
+  AbortSignal,
   global: globalThis,
   console: { log: out, info: out, debug: out, warn: log, error: log },
-  performance: { now: () => clock.now() / 1000 },
-  crypto: { randomUUID: clock.randomUUID },
+  performance: { now: () => clock.now() / 1000, timeOrigin: clock.startTime },
+  crypto: { randomUUID: clock.randomUUID, randomInt: clock.randomInt, getRandomValues: clock.fillRandomly },
   queueMicrotask: later,
   process: emitter(null, {
     stdin: emitter("data", { resume: nothing, setEncoding: nothing }),
@@ -57,6 +92,7 @@ Object.assign(globalThis, {
     argv: ["node", host.main],
     env: {},
     hrtime: clock.hrtime,
+    uptime: clock.uptime,
     nextTick: later,
     exit: (code) => host.exit(code ?? 0),
   }),
@@ -67,9 +103,9 @@ const builtIn = {
   process,
   crypto,
   perf_hooks: { performance },
-  timers: clock.timers,
-  "timers/promises": { setTimeout: clock.sleep },
-  util: { format, inspect: show },
+  timers: { ...clock.timers, promises: clock.promises },
+  "timers/promises": clock.promises,
+  util: { format, inspect: show, promisify },
 };
 const modules = new Map();
 
