@@ -2,21 +2,28 @@ using System.Security.Cryptography;
 using GossipLab.Core.Protocol;
 using GossipLab.UserNodes;
 using Wasmtime;
+using Timer = System.Threading.Timer;
 
 namespace GossipLab.Cli.Challenges;
 
 /// <summary>A compiled WebAssembly module (WASI preview 1), from which nodes are started.</summary>
 internal sealed class WasmHost : IDisposable
 {
+    /// <summary>The limit of a turn, 5 s. To count instructions instead would slow every node down.</summary>
+    public const ulong TicksPerTurn = 20;
+
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(250);
+
     private readonly Engine _engine;
     private readonly Module _module;
+    private readonly Timer _ticker;
 
     /// <summary>Compiles a module. That takes seconds, so the result is kept in the user's cache folder.</summary>
     /// <exception cref="FormatException">The file is no module.</exception>
     public WasmHost(string path)
     {
         using var config = new Config();
-        _engine = new Engine(config.WithFuelConsumption(true));
+        _engine = new Engine(config.WithEpochInterruption(true));
         try
         {
             _module = Compile(path);
@@ -26,6 +33,8 @@ internal sealed class WasmHost : IDisposable
             _engine.Dispose();
             throw new FormatException($"{path}: is no WebAssembly module: {error.Message.Split('\n')[0]}", error);
         }
+
+        _ticker = new Timer(_ => _engine.IncrementEpoch(), null, Tick, Tick);
     }
 
     /// <summary>Returns the host for one run.</summary>
@@ -33,6 +42,13 @@ internal sealed class WasmHost : IDisposable
 
     public void Dispose()
     {
+        // A tick that has begun still needs the engine.
+        using var stopped = new ManualResetEvent(false);
+        if (_ticker.Dispose(stopped))
+        {
+            stopped.WaitOne();
+        }
+
         _module.Dispose();
         _engine.Dispose();
     }
@@ -43,12 +59,12 @@ internal sealed class WasmHost : IDisposable
     private Module Compile(string path)
     {
         var bytes = File.ReadAllBytes(path);
-        var folder = Path.Combine(FindCacheFolder(), "gossiplab", "wasm",
+        var folder = Path.Combine(FindCacheFolder(), "gossiplab", "modules",
             HashOf(System.Text.Encoding.UTF8.GetBytes(Path.GetFullPath(path))));
         var cached = Path.Combine(folder, HashOf(bytes));
         try
         {
-            return Module.Deserialize(_engine, "node", File.ReadAllBytes(cached));
+            return Module.DeserializeFile(_engine, "node", cached);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or WasmtimeException)
         {
