@@ -6,12 +6,13 @@ public static class ExampleNodes
     private static readonly Dictionary<string, string> OtherStarters = new()
     {
         ["go"] = "main.go",
+        ["rust"] = "main.rs",
         ["python"] = "node.py",
         ["csharp"] = "csharp-node.txt",
     };
 
     /// <summary>The languages that have a starter.</summary>
-    public static IReadOnlyList<string> Languages { get; } = ["js", "go", "python", "csharp"];
+    public static IReadOnlyList<string> Languages { get; } = ["js", "go", "rust", "python", "csharp"];
 
     /// <summary>Returns the JavaScript with which a challenge begins: a whole node that does not pass yet.</summary>
     /// <param name="challenge">The name of the challenge.</param>
