@@ -222,6 +222,47 @@ public static class ChallengeCatalog
         Maelstrom = OneRun + "Its rule for the final reads is the same.",
     };
 
+    private static readonly Challenge GrowingSet = new("g-set", "Grow-only set", new BroadcastWorkload(isSet: true), 5)
+    {
+        Task =
+        [
+            "Five nodes keep one set, with partitions. Answer `{type: 'add', element: 7}` with `{type: 'add_ok'}`, and "
+                + "`{type: 'read'}` with `{type: 'read_ok', value: [7]}`.",
+            "After the last partition your nodes have 10 s. Then every node must have every acknowledged element.",
+        ],
+        Hints =
+        [
+            "A message that is sent once can be lost. What can a node send again and again without harm?",
+            "The union of two sets is the same in any order, and however often it is taken. Send the whole set from a "
+                + "timer, and add what arrives. Such a data type is called a CRDT.",
+        ],
+        Faults = ChallengeFaults.Partitions,
+        Mix = AnyNetwork,
+        Seeds = 10,
+        Maelstrom = OneRun + LastRead,
+    };
+
+    private static readonly Challenge SignedCounter =
+        new("pn-counter", "Counter that also subtracts", new CounterWorkload(subtracts: true), 5)
+    {
+        Task =
+        [
+            "Five nodes keep one counter, with partitions. Answer `{type: 'add', delta: -3}` with `{type: 'add_ok'}`, "
+                + "and `{type: 'read'}` with `{type: 'read_ok', value}`. The final reads must be the sum.",
+            "The starter gossips the sum of each node, and keeps the higher one. That is right as long as no delta is "
+                + "negative.",
+        ],
+        Hints =
+        [
+            "The higher of two sums is the newer one only if sums never fall.",
+            "Keep two sums for each node that only rise: what it has added, and what it has subtracted.",
+        ],
+        Faults = ChallengeFaults.Partitions,
+        Mix = AnyNetwork,
+        Seeds = 10,
+        Maelstrom = OneRun + "Its rule for the final reads is the same.",
+    };
+
     private static readonly Challenge Database = new("database", "One-value database", new DatabaseWorkload(), 5)
     {
         Task =
@@ -302,7 +343,10 @@ public static class ChallengeCatalog
 
     /// <summary>All challenges, from the first to the last.</summary>
     public static IReadOnlyList<Challenge> All { get; } =
-        [Echo, UniqueIds, OneNode, Several, Partitioned, Fast, Frugal, Restarts, Counter, Database, Detector, Register];
+    [
+        Echo, UniqueIds, OneNode, Several, Partitioned, Fast, Frugal, Counter, .. LogChallenges.All,
+        .. TransactionChallenges.All, Restarts, GrowingSet, SignedCounter, Database, Detector, Register,
+    ];
 
     /// <summary>Returns the challenge with a name or a number; null if there is none.</summary>
     /// <param name="name">The name, such as <c>3c</c>, <c>g-counter</c> or <c>4</c>.</param>

@@ -35,6 +35,15 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
         FailureKind.TooLow => "The counter is too low",
         FailureKind.Disagreement => "The nodes disagree",
         FailureKind.NotLinearizable => "No order explains a reply",
+        FailureKind.OffsetConflict => "Offsets and messages do not match",
+        FailureKind.SkippedOffset => "A poll skipped a message",
+        FailureKind.ReorderedOffset => "Offsets went back",
+        FailureKind.WrongCommit => "A committed offset is wrong",
+        FailureKind.DirtyWrite => "Dirty write (G0)",
+        FailureKind.AbortedRead => "Aborted read (G1a)",
+        FailureKind.IntermediateRead => "Intermediate read (G1b)",
+        FailureKind.CircularFlow => "Circular information flow (G1c)",
+        FailureKind.OwnWriteMissed => "A transaction missed its own write",
         FailureKind.FalseDeath => "A running node was called dead",
         FailureKind.MissedCrash => "A crash was not detected",
         FailureKind.MissedGoal => "A goal was missed",
@@ -87,6 +96,33 @@ public enum FailureKind
 
     /// <summary>No order of the requests explains their replies.</summary>
     NotLinearizable,
+
+    /// <summary>An offset of a log has two messages, or a message has two offsets.</summary>
+    OffsetConflict,
+
+    /// <summary>A poll returns a message, but not an earlier one that was asked for.</summary>
+    SkippedOffset,
+
+    /// <summary>The offsets of a poll, or of the sends of a client, do not rise.</summary>
+    ReorderedOffset,
+
+    /// <summary>A node lists a committed offset that is too high, or has forgotten one.</summary>
+    WrongCommit,
+
+    /// <summary>Transactions overwrite each other in a cycle: G0 of Adya 1999.</summary>
+    DirtyWrite,
+
+    /// <summary>A read returns a value of a request that was refused: G1a.</summary>
+    AbortedRead,
+
+    /// <summary>A transaction reads a value that its writer went on to replace: G1b.</summary>
+    IntermediateRead,
+
+    /// <summary>Transactions read from each other in a cycle: G1c.</summary>
+    CircularFlow,
+
+    /// <summary>A transaction writes a key, and then reads something else from it.</summary>
+    OwnWriteMissed,
 
     /// <summary>A node lists a running node as dead.</summary>
     FalseDeath,

@@ -50,7 +50,10 @@ public sealed record BuggyNode(string Bug, string Challenge, FailureKind Kind, s
         new("gossip as a register", "lin-kv", FailureKind.NotLinearizable, ExampleNodes.StarterOf("lin-kv", null)),
     ];
 
-    private static string Change(string solution, params (string Right, string Wrong)[] changes) => changes.Aggregate(
+    /// <summary>The number of requests to which its failure must shrink. Default 3.</summary>
+    public int MaxRequests { get; init; } = 3;
+
+    internal static string Change(string solution, params (string Right, string Wrong)[] changes) => changes.Aggregate(
         ExampleNodes.SolutionOf(solution),
         (script, change) => script.Contains(change.Right, StringComparison.Ordinal)
             ? script.Replace(change.Right, change.Wrong, StringComparison.Ordinal)

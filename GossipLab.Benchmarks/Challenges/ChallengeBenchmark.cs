@@ -15,7 +15,7 @@ public static class ChallengeBenchmark
         var seeds = new Option<int>("--seeds") { Description = "Seeds per solution", DefaultValueFactory = _ => 200 };
         var only = new Option<string[]>("--only") { Description = "A challenge; can be repeated" };
         var command = new Command("challenges", "Runs nodes with typical bugs and the solutions of all challenges. "
-            + "Exits with code 1 if a verdict is wrong, or a failure has more than 3 requests or 2 faults.")
+            + "Exits with code 1 if a verdict is wrong, or a failure has more than 3 or 4 requests, or 2 faults.")
         {
             seeds, only,
         };
@@ -38,11 +38,11 @@ public static class ChallengeBenchmark
         var holds = true;
         foreach (var challenge in ChallengeCatalog.All.Where(one => only.Length == 0 || only.Contains(one.Name)))
         {
-            foreach (var node in BuggyNode.All.Where(node => node.Challenge == challenge.Name))
+            foreach (var node in BuggyNode.All.Concat(PlantedBugs.All).Where(node => node.Challenge == challenge.Name))
             {
                 var (found, time) = Measure(challenge, node.Script, null);
                 var size = found.Run is { } run ? RunExtent.Of(run.Scenario) : null;
-                holds &= found.Failure?.Kind == node.Kind && size is { Requests: <= 3, Faults: <= 2 };
+                holds &= found.Failure?.Kind == node.Kind && size is { Faults: <= 2 } && size.Requests <= node.MaxRequests;
                 Console.WriteLine(Invariant($"{challenge.Name}, {node.Bug}: {found.Failure?.Kind} in seed ")
                     + Invariant($"{found.PassedSeeds + 1}, from {found.Found} to {size}; {time:0.0} s of CPU time"));
             }

@@ -300,7 +300,7 @@ public sealed class UserNode : INode
             var isService = KeyValueNode.IsService(line.Destination);
             Stop(turn, new UserCodeError(isService ? $"This run has no service {line.Destination}."
                 : $"The node sends a message to {line.Destination}, which does not exist. There are the nodes n0 to "
-                + $"{new NodeId(_setup.Nodes - 1)}, and the services seq-kv and lin-kv.")
+                + $"{new NodeId(_setup.Nodes - 1)}, and the services lin-kv, seq-kv, lww-kv and lin-tso.")
             { NeedsServices = isService });
         }
     }

@@ -106,7 +106,7 @@ public sealed record UserNodeOptions(string Challenge, int Nodes)
     /// <summary>The number in <see cref="Write"/> that stands for the value.</summary>
     public const string ValueMark = "999999";
 
-    /// <summary>Whether one more node hosts <c>seq-kv</c> and <c>lin-kv</c>. Default false.</summary>
+    /// <summary>Whether one more node hosts the services, such as <c>seq-kv</c>. Default false.</summary>
     public bool HasServices { get; init; }
 
     /// <summary>Number of clients of each node, of which each has one open request; 1 to 100. Default 8.</summary>

@@ -7,9 +7,14 @@ using GossipLab.Simulation.UserNodes;
 namespace GossipLab.Analysis.Challenges.Workloads;
 
 /// <summary>Every final read has every acknowledged value, and no read has a value that nobody sent.</summary>
-internal sealed class BroadcastWorkload : Workload
+/// <param name="isSet">Whether the requests are those of a grow-only set, whose nodes are told no topology.</param>
+internal sealed class BroadcastWorkload(bool isSet = false) : Workload
 {
-    internal override IReadOnlyList<string> MustSucceed => ["broadcast", "read"];
+    private readonly string _writeType = isSet ? "add" : "broadcast";
+    private readonly string _valueField = isSet ? "element" : "message";
+    private readonly string _listField = isSet ? "value" : "messages";
+
+    internal override IReadOnlyList<string> MustSucceed => [_writeType, "read"];
 
     internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup)
     {
@@ -20,9 +25,9 @@ internal sealed class BroadcastWorkload : Workload
             select $"\"{new NodeId(other)}\"") + "]");
         return setup with
         {
-            AfterInit = $"{{\"type\":\"topology\",\"topology\":{{{string.Join(',', lists)}}}}}",
+            AfterInit = isSet ? null : $"{{\"type\":\"topology\",\"topology\":{{{string.Join(',', lists)}}}}}",
             FollowsValues = true,
-            Write = $$"""{"type":"broadcast","message":{{UserNodeOptions.ValueMark}}}""",
+            Write = $$"""{"type":"{{_writeType}}","{{_valueField}}":{{UserNodeOptions.ValueMark}}}""",
         };
     }
 
@@ -50,7 +55,7 @@ internal sealed class BroadcastWorkload : Workload
 
     internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario)
     {
-        var writes = operations.Where(one => one.Type == "broadcast").ToList();
+        var writes = operations.Where(one => one.Type == _writeType).ToList();
         var sent = writes.Select(ValueOf).ToHashSet();
         var reads = ReadsOf(operations);
         foreach (var (read, values) in reads)
@@ -91,7 +96,7 @@ internal sealed class BroadcastWorkload : Workload
     {
         var reads = ReadsOf(operations);
         var latencies = new List<double>();
-        foreach (var write in operations.Where(one => one is { Type: "broadcast", IsOk: true }))
+        foreach (var write in operations.Where(one => one.Type == _writeType && one.IsOk))
         {
             var value = ValueOf(write);
             var known = reads.Where(read => read.Operation.End < write.End && read.Values.Contains(value))
@@ -105,35 +110,37 @@ internal sealed class BroadcastWorkload : Workload
             [new(RunFigure.MedianLatency, latencies[latencies.Count / 2]), new(RunFigure.MaxLatency, latencies[^1])];
     }
 
-    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
+    private protected override Drawer CreateDrawer(Challenge challenge) => Draw;
+
+    private SendRequest Draw(NodeId node, int number, ref Rng rng) =>
         IsRead(number, ref rng) ? new(node, """{"type":"read"}""") : Broadcast(node, number);
 
-    private protected override string? FieldOf(string type) => type == "read" ? "messages" : null;
+    private protected override string? FieldOf(string type) => type == "read" ? _listField : null;
 
     private protected override string? FindProblem(JsonElement value) =>
         value.AsList()?.All(item => item.AsWhole() is not null) is true ? null
-        : "Its messages must be a list of whole numbers.";
+        : $"Its {_listField} must be a list of whole numbers.";
 
-    private static SendRequest Broadcast(NodeId node, long value) =>
-        Request(node, $$"""{"type":"broadcast","message":{{value}}}""");
+    private SendRequest Broadcast(NodeId node, long value) =>
+        Request(node, $$"""{"type":"{{_writeType}}","{{_valueField}}":{{value}}}""");
 
-    private static TimedCommand WithValue(TimedCommand timed, long value)
+    private TimedCommand WithValue(TimedCommand timed, long value)
     {
         var request = Broadcast(((SendRequest)timed.Command).Node, value);
         return timed with { Command = value > FirstValue ? request with { Follows = value } : request };
     }
 
-    private static long? ValueOf(TimedCommand timed) =>
-        timed.Command is SendRequest request ? JsonElement.Parse(request.Body).Field("message").AsWhole() : null;
+    private long? ValueOf(TimedCommand timed) =>
+        timed.Command is SendRequest request ? JsonElement.Parse(request.Body).Field(_valueField).AsWhole() : null;
 
-    private static long ValueOf(ClientOperation write) => write.Request.Field("message").AsWhole() ?? 0;
+    private long ValueOf(ClientOperation write) => write.Request.Field(_valueField).AsWhole() ?? 0;
 
-    private static List<(ClientOperation Operation, HashSet<long> Values)> ReadsOf(
+    private List<(ClientOperation Operation, HashSet<long> Values)> ReadsOf(
         IReadOnlyList<ClientOperation> operations) =>
     [
         .. from one in operations
            where one is { Type: "read", IsOk: true }
-           select (one, (one.Reply.Field("messages").AsList() ?? []).Select(item => item.AsWhole() ?? 0).ToHashSet()),
+           select (one, (one.Reply.Field(_listField).AsList() ?? []).Select(item => item.AsWhole() ?? 0).ToHashSet()),
     ];
 
     private static bool AreNeighbors(Challenge challenge, int low, int high)

@@ -55,7 +55,9 @@ internal sealed class DatabaseWorkload : Workload
                 [later, earlier ?? later, .. writes.Where(one => ValueOf(one) == winner)])).FirstOrDefault();
     }
 
-    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
+    private protected override Drawer CreateDrawer(Challenge challenge) => Draw;
+
+    private static SendRequest Draw(NodeId node, int number, ref Rng rng) =>
         IsRead(number, ref rng) ? new(node, """{"type":"read"}""")
         : Request(node, $$"""{"type":"write","value":{{FirstValue + number}}}""")
             with { Follows = FirstValue + number };

@@ -68,7 +68,9 @@ internal sealed class DetectorWorkload : Workload
         yield return new RunFigure(RunFigure.FalseDeaths, FalseDeathsOf(operations, crashes).Count());
     }
 
-    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
+    private protected override Drawer CreateDrawer(Challenge challenge) => Draw;
+
+    private static SendRequest Draw(NodeId node, int number, ref Rng rng) =>
         new(node, """{"type":"status"}""");
 
     private protected override string? FieldOf(string type) => "dead";

@@ -22,7 +22,9 @@ internal sealed class EchoWorkload : Workload
         select new RunFailure(FailureKind.WrongReply, $"{one} {one.Outcome}. Its echo must be {sent}.", one))
         .FirstOrDefault();
 
-    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
+    private protected override Drawer CreateDrawer(Challenge challenge) => Draw;
+
+    private static SendRequest Draw(NodeId node, int number, ref Rng rng) =>
         Request(node, $$"""{"type":"echo","echo":"hello {{rng.Below(1_000)}}"}""");
 
     private protected override string? FieldOf(string type) => "echo";

@@ -64,7 +64,9 @@ internal sealed class RegisterWorkload : Workload
             100.0 * operations.Count(one => !one.IsOk && one.ErrorCode is not (20 or 22)) / operations.Count),
     ];
 
-    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng)
+    private protected override Drawer CreateDrawer(Challenge challenge) => Draw;
+
+    private static SendRequest Draw(NodeId node, int number, ref Rng rng)
     {
         var isLasting = rng.Below(4) == 0;
         var key = isLasting ? rng.Below(LastingKeys) : LastingKeys + number / RequestsPerKey;

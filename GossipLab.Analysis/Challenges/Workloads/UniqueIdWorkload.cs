@@ -31,7 +31,9 @@ internal sealed class UniqueIdWorkload : Workload
         return null;
     }
 
-    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
+    private protected override Drawer CreateDrawer(Challenge challenge) => Draw;
+
+    private static SendRequest Draw(NodeId node, int number, ref Rng rng) =>
         new(node, """{"type":"generate"}""");
 
     private protected override string? FieldOf(string type) => "id";

@@ -11,6 +11,9 @@ public abstract class Workload
     /// <summary>A value above this number can be traced in messages: no counter of a node is taken for it.</summary>
     internal const long FirstValue = 7_000;
 
+    /// <summary>Draws one request; the numbers begin at 1.</summary>
+    private protected delegate SendRequest Drawer(NodeId node, int number, ref Rng rng);
+
     /// <summary>The request that each node gets at the end; null for none.</summary>
     internal virtual string? FinalRead => """{"type":"read"}""";
 
@@ -32,12 +35,13 @@ public abstract class Workload
     internal virtual List<TimedCommand> DrawRequests(Challenge challenge, ref Rng rng)
     {
         var requests = new List<TimedCommand>();
+        var draw = CreateDrawer(challenge);
         var maxGap = (long)(2 * TimeSpan.MicrosecondsPerSecond / challenge.Rate);
         for (var at = Challenge.Begin + TimeSpan.FromMilliseconds(1); at < Challenge.Begin + challenge.Duration;
             at += TimeSpan.FromMicroseconds(1 + rng.Below(maxGap)))
         {
             var node = new NodeId(rng.Below(challenge.Nodes));
-            requests.Add(new TimedCommand(at, Draw(node, requests.Count + 1, ref rng)));
+            requests.Add(new TimedCommand(at, draw(node, requests.Count + 1, ref rng)));
         }
 
         return requests;
@@ -95,17 +99,21 @@ public abstract class Workload
             return $"It must not have the field {NodeLine.Shorten(unknown)}.";
         }
 
-        return field is null ? null : FindProblem(done.Reply.Field(field));
+        return field is null ? null : FindProblem(done.Type, done.Reply.Field(field));
     }
 
-    /// <summary>Draws one request; the numbers begin at 1.</summary>
-    private protected abstract SendRequest Draw(NodeId node, int number, ref Rng rng);
+    /// <summary>Returns what draws the requests of one run. It may remember what it has drawn.</summary>
+    private protected abstract Drawer CreateDrawer(Challenge challenge);
 
     /// <summary>Returns the field of the reply to a type of request; null if it has none.</summary>
     private protected abstract string? FieldOf(string type);
 
     /// <summary>Returns a sentence if the value of that field has the wrong form.</summary>
     private protected virtual string? FindProblem(System.Text.Json.JsonElement value) => null;
+
+    /// <summary>As the other overload, for a workload whose types of request have different replies.</summary>
+    private protected virtual string? FindProblem(string type, System.Text.Json.JsonElement value) =>
+        FindProblem(value);
 
     /// <summary>Returns whether a request is a read: half of all are, but never the first.</summary>
     private protected static bool IsRead(int number, ref Rng rng) => rng.Below(2) == 0 && number > 1;

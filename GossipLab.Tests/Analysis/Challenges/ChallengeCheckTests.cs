@@ -17,7 +17,9 @@ public sealed class ChallengeCheckTests
     [MemberData(nameof(Names))]
     public void The_solution_of_a_challenge_passes_it(string name)
     {
-        var report = Check(name, ExampleNodes.SolutionOf(name), new() { Seeds = 1, Shrinks = false });
+        var options = PlantedBugTests.ShortSeedsOf(ChallengeCatalog.Find(name)!);
+
+        var report = Check(name, ExampleNodes.SolutionOf(name), options with { Seeds = 1, Shrinks = false });
 
         Assert.True(report.IsPassed, report.Failure?.Text);
         Assert.Superset(
@@ -30,8 +32,9 @@ public sealed class ChallengeCheckTests
     public void The_starter_of_a_challenge_runs_but_does_not_pass(string name)
     {
         var starter = ExampleNodes.StarterOf(name, ChallengeCatalog.Find(name)!.Continues);
+        var options = PlantedBugTests.ShortSeedsOf(ChallengeCatalog.Find(name)!);
 
-        var failure = Check(name, starter, new() { Shrinks = false }).Failure;
+        var failure = Check(name, starter, options with { Shrinks = false }).Failure;
 
         Assert.NotNull(failure);
         Assert.Null(failure.Crash);

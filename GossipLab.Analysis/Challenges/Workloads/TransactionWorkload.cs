@@ -1,0 +1,98 @@
+using System.Text.Json;
+using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
+using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
+using static System.FormattableString;
+
+namespace GossipLab.Analysis.Challenges.Workloads;
+
+/// <summary>
+/// Maelstrom's workload <c>txn-rw-register</c>: transactions of one to four reads and writes. At the end one
+/// transaction at each node reads written keys. <see cref="TransactionHistory"/> has the rules.
+/// </summary>
+/// <param name="readsCommitted">Whether the isolation level is read committed, and not read uncommitted.</param>
+internal sealed class TransactionWorkload(bool readsCommitted) : Workload
+{
+    private const int MaxSteps = 4;
+
+    // A node may ask a service for each key, and must still answer in time.
+    private const int MaxFinalKeys = 48;
+    private const int KeysPerStretch = 8;
+
+    internal override string? FinalRead => ReadOf([0]);
+
+    internal override IReadOnlyList<string> MustSucceed => ["txn"];
+
+    internal override UserNodeOptions Prepare(Challenge challenge, UserNodeOptions setup) =>
+        setup with { Write = $$"""{"type":"txn","txn":[["w",0,{{UserNodeOptions.ValueMark}}]]}""" };
+
+    internal override IEnumerable<TimedCommand> LastRequests(Challenge challenge, IReadOnlyList<TimedCommand> requests)
+    {
+        var read = FinalReadOf(requests);
+        return base.LastRequests(challenge, requests).Select(timed => WithFinalRead(timed, read));
+    }
+
+    // The final reads of a shrunk run need only the keys that it still writes.
+    internal override Scenario? MakeTraceable(Scenario scenario)
+    {
+        var read = FinalReadOf(scenario.Commands);
+        var commands = scenario.Commands.Select(timed => WithFinalRead(timed, read)).ToList();
+        return commands.SequenceEqual(scenario.Commands) ? null : scenario with { Commands = [.. commands] };
+    }
+
+    internal override RunFailure? Check(IReadOnlyList<ClientOperation> operations, Scenario scenario) =>
+        new TransactionHistory(operations, readsCommitted).Check();
+
+    private protected override Drawer CreateDrawer(Challenge challenge)
+    {
+        var keys = new ActiveKeys(challenge);
+        return (NodeId node, int number, ref Rng rng) => Draw(keys, node, number, ref rng);
+    }
+
+    private protected override string? FieldOf(string type) => type == "txn" ? "txn" : null;
+
+    private protected override string? FindProblem(JsonElement value) =>
+        value.AsList()?.All(step => step.AsList() is [var kind, _, _] && kind.AsText() is "r" or "w") is true ? null
+        : """Its txn must be a list of steps ["r", key, value] and ["w", key, value].""";
+
+    private static SendRequest Draw(ActiveKeys keys, NodeId node, int number, ref Rng rng)
+    {
+        var steps = new string[1 + rng.Below(MaxSteps)];
+        for (var place = 0; place < steps.Length; place++)
+        {
+            if (IsRead(number, ref rng))
+            {
+                steps[place] = Invariant($"""["r",{keys.Read(ref rng)},null]""");
+            }
+            else
+            {
+                var (key, value) = keys.Write(ref rng);
+                steps[place] = Invariant($"""["w",{key},{value}]""");
+            }
+        }
+
+        return new SendRequest(node, BodyOf(steps));
+    }
+
+    private static string BodyOf(IEnumerable<string> steps) =>
+        $$"""{"type":"txn","txn":[{{string.Join(',', steps)}}]}""";
+
+    private static string ReadOf(IEnumerable<long> keys) =>
+        BodyOf(keys.Select(key => Invariant($"""["r",{key},null]""")));
+
+    // Of many keys it reads stretches, because keys that are close were written by the same transactions.
+    private static string FinalReadOf(IEnumerable<TimedCommand> commands)
+    {
+        var keys = commands.Select(timed => timed.Command).OfType<SendRequest>()
+            .SelectMany(request => JsonElement.Parse(request.Body).Field("txn").AsList() ?? [])
+            .Select(step => step.AsList() is [var kind, var key, _] && kind.AsText() == "w" ? key.AsWhole() : null)
+            .OfType<long>().Distinct().Order().DefaultIfEmpty(0).ToList();
+        var stride = (keys.Count + MaxFinalKeys - 1) / MaxFinalKeys;
+        return ReadOf(keys.Where((_, place) => place / KeysPerStretch % stride == 0));
+    }
+
+    private static TimedCommand WithFinalRead(TimedCommand timed, string read) =>
+        timed.Command is SendRequest { IsFinal: true } last
+            ? timed with { Command = last with { Body = read } } : timed;
+}

@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+
+namespace GossipLab.Simulation.UserNodes;
+
+/// <summary>
+/// How far the clients of one node have read each log. A node chooses its own offsets, so a scenario cannot name them:
+/// its requests have a word in place of an offset, which is filled in when a client sends them. Immutable.
+/// </summary>
+/// <param name="Polled">The highest offset that a poll has returned, by the key as JSON writes it.</param>
+internal sealed record LogPositions(ImmutableDictionary<string, long> Polled)
+{
+    /// <summary>Stands for the offset after the last polled one; at first 0.</summary>
+    public const string Next = "next";
+
+    /// <summary>As <see cref="Next"/>, and the client repeats the poll until it brings nothing new.</summary>
+    public const string Rest = "rest";
+
+    /// <summary>Stands for the last polled offset. A key without one is left out.</summary>
+    public const string Last = "polled";
+
+    /// <summary>Number of polls in a row without news after which a client has read the rest.</summary>
+    public const int EmptyPolls = 5;
+
+    /// <summary>Maximum number of polls with which a client reads the rest.</summary>
+    public const int MaxPolls = 1_000;
+
+    /// <summary>The positions before the first poll.</summary>
+    public static LogPositions Start { get; } = new(ImmutableDictionary<string, long>.Empty);
+
+    /// <summary>Returns whether a client repeats a request.</summary>
+    public static bool ReadsRest(string body) => body.Contains($":\"{Rest}\"", StringComparison.Ordinal);
+
+    /// <summary>Returns a request with offsets in place of its words; null if none of its keys remains.</summary>
+    public string? Fill(string body)
+    {
+        if (!body.Contains("\"offsets\"", StringComparison.Ordinal)
+            || JsonElement.Parse(body).Field("offsets") is not { ValueKind: JsonValueKind.Object } offsets)
+        {
+            return body;
+        }
+
+        var fields = offsets.EnumerateObject().Select(Fill).OfType<string>().ToList();
+        if (fields.Count == 0 && offsets.GetPropertyCount() > 0)
+        {
+            return null;
+        }
+
+        return body.Replace(offsets.GetRawText(), $"{{{string.Join(',', fields)}}}", StringComparison.Ordinal);
+    }
+
+    /// <summary>Returns the positions after a reply; the same object if it has no new message.</summary>
+    public LogPositions After(NodeLine reply)
+    {
+        if (reply.Type != "poll_ok"
+            || JsonElement.Parse(reply.Body).Field("msgs") is not { ValueKind: JsonValueKind.Object } logs)
+        {
+            return this;
+        }
+
+        var polled = Polled;
+        foreach (var log in logs.EnumerateObject())
+        {
+            var highest = log.Value.AsList()?.Max(pair => pair.AsList()?.FirstOrDefault().AsWhole());
+            if (highest is { } offset and < long.MaxValue && offset > polled.GetValueOrDefault(log.RawName(), -1))
+            {
+                polled = polled.SetItem(log.RawName(), offset);
+            }
+        }
+
+        return polled == Polled ? this : new LogPositions(polled);
+    }
+
+    private string? Fill(JsonProperty field)
+    {
+        var key = field.RawName();
+        var last = Polled.GetValueOrDefault(key, -1);
+        return field.Value.AsText() switch
+        {
+            Next or Rest => FormattableString.Invariant($"\"{key}\":{last + 1}"),
+            Last => last < 0 ? null : FormattableString.Invariant($"\"{key}\":{last}"),
+            _ => $"\"{key}\":{field.Value.GetRawText()}",
+        };
+    }
+}
