@@ -20,8 +20,6 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>Time without requests and faults before the final reads, as in Maelstrom.</summary>
     public static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(10);
 
-    // Seeds 1, 5, 9 and so on have the stated settings.
-    private const int StatedEvery = 4;
     private const int ExampleClients = 8;
 
     private static readonly TimeSpan HardClockSkew = TimeSpan.FromSeconds(2);
@@ -85,12 +83,16 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
     /// <summary>Number of seeds of a check. Default 20.</summary>
     public int Seeds { get; init; } = 20;
 
+    /// <summary>Distance of the seeds that have the stated settings, from seed 1; at least 2. Default 4.</summary>
+    public uint StatedEvery { get; init; } = 4;
+
     /// <summary>How Maelstrom's verdict on the same node can differ, as sentences.</summary>
     public string Maelstrom { get; init; } = "Maelstrom has no such test.";
 
     /// <summary>
-    /// Returns the run of one seed. Its nodes have no code yet. Seeds 1, 5, 9 and so on have the stated settings; the
-    /// others draw theirs from <see cref="Mix"/>, and have the further faults of <see cref="IsHard"/>.
+    /// Returns the run of one seed. Its nodes have no code yet. Some have the stated settings, see
+    /// <see cref="StatedEvery"/>; the others draw theirs from <see cref="Mix"/>, and have the further faults of
+    /// <see cref="IsHard"/>.
     /// </summary>
     /// <param name="seed">Decides settings, requests, faults, latencies and the random numbers of the nodes.</param>
     public Scenario Draw(ulong seed)

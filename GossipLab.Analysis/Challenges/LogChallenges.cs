@@ -7,9 +7,9 @@ internal static class LogChallenges
 {
     private static readonly RunMix ShortRuns = new()
     {
-        ClientsPerNode = [2, 4],
-        Rates = [50, 200],
-        Durations = [TimeSpan.FromSeconds(2)],
+        ClientsPerNode = [2, 4, 8],
+        Rates = [100, 400, 1_000],
+        Durations = [TimeSpan.FromSeconds(1)],
     };
 
     private static readonly Challenge OneNode = new("5a", "Log: one node", new LogWorkload(), 1)
@@ -33,7 +33,8 @@ internal static class LogChallenges
         Rate = 1_000,
         ClientsPerNode = 2,
         Mix = ShortRuns,
-        Seeds = 4,
+        StatedEvery = 40,
+        Seeds = 20,
         Maelstrom = "Maelstrom judges one run like the first seed here. It does not look at committed offsets.",
     };
 

@@ -33,7 +33,8 @@ internal static class TransactionChallenges
         ClientsPerNode = 2,
         Availability = Ratio.One,
         Mix = ShortRuns,
-        Seeds = 4,
+        StatedEvery = 40,
+        Seeds = 20,
         Maelstrom = "Maelstrom judges one run like the first seed here. It has no final reads, so it also passes a "
             + "node that stores or replicates nothing.",
     };

@@ -42,7 +42,8 @@ public static class ChallengeBenchmark
             {
                 var (found, time) = Measure(challenge, node.Script, null);
                 var size = found.Run is { } run ? RunExtent.Of(run.Scenario) : null;
-                holds &= found.Failure?.Kind == node.Kind && size is { Faults: <= 2 } && size.Requests <= node.MaxRequests;
+                holds &= found.Failure?.Kind == node.Kind
+                    && size is { Faults: <= 2 } && size.Requests <= node.MaxRequests;
                 Console.WriteLine(Invariant($"{challenge.Name}, {node.Bug}: {found.Failure?.Kind} in seed ")
                     + Invariant($"{found.PassedSeeds + 1}, from {found.Found} to {size}; {time:0.0} s of CPU time"));
             }

@@ -40,6 +40,13 @@ internal sealed class ActiveKeys
         return slot;
     }
 
+    /// <summary>Returns a new key that gets no other write, and its value.</summary>
+    public (int Key, int Value) WriteOnce()
+    {
+        _nextKey++;
+        return (_nextKey - 1, 1);
+    }
+
     private int DrawSlot(ref Rng rng)
     {
         var slot = 0;

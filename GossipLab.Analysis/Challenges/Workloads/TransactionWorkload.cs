@@ -16,6 +16,9 @@ internal sealed class TransactionWorkload(bool readsCommitted) : Workload
 {
     private const int MaxSteps = 4;
 
+    // Only a key that is not written again shows that a write has not reached a node.
+    private const int WritesPerRareKey = 24;
+
     // A node may ask a service for each key, and must still answer in time.
     private const int MaxFinalKeys = 48;
     private const int KeysPerStretch = 8;
@@ -67,7 +70,7 @@ internal sealed class TransactionWorkload(bool readsCommitted) : Workload
             }
             else
             {
-                var (key, value) = keys.Write(ref rng);
+                var (key, value) = rng.Below(WritesPerRareKey) == 0 ? keys.WriteOnce() : keys.Write(ref rng);
                 steps[place] = Invariant($"""["w",{key},{value}]""");
             }
         }

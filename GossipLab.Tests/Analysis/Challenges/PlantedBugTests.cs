@@ -28,5 +28,5 @@ public sealed class PlantedBugTests
 
     /// <summary>Leaves out the seeds of challenges 5 and 6 that have 20,000 requests.</summary>
     internal static CheckOptions ShortSeedsOf(Challenge challenge) => challenge.Number is ['5' or '6', _]
-        ? new CheckOptions { SeedOf = place => (ulong)(2 + place + place / 3) } : new CheckOptions();
+        ? new CheckOptions { SeedOf = place => (ulong)place + 2 } : new CheckOptions();
 }
