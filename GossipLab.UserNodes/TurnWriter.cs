@@ -19,6 +19,8 @@ public sealed class TurnWriter
     private readonly StringBuilder _logLine = new();
     private readonly Queue<string> _log = [];
     private bool _isLogCut;
+    private string? _cutState;
+    private string? _cutAssertion;
 
     /// <summary>Whether the output has exceeded its limit. The turn then ends with an error.</summary>
     public bool IsFull { get; private set; }
@@ -44,7 +46,7 @@ public sealed class TurnWriter
             {
                 _log.Enqueue(_logLine.ToString().TrimEnd('\r'));
                 _logLine.Clear();
-                _isLogCut |= _log.Count > MaxLogLines && _log.TryDequeue(out _);
+                CutLog();
             }
         }
     }
@@ -54,11 +56,9 @@ public sealed class TurnWriter
     /// <param name="error">Why the node ended; null if it continues.</param>
     public TurnOutput Take(Instant wake, UserCodeError? error = null)
     {
-        string[] log = _isLogCut ? ["(earlier lines of this moment are not kept)", .. _log] : [.. _log];
+        var log = TakeLog();
         var lines = IsFull || _output.Length == 0 ? [""] : _output.ToString().Split('\n');
         _output.Clear().Append(lines[^1]);
-        _log.Clear();
-        _isLogCut = false;
         return new TurnOutput(lines[..^1], log, wake, IsFull
             ? new UserCodeError("The node writes more than 4,000,000 characters at once.", error?.Line) : error);
     }
@@ -71,5 +71,36 @@ public sealed class TurnWriter
         Log(_logLine.Length > 0 ? "\n" : "");
         var last = string.Join('\n', _log.Where(line => line.Length > 0).TakeLast(QuotedLines));
         return Take(Instant.Max, new UserCodeError(last.Length == 0 ? how : $"{how} Its log ends with:\n{last}"));
+    }
+
+    // The first broken assertion and the last state count however long the log is.
+    private void CutLog()
+    {
+        if (_log.Count <= MaxLogLines)
+        {
+            return;
+        }
+
+        var line = _log.Dequeue();
+        _isLogCut = true;
+        if (LogMarks.FindBroken(line) is not null)
+        {
+            _cutAssertion ??= line;
+        }
+        else if (LogMarks.FindState(line) is not null)
+        {
+            _cutState = line;
+        }
+    }
+
+    private string[] TakeLog()
+    {
+        string?[] earlier = _isLogCut ? [_cutState, _cutAssertion, "(earlier lines of this moment are not kept)"] : [];
+        string[] log = [.. earlier.OfType<string>(), .. _log];
+        _log.Clear();
+        _isLogCut = false;
+        _cutState = null;
+        _cutAssertion = null;
+        return log;
     }
 }

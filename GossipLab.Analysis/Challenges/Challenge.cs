@@ -172,6 +172,9 @@ public enum ChallengeFaults
 
     /// <summary>A tenth of all messages is lost, and one node is killed for good.</summary>
     CrashAndLoss,
+
+    /// <summary>A tenth of all messages is lost, and nodes join, leave and crash. The workload draws that.</summary>
+    Churn,
 }
 
 /// <summary>The topologies that Maelstrom suggests to broadcast nodes.</summary>

@@ -302,7 +302,10 @@ public static class ChallengeCatalog
 
     /// <summary>All challenges, from the first to the last.</summary>
     public static IReadOnlyList<Challenge> All { get; } =
-        [Echo, UniqueIds, OneNode, Several, Partitioned, Fast, Frugal, Restarts, Counter, Database, Detector, Register];
+    [
+        Echo, UniqueIds, OneNode, Several, Partitioned, Fast, Frugal, Restarts, Counter, Database, Detector,
+        MembershipChallenge.Definition, Register,
+    ];
 
     /// <summary>Returns the challenge with a name or a number; null if there is none.</summary>
     /// <param name="name">The name, such as <c>3c</c>, <c>g-counter</c> or <c>4</c>.</param>

@@ -213,10 +213,18 @@ public sealed class ChallengeRun : IUserCode, IMessageObserver
         }
     }
 
-    private RunFailure? FindCrash() =>
-        _stopped is var (node, at) && UserNode.Of(_cluster.Node(node))?.Error is { } error
-        ? new RunFailure(FailureKind.UserCodeError, $"{node} stops at {at}. {error}") { Crash = (error, node, at) }
-        : null;
+    private RunFailure? FindCrash()
+    {
+        if (_stopped is not var (node, at) || UserNode.Of(_cluster.Node(node))?.Error is not { } error)
+        {
+            return null;
+        }
+
+        var failure = error.IsAssertion
+            ? new RunFailure(FailureKind.BrokenAssertion, $"At {at}, {node} reports: {error.Message}")
+            : new RunFailure(FailureKind.UserCodeError, $"{node} stops at {at}. {error}");
+        return failure with { Crash = (error, node, at) };
+    }
 
     // A visitor can add commands in a lab. A user node cannot be blamed for what it had no time to repair.
     private RunFailure? FindUnfair()

@@ -31,7 +31,7 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
 
     private Instant FirstCause => failure.Kind is FailureKind.FalseDeath ? failure.Operations[0].Start
         : failed.Scenario.Commands.FirstOrDefault(timed =>
-            FailureShrinker.IsRequest(timed) || timed.Command is KillNode)
+            FailureShrinker.IsRequest(timed) || timed.Command is KillNode or LeaveNode or AddNode)
             ?.At ?? Instant.Zero;
 
     /// <summary>Repeats the record of the run, and reads the cause from its messages.</summary>
@@ -70,7 +70,8 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
     public RunBatch TestCauses(BatchMaker batchOf)
     {
         var scenario = failed.Scenario;
-        var faults = failure.Kind == FailureKind.MissedCrash ? [] : InjectedFault.Of(scenario.Commands);
+        var faults = failure.Kind is FailureKind.MissedCrash or FailureKind.MissedLeave
+            ? [] : InjectedFault.Of(scenario.Commands);
         var trials = faults.Take(MaxTestedFaults).Select(fault => (
             Change: $"without the {fault.Noun} at {fault.At}",
             Run: scenario with { Commands = [.. scenario.Commands.Except(fault.Commands)] })).ToList();

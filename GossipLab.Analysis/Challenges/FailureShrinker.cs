@@ -49,6 +49,7 @@ internal sealed class FailureShrinker(ChallengeRun failed, BatchMaker batchOf)
         () => Remove(() => [.. Faults.Select(fault => fault.Commands)], keep: 0).Select(With),
         () => Remove(() => [.. Faults.Where(fault => fault.Starts.Count > 1)
             .SelectMany(fault => fault.Starts, (_, cut) => new[] { cut })], keep: 1).Select(With),
+        () => DropJoins().Select(With),
         Simplify,
         () => JoinFaults().Select(With),
         () => ShortenFaults().Select(With),
@@ -184,6 +185,19 @@ internal sealed class FailureShrinker(ChallengeRun failed, BatchMaker batchOf)
         yield return Commands.Where(timed => !IsRequest(timed) || timed.At <= end);
         yield return Commands.Where(
             timed => timed.Command is not SendRequest { IsFinal: false } request || nodes.Contains(request.Node));
+    }
+
+    // Nodes are numbered in the order in which they join, so only the last one can go.
+    private IEnumerable<IEnumerable<TimedCommand>> DropJoins()
+    {
+        ChallengeRun? before = null;
+        while (Best != before && Commands.Where(timed => timed.Command is AddNode).ToList() is [_, ..] joins)
+        {
+            before = Best;
+            var last = Best.Scenario.Nodes + joins.Count - 1;
+            yield return Commands.Where(
+                timed => !ReferenceEquals(timed, joins[^1]) && CommandValidator.NodeOf(timed.Command).Index != last);
+        }
     }
 
     // The settings that remain are those that the failure needs.

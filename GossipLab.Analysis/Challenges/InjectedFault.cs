@@ -24,6 +24,7 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
         CreatePartition => "partition",
         CutLink => Starts.Count == 1 ? "cut link" : "partition",
         KillNode => "crash",
+        LeaveNode => "leave",
         PauseNode => "pause",
         SetNetwork => "message loss",
         DropMessage => "drop",
@@ -35,7 +36,7 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
     public static IReadOnlyList<InjectedFault> Of(IEnumerable<TimedCommand> commands)
     {
         var faults = new List<InjectedFault>();
-        foreach (var timed in commands.Where(timed => timed.Command is not (SendRequest or SetValue)))
+        foreach (var timed in commands.Where(timed => timed.Command is not (SendRequest or SetValue or AddNode)))
         {
             bool IsEnded(InjectedFault fault) => fault.End is null && Ends(timed.Command, fault.Starts[0].Command);
             if (faults.Exists(IsEnded))
@@ -68,6 +69,7 @@ public sealed record InjectedFault(IReadOnlyList<TimedCommand> Starts, TimedComm
             CutLink => Starts.Count == 1 ? $"The link {links} is cut {time}." : $"The links {links} are cut {time}.",
             KillNode kill => $"{kill.Node} is killed at {At}"
                 + (End is null ? "." : $", and restarts with empty memory at {End.At}."),
+            LeaveNode leave => $"{leave.Node} is told to leave at {At}.",
             PauseNode { Duration: null } pause => $"{pause.Node} is paused {time}.",
             SetNetwork { Loss: { } loss } => $"The network loses {loss} of all messages {time}.",
             var other => $"At {At}: {CommandText.Of(other)}.",

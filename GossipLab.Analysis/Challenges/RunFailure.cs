@@ -26,6 +26,7 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
     public string Title => Kind switch
     {
         FailureKind.UserCodeError => "The node stopped",
+        FailureKind.BrokenAssertion => "An assertion is broken",
         FailureKind.InvalidReply => "A reply has the wrong form",
         FailureKind.NotAnswered => "A request did not succeed",
         FailureKind.NothingTested => "Nothing was tested",
@@ -37,6 +38,8 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
         FailureKind.NotLinearizable => "No order explains a reply",
         FailureKind.FalseDeath => "A running node was called dead",
         FailureKind.MissedCrash => "A crash was not detected",
+        FailureKind.MissedJoin => "A running node is not listed",
+        FailureKind.MissedLeave => "A leave was not noticed",
         FailureKind.MissedGoal => "A goal was missed",
         _ => "No verdict",
     };
@@ -50,6 +53,7 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
         FailureKind.UserCodeError => Crash?.Error.IsTimeout is true,
         FailureKind.NotAnswered or FailureKind.NothingTested or FailureKind.LostValue or FailureKind.TooLow => true,
         FailureKind.Disagreement or FailureKind.FalseDeath or FailureKind.MissedCrash => true,
+        FailureKind.MissedJoin or FailureKind.MissedLeave => true,
         FailureKind.MissedGoal => Figure?.IsTime ?? true,
         _ => false,
     };
@@ -60,6 +64,9 @@ public enum FailureKind
 {
     /// <summary>A user node ended, reached a limit or broke the protocol.</summary>
     UserCodeError,
+
+    /// <summary>A user node has written <c>@broken</c> to its log.</summary>
+    BrokenAssertion,
 
     /// <summary>A reply has the wrong type or the wrong fields.</summary>
     InvalidReply,
@@ -93,6 +100,12 @@ public enum FailureKind
 
     /// <summary>A node does not list a killed node in time.</summary>
     MissedCrash,
+
+    /// <summary>A node does not list a node that has joined in time.</summary>
+    MissedJoin,
+
+    /// <summary>A node does not list a node as left in time, or lists it as dead.</summary>
+    MissedLeave,
 
     /// <summary>A figure is above its limit.</summary>
     MissedGoal,

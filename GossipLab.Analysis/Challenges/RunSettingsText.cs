@@ -10,7 +10,8 @@ internal static class RunSettingsText
     /// <summary>Returns the nodes, the clients and the network of a run as a sentence.</summary>
     public static string Of(Scenario scenario)
     {
-        var nodes = scenario.UserCode?.Nodes ?? scenario.Nodes;
+        var nodes = (scenario.UserCode?.Nodes ?? scenario.Nodes)
+            + scenario.Commands.Count(timed => timed.Command is AddNode);
         var clients = scenario.UserCode?.ClientsPerNode ?? 1;
         var each = clients == 1 ? "1 client" : Invariant($"{clients} clients");
         var cluster = nodes == 1 ? $"1 node with {each}" : Invariant($"{nodes} nodes with {each} each");

@@ -79,14 +79,19 @@ public sealed record NodeLine(string Source, string Destination, string Body)
 
     /// <summary>Returns the beginning of a text that a user node wrote, for a sentence.</summary>
     /// <param name="text">The whole text.</param>
-    public static string Shorten(string text)
+    public static string Shorten(string text) => Shorten(text, MaxQuoted);
+
+    /// <summary>Returns the beginning of a text that a user node wrote, for a label.</summary>
+    /// <param name="text">The whole text.</param>
+    /// <param name="length">Maximum number of characters before the ellipsis.</param>
+    public static string Shorten(string text, int length)
     {
-        if (text.Length <= MaxQuoted)
+        if (text.Length <= length)
         {
             return text;
         }
 
-        return text[..(char.IsHighSurrogate(text[MaxQuoted - 1]) ? MaxQuoted - 1 : MaxQuoted)] + "…";
+        return text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)] + "…";
     }
 
     /// <summary>Returns whether the body contains a number, in any place but the numbers of messages.</summary>

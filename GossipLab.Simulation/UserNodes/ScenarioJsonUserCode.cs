@@ -14,6 +14,8 @@ internal static class ScenarioJsonUserCode
         fields.Put("challenge", setup.Challenge);
         fields.Put("services", setup.HasServices, usual: false);
         fields.Put("detectsFailures", setup.DetectsFailures, usual: false);
+        fields.Put("listsMembers", setup.ListsMembers, usual: false);
+        fields.Put("joins", setup.Joins, Usual.Joins);
         fields.Put("followsValues", setup.FollowsValues, usual: false);
         fields.Put("clientsPerNode", setup.ClientsPerNode, Usual.ClientsPerNode);
         fields.Put("clientTimeoutMs", setup.ClientTimeout, Usual.ClientTimeout);
@@ -59,6 +61,8 @@ internal static class ScenarioJsonUserCode
         {
             HasServices = hasServices,
             DetectsFailures = json.Flag("detectsFailures", false),
+            ListsMembers = json.Flag("listsMembers", false),
+            Joins = json.Count("joins", Usual.Joins),
             FollowsValues = json.Flag("followsValues", false),
             ClientsPerNode = json.Count("clientsPerNode", Usual.ClientsPerNode),
             ClientTimeout = json.Span("clientTimeoutMs", Usual.ClientTimeout),
@@ -88,6 +92,12 @@ internal static class ScenarioJsonUserCode
         if (setup.ClientsPerNode is < 1 or > UserNodeOptions.MaxClientsPerNode)
         {
             json.AddError("clientsPerNode", $"must be from 1 to {UserNodeOptions.MaxClientsPerNode}");
+        }
+
+        var maxJoins = setup.HasServices ? 0 : UserNodeOptions.MaxNodes - setup.Nodes;
+        if (setup.Joins < 0 || setup.Joins > maxJoins)
+        {
+            json.AddError("joins", $"must be from 0 to {maxJoins}");
         }
 
         if (setup.ClientTimeout < TimeSpan.FromMilliseconds(1) || setup.ClientTimeout > MaxSpan)

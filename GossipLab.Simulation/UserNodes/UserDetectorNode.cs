@@ -7,16 +7,18 @@ using Timer = GossipLab.Core.Protocol.Timer;
 
 namespace GossipLab.Simulation.UserNodes;
 
-/// <summary>Shows the list <c>dead</c> that a user node last gave a client as its beliefs.</summary>
+/// <summary>Shows the <c>dead</c> or <c>members</c> that a user node last gave a client as its beliefs.</summary>
 internal sealed class UserDetectorNode : FailureDetectorNode
 {
     private readonly IRoster _machines;
+    private readonly UserNodeOptions _setup;
     private NodeLine? _reply;
 
-    public UserDetectorNode(NodeContext context, UserNode inner)
+    public UserDetectorNode(NodeContext context, UserNode inner, UserNodeOptions setup)
         : base(context)
     {
         _machines = context.Machines;
+        _setup = setup;
         Inner = inner;
         inner.Replied = line => _reply = line;
     }
@@ -25,7 +27,8 @@ internal sealed class UserDetectorNode : FailureDetectorNode
 
     public override void Start(in Turn<DriverEffects> turn, ReadOnlySpan<NodeId> known)
     {
-        base.Start(turn, [.. Enumerable.Range(0, _machines.Count).Select(place => _machines[place])]);
+        var named = _setup.ListsMembers ? _setup.Nodes : _machines.Count;
+        base.Start(turn, [.. Enumerable.Range(0, named).Select(place => _machines[place])]);
         Inner.Start(turn, known);
     }
 
@@ -57,16 +60,43 @@ internal sealed class UserDetectorNode : FailureDetectorNode
 
     private void ShowReply(in Turn<DriverEffects> turn)
     {
-        var dead = _reply is null ? null : JsonElement.Parse(_reply.Body).Field("dead").AsList();
+        if (_reply is null)
+        {
+            return;
+        }
+
+        var reply = JsonElement.Parse(_reply.Body);
         _reply = null;
-        for (var place = 0; dead is not null && place < _machines.Count; place++)
+        for (var place = 0; place < _machines.Count; place++)
         {
             var member = _machines[place];
-            if (member != Self)
+            if (member != Self && FindState(reply, member.ToString()) is { } state)
             {
-                var isDead = Array.Exists(dead, name => name.AsText() == member.ToString());
-                Believe(turn, member, isDead ? MemberState.Dead : MemberState.Alive, UserNodeProtocol.Listed.Id, Self);
+                Meet(turn, member);
+                Believe(turn, member, state, UserNodeProtocol.Listed.Id, Self);
             }
         }
+    }
+
+    private MemberState? FindState(JsonElement reply, string member)
+    {
+        if (_setup.ListsMembers)
+        {
+            var members = reply.Field("members");
+            return (members.ValueKind == JsonValueKind.Object ? members.Field(member).AsText() : null) switch
+            {
+                "alive" => MemberState.Alive,
+                "dead" => MemberState.Dead,
+                "left" => MemberState.Left,
+                _ => null,
+            };
+        }
+
+        if (reply.Field("dead").AsList() is not { } dead)
+        {
+            return null;
+        }
+
+        return Array.Exists(dead, name => name.AsText() == member) ? MemberState.Dead : MemberState.Alive;
     }
 }

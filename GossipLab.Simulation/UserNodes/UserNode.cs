@@ -29,6 +29,7 @@ public sealed class UserNode : INode
 
     private readonly UserNodeOptions _setup;
     private readonly IUserCode _code;
+    private readonly IRoster _machines;
     private UserNodeTurn? _last;
     private ImmutableList<UserNodeMessage> _waiting = [];
     private NodeClients _clients;
@@ -39,8 +40,9 @@ public sealed class UserNode : INode
     // Number of requests of the starter that were answered.
     private int _answered;
 
-    internal UserNode(UserNodeOptions setup, IUserCode code)
+    internal UserNode(UserNodeOptions setup, IUserCode code, IRoster machines)
     {
+        _machines = machines;
         _setup = setup;
         _code = code;
         _clients = new NodeClients(setup);
@@ -52,12 +54,18 @@ public sealed class UserNode : INode
     /// <summary>The newest followed value that has reached the node. It may not have kept it.</summary>
     public VersionedValue? Value { get; private set; }
 
+    /// <summary>The last state that the node has shown; empty for none. See <see cref="LogMarks"/>.</summary>
+    public string State => _last?.State ?? "";
+
     internal static TimerType OwnTimer { get; } = new(0, "node's");
 
     internal static TimerType StartTimer { get; } = new(1, "start");
 
     /// <summary>Receives each reply to a client, within the turn.</summary>
     internal Action<NodeLine>? Replied { get; set; }
+
+    // The nodes that run the code, or have run it.
+    private int Started => _setup.Joins > 0 ? _machines.Count : _setup.Nodes;
 
     private bool IsReady => _answered == (_setup.AfterInit is null ? 1 : 2);
 
@@ -66,10 +74,10 @@ public sealed class UserNode : INode
     public static UserNode? Of(GossipNode node) =>
         node.Protocol as UserNode ?? (node.Protocol as UserDetectorNode)?.Inner;
 
-    /// <summary>Returns what the last turn answered to a request of a client; null if it did not.</summary>
-    /// <param name="request">The number of the request.</param>
-    public NodeLine? FindReply(long request) =>
-        _last?.Output.FirstOrDefault(line => line.IsForClient && line.InReplyTo == request);
+    /// <summary>Returns the reply to a client that an event of the last turn stands for; null if it has none.</summary>
+    /// <param name="replied">The event. Its number is not enough, because each client counts from 1.</param>
+    public NodeLine? FindReply(NodeEvent replied) => _last?.Output.FirstOrDefault(
+        line => line.IsForClient && line.InReplyTo == replied.Number && RecordedCode.HashOf(line) == replied.Value);
 
     /// <summary>Returns the last 40 lines of standard error and of talks with clients, oldest first.</summary>
     public IReadOnlyList<string> ReadLog()
@@ -92,6 +100,7 @@ public sealed class UserNode : INode
     /// <inheritdoc/>
     public IReadOnlyList<NodeFact> Inspect() =>
     [
+        .. State.Length == 0 ? [] : new[] { new NodeFact("State", State) },
         new("Code", Error?.ToString() ?? (IsReady ? "running" : "starting")),
         new("Next timer", Error is null && _last?.Wake < Instant.Max ? _last.Wake.ToString() : "none"),
     ];
@@ -109,7 +118,8 @@ public sealed class UserNode : INode
     {
         if (timer.Kind == StartTimer.Kind && _last is null)
         {
-            var names = string.Join(',', Enumerable.Range(0, _setup.Nodes).Select(node => $"\"{new NodeId(node)}\""));
+            var listed = Enumerable.Range(0, _setup.Nodes).Union([turn.Self.Index]);
+            var names = string.Join(',', listed.Select(node => $"\"{new NodeId(node)}\""));
             var init = $$"""{"type":"init","node_id":"{{turn.Self}}","node_ids":[{{names}}]}""";
             Run(turn, null);
             Run(turn, new UserNodeMessage(NodeLine.Request(Starter, turn.Self.ToString(), init, 1)));
@@ -142,6 +152,11 @@ public sealed class UserNode : INode
             _clients = _clients.Add(call, turn.Now);
             NoteValue(call.Value);
             Continue(turn, null);
+        }
+        else if (request is ClientRequest.Leave && _setup.ListsMembers)
+        {
+            var leave = NodeLine.Request(Starter, turn.Self.ToString(), """{"type":"leave"}""", 3);
+            Continue(turn, new UserNodeMessage(leave));
         }
     }
 
@@ -300,8 +315,8 @@ public sealed class UserNode : INode
             var isService = KeyValueNode.IsService(line.Destination);
             Stop(turn, new UserCodeError(isService ? $"This run has no service {line.Destination}."
                 : $"The node sends a message to {line.Destination}, which does not exist. There are the nodes n0 to "
-                + $"{new NodeId(_setup.Nodes - 1)}, and the services seq-kv and lin-kv.")
-            { NeedsServices = isService });
+                + $"{new NodeId(Started - 1)}, and the services seq-kv and lin-kv.")
+            { NeedsServices = isService && _setup.Joins == 0 });
         }
     }
 
@@ -335,7 +350,7 @@ public sealed class UserNode : INode
             return null;
         }
 
-        return index < _setup.Nodes ? new NodeId(index) : null;
+        return index < Started ? new NodeId(index) : null;
     }
 
     private void Stop(in Turn<DriverEffects> turn, UserCodeError error)

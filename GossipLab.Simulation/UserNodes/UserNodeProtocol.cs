@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -23,7 +24,7 @@ public sealed class UserNodeProtocol : ProtocolDefinition
         : base(KindName, "your node", Creator(setup, code ?? new RecordedCode([])))
     {
         Setup = setup;
-        MaxNodes = setup.Nodes + (setup.HasServices ? 1 : 0);
+        MaxNodes = setup.Nodes + setup.Joins + (setup.HasServices ? 1 : 0);
         DetectsFailures = setup.DetectsFailures;
         HandlesWrites = true;
         MessageType[] ofServices = [UserNodeMessage.ServiceRequest, UserNodeMessage.ServiceReply];
@@ -34,7 +35,8 @@ public sealed class UserNodeProtocol : ProtocolDefinition
     }
 
     /// <summary>A node writes to a client. The number is that of the request, the value a hash of the reply.</summary>
-    public static ProtocolRule Replied { get; } = new(0, "Program.Replied", "{node} answers request {number}");
+    public static ProtocolRule Replied { get; } =
+        new(0, "Program.Replied", "{node} answers a client, with in_reply_to {number}");
 
     /// <summary>The code of a node ends with an error.</summary>
     public static ProtocolRule Stopped { get; } = new(1, "Program.Stopped", "{node} stops with an error");
@@ -45,6 +47,9 @@ public sealed class UserNodeProtocol : ProtocolDefinition
 
     /// <summary>How the nodes are started.</summary>
     public UserNodeOptions Setup { get; }
+
+    /// <summary>The pairs of neighbors that the request <c>topology</c> suggests, the lower number first.</summary>
+    public IReadOnlyList<(int From, int To)> SuggestedLinks => field ??= ReadLinks(Setup);
 
     /// <summary>Returns a scenario whose nodes run user code.</summary>
     /// <param name="scenario">The scenario.</param>
@@ -74,15 +79,33 @@ public sealed class UserNodeProtocol : ProtocolDefinition
         return new SendRequest(set.Node, body) { Follows = Setup.FollowsValues ? set.Value : null };
     }
 
+    private static (int From, int To)[] ReadLinks(UserNodeOptions setup)
+    {
+        var topology = JsonElement.Parse(setup.AfterInit ?? "{}").Field("topology");
+        if (topology.ValueKind != JsonValueKind.Object)
+        {
+            return [];
+        }
+
+        var numbers = Enumerable.Range(0, setup.Nodes).ToDictionary(node => new NodeId(node).ToString());
+        var links =
+            from node in numbers
+            from neighbor in topology.Field(node.Key).AsList() ?? []
+            let other = numbers.GetValueOrDefault(neighbor.AsText() ?? "", node.Value)
+            where other != node.Value
+            select (Math.Min(node.Value, other), Math.Max(node.Value, other));
+        return [.. links.Distinct().Order()];
+    }
+
     private static Func<NodeContext, INode> Creator(UserNodeOptions setup, IUserCode code) => context =>
     {
-        if (context.Self.Index >= setup.Nodes)
+        if (setup.HasServices && context.Self.Index >= setup.Nodes)
         {
             return new KeyValueNode();
         }
 
-        var node = new UserNode(setup, code);
-        return setup.DetectsFailures ? new UserDetectorNode(context, node) : node;
+        var node = new UserNode(setup, code, context.Machines);
+        return setup.DetectsFailures ? new UserDetectorNode(context, node, setup) : node;
     };
 }
 
@@ -127,6 +150,18 @@ public sealed record UserNodeOptions(string Challenge, int Nodes)
     /// <summary>Whether the list <c>dead</c> in a reply is shown as the node's beliefs. Default false.</summary>
     public bool DetectsFailures { get; init; }
 
+    /// <summary>
+    /// Whether a failure detector replies with the object <c>members</c> in place of the list <c>dead</c>, and gets
+    /// the request <c>leave</c> when it is made to leave. Default false.
+    /// </summary>
+    public bool ListsMembers { get; init; }
+
+    /// <summary>
+    /// Number of further nodes that commands may add, in a run without services. Their <c>init</c> names only
+    /// themselves and the first <see cref="Nodes"/> nodes. Default 0.
+    /// </summary>
+    public int Joins { get; init; }
+
     /// <summary>Whether the stage follows a value that a client sets from node to node. Default false.</summary>
     public bool FollowsValues { get; init; }
 
@@ -155,9 +190,10 @@ public sealed record UserNodeMessage(NodeLine Line) : MessageBody
 
     // Services are reached over connections, so that their messages are never lost, reordered or duplicated.
     internal static MessageType ServiceRequest { get; } =
-        new(3, "service request") { Mark = Request.Mark, IsStream = true };
+        new(3, "service request") { Mark = MessageMark.Square, IsStream = true };
 
-    internal static MessageType ServiceReply { get; } = new(4, "service reply") { Mark = Reply.Mark, IsStream = true };
+    internal static MessageType ServiceReply { get; } =
+        new(4, "service reply") { Mark = MessageMark.Square with { IsHollow = true }, IsStream = true };
 
     /// <summary>Whether a service is the sender or the receiver.</summary>
     public bool IsService { get; init; }

@@ -31,6 +31,14 @@ public sealed class UserNodeTurn
             lines.Add(line);
         }
 
+        State = output.Log.Select(LogMarks.FindState).LastOrDefault(text => text is not null) ?? previous?.State ?? "";
+
+        // A node may end itself after such a line, so the assertion comes before any other error.
+        if (output.Log.Select(LogMarks.FindBroken).FirstOrDefault(text => text is not null) is { } broken)
+        {
+            Error = new UserCodeError(broken.Length == 0 ? "(no text)" : broken) { IsAssertion = true };
+        }
+
         Output = lines;
         Wake = Error is null ? output.Wake : Instant.Max;
     }
@@ -52,6 +60,9 @@ public sealed class UserNodeTurn
 
     /// <summary>The lines that the node wrote to standard error.</summary>
     public IReadOnlyList<string> Log { get; }
+
+    /// <summary>The last state that the process has shown; empty for none. See <see cref="LogMarks"/>.</summary>
+    public string State { get; }
 
     /// <summary>Time of the node's next timer; <see cref="Instant.Max"/> if it has none.</summary>
     public Instant Wake { get; }
@@ -113,7 +124,14 @@ public sealed record UserCodeError(string Message, int? Line = null)
     /// <summary>Whether the node took too long to start.</summary>
     public bool IsTimeout { get; init; }
 
+    /// <summary>Whether the node has reported a broken assertion. The message is then its own text.</summary>
+    public bool IsAssertion { get; init; }
+
     /// <summary>Returns the line and the reason.</summary>
-    public override string ToString() =>
-        Line is { } line ? FormattableString.Invariant($"Line {line}: {Message}") : Message;
+    public override string ToString() => Line switch
+    {
+        _ when IsAssertion => $"Broken assertion: {Message}",
+        { } line => FormattableString.Invariant($"Line {line}: {Message}"),
+        null => Message,
+    };
 }

@@ -6,6 +6,7 @@ function createNode() {
   const handlers = new Map();
   const calls = new Map();
   let lastId = 0;
+  let shown = '';
   const node = {
     id: null, // The name of this node, such as 'n0'.
     peers: [], // The names of all other nodes.
@@ -23,6 +24,17 @@ function createNode() {
     reply(request, body) {
       const in_reply_to = request.body.msg_id;
       node.send(request.src, { ...body, in_reply_to });
+    },
+
+    // Shows a few words beside this node on the stage.
+    show(text) {
+      if (text !== shown) console.error(`@state ${text}`);
+      shown = text;
+    },
+
+    // Fails the run with a text unless the condition holds.
+    assert(condition, text = '') {
+      if (!condition) console.error(`@broken ${text}`);
     },
 
     // Sends a request, and returns a promise for the body of

@@ -361,7 +361,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         else if (what.State is MemberState.Dead or MemberState.Left && _startedAt is null)
         {
             _probe = null;
-            SayOnce(Milestones.Declared, (stamp, what), Tone.Dead, $"declared {words.Dead.Label}", log);
+            var label = what.State == MemberState.Left ? "leave noticed" : $"declared {words.Dead.Label}";
+            SayOnce(Milestones.Declared, (stamp, what), ToneOf(what.State), label, log);
         }
     }
 

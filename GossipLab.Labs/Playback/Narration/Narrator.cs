@@ -329,6 +329,11 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             return;
         }
 
+        if (command is LeaveNode && !facts.HasGenerations)
+        {
+            sentence = sentence with { Detail = "Its process ends in a few seconds." }; // User code may tell nobody.
+        }
+
         sentence = node.IsValid ? sentence with { Node = node } : sentence with { At = at };
         Log.Add(new Remark(at, RemarkRank.Command, sentence, condition) { Topic = node.ToString() });
         Log.Mark(new Moment(at, label, sentence.Lead[0].Tone) { Network = CommandSentences.ChangeOf(command) });

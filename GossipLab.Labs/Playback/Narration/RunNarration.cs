@@ -128,7 +128,7 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
         if (!HasGenerations && what.Kind == NodeEventKind.Self
             && UserNode.Of(Cluster.Node(stamp.Node)) is { } userNode)
         {
-            OnUserNode(stamp, userNode.Error, userNode.FindReply(what.Number));
+            OnUserNode(stamp, userNode.Error, userNode.FindReply(what));
         }
         else if (what.Rule is not (Rule.ValueKnown or Rule.ValueOlder or Rule.ProbeStarted)
             && (stamp.At > Instant.Zero || stamp.CauseKind != CauseKind.Start))

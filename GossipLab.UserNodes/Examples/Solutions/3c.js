@@ -1,6 +1,7 @@
 const node = createNode();
 const values = new Set();
 let neighbors = [];
+let open = 0; // Messages that wait for a confirmation.
 
 // Passes a new number on, but not back to its sender.
 function learn(message, sender) {
@@ -13,11 +14,13 @@ function learn(message, sender) {
 
 // Repeats the message until the neighbor confirms it.
 async function tell(neighbor, message) {
+  node.show(`${++open} unconfirmed`);
   try {
     await node.call(neighbor, { type: 'gossip', message });
   } catch {
     tell(neighbor, message);
   }
+  node.show(--open > 0 ? `${open} unconfirmed` : '');
 }
 
 node.on('broadcast', (request) => {

@@ -13,6 +13,8 @@ node.on('read', (request) => {
 
 // Five times a second, tell one other node.
 setInterval(() => {
+  const { generation, writer } = held;
+  if (generation > 0) node.show(`gen ${generation} by ${writer}`);
   const place = Math.floor(Math.random() * node.peers.length);
   node.send(node.peers[place], { type: 'gossip', held });
 }, 200);

@@ -35,5 +35,6 @@ node.on('read', async (request) => {
   // After its own write, a node sees no older state.
   await store({ type: 'write', key: node.id, value: ++reads });
   const value = await readCounter();
+  node.show(`last read: ${value}`);
   node.reply(request, { type: 'read_ok', value });
 });
