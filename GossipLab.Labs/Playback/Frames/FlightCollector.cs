@@ -3,6 +3,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Checkpoints;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Labs.Playback.Frames;
 
@@ -33,12 +34,12 @@ public readonly record struct FlightMark(
     long Id, NodeId From, NodeId To, Instant SentAt, Instant DueAt, MessageKind Kind, byte Color, byte Pips,
     FlightFate Fate, byte FateAt)
 {
-    internal const byte Redundant = 1, Joins = 2, NamesUpdate = 4, Reconnects = 8;
+    internal const byte Redundant = 1, Joins = 2, NamesUpdate = 4, Reconnects = 8, NamesType = 16;
 
     /// <summary>The bits of the frame format that say how the message is labeled.</summary>
     public byte Traits { get; init; }
 
-    /// <summary>The index of the member that the label names.</summary>
+    /// <summary>The index of the member that the label names, or of its type in the scene.</summary>
     public int Member { get; init; }
 }
 
@@ -64,6 +65,9 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
 
     /// <summary>The messages collected since the last <see cref="Clear"/>.</summary>
     public IReadOnlyList<FlightMark> Marks => _marks;
+
+    /// <summary>The types of the messages of user nodes so far. <see cref="Clear"/> keeps them.</summary>
+    public MessageTypeNames Types { get; } = new();
 
     /// <summary>Whether messages are collected. False for clusters that are drawn without messages.</summary>
     public bool IsEnabled { get; set; } = true;
@@ -144,6 +148,8 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
     /// <summary>Returns a message as the stage draws it; null if it is not about the subject.</summary>
     public FlightMark? Mark(in Flight flight, in Message message)
     {
+        // Also for a hidden message: the scene must have its type when the subject changes.
+        var type = message.Body is UserNodeMessage sent ? Types.PlaceOf(sent) : null;
         var relevance = _filter.Judge(flight, message, out var update);
         if (relevance == Relevance.None)
         {
@@ -155,8 +161,9 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
             (byte)Math.Min(message.Updates.Count, byte.MaxValue), FlightFate.Arrives, byte.MaxValue)
         {
             Traits = (byte)((relevance == Relevance.Redundant ? FlightMark.Redundant : 0)
-                | JoinTraitOf(flight, message) | (update is null ? 0 : FlightMark.NamesUpdate)),
-            Member = Math.Max(0, (update?.Subject ?? message.Subject).Index),
+                | JoinTraitOf(flight, message) | (update is null ? 0 : FlightMark.NamesUpdate)
+                | (type is null ? 0 : FlightMark.NamesType)),
+            Member = type ?? Math.Max(0, (update?.Subject ?? message.Subject).Index),
         };
     }
 
@@ -199,7 +206,7 @@ public sealed class FlightCollector : IRewindable, IMessageObserver
 
     private byte ColorOf(in Message message, MemberUpdate? update) => update?.State switch
     {
-        null when message.Body is Simulation.UserNodes.UserNodeMessage { Value: { } value } => _colorOf(value),
+        null when message.Body is UserNodeMessage { Value: { } value } => _colorOf(value),
         null => message.CarriesValue ? _colorOf(message.Value) : (byte)0,
         MemberState.Suspect => 5,
         MemberState.Dead => 6,

@@ -6,6 +6,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Labs.Playback.Frames;
 
@@ -34,7 +35,7 @@ public static class SceneText
         zoneLinks = LinkLabel.Of(scene.Network),
         links = LinkLabel.Of(scene.Links),
         drawing = DrawingOf(scene),
-        edges = scene.Nodes <= FrameBuilder.MaxLabelled ? EdgesOf(scene.Overlay) : [],
+        edges = scene.Nodes <= FrameBuilder.MaxLabelled ? EdgesOf(scene) : [],
         walls = scene.Partitions.Select(partition => new { name = partition.Name, side = partition.Side }),
         cuts = scene.Cuts.Select(cut => new[] { cut.From, cut.To }),
         lens = scene.Lens?.Index,
@@ -51,12 +52,14 @@ public static class SceneText
         }),
         gauges = (scene.Protocol?.Gauges ?? []).Select(gauge => new { kind = (int)gauge.Kind, name = gauge.Name }),
         generation = scene.Generation,
-        hasGenerations = scene.Protocol is not Simulation.UserNodes.UserNodeProtocol,
+        hasGenerations = scene.Protocol is not UserNodeProtocol,
         hasInitialValue = scene.Protocol is null,
         member = scene.Subject.Member?.Index,
         words = Enum.GetValues<MemberState>()
             .Select(state => (scene.Protocol?.Words ?? MemberWords.Default).Of(state).Label),
         pastMessages = scene.PastMessages.Select(message => message with { Text = scene.Names.In(message.Text) }),
+        types = scene.MessageTypes,
+        states = scene.States,
         cue = scene.Cue,
         epoch = scene.Epoch,
     }, Json);
@@ -76,6 +79,9 @@ public static class SceneText
                 : scene.Layout.Zones.Select(zone => new[] { zone.X, zone.Y, zone.Width, zone.Height }),
         };
     }
+
+    private static IEnumerable<int[]> EdgesOf(StageScene scene) => scene.Protocol is UserNodeProtocol user
+        ? user.SuggestedLinks.Select(link => new[] { link.From, link.To }) : EdgesOf(scene.Overlay);
 
     private static IEnumerable<int[]> EdgesOf(Overlay? overlay) => overlay is null ? []
         : from node in Enumerable.Range(0, overlay.NodeCount)

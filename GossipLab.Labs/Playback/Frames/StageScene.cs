@@ -6,6 +6,7 @@ using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Topology;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Labs.Playback.Frames;
 
@@ -59,6 +60,12 @@ public sealed record StageScene(int Nodes, int Epoch)
     /// <summary>The messages that stay as arrows besides the infection tree.</summary>
     public IReadOnlyList<PastMessage> PastMessages { get; init; } = [];
 
+    /// <summary>The labels of the messages of user nodes; see <see cref="MessageTypeNames"/>.</summary>
+    public IReadOnlyList<string> MessageTypes { get; init; } = [];
+
+    /// <summary>The state that each user node shows, or an empty text; no entries for other protocols.</summary>
+    public IReadOnlyList<string> States { get; init; } = [];
+
     /// <summary>Returns the scene of a run.</summary>
     /// <param name="run">The run.</param>
     /// <param name="epoch">Number of the run on this stage, counted from 1.</param>
@@ -95,6 +102,8 @@ public sealed record StageScene(int Nodes, int Epoch)
             Subject = run.Narrator.Subject,
             Generation = run.Cluster.Census.Newest.Number,
             PastMessages = [.. run.Narrator.PastMessages],
+            MessageTypes = run.Flights.Types.All,
+            States = run.Options.UserCode is null ? [] : StatesOf(run),
         };
     }
 
@@ -108,6 +117,7 @@ public sealed record StageScene(int Nodes, int Epoch)
         && ReferenceEquals(Names, other.Names) && ReferenceEquals(Overlay, other.Overlay)
         && Layout == other.Layout && Network == other.Network && Protocol == other.Protocol
         && Links.SequenceEqual(other.Links) && PastMessages.SequenceEqual(other.PastMessages)
+        && MessageTypes.SequenceEqual(other.MessageTypes) && States.SequenceEqual(other.States)
         && (Subject, Generation) == (other.Subject, other.Generation)
         && (Zones ?? []).SequenceEqual(other.Zones ?? [])
         && Cuts.SequenceEqual(other.Cuts) && Values.SequenceEqual(other.Values)
@@ -117,4 +127,17 @@ public sealed record StageScene(int Nodes, int Epoch)
 
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Nodes, Epoch, Lens, Cue);
+
+    // The inspector has the whole text.
+    private static string[] StatesOf(LabRun run)
+    {
+        const int MaxLength = 24;
+        return
+        [
+            .. from index in Enumerable.Range(0, run.Cluster.NodeCount)
+               let id = new NodeId(index)
+               let node = run.Cluster.Condition(id).IsUp ? UserNode.Of(run.Cluster.Node(id)) : null
+               select NodeLine.Shorten(node?.State ?? "", MaxLength),
+        ];
+    }
 }

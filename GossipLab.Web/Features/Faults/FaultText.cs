@@ -102,6 +102,7 @@ internal static class FlightText
     public const string To = "To";
     public const string Cause = "Cause";
     public const string Payload = "Content";
+    public const string OldState = "This answer comes from an old state. The newest state gives:";
     public const string NothingCarried = "It carries no updates.";
     public const string Known = "no, nothing changes";
     public const string Confirms = "confirms a suspicion";

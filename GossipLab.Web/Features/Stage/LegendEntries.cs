@@ -2,6 +2,7 @@ using System.Globalization;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Protocols;
+using GossipLab.Simulation.UserNodes;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 
@@ -47,7 +48,7 @@ internal static class LegendEntries
         new("tree", StageText.Tree), new("redundant", StageText.Redundant), new("lost", StageText.LostMessage),
         new("silent", StageText.Silent), new("down", StageText.Down), new("gone", StageText.Gone),
         new("paused", StageText.Paused), new("slow", StageText.Slow), new("lossy", StageText.Lossy),
-        new("partition", StageText.Partition), new("cut", StageText.Cut), new("neighbors", StageText.Neighbors),
+        new("partition", StageText.Partition), new("cut", StageText.Cut),
         new("sampled", StageText.Sampled), new("observer", StageText.Observer),
     ];
 
@@ -71,6 +72,7 @@ internal static class LegendEntries
             .. from type in protocol?.Messages ?? []
                select Of($"own-{type.Number}", type.Name, type.Kind) with { Shape = type.Mark },
             .. Others,
+            new("neighbors", protocol is UserNodeProtocol ? StageText.SuggestedNeighbors : StageText.Neighbors),
         ];
     }
 

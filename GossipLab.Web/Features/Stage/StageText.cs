@@ -41,6 +41,7 @@ internal static class StageText
     public const string Ack = "ack or nack";
     public const string Update = "membership update";
     public const string Sync = "full sync";
+    public const string SuggestedNeighbors = "suggested neighbors";
     public const string Neighbors = "neighbors in the overlay";
 
     public const string Initial = "initial value";

@@ -21,6 +21,7 @@ const Gone = Badge.Down | Badge.Left;
  * @property {Float64Array | null} times  when each node of the frame changes; null: all at the end of the frame
  * @property {number} done                number of nodes (in `order`) that have changed
  * @property {Int32Array | null} order
+ * @property {string[]} [states]          those of the scene that came with the frame
  */
 
 export class ClusterState {
@@ -38,6 +39,8 @@ export class ClusterState {
   gauges = new Map();
   /** @type {(Omit<import('./frame-decoder.mjs').NodeLabel, 'index' | 'value'> & { text: string } | undefined)[]} */
   labels = [];
+  /** The lines that user nodes show. Unlike the scene, they wait for the playhead. @type {string[]} */
+  states = [];
   fill = new Uint8Array(0);
   ring = new Uint8Array(0);
   badges = new Uint8Array(0);
@@ -71,6 +74,7 @@ export class ClusterState {
     this.#resize(0);
     this.arcs = [];
     this.gauges = new Map();
+    this.states = [];
     this.informed = 0;
     this.changed.push(-1);
   }
@@ -83,7 +87,7 @@ export class ClusterState {
    */
   ingest(frame, arrivalOf) {
     if (frame.nodes > this.count) this.#resize(frame.nodes);
-    this.#batches.push(timed(frame, arrivalOf));
+    this.#batches.push({ ...timed(frame, arrivalOf), states: this.scene.states });
     if (this.#batches.length > MaxBatches) this.#finish(this.#batches.shift(), -Infinity);
   }
 
@@ -162,6 +166,7 @@ export class ClusterState {
     this.informed = frame.informed;
     this.arcs = frame.arcs;
     this.#applyGauges(frame.gauges);
+    this.#applyStates(batch.states);
     this.lensIsNode = frame.lensIsNode;
     if (frame.flights.length === 0) return;
     this.flightsTotal = frame.flightsTotal;
@@ -179,6 +184,13 @@ export class ClusterState {
         part => before.get(index)?.[part] === this.gauges.get(index)?.[part]);
       if (!isSame) this.changed.push(index);
     }
+  }
+
+  /** @param {string[]} states */
+  #applyStates(states) {
+    if (states === this.states) return;
+    if (states.length + this.states.length > 0) this.changed.push(-1);
+    this.states = states;
   }
 
   #applyNode(frame, k, wallMs) {

@@ -53,9 +53,11 @@ const isRedundant = flight => (flight.traits & Trait.Redundant) !== 0;
 export function drawFlights(ctx, picture, legend) {
   const marks = collect(picture);
   const useful = marks.filter(mark => !isRedundant(mark.flight));
-  if (useful.length <= maxLabeled(picture.layout) * (picture.isPlaying ? 1 : 2)) {
+  const most = maxLabeled(picture.layout) * (picture.isPlaying ? 1 : 2);
+  const chosen = useful.length <= most ? useful : oneOfEachType(useful).slice(0, most);
+  if (chosen.length > 0) {
     const board = picture.board?.copy();
-    const labeled = useful.filter(({ flight }) => flight.isSlow && !isOnItsArrow(picture.cluster, flight));
+    const labeled = chosen.filter(({ flight }) => flight.isSlow && !isOnItsArrow(picture.cluster, flight));
     for (const mark of labeled) placeLabel(ctx, picture, mark, board);
   }
   const ofMany = marks.length <= MaxLettered ? useful : [];
@@ -105,6 +107,22 @@ function collect(picture) {
     marks.push({ id: flight.id, flight, link, share, drawnShare, ...pointOn(link, drawnShare) });
   }
   return marks;
+}
+
+/** Messages that stand for their type. They do so until they arrive, so that no label jumps. */
+const samples = new WeakSet();
+
+/** Of many messages of user nodes, one of each type has a label: at first the one with the longest way to go. */
+function oneOfEachType(marks) {
+  const chosen = new Map();
+  const roomOf = mark => (samples.has(mark.flight) ? Infinity : mark.link.length * (1 - mark.share));
+  for (const mark of marks) {
+    if (!(mark.flight.traits & Trait.NamesType)) continue;
+    const other = chosen.get(mark.flight.member);
+    if (!other || roomOf(mark) > roomOf(other)) chosen.set(mark.flight.member, mark);
+  }
+  for (const { flight } of chosen.values()) samples.add(flight);
+  return [...chosen.values()];
 }
 
 /** A message that stays as an arrow has its label there. A second one would look like a second message. */

@@ -45,6 +45,6 @@ export const Color = Object.freeze({
 });
 
 /** Bits that say how a message is labeled. */
-export const Trait = Object.freeze({ Redundant: 1, Joins: 2, NamesUpdate: 4, Reconnects: 8 });
+export const Trait = Object.freeze({ Redundant: 1, Joins: 2, NamesUpdate: 4, Reconnects: 8, NamesType: 16 });
 
 export const Fate = Object.freeze({ Arrives: 0, LostOnLink: 1, Stopped: 2, Dropped: 3, ReceiverDown: 4, Held: 5 });

@@ -58,6 +58,7 @@ const StateOfColor = { [Color.Alive]: 0, [Color.Suspect]: 1, [Color.Dead]: 2, [C
  */
 export function labelOf({ scene, labels }, { kind, color, traits, member, from, pips }) {
   const shape = markOf(scene, kind);
+  if (traits & Trait.NamesType) return scene.types[member] ?? shape.name;
   if (traits & Trait.NamesUpdate) {
     const update = `${nameOf(scene, member)}: ${scene.words[StateOfColor[color] ?? 0]}`;
     if (kind === Kind.Gossip) return update;

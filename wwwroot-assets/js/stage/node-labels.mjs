@@ -19,6 +19,7 @@ const FirstIncarnation = 1;
  * @property {(import('./labels.mjs').Box | undefined)[]} names
  * @property {import('./belief-badges.mjs').BeliefPlan | null} beliefs null if the subject is no member
  * @property {import('./labels.mjs').Box | undefined} note the place for the timer and incarnation of the subject
+ * @property {(import('./labels.mjs').Box | undefined)[]} states the places of the lines that user nodes show
  */
 
 /** @param {CanvasRenderingContext2D} ctx @param {import('./picture.mjs').Picture} picture @returns {NodeLabels} */
@@ -27,12 +28,15 @@ export function planLabels(ctx, picture) {
   const board = new LabelBoard(layout);
   const names = placeNames(ctx, picture, board);
   const { member } = cluster.scene;
-  if (member === null || member >= layout.x.length) return { board, names, beliefs: null, note: undefined };
+  if (member === null || member >= layout.x.length) {
+    return { board, names, beliefs: null, note: undefined, states: placeStates(ctx, picture, board, names) };
+  }
   for (let index = 0; index < Math.min(cluster.count, layout.x.length); index++) {
     board.reserve(faultBoxesOf({ ...centerOf(layout, index), r: layout.r, badges: cluster.badges[index] }));
   }
   const beliefs = cluster.scene.lens === null ? placeBeliefs(ctx, picture, board) : null;
-  return { board, names, beliefs, note: placeNote(ctx, picture, board) };
+  const note = placeNote(ctx, picture, board);
+  return { board, names, beliefs, note, states: placeStates(ctx, picture, board, names) };
 }
 
 const centerOf = ({ x, y }, index) => ({ x: x[index], y: y[index] });
@@ -86,6 +90,43 @@ function outside(layout, index, size) {
     : [...around([upright, [lx, ly]]), ...around([side, [-side[0], 0]])];
 }
 
+function setStateFont(ctx, picture) {
+  const size = pillFontOf(picture);
+  ctx.font = `italic 400 ${size.toFixed(1)}px ${picture.palette.font}`;
+  return size;
+}
+
+/** A state stands beside the name of its node, or else at its disc. Without room, only the inspector has it. */
+function placeStates(ctx, picture, board, names) {
+  const { cluster, layout } = picture;
+  if (cluster.states.length === 0) return [];
+  const height = setStateFont(ctx, picture);
+  return cluster.states.slice(0, layout.x.length).map((text, index) => {
+    if (text === '') return undefined;
+    const size = { width: ctx.measureText(text).width + 4, height };
+    const center = centerOf(layout, index);
+    const atDisc = [[0, 1], [0, -1], [1, 0], [-1, 0]].map(([x, y]) => beside(center, [x, y], clearOf(layout), size));
+    const boxes = [...besideName(names[index], center, size), ...atDisc].map(box => keptInside(layout, box));
+    return board.place(boxes.filter(box => isNearest(layout, index, box)));
+  });
+}
+
+function besideName(name, center, size) {
+  if (!name) return [];
+  const down = (name.y < center.y - 1 ? -1 : 1) * ((name.height + size.height) / 2 + 3);
+  const right = (name.x < center.x - 1 ? -1 : 1) * ((name.width + size.width) / 2 + 3);
+  return [[0, down], [right, 0], [-right, 0]].map(([x, y]) => ({ x: name.x + x, y: name.y + y, ...size }));
+}
+
+const keptInside = (layout, box) =>
+  ({ ...box, x: Math.max(box.width / 2 + 2, Math.min(layout.width - box.width / 2 - 2, box.x)) });
+
+/** A text that is as near to another disc would be taken for the state of that node. */
+function isNearest({ x, y }, index, box) {
+  const distanceTo = other => Math.hypot(x[other] - box.x, y[other] - box.y);
+  return x.every((_, other) => other === index || distanceTo(other) > 1.15 * distanceTo(index));
+}
+
 function placeNote(ctx, picture, board) {
   const { cluster, layout } = picture;
   const { member } = cluster.scene;
@@ -132,6 +173,24 @@ export function drawNames(ctx, picture) {
     ctx.fillStyle = palette.css(picture.layout.r >= 24 && index < cluster.count ? 'text' : 'text2');
     if (picture.layout.name !== 'ring') ctx.strokeText(nameOf(cluster.scene, index), box.x, box.y); // hides arrows
     ctx.fillText(nameOf(cluster.scene, index), box.x, box.y);
+  });
+}
+
+/** Draws the lines that user nodes show. @param {import('./picture.mjs').Picture} picture */
+export function drawStates(ctx, picture) {
+  const { cluster, palette, labels } = picture;
+  if (labels.states.length === 0) return;
+  setStateFont(ctx, picture);
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  ctx.fillStyle = palette.css('text2');
+  ctx.strokeStyle = palette.css('canvas', 0.85);
+  ctx.lineWidth = 3;
+  labels.states.forEach((box, index) => {
+    if (!box) return;
+    ctx.globalAlpha = picture.isBright(index) ? 1 : 0.16;
+    ctx.strokeText(cluster.states[index], box.x, box.y);
+    ctx.fillText(cluster.states[index], box.x, box.y);
   });
 }
 

@@ -8,7 +8,7 @@ import { Fill, FillMask, Ring } from './frame-format.mjs';
 import { gaugeOf } from './gauges.mjs';
 import { drawHealthRing } from './health-rings.mjs';
 import { clamp01, easeOut, Lasts, swell } from './motion.mjs';
-import { drawNames, planLabels } from './node-labels.mjs';
+import { drawNames, drawStates, planLabels } from './node-labels.mjs';
 
 /**
  * Returns the appearance of a node's disc. Also used by the magnifier.
@@ -60,6 +60,7 @@ export class RingPainter {
       drawNotStarted(ctx, picture.palette, { x: layout.x[index], y: layout.y[index], r: layout.r });
     }
     drawNames(ctx, picture);
+    drawStates(ctx, picture);
     drawBeliefs(ctx, picture);
     ctx.globalAlpha = 1;
     return isChanging;

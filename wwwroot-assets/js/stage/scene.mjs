@@ -24,6 +24,8 @@
  * @property {number | null} member  the member that is the subject
  * @property {string[]} words        the protocol's words for alive, suspect, dead and left
  * @property {{ from: number, to: number, text: string, isDirect: boolean }[]} pastMessages  stay as arrows
+ * @property {string[]} types        the labels of the messages of user nodes
+ * @property {string[]} states       the line that each user node shows; empty for none
  * @property {number | null} cue
  * @property {number} epoch
  *
@@ -40,7 +42,7 @@ export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
   zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
   generation: 0, hasGenerations: true, hasInitialValue: true, member: null, words: Words, pastMessages: [],
-  gauges: [],
+  gauges: [], types: [], states: [],
 });
 
 /**
@@ -79,6 +81,8 @@ export function toScene(raw) {
     words: list(raw.words).length === Words.length ? raw.words.map(String) : Words,
     pastMessages: list(raw.pastMessages).filter(message => isNode(message?.from) && isNode(message.to))
       .map(({ from, to, text, isDirect }) => ({ from, to, text: String(text ?? ''), isDirect: isDirect === true })),
+    types: list(raw.types).map(String),
+    states: list(raw.states).map(String),
     cue: isNode(raw.cue) ? raw.cue : null,
     epoch: Number.isInteger(raw.epoch) ? raw.epoch : 0,
   };
