@@ -46,6 +46,9 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await Expect(visit.Find("build-verdict")).ToContainTextAsync("No node sent 7001 to n0 again.");
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "200.999");
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-status", "paused");
+        await Expect(visit.Find("build-sequence").Locator("[data-mark=lost]").First)
+            .ToContainTextAsync("gossip {message: 7001} lost in the partition");
+        await Expect(visit.Find("build-sequence").Locator("[data-mark=evidence]").Last).ToBeVisibleAsync();
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         await TypeAsync(visit, ExampleNodes.SolutionOf("3c"));
         await Expect(visit.Page.GetByText("This verdict is for the code before.")).ToBeVisibleAsync();
@@ -54,6 +57,27 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await Expect(visit.Find("build-verdict")).ToContainTextAsync("This run passes now");
         await visit.Find("build-run-again").ClickAsync();
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-epoch", "2");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task A_server_that_hides_solutions_continues_with_the_code_of_the_visitor()
+    {
+        await using var server = new LabServer(
+            builder => builder.UseSetting("public", "true").UseSetting("Server:HideSolutions", "true"));
+        await using var visit = await browser.VisitAsync(server.Address);
+
+        await visit.GoAsync("/build/3b");
+        await visit.Find("build-more").ClickAsync();
+        await Expect(visit.Find("build-run-hard")).ToBeVisibleAsync();
+        await Expect(visit.Find("build-solution")).ToHaveCountAsync(0);
+        await Expect(visit.Page.Locator(".cm-content")).ToContainTextAsync("createNode");
+        await Expect(visit.Page.Locator(".cm-content")).Not.ToContainTextAsync("values.add");
+        await visit.GoAsync("/build/3a");
+        await TypeAsync(visit, "// my own code");
+        await visit.GoAsync("/build/3c");
+
+        await Expect(visit.Page.Locator(".cm-content")).ToHaveTextAsync("// my own code");
         Faults.AssertNone(visit.Errors);
     }
 

@@ -62,6 +62,9 @@ public sealed record ServerOptions
     [SecretFile]
     public string FarmRedisPasswordFile { get; init; } = "";
 
+    /// <summary>Whether only teachers get the solutions of the challenges on /build. Default false.</summary>
+    public bool HideSolutions { get; init; }
+
     /// <summary>The sign-in settings for teachers.</summary>
     public TeacherOptions Teacher { get; init; } = new();
 

@@ -12,6 +12,17 @@ internal static class BuildText
     public const string Code = "JavaScript of your node. Tab indents; press Escape and then Tab to leave the editor.";
     public const string Run = "Run";
     public const string RunHint = "Checks your code with many seeds (Ctrl+Enter)";
+    public const string RunHard = "Run with harder faults";
+    public const string Hard = "The check had harder faults: some seeds add duplicates and clock skew, and pauses and "
+        + "one-way cuts where the challenge allows them.";
+    public const string NoVerdict = "No verdict";
+    public const string ByType = "Messages per operation by type:";
+    public const string EvidenceMark = "evidence";
+    public const string FailureNotKept = "This browser cannot keep this failure. You can run it again until you leave "
+        + "the page.";
+    public const string RunTooLarge = "This run is too large for a file, which holds 10,000 commands and 1 MB. Save "
+        + "the code instead: its seeds give the same runs again.";
+    public const string NotShrunk = "The time for this check ran out, so the run may be larger than it needs to be.";
     public const string RunAgain = "Run the same failure again";
     public const string Cancel = "Cancel";
     public const string More = "More actions";
@@ -34,7 +45,7 @@ internal static class BuildText
     public const string Passed = "Passed";
     public const string Fixed = "This run passes now";
     public const string FixedText = "One run is no verdict. Press Run to check all seeds.";
-    public const string Worst = "Each figure is the worst of all seeds.";
+    public const string Worst = "Each figure is the worst of the seeds that have the stated settings.";
     public const string Example = "The stage plays a short example. Add your own faults there, and choose \"Judge the "
         + "run\" in the menu beside the challenge.";
     public const string Paused = "The stage shows this run, paused before it goes wrong. Press Play.";
@@ -45,7 +56,10 @@ internal static class BuildText
     public const string Finished = "That was the last challenge.";
 
     public static string TitleOf(Challenge challenge, bool isPassed) =>
-        Invariant($"{PlaceOf(challenge) + 1}. {challenge.Title}{(isPassed ? " (passed)" : "")}");
+        NameOf(challenge) + (isPassed ? " (passed)" : "");
+
+    public static string NameOf(Challenge challenge) =>
+        challenge.Number is { } number ? $"{number}. {challenge.Title}" : challenge.Title;
 
     public static int PlaceOf(Challenge challenge) =>
         ChallengeCatalog.All.TakeWhile(other => other.Name != challenge.Name).Count();
@@ -63,9 +77,23 @@ internal static class BuildText
     public static string Evidence(ChallengeReport report) =>
         Invariant($"All {report.PassedSeeds} seeds are right, with {report.Operations:N0} requests.");
 
+    public static string Untested(int seeds) =>
+        Invariant($"In {seeds} of the seeds, no request of some type succeeded.");
+
+    public static string Types(IEnumerable<RunFigure> types) =>
+        string.Join(", ", types.Select(type => Invariant($"{type.Name} {type.Value:#,0.##}")));
+
+    public static string Sequence(MessageSequence sequence) =>
+        $"Sequence diagram ({Quantity.Of(sequence.Steps.Count, "step")})";
+
+    public static string Route(MessageStep step) => $"{step.From} to {step.To}:";
+
+    public static string Omitted(int count) =>
+        count == 1 ? "1 other message is not shown." : Invariant($"{count:N0} other messages are not shown.");
+
     public static string Extent(ChallengeReport report, ChallengeRun run) => RunExtent.Of(run.Scenario) is var size
-        && size == report.Found ? Invariant($"Seed {run.Scenario.Seed}: {size}")
-        : Invariant($"Seed {run.Scenario.Seed} had {report.Found}. This is enough:");
+        && size == report.Found ? Invariant($"Seed {run.Scenario.Seed} has {size}.")
+        : Invariant($"Seed {run.Scenario.Seed} had {report.Found}. Shrunk to {size}.");
 
     public static string Figure(RunFigure figure, FigureGoal? goal)
     {
@@ -88,6 +116,8 @@ internal static class BuildTestIds
     public const string Editor = "build-editor";
     public const string Hint = "build-hint";
     public const string Run = "build-run";
+    public const string RunHard = "build-run-hard";
+    public const string Sequence = "build-sequence";
     public const string RunAgain = "build-run-again";
     public const string Cancel = "build-cancel";
     public const string More = "build-more";

@@ -1,7 +1,6 @@
 using GossipLab.Analysis.Challenges;
 using GossipLab.Core.Hosting;
 using GossipLab.Simulation.UserNodes;
-using GossipLab.UserNodes;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -21,6 +20,10 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
 
     [Parameter, EditorRequired]
     public Challenge Challenge { get; set; } = null!;
+
+    /// <summary>Whether the starter may be the solution of an earlier challenge.</summary>
+    [Parameter]
+    public bool ShowsSolutions { get; set; }
 
     /// <summary>Raised for Ctrl+Enter.</summary>
     [Parameter]
@@ -79,8 +82,7 @@ public sealed partial class CodeEditor(IJSRuntime js, ISnackbar snackbar) : IAsy
             {
                 prefix = BrowserKeys.Code,
                 name = Challenge.Name,
-                before = Challenge.Continues,
-                starter = ExampleNodes.StarterOf(Challenge.Name, Challenge.Continues),
+                start = StartingCode.Of(Challenge, ShowsSolutions),
                 label = BuildText.Code,
             }, _editor.ReferenceTo(this));
             _created.SetResult();

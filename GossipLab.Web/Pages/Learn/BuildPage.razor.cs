@@ -11,6 +11,7 @@ using GossipLab.Web.Features.Build;
 using GossipLab.Web.Features.Scenarios;
 using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
+using GossipLab.Web.Server;
 using GossipLab.Web.Visitors;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
@@ -58,9 +59,14 @@ public sealed partial class BuildPage(
     [Inject]
     private BrowserPreferences Preferences { get; set; } = null!;
 
+    [Inject]
+    private ServerOptions Server { get; set; } = null!;
+
     private CodeEditor Editor { get; set; } = null!; // Set by the first render.
 
-    private string Starter => ExampleNodes.StarterOf(_challenge.Name, _challenge.Continues);
+    private bool ShowsSolutions => !Server.HideSolutions || Visitor.IsTeacher;
+
+    private string Starter => StartingCode.Of(_challenge, ShowsSolutions).Starter;
 
     private IEnumerable<SelectOption<string>> Options => ChallengeCatalog.All.Select(
         one => new SelectOption<string>(one.Name, BuildText.TitleOf(one, _passed.Contains(one.Name))));
@@ -97,7 +103,7 @@ public sealed partial class BuildPage(
 
     private async Task RestoreFailureAsync(Challenge challenge)
     {
-        var text = await js.CallModuleAsync<string>(Store, "findFailure", BrowserKeys.Code, challenge.Name);
+        var text = await js.ReadTextAsync(Store, RunFile.MaxKeptBytes, BrowserKeys.Code, challenge.Name);
         if (text is not null && challenge == _challenge && ScenarioJson.TryRead(text, out var failure, out _)
             && failure.UserCode?.Challenge == challenge.Name)
         {
@@ -133,7 +139,26 @@ public sealed partial class BuildPage(
         return StopAsync();
     }
 
-    private async Task RunAsync(Scenario? replay)
+    // A teacher may have signed out since the menu was drawn.
+    private async Task UseSolutionAsync()
+    {
+        if (ShowsSolutions)
+        {
+            await Editor.ReplaceAsync(ExampleNodes.SolutionOf(_challenge.Name));
+        }
+    }
+
+    private async Task KeepFailureAsync(Challenge challenge)
+    {
+        var text = _failure is null ? null : RunFile.Write(_failure, RunFile.MaxKeptBytes);
+        var isKept = await js.CallModuleAsync<bool>(Store, "keepFailure", BrowserKeys.Code, challenge.Name, text);
+        if (_failure is not null && (text is null || !isKept))
+        {
+            _problem ??= BuildText.FailureNotKept;
+        }
+    }
+
+    private async Task RunAsync(Scenario? replay, bool isHard = false)
     {
         var challenge = _challenge;
         var wasEdited = _isEdited;
@@ -144,8 +169,8 @@ public sealed partial class BuildPage(
             return;
         }
 
-        if (challenge != _challenge
-            || await CheckAsync(() => OpenScript(code), new CheckOptions { Replay = replay }) is not { } report)
+        var options = new CheckOptions { Replay = replay };
+        if (challenge != _challenge || await CheckAsync(() => OpenScript(code), options, isHard) is not { } report)
         {
             return;
         }
@@ -159,8 +184,7 @@ public sealed partial class BuildPage(
         else
         {
             await WatchAsync(report.ToScenario(code));
-            await js.CallModuleAsync(Store, "keepFailure", BrowserKeys.Code, challenge.Name,
-                _failure is null ? null : ScenarioJson.Write(_failure));
+            await KeepFailureAsync(challenge);
         }
 
         await Editor.MarkAsync(report.Failure?.Crash?.Error);
@@ -200,12 +224,12 @@ public sealed partial class BuildPage(
     private RememberedCode OpenScript(string script) => sandbox.Open(script, new ScriptOwner(Visitor.Id.Text));
 
     // Returns null if the check was canceled, or replaced by another one.
-    private async Task<ChallengeReport?> CheckAsync(Func<IUserCode> open, CheckOptions options)
+    private async Task<ChallengeReport?> CheckAsync(Func<IUserCode> open, CheckOptions options, bool isHard = false)
     {
         await StopAsync();
         using var checking = new CancellationTokenSource();
         _checking = checking;
-        using var check = new ChallengeCheck(_challenge, open, options);
+        using var check = new ChallengeCheck(_challenge with { IsHard = isHard }, open, options);
         _progress = check.Report;
         _report = null;
         _problem = null;
@@ -223,13 +247,11 @@ public sealed partial class BuildPage(
                 StateHasChanged();
             }, checking.Token);
             checking.Token.ThrowIfCancellationRequested();
-            if (!check.Report.FailsAtStart)
-            {
-                _failure = check.Report is { Failure.CanShrink: true, Run: { } run } ? run.Scenario : options.Replay;
-            }
-
-            _report = check.Report;
-            return _report;
+            return Accept(check.Report, options);
+        }
+        catch (RunLimitException) when (_checking == checking && check.Report.Verdict == Verdict.Failed)
+        {
+            return Accept(check.Report, options); // A long failure can use up the time while it is shrunk.
         }
         catch (Exception error) when (error is OperationCanceledException or LabLimitException)
         {
@@ -248,6 +270,17 @@ public sealed partial class BuildPage(
                 _progress = null;
             }
         }
+    }
+
+    private ChallengeReport Accept(ChallengeReport report, CheckOptions options)
+    {
+        if (!report.FailsAtStart)
+        {
+            _failure = report is { Failure.CanShrink: true, Run: { } run } ? run.Scenario : options.Replay;
+        }
+
+        _report = report;
+        return report;
     }
 
     private async Task WatchAsync((Scenario Scenario, Core.Primitives.Instant? PauseAt) run)
@@ -276,9 +309,18 @@ public sealed partial class BuildPage(
 
     private async Task SaveRunAsync()
     {
-        if (_lab is not null)
+        if (_lab is null)
         {
-            await js.SaveAsync($"{_challenge.Name}.gossiplab.json", ScenarioJson.Write(await _lab.ToScenarioAsync()));
+            return;
         }
+
+        if (RunFile.Write(await _lab.ToScenarioAsync(), ScenarioJson.MaxBytes) is not { } text)
+        {
+            _problem = BuildText.RunTooLarge;
+            await js.CallModuleAsync(CodeEditor.Module, "reveal", _outcome);
+            return;
+        }
+
+        await js.SaveAsync($"{_challenge.Name}.gossiplab.json", text);
     }
 }

@@ -1,8 +1,5 @@
 // Keeps the code of each challenge in this browser, its last failure, and which challenges were passed.
 
-/** A longer text might not fit into one message to the server. A shrunk failure has about 2,000 characters. */
-const MaxFailureLength = 12_000;
-
 function get(key) {
   try {
     return localStorage.getItem(key);
@@ -31,18 +28,24 @@ export function notePassed(prefix, name, code) {
   keep(`${prefix}-passed-${name}`, code);
 }
 
-/** Returns the visitor's code for a challenge, or else the code that passed the one before; null if there is none. */
-export function findCode(prefix, name, before) {
-  return get(`${prefix}-${name}`) ?? (before ? get(`${prefix}-passed-${before}`) : null);
+/**
+ * Returns the visitor's code for a challenge, or else for an earlier one, or else the starter.
+ * @param {string} prefix
+ * @param {string} name
+ * @param {{starter: string, earlier: string[], takesDrafts: boolean}} start see StartingCode.cs
+ */
+export function findCode(prefix, name, { starter, earlier, takesDrafts }) {
+  const keys = earlier.flatMap((other) => (takesDrafts ? [`passed-${other}`, other] : [`passed-${other}`]));
+  return [name, ...keys].map((key) => get(`${prefix}-${key}`)).find((code) => code !== null) ?? starter;
 }
 
-/** Keeps the scenario of the last failure of a challenge; null if there is none. */
+/** Keeps the scenario of the last failure of a challenge, or null for none. Returns whether the browser has kept it. */
 export function keepFailure(prefix, name, scenario) {
-  keep(`${prefix}-failure-${name}`, scenario ?? "");
+  keep(`${prefix}-failure-${name}`, ""); // If the new one is refused, the old one must not come back.
+  return keep(`${prefix}-failure-${name}`, scenario ?? "");
 }
 
-/** Returns the scenario of the last failure of a challenge; null if there is none. */
-export function findFailure(prefix, name) {
-  const scenario = get(`${prefix}-failure-${name}`);
-  return scenario && scenario.length <= MaxFailureLength ? scenario : null;
+/** Returns the scenario of the last failure of a challenge as bytes; none if there is none. */
+export function read(prefix, name) {
+  return new TextEncoder().encode(get(`${prefix}-failure-${name}`) ?? "");
 }

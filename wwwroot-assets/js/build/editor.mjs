@@ -45,10 +45,10 @@ export function read() {
 
 /**
  * @param {HTMLElement} parent
- * @param {{prefix: string, name: string, before: ?string, starter: string, label: string}} challenge
+ * @param {{prefix: string, name: string, start: Parameters<typeof findCode>[2], label: string}} challenge
  * @param {object} component implements RunPressed(), CodeChanged() and StorageFailed()
  */
-export function create(parent, { prefix, name, before, starter, label }, component) {
+export function create(parent, { prefix, name, start, label }, component) {
   const tell = (method) => component.invokeMethodAsync(method).catch(() => {});
   let isKept = true;
 
@@ -65,7 +65,7 @@ export function create(parent, { prefix, name, before, starter, label }, compone
   const view = new EditorView({
     parent,
     state: EditorState.create({
-      doc: findCode(prefix, name, before) ?? starter,
+      doc: findCode(prefix, name, start),
       extensions: [
         lineNumbers(), history(), drawSelection(), highlightActiveLine(), indentOnInput(), bracketMatching(),
         closeBrackets(), autocompletion({ activateOnTyping: false }), javascript(), syntaxHighlighting(colors), theme,
@@ -105,6 +105,11 @@ export function create(parent, { prefix, name, before, starter, label }, compone
       view.destroy();
     },
   };
+}
+
+/** Opens a folded part of the verdict, except where that would push the stage off the screen. */
+export function unfold(details) {
+  if (details) details.open = matchMedia("(min-width: 1024px)").matches;
 }
 
 /** Scrolls an element into view, which only a phone needs. */
