@@ -47,8 +47,6 @@ public sealed record BuggyNode(string Bug, string Challenge, FailureKind Kind, s
         new("no tie-break", "database", FailureKind.Disagreement, Change("database", (" || winsTie", ""))),
         new("timeout too short", "failure-detector", FailureKind.FalseDeath,
             ExampleNodes.StarterOf("failure-detector", null)),
-        new("members are not passed on", "membership", FailureKind.MissedJoin,
-            Change("membership", ("{ ...known, [node.id]: own }", "{ [node.id]: own }"))),
         new("silent leave", "membership", FailureKind.MissedLeave, Change("membership", ("own.hasLeft = true;", ""))),
         new("old entries as signs of life", "membership", FailureKind.MissedCrash,
             Change("membership", ("entry.count > (", "entry.count >= ("))),

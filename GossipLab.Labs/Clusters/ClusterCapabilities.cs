@@ -49,6 +49,9 @@ public sealed record ClusterCapabilities
         NodeActions = Enum.GetValues<NodeActionKind>(),
     };
 
+    /// <summary>The capabilities of a run of user nodes, whose challenge decides which nodes there are.</summary>
+    public static ClusterCapabilities UserNodes { get; } = Simulation with { CanAddNodes = false };
+
     /// <summary>
     /// Whether the actual state of every node and message is known. Otherwise only what nodes reported is known, and
     /// the rest is unknown.

@@ -97,6 +97,8 @@ public sealed class LabViewBuilder
         {
             Selected = state is null ? null : NodeOf(run, state.Id),
             SelectedState = state,
+            Capabilities = run.Options.UserCode is null
+                ? ClusterCapabilities.Simulation : ClusterCapabilities.UserNodes,
             SelectedLog = state is null ? null : UserNode.Of(run.Cluster.Node(state.Id))?.ReadLog(),
             SelectedBeliefs = state is null ? [] : BeliefsOf(run, state),
             SelectedFlight = run.SelectedFlight is { } flight ? FindFlight(run, flight) : null,

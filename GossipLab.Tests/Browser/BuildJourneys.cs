@@ -57,6 +57,11 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await Expect(visit.Find("build-verdict")).ToContainTextAsync("This run passes now");
         await visit.Find("build-run-again").ClickAsync();
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-epoch", "2");
+        await visit.Find("quick-kill").ClickAsync();
+        await Expect(visit.Find("lab").GetByText("is killed.").First).ToBeAttachedAsync();
+        await visit.Find("build-more").ClickAsync();
+        await visit.Find("build-check-run").ClickAsync();
+        await Expect(visit.Find("build-verdict")).ToHaveAttributeAsync("data-verdict", "unknown");
         Faults.AssertNone(visit.Errors);
     }
 
@@ -64,7 +69,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
     public async Task A_server_that_hides_solutions_continues_with_the_code_of_the_visitor()
     {
         await using var server = new LabServer(
-            builder => builder.UseSetting("public", "true").UseSetting("Server:HideSolutions", "true"));
+            builder => builder.UseSetting("public", "true").UseSetting("hide-solutions", "true"));
         await using var visit = await browser.VisitAsync(server.Address);
 
         await visit.GoAsync("/build/3b");
@@ -87,7 +92,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
     public async Task The_script_of_a_link_runs_only_after_a_click(string route, string screen)
     {
         var drawn = ChallengeCatalog.Find("echo")!.DrawExample(1); // It is built in, and has user code.
-        var code = drawn.UserCode! with { Script = ExampleNodes.SolutionOf("echo") };
+        var code = drawn.UserCode! with { Script = "console.error('started');" }; // A link holds few lines.
         var scenario = UserNodeProtocol.Attach(drawn, code);
         var link = LabLinkWriter.Share(scenario, standAt: null) ?? "";
         await using var visit = await browser.VisitAsync();

@@ -131,6 +131,22 @@ public sealed class UserNodeStageTests
         Assert.Equal(run.Options.UserCode, read.UserCode);
     }
 
+    [Theory]
+    [InlineData("return 'left';", "return 'dead';", FailureKind.MissedLeave)]
+    [InlineData("return 'left';", "return undefined;", FailureKind.WrongReply)]
+    [InlineData("> 4000", "> 300", FailureKind.FalseDeath)]
+    [InlineData("members = {}", "members = { n77: 'alive' }", FailureKind.WrongReply)]
+    [InlineData("...known, ", "", FailureKind.MissedJoin)]
+    public void A_wrong_member_list_fails(string right, string wrong, FailureKind kind)
+    {
+        var script = ExampleNodes.SolutionOf("membership").Replace(right, wrong, StringComparison.Ordinal);
+
+        var report = ChallengeBenchmark.Check(
+            ChallengeCatalog.Find("membership")!, script, new() { Seeds = 1, Shrinks = false });
+
+        Assert.Equal(kind, report.Failure?.Kind);
+    }
+
     private static RememberedCode CodeOf(string script) => new(new ScriptHost(script), long.MaxValue);
 
     private static LabRun RunOf(string challenge, IUserCode code)
