@@ -33,6 +33,8 @@ public sealed class LabViewBuilder
         var beliefs = run.Beliefs.Summarize();
         var view = AddSelection(run, new LabView
         {
+            Capabilities = run.Options.UserCode is null
+                ? ClusterCapabilities.Simulation : ClusterCapabilities.UserNodes,
             Epoch = epoch,
             Now = cluster.Now,
             Event = cluster.EventCount,
@@ -97,8 +99,6 @@ public sealed class LabViewBuilder
         {
             Selected = state is null ? null : NodeOf(run, state.Id),
             SelectedState = state,
-            Capabilities = run.Options.UserCode is null
-                ? ClusterCapabilities.Simulation : ClusterCapabilities.UserNodes,
             SelectedLog = state is null ? null : UserNode.Of(run.Cluster.Node(state.Id))?.ReadLog(),
             SelectedBeliefs = state is null ? [] : BeliefsOf(run, state),
             SelectedFlight = run.SelectedFlight is { } flight ? FindFlight(run, flight) : null,
