@@ -128,8 +128,9 @@ public sealed class UserNode : INode
         else if (timer.Kind == StartTimer.Kind && !IsReady)
         {
             var type = _answered == 0 ? "init" : "topology";
-            Stop(turn, new UserCodeError($"The node did not answer {type} within 10 s. It must reply with the type "
-                + $"{type}_ok, and with the msg_id of the request as in_reply_to.") { IsTimeout = true });
+            var advice = _last?.Unsent
+                ?? $"It must reply with the type {type}_ok, and with the msg_id of the request as in_reply_to.";
+            Stop(turn, new UserCodeError($"The node did not answer {type} within 10 s. {advice}") { IsTimeout = true });
         }
 
         Continue(turn, null);
@@ -315,7 +316,7 @@ public sealed class UserNode : INode
             var isService = KeyValueNode.IsService(line.Destination);
             Stop(turn, new UserCodeError(isService ? $"This run has no service {line.Destination}."
                 : $"The node sends a message to {line.Destination}, which does not exist. There are the nodes n0 to "
-                + $"{new NodeId(Started - 1)}, and the services seq-kv and lin-kv.")
+                + $"{new NodeId(Started - 1)}, and the services lin-kv, seq-kv, lww-kv and lin-tso.")
             { NeedsServices = isService && _setup.Joins == 0 });
         }
     }

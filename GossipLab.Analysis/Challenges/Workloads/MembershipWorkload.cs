@@ -90,8 +90,7 @@ internal sealed class MembershipWorkload : Workload
         return null;
     }
 
-    private protected override SendRequest Draw(NodeId node, int number, ref Rng rng) =>
-        new(node, """{"type":"status"}""");
+    private protected override Drawer CreateDrawer(Challenge challenge) => Draw;
 
     private protected override string? FieldOf(string type) => "members";
 
@@ -101,6 +100,8 @@ internal sealed class MembershipWorkload : Workload
             .All(member => member.Value.AsText() is MemberHistory.Alive or MemberHistory.Dead or MemberHistory.Left);
         return isValid ? null : "Its members must be an object whose values are alive, dead or left.";
     }
+
+    private static SendRequest Draw(NodeId node, int number, ref Rng rng) => new(node, """{"type":"status"}""");
 
     private static List<TimedCommand> DrawChurn(int nodes, ref Rng rng)
     {

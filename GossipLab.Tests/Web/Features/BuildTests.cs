@@ -25,6 +25,13 @@ public sealed class BuildTests
         Assert.Empty(starters.Intersect(solutions));
     }
 
+    [Theory]
+    [InlineData("5c", "5a")]
+    [InlineData("6c", "6a")]
+    public void A_starter_that_solves_an_earlier_part_is_hidden_too(string name, string first) => Assert.Equal(
+        ExampleNodes.StarterOf(first, null),
+        StartingCode.Of(ChallengeCatalog.Find(name)!, showsSolutions: false).Starter);
+
     [Fact]
     public void A_run_that_could_not_be_read_again_is_not_written()
     {

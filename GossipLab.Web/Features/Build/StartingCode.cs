@@ -14,15 +14,25 @@ public sealed record StartingCode(string Starter, IReadOnlyList<string> Earlier,
     /// <param name="showsSolutions">Whether the visitor may see that solution.</param>
     public static StartingCode Of(Challenge challenge, bool showsSolutions)
     {
+        if (showsSolutions)
+        {
+            string[] before = challenge.Continues is { } name ? [name] : [];
+            return new(ExampleNodes.StarterOf(challenge.Name, challenge.Continues), before, TakesDrafts: false);
+        }
+
         var earlier = new List<string>();
-        for (var one = ChallengeCatalog.Find(challenge.Continues); one is not null;
-            one = ChallengeCatalog.Find(one.Continues))
+        for (var one = FindBefore(challenge); one is not null; one = FindBefore(one))
         {
             earlier.Add(one.Name);
         }
 
-        return showsSolutions
-            ? new(ExampleNodes.StarterOf(challenge.Name, challenge.Continues), [.. earlier.Take(1)], TakesDrafts: false)
-            : new(ExampleNodes.StarterOf(earlier.LastOrDefault() ?? challenge.Name, null), earlier, TakesDrafts: true);
+        return new(ExampleNodes.StarterOf(earlier.LastOrDefault() ?? challenge.Name, null), earlier, TakesDrafts: true);
+    }
+
+    // A later part can have a starter of its own that solves the part before, as 6c has.
+    private static Challenge? FindBefore(Challenge challenge)
+    {
+        var part = challenge.Number is [var digit, > 'a' and var letter] ? $"{digit}{(char)(letter - 1)}" : null;
+        return ChallengeCatalog.Find(challenge.Continues ?? part);
     }
 }
