@@ -348,7 +348,8 @@ public static class ChallengeCatalog
     public static IReadOnlyList<Challenge> All { get; } =
     [
         Echo, UniqueIds, OneNode, Several, Partitioned, Fast, Frugal, Counter, .. LogChallenges.All,
-        .. TransactionChallenges.All, Restarts, GrowingSet, SignedCounter, Database, Detector, Register,
+        .. TransactionChallenges.All, Restarts, GrowingSet, SignedCounter, Database, Detector,
+        MembershipChallenge.Definition, Register,
     ];
 
     /// <summary>Returns the challenge with a name or a number; null if there is none.</summary>

@@ -33,6 +33,8 @@ public sealed class LabViewBuilder
         var beliefs = run.Beliefs.Summarize();
         var view = AddSelection(run, new LabView
         {
+            Capabilities = run.Options.UserCode is null
+                ? ClusterCapabilities.Simulation : ClusterCapabilities.UserNodes,
             Epoch = epoch,
             Now = cluster.Now,
             Event = cluster.EventCount,
