@@ -148,6 +148,7 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
         if (IsHard && rng.Below(2) == 0)
         {
             network = network with { Duplicate = Ratio.Percent(10) };
+            setup = setup with { ForwardsOnce = true };
         }
 
         if (IsHard && rng.Below(2) == 0)

@@ -10,7 +10,8 @@ namespace GossipLab.Analysis.Challenges;
 /// <param name="followed">The lost value if it can be traced in messages; otherwise null.</param>
 internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long? followed)
 {
-    private const int MaxRequests = 6;
+    private const int MaxRequests = 10;
+    private const int ManyRequests = 6;
     private const int MaxMessages = 20;
     private const int MaxNearMessages = 6;
     private const int MaxParties = 8;
@@ -99,7 +100,7 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         foreach (var same in groups)
         {
             var isOnlyNear = !isFew && same.TrueForAll(one => DistanceOf(one, operations) > TimeSpan.Zero);
-            if (shown.Count >= (isOnlyNear ? MaxNearMessages : MaxMessages))
+            if (shown.Count >= (isOnlyNear || operations.Count > ManyRequests ? MaxNearMessages : MaxMessages))
             {
                 break;
             }

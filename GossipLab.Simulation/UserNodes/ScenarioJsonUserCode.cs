@@ -20,6 +20,7 @@ internal static class ScenarioJsonUserCode
         fields.Put("clientsPerNode", setup.ClientsPerNode, Usual.ClientsPerNode);
         fields.Put("clientTimeoutMs", setup.ClientTimeout, Usual.ClientTimeout);
         fields.Put("availability", setup.Availability, Usual.Availability);
+        fields.Put("forwardsOnce", setup.ForwardsOnce, usual: false);
         fields.Put("measured", setup.IsMeasured, usual: false);
         fields.Put("maxClockSkewMs", setup.MaxClockSkew, Usual.MaxClockSkew);
         (string Name, string? Text)[] texts =
@@ -67,6 +68,7 @@ internal static class ScenarioJsonUserCode
             ClientsPerNode = json.Count("clientsPerNode", Usual.ClientsPerNode),
             ClientTimeout = json.Span("clientTimeoutMs", Usual.ClientTimeout),
             Availability = json.Chance("availability", Usual.Availability),
+            ForwardsOnce = json.Flag("forwardsOnce", false),
             IsMeasured = json.Flag("measured", false),
             MaxClockSkew = json.Span("maxClockSkewMs", Usual.MaxClockSkew),
             AfterInit = TextOf("afterInit", IsRequest, Request),

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text.Json;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -33,6 +34,9 @@ public sealed class UserNode : INode
     private UserNodeTurn? _last;
     private ImmutableList<UserNodeMessage> _waiting = [];
     private NodeClients _clients;
+
+    // The types that clients have asked for, if such requests are forwarded only once.
+    private ImmutableHashSet<string> _askedTypes = [];
     private Instant _timerAt = Instant.Max;
     private long _second;
     private int _inSecond;
@@ -152,6 +156,11 @@ public sealed class UserNode : INode
         {
             _clients = _clients.Add(call, turn.Now);
             NoteValue(call.Value);
+            if (_setup.ForwardsOnce)
+            {
+                _askedTypes = _askedTypes.Add(JsonElement.Parse(call.Body).Field("type").AsText() ?? "");
+            }
+
             Continue(turn, null);
         }
         else if (request is ClientRequest.Leave && _setup.ListsMembers)
@@ -163,8 +172,9 @@ public sealed class UserNode : INode
 
     /// <inheritdoc/>
     public void SyncState(StateSerializer state) =>
-        (_last, _waiting, _clients, _timerAt, _second, _inSecond, _answered, Error, Value) = state.SyncValue(
-            (_last, _waiting, _clients, _timerAt, _second, _inSecond, _answered, Error, Value),
+        (_last, _waiting, _clients, _askedTypes, _timerAt, _second, _inSecond, _answered, Error, Value) =
+        state.SyncValue(
+            (_last, _waiting, _clients, _askedTypes, _timerAt, _second, _inSecond, _answered, Error, Value),
             static immutable => immutable);
 
     private void NoteValue(VersionedValue? value)
@@ -308,7 +318,13 @@ public sealed class UserNode : INode
         {
             var value = Value is { } held && line.Contains(held.Value) ? Value : null;
             var isService = KeyValueNode.IsService(line.Destination);
-            var message = new UserNodeMessage(line) { Value = value, Hops = hops, IsService = isService };
+            var message = new UserNodeMessage(line)
+            {
+                Value = value,
+                Hops = hops,
+                IsService = isService,
+                IsForwarded = !isService && _askedTypes.Contains(line.Type),
+            };
             turn.Send(receiver, message.ToMessage());
         }
         else

@@ -29,7 +29,8 @@ public sealed class UserNodeProtocol : ProtocolDefinition
         HandlesWrites = true;
         MessageType[] ofServices = [UserNodeMessage.ServiceRequest, UserNodeMessage.ServiceReply];
         MessageType[] ofNodes = [UserNodeMessage.Request, UserNodeMessage.Reply, UserNodeMessage.Plain];
-        Messages = setup.HasServices ? [.. ofNodes, .. ofServices] : ofNodes;
+        MessageType[] forwarded = setup.ForwardsOnce ? [UserNodeMessage.Forwarded] : [];
+        Messages = [.. ofNodes, .. setup.HasServices ? ofServices : [], .. forwarded];
         Timers = [UserNode.OwnTimer, UserNode.StartTimer];
         Rules = [Replied, Stopped, Listed];
     }
@@ -147,6 +148,12 @@ public sealed record UserNodeOptions(string Challenge, int Nodes)
     /// <summary>The clock of each process is ahead by a random time up to this; 0 to 10 min. Default 0.</summary>
     public TimeSpan MaxClockSkew { get; init; }
 
+    /// <summary>
+    /// Whether a request of a client that a node passes on takes a connection, so that it never arrives twice. The
+    /// protocol gives such a request no name by which its receiver could know it again. Default false.
+    /// </summary>
+    public bool ForwardsOnce { get; init; }
+
     /// <summary>Whether the list <c>dead</c> in a reply is shown as the node's beliefs. Default false.</summary>
     public bool DetectsFailures { get; init; }
 
@@ -195,6 +202,12 @@ public sealed record UserNodeMessage(NodeLine Line) : MessageBody
     internal static MessageType ServiceReply { get; } =
         new(4, "service reply") { Mark = MessageMark.Square with { IsHollow = true }, IsStream = true };
 
+    internal static MessageType Forwarded { get; } =
+        new(5, "forwarded request") { Mark = MessageMark.Diamond with { IsHollow = true }, IsStream = true };
+
+    /// <summary>Whether it is the request of a client; see <see cref="UserNodeOptions.ForwardsOnce"/>.</summary>
+    public bool IsForwarded { get; init; }
+
     /// <summary>Whether a service is the sender or the receiver.</summary>
     public bool IsService { get; init; }
 
@@ -220,6 +233,7 @@ public sealed record UserNodeMessage(NodeLine Line) : MessageBody
     {
         _ when IsService && KeyValueNode.IsService(Line.Destination) => ServiceRequest.Create(this),
         _ when IsService => ServiceReply.Create(this),
+        _ when IsForwarded => Forwarded.Create(this),
         { InReplyTo: not null } => Reply.Create(this),
         { Id: not null } => Request.Create(this),
         _ => Plain.Create(this),
