@@ -95,7 +95,7 @@ public static class ChallengeCatalog
             "When a number arrives, send it on: `node.send(peer, {type: 'gossip', message})`.",
             "If receivers pass it on too, they must do so only for numbers that are new to them.",
         ],
-        Mix = AnyNetwork,
+        Mix = AnyNetwork with { Nodes = [3, 4, 5, 6], Rates = [1, 2, 5] },
         Seeds = 10,
         Maelstrom = OneRun + LastRead,
     };
@@ -216,6 +216,7 @@ public static class ChallengeCatalog
             Nodes = [2, 3, 5],
             Rates = [10, 100],
             Latencies = [RunMix.Loopback, RunMix.DataCenter, RunMix.Region],
+            MaxPartitions = [TimeSpan.FromMilliseconds(200), TimeSpan.FromMilliseconds(500), .. RunMix.AllPartitions],
         },
         HasServices = true,
         Seeds = 10,

@@ -93,7 +93,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
     {
         var drawn = ChallengeCatalog.Find("echo")!.DrawExample(1); // It is built in, and has user code.
         var code = drawn.UserCode! with { Script = "console.error('started');" }; // A link holds few lines.
-        var scenario = UserNodeProtocol.Attach(drawn, code);
+        var scenario = UserNodeProtocol.Attach(drawn with { Commands = [.. drawn.Commands.Take(2)] }, code);
         var link = LabLinkWriter.Share(scenario, standAt: null) ?? "";
         await using var visit = await browser.VisitAsync();
 

@@ -122,6 +122,30 @@ public sealed class ClientTests
     }
 
     [Fact]
+    public void Hard_seeds_duplicate_the_messages_of_nodes_but_not_a_request_that_one_forwards()
+    {
+        string ScriptWith(string type) => ExampleNodes.WithLibrary($$"""
+            const node = createNode();
+            const seen = new Set();
+            node.on('{{type}}', serve);
+            node.on('echo', (request) => request.src[0] === 'n' ? serve(request)
+              : node.call('n0', { type: '{{type}}', echo: request.body.echo })
+                .then(({ echo }) => node.reply(request, { type: 'echo_ok', echo }), () => {}));
+            function serve(request) {
+              const name = `${request.src} ${request.body.msg_id}`;
+              if (seen.has(name)) throw new Error('twice');
+              seen.add(name);
+              node.reply(request, { type: 'echo_ok', echo: request.body.echo });
+            }
+            """);
+        var hard = Echo with { Nodes = 2, Seeds = 12, IsHard = true, Availability = Ratio.Zero };
+
+        Assert.True(ChallengeBenchmark.Check(hard, ScriptWith("echo")).IsPassed);
+        Assert.EndsWith(
+            "arrive twice.", ChallengeBenchmark.Check(hard, ScriptWith("own")).Settings, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_skewed_clock_shows_another_date_but_its_timers_are_as_long()
     {
         var drawn = (Echo with { Nodes = 2, ClientsPerNode = 8 }).Draw(1);
