@@ -31,12 +31,13 @@ internal sealed class CourseGrader(Challenge challenge, string results, Terminal
     /// <summary>Returns a seed of a course. A failure shows its own, which tells nothing about the others.</summary>
     /// <param name="secret">The secret of the course.</param>
     /// <param name="place">The place of the seed, from 0.</param>
-    public static ulong SeedOf(string secret, int place)
+    public ulong SeedOf(string secret, int place)
     {
         var hash = HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(Invariant($"{place}")));
 
-        // As among the seeds 1, 2, 3 and so on, the first one and each fourth have the stated settings.
-        return (BinaryPrimitives.ReadUInt64BigEndian(hash) >> 16 << 2) + (ulong)(place + 1) % 4;
+        // As among the seeds 1, 2, 3 and so on, the first one and some others have the stated settings.
+        var every = challenge.StatedEvery;
+        return (BinaryPrimitives.ReadUInt64BigEndian(hash) >> 20) * every + (ulong)(place + 1) % every;
     }
 
     /// <summary>Judges the submissions in a folder.</summary>

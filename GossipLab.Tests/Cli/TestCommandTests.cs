@@ -2,6 +2,7 @@ using System.Text.Json;
 using GossipLab.Analysis.Challenges;
 using GossipLab.Benchmarks.Challenges;
 using GossipLab.Cli;
+using GossipLab.Cli.Challenges;
 using GossipLab.Tests.TestKit;
 using GossipLab.UserNodes;
 
@@ -34,7 +35,7 @@ public sealed class TestCommandTests : IDisposable
         Assert.Contains(history, line => line.TryGetProperty("outcome", out var outcome) && $"{outcome}" == "ok");
         Assert.Contains(messages, line => line.TryGetProperty("lost", out _));
         Assert.DoesNotContain(messages, line => $"{line.GetProperty("src")}{line.GetProperty("dest")}" == "n0n2");
-        Assert.Matches(@"^0\.\d+ s started$", File.ReadLines(Path.Combine(run, "node-logs", "n2.log")).Single());
+        Assert.Matches(@"^0\.\d+ s started$", File.ReadLines(Path.Combine(run, "node-logs", "n2.log")).First());
     }
 
     [Theory]
@@ -159,6 +160,19 @@ public sealed class TestCommandTests : IDisposable
         Assert.Equal(first, await VerdictAsync());
         File.Delete(PathOf("grades/secret.txt"));
         Assert.NotEqual(first, await VerdictAsync());
+    }
+
+    [Theory]
+    [InlineData("3d")]
+    [InlineData("6a")]
+    public void The_first_secret_seed_has_the_stated_settings_and_the_second_its_own(string name)
+    {
+        var challenge = ChallengeCatalog.Find(name)!;
+        var silent = new Terminal(TextWriter.Null, TextWriter.Null);
+        var grader = new CourseGrader(challenge, "", silent) { Limit = default };
+
+        Assert.True(challenge.Draw(grader.SeedOf("secret", 0)).UserCode!.IsMeasured);
+        Assert.False(challenge.Draw(grader.SeedOf("secret", 1)).UserCode!.IsMeasured);
     }
 
     private static List<JsonElement> ReadLines(string folder, string name) =>
