@@ -14,10 +14,14 @@ public sealed class TurnWriter
     public const int MaxLogLines = 40;
 
     private const int MaxLogLineLength = 400;
+    private const int QuotedLines = 12;
 
     private readonly StringBuilder _output = new();
     private readonly StringBuilder _logLine = new();
     private readonly Queue<string> _log = [];
+
+    // In real time, the last words of a process can come some turns before its end.
+    private readonly Queue<string> _lastLines = [];
     private bool _isLogCut;
     private string? _cutState;
     private string? _cutAssertion;
@@ -54,9 +58,8 @@ public sealed class TurnWriter
             text = end < 0 ? [] : text[(end + 1)..];
             if (end >= 0)
             {
-                _log.Enqueue(_logLine.ToString().TrimEnd('\r'));
+                AddLogLine(_logLine.ToString().TrimEnd('\r'));
                 _logLine.Clear();
-                CutLog();
             }
         }
     }
@@ -82,10 +85,29 @@ public sealed class TurnWriter
     /// <param name="how">What happened, as a sentence.</param>
     public TurnOutput End(string how)
     {
-        const int QuotedLines = 12;
         Log(_logLine.Length > 0 ? "\n" : "");
-        var last = string.Join('\n', _log.Where(line => line.Length > 0).TakeLast(QuotedLines));
+        var last = string.Join('\n', _lastLines);
+        if (last.Contains("bufio.Scanner: token too long", StringComparison.Ordinal))
+        {
+            how += " It got a message of more than 65,536 bytes, which Maelstrom's library for Go cannot read.";
+        }
+
         return Take(Instant.Max, new UserCodeError(last.Length == 0 ? how : $"{how} Its log ends with:\n{last}"));
+    }
+
+    private void AddLogLine(string line)
+    {
+        _log.Enqueue(line);
+        CutLog();
+        if (line.Length > 0)
+        {
+            _lastLines.Enqueue(line);
+        }
+
+        if (_lastLines.Count > QuotedLines)
+        {
+            _lastLines.Dequeue();
+        }
     }
 
     // The first broken assertion and the last state count however long the log is.

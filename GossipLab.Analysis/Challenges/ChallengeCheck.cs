@@ -210,6 +210,7 @@ public sealed class ChallengeCheck : IDisposable
             WholeRun = _options.KeepsWholeRun ? Report.WholeRun ?? run : null,
             PassedSeeds = Report.PassedSeeds + (isPassed ? 1 : 0),
             Operations = Report.Operations + run.Operations.Count,
+            Unsent = Report.Unsent + run.CountUnsent(),
             Figures = [.. _figures.GroupBy(figure => figure.Name, (_, all) => all.OrderBy(one => one.Value).Last())],
             MessagesByType = IsCostliest(run) ? run.MessagesByType : Report.MessagesByType,
         };

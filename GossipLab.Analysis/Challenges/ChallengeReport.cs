@@ -20,6 +20,9 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     /// <summary>Number of runs that have passed.</summary>
     public int PassedSeeds { get; init; }
 
+    /// <summary>Number of requests that were drawn, but not sent because all clients still waited.</summary>
+    public long Unsent { get; init; }
+
     /// <summary>Number of runs without a wrong reply in which no request of some type succeeded.</summary>
     public int UntestedSeeds { get; init; }
 

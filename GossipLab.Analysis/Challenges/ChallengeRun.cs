@@ -86,10 +86,15 @@ public sealed class ChallengeRun : IUserCode, IMessageObserver
     private bool HasGoalForTime =>
         Figures.Any(figure => figure.IsTime && Challenge.Goals.Any(goal => goal.Name == figure.Name));
 
+    /// <summary>Returns the number of requests up to now that have not reached a node.</summary>
+    public int CountUnsent() => Math.Max(
+        0, Scenario.Commands.Count(timed => timed.Command is SendRequest && timed.At <= Now) - _operations.Count);
+
     /// <summary>Returns why the verdict is in doubt, as sentences; null if it is not.</summary>
     public string? DescribeDisturbance() => !IsInDoubt ? null : FormattableString.Invariant(
         $"The machine did not keep up: the clock of the run slipped by {RealTime?.Slip.TotalSeconds:0.0} s. ")
-        + "Try again when it has less to do, or in virtual time.";
+        + "Other programs may have kept the processors busy, or the nodes themselves, for example with a loop that "
+        + "does not wait. Try again on an idle machine, with a lower rate, or in virtual time.";
 
     /// <summary>Plays on, and judges the run at its end.</summary>
     /// <param name="goesOn">Called before each event; the method returns when it returns false.</param>

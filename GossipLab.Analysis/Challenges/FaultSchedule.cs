@@ -1,6 +1,8 @@
+using System.Text.Json;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 
 namespace GossipLab.Analysis.Challenges;
 
@@ -61,14 +63,17 @@ internal static class FaultSchedule
         return commands;
     }
 
-    // Within three hops of the next request. A partition at a random time seldom parts a message from its reply.
+    // Within two hops of the next write. A partition at a random time seldom parts a message from its reply.
     private static Instant Aim(Challenge challenge, List<TimedCommand> requests, Instant earliest, ref Rng rng)
     {
         var hop = challenge.Latency.Base + challenge.Latency.Spread / 2;
-        var delay = TimeSpan.FromMicroseconds(1 + rng.Below(3 * (long)hop.TotalMicroseconds + 1));
-        var aimed = requests.Find(request => request.At >= earliest)?.At + delay;
+        var delay = TimeSpan.FromMicroseconds(1 + rng.Below(2 * (long)hop.TotalMicroseconds + 1));
+        var aimed = requests.Find(request => request.At >= earliest && !IsRead(request))?.At + delay;
         return aimed < Challenge.Begin + challenge.Duration ? aimed.Value : earliest;
     }
+
+    private static bool IsRead(TimedCommand timed) =>
+        timed.Command is SendRequest request && JsonElement.Parse(request.Body).Field("type").AsText() == "read";
 
     private static List<TimedCommand> DrawPauses(Challenge challenge, ref Rng rng)
     {

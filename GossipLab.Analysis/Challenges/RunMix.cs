@@ -60,7 +60,7 @@ public sealed record RunMix
         Duration = Pick(Durations, stated.Duration, ref rng),
         Latency = Pick(Latencies, stated.Latency, ref rng),
         MaxPartition = Pick(MaxPartitions, stated.MaxPartition, ref rng),
-        AimsPartitions = rng.Below(2) == 0,
+        AimsPartitions = rng.Below(4) > 0,
         ChainsPartitions = rng.Below(3) == 0,
         Reorder = Reorders && rng.Below(2) == 0 ? Ratio.Percent(10) : stated.Reorder,
         Faults = AddsPartitions ? ChallengeFaults.Partitions : stated.Faults,

@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Challenges;
+using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.UserNodes.Commands;
 
@@ -27,6 +28,9 @@ internal sealed class ParallelPlayer(UserCodeSource code) : IRunPlayer
 
     /// <summary>Number of runs that are being played.</summary>
     public int Playing => _runs.Count(run => !run.Judged.IsCompleted);
+
+    /// <summary>The simulated time of the oldest run that is being played; null if there is none.</summary>
+    public Instant? Reached => _runs.FirstOrDefault(run => !run.Judged.IsCompleted)?.Reached;
 
     public bool PlayOn(RunBatch batch, Func<bool> goesOn)
     {
@@ -99,6 +103,7 @@ internal sealed class PlayingRun
 {
     private volatile bool _isAbandoned;
     private volatile bool _wasCrowded;
+    private long _reached;
 
     public PlayingRun(RunBatch batch, Scenario scenario, UserCodeSource code)
     {
@@ -110,6 +115,9 @@ internal sealed class PlayingRun
 
     /// <summary>The clock of a run in real time; null in virtual time.</summary>
     public RunClock? Clock { get; }
+
+    /// <summary>The simulated time of the last event.</summary>
+    public Instant Reached => new(Volatile.Read(ref _reached));
 
     /// <summary>Completes when the run has ended, and its nodes with it.</summary>
     public Task<ChallengeRun> Judged { get; }
@@ -124,7 +132,11 @@ internal sealed class PlayingRun
     {
         using var code = source.Open(Clock);
         var run = new ChallengeRun(challenge, scenario, code);
-        run.Continue(() => !_isAbandoned);
+        run.Continue(() =>
+        {
+            Volatile.Write(ref _reached, run.Now.Microseconds);
+            return !_isAbandoned;
+        });
         run.RealTime = Clock is null ? null : new RealTimeConditions(Clock.Slip, _wasCrowded);
         return run;
     }

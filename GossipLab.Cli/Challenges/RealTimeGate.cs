@@ -57,7 +57,7 @@ internal sealed class RealTimeGate(UserCommand? command, TimeProvider time)
             && HasMemory();
         _slip = slip;
         _wasFull = load > CrowdedLoad;
-        _wereAllStarted = !hasRoom && runs.All(run => run.Clock?.Reached >= AllStarted);
+        _wereAllStarted = !hasRoom && runs.All(run => run.Reached >= AllStarted);
         return hasRoom;
     }
 

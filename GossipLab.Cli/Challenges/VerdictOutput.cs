@@ -44,7 +44,7 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
 
         if (FailureFile.Of(Report, script) is not { } file)
         {
-            return WithNote("The run is too large for a file.");
+            return WithNote("The run has too many requests for a file that the dashboard opens.");
         }
 
         try
@@ -161,6 +161,12 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
         if (Report is { IsPassed: true, UntestedSeeds: > 0 and var untested })
         {
             yield return Invariant($"In {untested} of the seeds, no request of some type succeeded.");
+        }
+
+        if (Report.Unsent > Report.Operations / 4)
+        {
+            yield return Invariant($"{Report.Unsent:N0} more requests were drawn and not sent. As in Maelstrom, a ")
+                + "client waits for its reply, so slow replies lower the rate.";
         }
 
         if (Report.Difference is { } difference)

@@ -4,7 +4,7 @@ namespace GossipLab.UserNodes.Commands;
 
 /// <summary>
 /// Keeps a run in step with the wall clock. If the run falls behind, this clock slips: a run that caught up would race
-/// through time that its nodes need. One thread uses it; any thread may read its properties.
+/// through time that its nodes need. One thread uses it; any thread may read its slip.
 /// </summary>
 /// <param name="time">The wall clock.</param>
 public sealed class RunClock(TimeProvider time)
@@ -14,19 +14,14 @@ public sealed class RunClock(TimeProvider time)
     private readonly long _start = time.GetTimestamp();
     private TimeSpan _behindWall;
     private long _slipTicks;
-    private long _reached;
 
     /// <summary>Time for which the clock has stood still because the run had fallen behind.</summary>
     public TimeSpan Slip => new(Volatile.Read(ref _slipTicks));
-
-    /// <summary>The time of the last turn.</summary>
-    public Instant Reached => new(Volatile.Read(ref _reached));
 
     /// <summary>Returns how long to wait until a turn is due; zero if it is.</summary>
     /// <param name="now">The time of the turn.</param>
     public TimeSpan Advance(Instant now)
     {
-        Volatile.Write(ref _reached, now.Microseconds);
         var lag = LagAt(now);
         if (lag > MaxLag)
         {

@@ -17,7 +17,11 @@ internal sealed class TransactionWorkload(bool readsCommitted) : Workload
     private const int MaxSteps = 4;
 
     // Only a key that is not written again shows that a write has not reached a node.
-    private const int WritesPerRareKey = 24;
+    private const int MinWritesPerRareKey = 24;
+
+    // A node may send its whole map in one line, and Maelstrom's library for Go reads lines of up to 64 kB. So a long
+    // run must not have many more keys than in Maelstrom.
+    private const int RareKeysOfLongRun = 12;
 
     // A node may ask a service for each key, and must still answer in time.
     private const int MaxFinalKeys = 48;
@@ -50,7 +54,9 @@ internal sealed class TransactionWorkload(bool readsCommitted) : Workload
     private protected override Drawer CreateDrawer(Challenge challenge)
     {
         var keys = new ActiveKeys(challenge);
-        return (NodeId node, int number, ref Rng rng) => Draw(keys, node, number, ref rng);
+        var requests = (int)(challenge.Rate * challenge.Duration.TotalSeconds);
+        var writesPerRareKey = Math.Max(MinWritesPerRareKey, requests / RareKeysOfLongRun);
+        return (NodeId node, int number, ref Rng rng) => Draw(keys, writesPerRareKey, node, number, ref rng);
     }
 
     private protected override string? FieldOf(string type) => type == "txn" ? "txn" : null;
@@ -59,7 +65,7 @@ internal sealed class TransactionWorkload(bool readsCommitted) : Workload
         value.AsList()?.All(step => step.AsList() is [var kind, _, _] && kind.AsText() is "r" or "w") is true ? null
         : """Its txn must be a list of steps ["r", key, value] and ["w", key, value].""";
 
-    private static SendRequest Draw(ActiveKeys keys, NodeId node, int number, ref Rng rng)
+    private static SendRequest Draw(ActiveKeys keys, int writesPerRareKey, NodeId node, int number, ref Rng rng)
     {
         var steps = new string[1 + rng.Below(MaxSteps)];
         for (var place = 0; place < steps.Length; place++)
@@ -70,7 +76,7 @@ internal sealed class TransactionWorkload(bool readsCommitted) : Workload
             }
             else
             {
-                var (key, value) = rng.Below(WritesPerRareKey) == 0 ? keys.WriteOnce() : keys.Write(ref rng);
+                var (key, value) = rng.Below(writesPerRareKey) == 0 ? keys.WriteOnce() : keys.Write(ref rng);
                 steps[place] = Invariant($"""["w",{key},{value}]""");
             }
         }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GossipLab.Analysis.Challenges;
 using GossipLab.Benchmarks.Challenges;
 using GossipLab.Core.Primitives;
@@ -84,6 +85,26 @@ public sealed class ClientTests
 
         Assert.Equal((FailureKind.WrongReply, 0), (report.Failure?.Kind, report.PassedSeeds));
         Assert.InRange(report.Operations, 29_000, 31_000);
+    }
+
+    /// <summary>A key gets 16 writes there. A node that sends its whole map has a line of 64 kB for it.</summary>
+    [Fact]
+    public void A_run_of_transactions_has_about_as_many_keys_as_in_Maelstrom()
+    {
+        var writes = ChallengeCatalog.Find("6b")!.Draw(1).Commands.Select(timed => timed.Command).OfType<SendRequest>()
+            .SelectMany(request => JsonElement.Parse(request.Body).GetProperty("txn").EnumerateArray())
+            .Where(step => step[0].GetString() == "w").Select(step => step[1].GetInt32()).ToList();
+
+        Assert.InRange(writes.Distinct().Count(), writes.Count / 16, writes.Count / 16 + 40);
+    }
+
+    [Fact]
+    public void The_report_counts_the_requests_that_waiting_clients_never_sent()
+    {
+        var report = ChallengeBenchmark.Check(Echo with { Rate = 100, Seeds = 1 }, EchoAfter(100));
+
+        Assert.InRange(report.Operations, 105, 112);
+        Assert.InRange(report.Unsent, 850, 950);
     }
 
     [Theory]
