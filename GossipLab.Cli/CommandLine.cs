@@ -73,6 +73,7 @@ public static class CommandLine
             DiagnoseCommand.Create(terminal),
             Challenges.ChallengeCommand.Create(terminal),
             Challenges.TestCommand.Create(terminal),
+            Challenges.TestCommand.CreateServe(),
             version,
         };
         root.Options.Remove(root.Options.Single(option => option is VersionOption));

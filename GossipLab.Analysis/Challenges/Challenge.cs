@@ -145,13 +145,15 @@ public sealed record Challenge(string Name, string Title, Workload Workload, int
             Availability = Availability,
             IsMeasured = isMeasured,
         };
-        if (IsHard && rng.Below(2) == 0)
+
+        // In turns, so that a few seeds have each of them alone and both together.
+        if (IsHard && seed % 2 == 0)
         {
             network = network with { Duplicate = Ratio.Percent(10) };
             setup = setup with { ForwardsOnce = true };
         }
 
-        if (IsHard && rng.Below(2) == 0)
+        if (IsHard && (seed % 4) is 3 or 0)
         {
             setup = setup with { MaxClockSkew = HardClockSkew };
         }

@@ -9,8 +9,12 @@ namespace GossipLab.Analysis.Challenges;
 /// </summary>
 public sealed record RunMix
 {
-    /// <summary>0.2 to 1 ms: what a latency of 0 comes to between processes of one machine.</summary>
-    public static readonly LatencyOptions Loopback = Uniform(0.2, 1);
+    /// <summary>
+    /// Always 0.5 ms: about what Maelstrom's latency of 0 comes to between processes. As there, the messages of a link
+    /// keep their order.
+    /// </summary>
+    public static readonly LatencyOptions Loopback =
+        new() { Kind = LatencyKind.Fixed, Base = TimeSpan.FromMicroseconds(500), Spread = TimeSpan.Zero };
 
     /// <summary>1 to 5 ms.</summary>
     public static readonly LatencyOptions DataCenter = Uniform(1, 5);

@@ -23,7 +23,7 @@ internal static class RunSettingsText
     {
         if (!scenario.Network.Reorder.IsZero)
         {
-            yield return $"{scenario.Network.Reorder} of the messages are overtaken by later ones";
+            yield return $"{scenario.Network.Reorder} of the messages are held back";
         }
 
         if (!scenario.Network.Duplicate.IsZero)
@@ -44,8 +44,8 @@ internal static class RunSettingsText
         return latency.Kind switch
         {
             LatencyKind.Fixed => Invariant($"{least:0.#} ms"),
-            LatencyKind.Uniform => Invariant($"{least:0.#} to {sum:0.#} ms"),
-            _ => Invariant($"about {sum:0.#} ms, with a long tail"),
+            LatencyKind.Uniform => Invariant($"{least:0.#} to {sum:0.#} ms, so that a message can overtake another"),
+            _ => Invariant($"about {sum:0.#} ms, so that a message can overtake another"),
         };
     }
 }

@@ -45,7 +45,7 @@ internal sealed class TestCommand
         CommandOptions.Number("--rate", "N", "Requests per second, of all clients together. Default: 5", 0.01, 10_000);
 
     private readonly Option<double?> _latency =
-        CommandOptions.Number("--latency", "MS", "Mean latency. Default: 0, which is 0.2 to 1 ms", 0, 10_000);
+        CommandOptions.Number("--latency", "MS", "Mean latency. Default: 0, which is 0.5 ms", 0, 10_000);
 
     private readonly Option<string?> _distribution =
         Choice("--latency-dist", "Its distribution. Default: constant", ["constant", "uniform", "exponential"]);
@@ -102,6 +102,15 @@ internal sealed class TestCommand
         return command;
     }
 
+    /// <summary>Creates the answer to Maelstrom's other command, which says where the results are here.</summary>
+    public static Command CreateServe()
+    {
+        var command = new Command("serve") { Hidden = true, TreatUnmatchedTokensAsErrors = false };
+        command.SetAction(int (_) => throw new FormatException("serve: the results of the last test are in the folder "
+            + "store/latest; open its failure.gossiplab.json on the page /build of the dashboard"));
+        return command;
+    }
+
     private static Option<string?> Choice(string name, string description, IEnumerable<string> values)
     {
         string[] allowed = [.. values];
@@ -147,7 +156,7 @@ internal sealed class TestCommand
             _ when meanMs < 1 => RunMix.Loopback,
             "uniform" => new() { Base = least, Spread = 2 * (mean - least) },
             "exponential" => new() { Kind = LatencyKind.Exponential, Base = least, Spread = mean - least },
-            _ => new() { Kind = LatencyKind.Fixed, Base = mean },
+            _ => RunMix.Loopback with { Base = mean },
         };
     }
 
@@ -231,6 +240,15 @@ internal sealed class TestCommand
             throw new FormatException($"{unknown.Split('=')[0]}: this option is not supported; try --help");
         }
 
+        // Commands that were copied from a web page have this. Maelstrom says nothing, and makes no partitions.
+        var lookalike = Array.Find(arguments, word => word is ['\u2013' or '\u2014', ..]) is { } odd
+            ? $"Warning: {odd} begins with a typographic dash, so it is an argument of the program and no option."
+            : null;
+        if (lookalike is not null)
+        {
+            _terminal.Notes.WriteLine(lookalike);
+        }
+
         var workload = given.GetValue(_workload) ?? "lin-kv";
         var challenge = ChallengeOf(given, workload);
         var options = _search.Read(given) with { KeepsWholeRun = true };
@@ -246,8 +264,9 @@ internal sealed class TestCommand
                 _terminal.Notes.WriteLine($"{node} {text}");
             }
 
-            return _search.Print(given, _terminal, report,
-                () => folder.Write(new VerdictOutput(report, workload, code.Way), code.Script));
+            string[] notes = lookalike is null ? [] : [lookalike];
+            var output = new VerdictOutput(report, workload, code.Way) { MoreNotes = notes };
+            return _search.Print(given, _terminal, report, () => folder.Write(output, code.Script));
         }
         finally
         {

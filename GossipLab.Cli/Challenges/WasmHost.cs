@@ -16,6 +16,8 @@ internal sealed class WasmHost : IDisposable
 
     private readonly Engine _engine;
     private readonly Module _module;
+
+    [System.Diagnostics.CodeAnalysis.SuppressMessage("Usage", "CA2213", Justification = "Disposed with a wait handle.")]
     private readonly Timer _ticker;
 
     /// <summary>Compiles a module. That takes seconds, so the result is kept in the user's cache folder.</summary>

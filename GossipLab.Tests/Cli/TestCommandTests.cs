@@ -35,7 +35,7 @@ public sealed class TestCommandTests : IDisposable
         Assert.Contains(history, line => line.TryGetProperty("outcome", out var outcome) && $"{outcome}" == "ok");
         Assert.Contains(messages, line => line.TryGetProperty("lost", out _));
         Assert.DoesNotContain(messages, line => $"{line.GetProperty("src")}{line.GetProperty("dest")}" == "n0n2");
-        Assert.Matches(@"^0\.\d+ s started$", File.ReadLines(Path.Combine(run, "node-logs", "n2.log")).First());
+        Assert.Matches(@"^0\.\d+ s started\r?\n", ReadText(Path.Combine(run, "node-logs", "n2.log")));
     }
 
     [Theory]
@@ -71,6 +71,29 @@ public sealed class TestCommandTests : IDisposable
 
         Assert.Equal((2, "", false), (code, output, Directory.Exists(Store)));
         Assert.Contains(expected, notes, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task With_a_constant_latency_no_message_overtakes_another()
+    {
+        var node = Save("node.js", ExampleNodes.SolutionOf("echo") + """
+            let sent = 0, received = 0;
+            node.on('init', () => { while (sent < 100) node.send(node.peers[0], { type: 'count', count: ++sent }); });
+            node.on('count', (message) => node.assert(message.body.count === ++received, 'overtaken'));
+            """);
+        const string Options = "-w echo --node-count 2 --time-limit 1 --seeds 1";
+
+        Assert.Equal(0, (await TestAsync(node, Options)).Code);
+        var (_, output, _) = await TestAsync(node, $"{Options} --latency 5 --latency-dist uniform");
+        Assert.Contains("so that a message can overtake another", output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_option_that_was_copied_with_a_typographic_dash_is_named()
+    {
+        var (_, _, notes) = await TestAsync(Save("node.js", ""), "-w echo \u2013-nemesis partition");
+
+        Assert.Contains("begins with a typographic dash", notes, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -135,7 +158,7 @@ public sealed class TestCommandTests : IDisposable
                 "dee,dee.pdf,echo,unknown,,0,2,\"It was not run. The submission has no .js, .wasm or .py file, and no "
                     + "executable.\"",
             ],
-            File.ReadLines(PathOf("grades/grades.csv")));
+            ReadText("grades/grades.csv").TrimEnd().Split("\r\n"));
         var test = JsonElement.Parse(ReadText("grades/students/ben/results.json")).GetProperty("tests")[0];
         Assert.Equal(
             "0 1 failed", $"{test.GetProperty("score")} {test.GetProperty("max_score")} {test.GetProperty("status")}");

@@ -42,8 +42,8 @@ internal sealed class LogHistory
             .FirstOrDefault(failure => failure is not null);
     }
 
-    private static IEnumerable<JsonProperty> FieldsOf(JsonElement map) =>
-        map.ValueKind == JsonValueKind.Object ? map.EnumerateObject() : [];
+    private static JsonProperty[] FieldsOf(JsonElement map) =>
+        map.ValueKind == JsonValueKind.Object ? [.. map.EnumerateObject()] : [];
 
     private static string TextOf(JsonElement message) => NodeLine.Shorten(message.Canonical());
 
