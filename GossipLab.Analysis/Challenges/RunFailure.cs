@@ -25,7 +25,7 @@ public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyL
     /// <summary>The kind of failure as a short heading.</summary>
     public string Title => Kind switch
     {
-        FailureKind.UserCodeError => "The node stopped",
+        FailureKind.UserCodeError => "The node stopped, or had to be stopped",
         FailureKind.BrokenAssertion => "An assertion is broken",
         FailureKind.InvalidReply => "A reply has the wrong form",
         FailureKind.NotAnswered => "A request did not succeed",

@@ -29,7 +29,8 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         var all = events.Where(entry => entry is { Kind: TraceKind.Sent, Message.Body: UserNodeMessage })
             .Select(entry => new SentMessage(entry, losses[entry.Flight.Id].FirstOrDefault()?.Reason)).ToList();
         var parties = operations.Select(one => one.Node.ToString()).Append(MessageSequence.Client).ToHashSet();
-        var shown = ChooseMessages(all, operations, parties);
+        var end = failure.Crash?.At ?? operations.Select(one => one.End).DefaultIfEmpty(Instant.Max).Max();
+        var shown = ChooseMessages(all.FindAll(one => one.At <= end), operations, parties);
         List<MessageStep> steps =
         [
             .. FaultSteps(),

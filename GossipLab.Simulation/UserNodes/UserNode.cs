@@ -276,7 +276,7 @@ public sealed class UserNode : INode
         var answered = _answered;
         foreach (var line in done.Output)
         {
-            Send(turn, line, input is { Hops: > 0 } ? input.Hops + 1 : 0);
+            Send(turn, line, HopsOf(line, input));
         }
 
         if (done.Error is { } error)
@@ -293,6 +293,15 @@ public sealed class UserNode : INode
             Run(turn, new UserNodeMessage(NodeLine.Request(Starter, turn.Self.ToString(), next, 2)));
         }
     }
+
+    // Only passing a message on makes a chain longer. A node that serves a queue begins the next request in the turn
+    // that ends the last one, so under load its requests and replies follow each other without an end.
+    private static int HopsOf(NodeLine line, UserNodeMessage? cause) => cause switch
+    {
+        null or { Hops: 0 } => 0,
+        { Line.InReplyTo: null } when cause.Line.Type == line.Type => cause.Hops + 1,
+        _ => 1,
+    };
 
     private void Send(in Turn<DriverEffects> turn, NodeLine line, int hops)
     {

@@ -218,8 +218,8 @@ public sealed record UserNodeMessage(NodeLine Line) : MessageBody
     public VersionedValue? Value { get; init; }
 
     /// <summary>
-    /// Length of the chain of messages that leads to this one without a timer, from a client's request or from the
-    /// reply of a service to such a message. 0 if there is no such chain.
+    /// 0 unless messages lead from the request of a client to this one without a timer. Otherwise the number of
+    /// messages of its type that were passed on in a row, this one included.
     /// </summary>
     public int Hops { get; init; }
 

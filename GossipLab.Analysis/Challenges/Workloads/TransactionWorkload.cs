@@ -21,7 +21,7 @@ internal sealed class TransactionWorkload(bool readsCommitted) : Workload
 
     // A node may send its whole map in one line, and Maelstrom's library for Go reads lines of up to 64 kB. So a long
     // run must not have many more keys than in Maelstrom.
-    private const int RareKeysOfLongRun = 12;
+    private const int RareKeysOfLongRun = 24;
 
     // A node may ask a service for each key, and must still answer in time.
     private const int MaxFinalKeys = 48;
@@ -90,15 +90,31 @@ internal sealed class TransactionWorkload(bool readsCommitted) : Workload
     private static string ReadOf(IEnumerable<long> keys) =>
         BodyOf(keys.Select(key => Invariant($"""["r",{key},null]""")));
 
-    // Of many keys it reads stretches, because keys that are close were written by the same transactions.
+    // Of many keys it reads two kinds. Those that only one node writes show missing replication. Stretches of the
+    // others show dirty writes, because keys that are close were written by the same transactions.
     private static string FinalReadOf(IEnumerable<TimedCommand> commands)
     {
-        var keys = commands.Select(timed => timed.Command).OfType<SendRequest>()
-            .SelectMany(request => JsonElement.Parse(request.Body).Field("txn").AsList() ?? [])
-            .Select(step => step.AsList() is [var kind, var key, _] && kind.AsText() == "w" ? key.AsWhole() : null)
-            .OfType<long>().Distinct().Order().DefaultIfEmpty(0).ToList();
-        var stride = (keys.Count + MaxFinalKeys - 1) / MaxFinalKeys;
-        return ReadOf(keys.Where((_, place) => place / KeysPerStretch % stride == 0));
+        var writers = (
+            from request in commands.Select(timed => timed.Command).OfType<SendRequest>()
+            from step in JsonElement.Parse(request.Body).Field("txn").AsList() ?? []
+            let key = step.AsList() is [var kind, var written, _] && kind.AsText() == "w" ? written.AsWhole() : null
+            where key is not null
+            select (Key: key.Value, request.Node)).Distinct().ToLookup(write => write.Key);
+        var keys = writers.Select(nodes => nodes.Key).Order().DefaultIfEmpty(0).ToList();
+        if (keys.Count <= MaxFinalKeys)
+        {
+            return ReadOf(keys);
+        }
+
+        var ofOneNode = Sample(keys.FindAll(key => writers[key].Count() == 1), stretch: 1);
+        return ReadOf(ofOneNode.Union(Sample(keys, KeysPerStretch)).Order());
+    }
+
+    // Returns about half of the final keys, spread over the run.
+    private static IEnumerable<long> Sample(List<long> keys, int stretch)
+    {
+        var stride = (2 * keys.Count + MaxFinalKeys - 1) / MaxFinalKeys;
+        return keys.Where((_, place) => place / stretch % stride == 0).Take(MaxFinalKeys / 2);
     }
 
     private static TimedCommand WithFinalRead(TimedCommand timed, string read) =>

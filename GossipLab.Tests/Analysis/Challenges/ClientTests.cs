@@ -95,7 +95,41 @@ public sealed class ClientTests
             .SelectMany(request => JsonElement.Parse(request.Body).GetProperty("txn").EnumerateArray())
             .Where(step => step[0].GetString() == "w").Select(step => step[1].GetInt32()).ToList();
 
-        Assert.InRange(writes.Distinct().Count(), writes.Count / 16, writes.Count / 16 + 40);
+        Assert.InRange(writes.Distinct().Count(), writes.Count / 16, writes.Count / 16 + 50);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(41)]
+    [InlineData(81)]
+    public void The_final_reads_of_a_long_run_have_keys_that_only_one_node_wrote(ulong seed)
+    {
+        var requests = ChallengeCatalog.Find("6b")!.Draw(seed).Commands.Select(timed => timed.Command)
+            .OfType<SendRequest>().ToList();
+        static IEnumerable<int> KeysOf(SendRequest request, string kind) =>
+            JsonElement.Parse(request.Body).GetProperty("txn").EnumerateArray()
+                .Where(step => step[0].GetString() == kind).Select(step => step[1].GetInt32());
+        var writers = requests.SelectMany(request => KeysOf(request, "w"), (request, key) => (key, request.Node))
+            .Distinct().ToLookup(write => write.key);
+
+        Assert.InRange(KeysOf(requests[^1], "r").Count(key => writers[key].Count() == 1), 12, 48);
+    }
+
+    [Fact]
+    public void A_node_that_serves_a_queue_one_request_after_the_other_is_no_endless_chain()
+    {
+        var script = ExampleNodes.WithLibrary("""
+            const node = createNode();
+            let last = Promise.resolve();
+            node.on('copy', (request) => node.reply(request, { type: 'copy_ok' }));
+            node.on('echo', (request) => last = last.then(() => node.call(node.peers[0], { type: 'copy' }))
+              .then(() => node.reply(request, { type: 'echo_ok', echo: request.body.echo })));
+            """);
+        var busy = Echo with { Nodes = 2, ClientsPerNode = 4, Rate = 400, Latency = RunMix.Region, Seeds = 1 };
+
+        var report = ChallengeBenchmark.Check(busy, script, new() { Shrinks = false });
+
+        Assert.True(report is { IsPassed: true, Operations: > 600 }, report.Failure?.Text);
     }
 
     [Fact]
