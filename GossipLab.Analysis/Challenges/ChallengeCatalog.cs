@@ -58,7 +58,7 @@ public static class ChallengeCatalog
         Mix = AnyNetwork with { Nodes = [3, 5, 11], Durations = [TimeSpan.FromSeconds(2)] },
         Faults = ChallengeFaults.Partitions,
         Seeds = 4,
-        Maelstrom = "Maelstrom applies the same rule to one run of 30 s, which is the first seed here.",
+        Maelstrom = "Maelstrom applies the same rule to one run of 30 s, which is seed 1 here.",
     };
 
     private static readonly Challenge OneNode = new("3a", "Broadcast: one node", new BroadcastWorkload(), 1)

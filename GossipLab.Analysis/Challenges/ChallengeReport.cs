@@ -77,6 +77,9 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     /// <summary>Whether the check has ended and every planned run has passed.</summary>
     public bool IsPassed => Verdict == Verdict.Passed;
 
+    /// <summary>Whether the challenge has goals, but no seed that was played has the settings for them.</summary>
+    public bool SkipsGoals => IsPassed && Challenge.Goals.Count > 0 && Figures.Count == 0;
+
     /// <summary>The nodes, clients and network of <see cref="Run"/> as a sentence; null if no run fails.</summary>
     public string? Settings => Run is null ? null : RunSettingsText.Of(Run.Scenario);
 

@@ -35,7 +35,8 @@ internal static class LogChallenges
         Mix = ShortRuns,
         StatedEvery = 40,
         Seeds = 20,
-        Maelstrom = "Maelstrom judges one run like the first seed here. It does not look at committed offsets.",
+        Maelstrom = "Maelstrom judges one run like seed 1 here. It does not look at committed offsets; here "
+            + "they must not be invented, and a single node must not forget them.",
     };
 
     private static readonly Challenge Several = OneNode with

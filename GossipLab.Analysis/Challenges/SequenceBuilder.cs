@@ -1,4 +1,5 @@
 using GossipLab.Core.Primitives;
+using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.UserNodes;
 
@@ -20,6 +21,9 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
     // A message that is sent this soon after a request is probably caused by it.
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
 
+    // The arrival of a message that takes this long is named.
+    private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(10);
+
     /// <summary>Returns the diagram; null if it would have no message.</summary>
     /// <param name="events">All sends and losses of the run.</param>
     public MessageSequence? Build(IReadOnlyCollection<TraceEntry> events)
@@ -28,9 +32,15 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         var losses = events.Where(entry => entry.Kind == TraceKind.Lost).ToLookup(entry => entry.Flight.Id);
         var all = events.Where(entry => entry is { Kind: TraceKind.Sent, Message.Body: UserNodeMessage })
             .Select(entry => new SentMessage(entry, losses[entry.Flight.Id].FirstOrDefault()?.Reason)).ToList();
+        MarkOvertaken(all);
         var parties = operations.Select(one => one.Node.ToString()).Append(MessageSequence.Client).ToHashSet();
         var end = failure.Crash?.At ?? operations.Select(one => one.End).DefaultIfEmpty(Instant.Max).Max();
-        var shown = ChooseMessages(all.FindAll(one => one.At <= end), operations, parties);
+        var finalReads = run.Operations.FirstOrDefault(one => one.IsFinal)?.Start ?? Instant.Max;
+
+        // What the final reads of other nodes cause would stand there without its request.
+        bool IsWanted(SentMessage one) =>
+            one.At <= end && (one.At < finalReads || DistanceOf(one, operations) <= TimeSpan.Zero);
+        var shown = ChooseMessages(all.FindAll(IsWanted), operations, parties);
         List<MessageStep> steps =
         [
             .. FaultSteps(),
@@ -52,9 +62,25 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         _ => 2,
     };
 
+    // The rows are in the order of sending, so a reader would take that for the order of arrival.
+    private static void MarkOvertaken(List<SentMessage> all)
+    {
+        var firstArrival = new Dictionary<(NodeId From, NodeId To), Instant>();
+        foreach (var sent in all.Where(one => one.Loss is null).Reverse())
+        {
+            var (_, from, to, _, due) = sent.Entry.Flight;
+            sent.IsOvertaken = firstArrival.TryGetValue((from, to), out var first) && first < due;
+            if (!sent.IsOvertaken)
+            {
+                firstArrival[(from, to)] = due;
+            }
+        }
+    }
+
     private static MessageStep StepOf(List<SentMessage> same)
     {
         var first = same[0];
+        var due = first.Entry.Flight.DueAt;
         var (mark, note) = first switch
         {
             { Loss: LossReason.Partition or LossReason.Cut } => (StepMark.Lost, "lost in the partition"),
@@ -62,6 +88,8 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
             { Loss: not null } => (StepMark.Lost, "lost"),
             { Message.NewestAnswer: { } newest } =>
                 (StepMark.OldState, $"old state; the newest gives {MessageStep.Summarize(newest)}"),
+            { IsOvertaken: true } => (StepMark.None, $"overtaken by a later one; arrives at {due}"),
+            _ when due - first.At >= Late => (StepMark.None, $"arrives at {due}"),
             _ => (StepMark.None, (string?)null),
         };
         if (same.Count > 1)
@@ -168,7 +196,12 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
             yield return new MessageStep(fault.At, null, null, fault.ToString());
             if (fault.End is { } end)
             {
-                var text = fault.Noun == "crash" ? "The node restarts." : $"The {fault.Noun} ends.";
+                var text = fault.Noun switch
+                {
+                    "crash" => "The node restarts.",
+                    "cut link" => "The link works again.",
+                    var noun => $"The {noun} ends.",
+                };
                 yield return new MessageStep(end.At, null, null, text);
             }
         }
@@ -178,6 +211,8 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
     {
         public UserNodeMessage Message { get; } = (UserNodeMessage)Entry.Message.Body!; // Only such entries are used.
 
+        public bool IsOvertaken { get; set; }
+
         public Instant At => Entry.Flight.SentAt;
 
         public string From => KeyValueNode.IsService(Message.Line.Source) && Message.IsService
@@ -186,6 +221,6 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         public string To => KeyValueNode.IsService(Message.Line.Destination)
             ? Message.Line.Destination : Entry.Flight.To.ToString();
 
-        public string Key => $"{From} {To} {Loss} {MessageStep.Describe(Message.Line.Body)}";
+        public string Key => $"{From} {To} {Loss} {IsOvertaken} {MessageStep.Describe(Message.Line.Body)}";
     }
 }

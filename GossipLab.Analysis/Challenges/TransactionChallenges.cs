@@ -35,7 +35,7 @@ internal static class TransactionChallenges
         Mix = ShortRuns,
         StatedEvery = 40,
         Seeds = 20,
-        Maelstrom = "Maelstrom judges one run like the first seed here. It has no final reads, so it also passes a "
+        Maelstrom = "Maelstrom judges one run like seed 1 here. It has no final reads, so it also passes a "
             + "node that stores or replicates nothing.",
     };
 

@@ -93,6 +93,16 @@ internal sealed class ChallengeCommand
         throw new FormatException($"--replay: {file}: is no run of the challenge {challenge.Name}{other}");
     }
 
+    // A slip of the hand must not replace the source of the node.
+    private static void CheckReplaceable(string path)
+    {
+        if (new FileInfo(path) is { Exists: true, Length: > 0 and var length }
+            && (length > ScenarioJson.MaxBytes || !ScenarioJson.TryRead(File.ReadAllText(path), out _, out _)))
+        {
+            throw new FormatException($"--out: {path}: exists and is no run; name another file");
+        }
+    }
+
     private static string? FindGiven(ParseResult given, params Option[] options) =>
         Array.Find(options, option => given.GetResult(option) is { Implicit: false })?.Name;
 
@@ -138,6 +148,11 @@ internal sealed class ChallengeCommand
     private int Judge(ParseResult given, Challenge challenge, CancellationToken interrupt)
     {
         var replay = given.GetValue(_replay) is { } file ? ReadFailure(file, challenge) : null;
+        if (given.GetValue(_out) is { } named)
+        {
+            CheckReplaceable(named);
+        }
+
         var store = given.GetValue(_store);
         var options = _search.Read(given) with { Replay = replay, KeepsWholeRun = store is not null };
         using var code = OpenCode(given, challenge);

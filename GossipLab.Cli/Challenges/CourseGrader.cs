@@ -51,6 +51,12 @@ internal sealed class CourseGrader(Challenge challenge, string results, Terminal
         }
 
         Directory.CreateDirectory(results);
+        ProtectEarlierGrades();
+        foreach (var same in submissions.GroupBy(one => one.Student).Where(all => all.Count() > 1))
+        {
+            terminal.Notes.WriteLine($"warning: {same.Key} has {same.Count()} submissions; each gets a row");
+        }
+
         var secret = ReadSecret();
         var options = new CheckOptions { Seeds = Seeds, SeedOf = place => SeedOf(secret, place) };
         var grades = submissions.ConvertAll(one => new SubmissionGrade(one, Verdict.Unknown, "Not judged yet."));
@@ -73,6 +79,26 @@ internal sealed class CourseGrader(Challenge challenge, string results, Terminal
         terminal.Out.WriteLine($"\n{passed} passed, {grades.Count - passed - unknown} failed, {unknown} unknown. The "
             + $"grades are in {Path.Combine(results, "grades.csv")}. Give students only their own folder in students.");
         return unknown == 0 ? ExitCode.Done : ExitCode.NotWhole;
+    }
+
+    // The table is written again after each submission, and may now have other students.
+    private void ProtectEarlierGrades()
+    {
+        var owner = Path.Combine(results, "challenge.txt");
+        if (File.Exists(owner) && InputFile.Read(owner, 4_096).Trim() is var other && other != challenge.Name)
+        {
+            throw new FormatException($"--results: {results} has the grades of {other}; name another folder");
+        }
+
+        OutputFile.Write(owner, challenge.Name + "\n");
+        var table = Path.Combine(results, "grades.csv");
+        if (File.Exists(table))
+        {
+            var copy = Enumerable.Range(1, int.MaxValue).Select(number => Path.Combine(results, $"grades-{number}.csv"))
+                .First(path => !File.Exists(path));
+            File.Copy(table, copy);
+            terminal.Notes.WriteLine($"the grades so far are kept in {copy}");
+        }
     }
 
     private string ReadSecret()
@@ -98,16 +124,16 @@ internal sealed class CourseGrader(Challenge challenge, string results, Terminal
         limit.CancelAfter(Limit);
         try
         {
-            using var code = submission.Open(ForcesRealTime);
-            var report = new CheckSession(TextWriter.Null, limit.Token).Run(challenge, code, options);
+            var file = submission.FindMain();
+            var (output, script) = Check(file, options, limit.Token);
+            var report = output.Report;
             if (interrupt.IsCancellationRequested)
             {
                 return null;
             }
 
             File.Delete(failure);
-            var output = new VerdictOutput(report, challenge.Name, code.Way)
-                .SaveFailure(failure, code.Script, FailureName);
+            output = output.WithNote($"The file that was run: {file.Name}").SaveFailure(failure, script, FailureName);
             var reason = report.Doubt ?? (report.Failure is { } wrong ? $"{wrong.Title}." : "");
             if (report is { Verdict: Verdict.Unknown, Phase: not CheckPhase.Done })
             {
@@ -126,6 +152,20 @@ internal sealed class CourseGrader(Challenge challenge, string results, Terminal
             // The machine may be to blame, for example if it lacks Python.
             File.Delete(failure);
             return new SubmissionGrade(submission, Verdict.Unknown, $"It was not run. {error.Message}");
+        }
+    }
+
+    // The interpreter has only a part of Node.js, so a script that stops there is not yet wrong.
+    private (VerdictOutput Output, string? Script) Check(FileInfo file, CheckOptions options, CancellationToken limit)
+    {
+        for (var needsNodeJs = false; ; needsNodeJs = true)
+        {
+            using var code = Submission.Open(file, needsNodeJs, ForcesRealTime);
+            var report = new CheckSession(TextWriter.Null, limit).Run(challenge, code, options);
+            if (code.Way != UserCodeSource.Interpreter || report.Failure?.Crash is null)
+            {
+                return (new VerdictOutput(report, challenge.Name, code.Way), code.Script);
+            }
         }
     }
 

@@ -4,7 +4,7 @@ namespace GossipLab.Cli.Challenges;
 /// <param name="Entry">The file or the folder.</param>
 internal sealed record Submission(FileSystemInfo Entry)
 {
-    private static readonly string[] MainNames = ["run", "node", "main", "index"];
+    private static readonly string[] MainNames = ["run", "main", "solution", "node", "index"];
 
     /// <summary>The name of the folder, or of the file without its ending.</summary>
     public string Student => Entry is FileInfo ? Path.GetFileNameWithoutExtension(Entry.Name) : Entry.Name;
@@ -31,24 +31,26 @@ internal sealed record Submission(FileSystemInfo Entry)
         ? Path.GetExtension(file) is ".exe" or ".cmd" or ".bat"
         : File.GetUnixFileMode(file).HasFlag(UnixFileMode.UserExecute);
 
-    /// <summary>Returns the node. A process runs in the folder of its file.</summary>
-    /// <exception cref="FormatException">The submission has no node, or several.</exception>
-    public UserCodeSource Open(bool forcesRealTime)
+    /// <summary>Returns the node in a file of a submission. A process runs in the folder of its file.</summary>
+    /// <param name="file">The result of <see cref="FindMain"/>.</param>
+    /// <param name="needsNodeJs">Whether JavaScript runs under Node.js, and not in the interpreter.</param>
+    /// <param name="forcesRealTime">Whether Node.js and Python also run in real time.</param>
+    public static UserCodeSource Open(FileInfo file, bool needsNodeJs, bool forcesRealTime)
     {
-        var file = FindMain();
         var python = OperatingSystem.IsWindows() ? "python" : "python3";
         return file.Extension switch
         {
-            ".js" or ".cjs" or ".wasm" => new UserCodeSource(file.FullName),
+            ".wasm" => new UserCodeSource(file.FullName),
+            ".js" or ".cjs" when !needsNodeJs => new UserCodeSource(file.FullName),
+            ".js" or ".cjs" or ".mjs" => new(["node", file.FullName], forcesRealTime, file.DirectoryName),
             ".py" => new UserCodeSource([python, file.FullName], forcesRealTime, file.DirectoryName),
             _ => new UserCodeSource([file.FullName], forcesRealTime, file.DirectoryName),
         };
     }
 
-    private static bool IsNode(FileInfo file) =>
-        file.Extension is ".js" or ".cjs" or ".wasm" or ".py" || IsExecutable(file.FullName);
-
-    private FileInfo FindMain()
+    /// <summary>Returns the file of the node.</summary>
+    /// <exception cref="FormatException">The submission has no node, or several.</exception>
+    public FileInfo FindMain()
     {
         var files = Entry is DirectoryInfo folder ? folder.GetFiles() : [(FileInfo)Entry];
         var nodes = Array.FindAll(files, IsNode);
@@ -59,7 +61,15 @@ internal sealed record Submission(FileSystemInfo Entry)
         {
             [var only] => only,
             [] => throw new FormatException("The submission has no .js, .wasm or .py file, and no executable."),
-            _ => throw new FormatException("The submission has several programs. Name one of them run, node or main."),
+            _ => throw new FormatException("The submission has several programs. Name one of them run or main."),
         };
     }
+
+    // An archive from Windows makes every file executable.
+    private static bool IsNode(FileInfo file) => file.Extension switch
+    {
+        ".js" or ".cjs" or ".mjs" or ".wasm" or ".py" => true,
+        ".md" or ".txt" or ".pdf" or ".json" or ".go" or ".rs" or ".mod" or ".sum" or ".toml" => false,
+        _ => file.Name is not ("README" or "LICENSE" or "Makefile") && IsExecutable(file.FullName),
+    };
 }

@@ -220,7 +220,7 @@ internal sealed class TestCommand
             Mix = interval is null ? new RunMix { MaxPartitions = RunMix.AllPartitions, ChangesFigures = false } : null,
             Topology = topology == "tree" ? NeighborShape.Tree2 : Enum.Parse<NeighborShape>(topology, ignoreCase: true),
             HasServices = rule.HasServices,
-            Maelstrom = "gossiplab challenge NAME also varies nodes, clients and latency, and judges the figures.",
+            Maelstrom = "gossiplab challenge NAME also varies the settings, and judges the figures.",
         };
         if (challenge.Rate * challenge.Duration.TotalSeconds > MaxRequests)
         {

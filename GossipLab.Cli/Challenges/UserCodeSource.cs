@@ -9,6 +9,9 @@ namespace GossipLab.Cli.Challenges;
 /// <summary>The code that the command line names, and the ways in which it can run. Thread-safe.</summary>
 internal sealed class UserCodeSource : IDisposable
 {
+    /// <summary>The <see cref="Way"/> of a script that GossipLab runs itself.</summary>
+    public const string Interpreter = "JavaScript interpreter";
+
     private const long MaxScriptBytes = 16 << 20;
     private const long MaxRunBytes = 4L << 30;
 
@@ -28,7 +31,7 @@ internal sealed class UserCodeSource : IDisposable
                 var host = new ScriptHost(source, name => FindModule(file, name));
                 _script = host;
                 _createHost = _ => host;
-                Way = "JavaScript interpreter";
+                Way = Interpreter;
                 break;
             case ".wasm":
                 _module = File.Exists(file) ? new WasmHost(file) : throw new FormatException($"{file}: file not found");

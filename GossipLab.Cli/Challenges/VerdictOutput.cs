@@ -98,10 +98,11 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
     public string ToText()
     {
         var time = Report.IsRealTime ? "real" : "virtual";
+        var requests = Report.Operations == 1 ? "1 request" : Invariant($"{Report.Operations:N0} requests");
         List<string> lines =
         [
             Invariant($"{Name}: {Verdict} ({Report.PassedSeeds} of {Report.PlannedSeeds} seeds passed, ")
-                + Invariant($"{Report.Operations:N0} requests, {Way}, {time} time)"),
+                + $"{requests}, {Way}, {time} time)",
             .. Report.Figures.SelectMany(LinesOf),
         ];
         if (Report.Doubt is { } doubt)
@@ -142,7 +143,13 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
         var size = RunExtent.Of(run.Scenario);
         var extent = size == Report.Found ? $"has {size}" : $"was shrunk from {Report.Found} to {size}";
         var title = Report.Doubt is null ? failure.Title : $"What was seen: {failure.Title}";
-        string[] head = ["", $"{title}. {failure.Text}", "", Invariant($"Seed {run.Scenario.Seed} {extent}.")];
+        if (run.Operations.Count == 0)
+        {
+            return ["", $"{title}. {failure.Text}"]; // The node has not got as far as a request.
+        }
+
+        var name = Report.Replay is null ? Invariant($"Seed {run.Scenario.Seed}") : "The run";
+        string[] head = ["", $"{title}. {failure.Text}", "", $"{name} {extent}."];
         return Report.Explanation?.Sequence is { } sequence
             ? [.. head, Report.Settings ?? "", "", .. SequenceText.Draw(sequence)]
             : [.. head, Report.Settings ?? "", .. Report.Steps.Select(step => $"  {step}")];
@@ -163,7 +170,17 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
             yield return Invariant($"In {untested} of the seeds, no request of some type succeeded.");
         }
 
-        if (Report.Unsent > Report.Operations / 4)
+        if (Report.SkipsGoals)
+        {
+            yield return "The goals were not judged, because no run had the stated settings. Seed 1 has them.";
+        }
+
+        if (Report.Failure?.Crash is not null && Way == UserCodeSource.Interpreter)
+        {
+            yield return "The interpreter has only a part of Node.js. For the rest, give the command: -- node FILE";
+        }
+
+        if (Report.Operations > 0 && Report.Unsent > Report.Operations / 4)
         {
             yield return Invariant($"{Report.Unsent:N0} more requests were drawn and not sent. As in Maelstrom, a ")
                 + "client waits for its reply, so slow replies lower the rate.";
@@ -184,9 +201,14 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
             yield return "WebAssembly has one thread, which hides data races. Also run the native program.";
         }
 
-        if ((Report.Run is null ? Report.Challenge.Maelstrom : Report.Failure?.Maelstrom) is { } maelstrom)
+        if (Report.Failure?.Maelstrom is { } maelstrom)
         {
             yield return maelstrom;
+        }
+
+        if (Report is { IsPassed: true, SkipsGoals: false })
+        {
+            yield return $"For comparison: {Report.Challenge.Maelstrom}";
         }
 
         foreach (var note in MoreNotes)

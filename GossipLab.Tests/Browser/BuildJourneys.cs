@@ -36,6 +36,21 @@ public sealed class BuildJourneys(BrowserFixture browser)
     }
 
     [Fact]
+    public async Task A_second_tab_follows_the_code_so_that_it_cannot_replace_it_with_an_older_one()
+    {
+        await using var visit = await browser.VisitFirstTimeAsync();
+        await visit.GoAsync("/build/echo");
+        var other = await visit.Page.Context.NewPageAsync();
+        await other.GotoAsync(visit.Page.Url);
+        await other.Locator(".cm-content").WaitForAsync();
+
+        await TypeAsync(visit, "// mine");
+
+        await Expect(other.Locator(".cm-content")).ToHaveTextAsync("// mine");
+        await other.CloseAsync();
+    }
+
+    [Fact]
     public async Task A_lost_value_opens_in_the_lab_and_the_same_failure_passes_after_an_edit_and_a_reload()
     {
         await using var visit = await browser.VisitAsync();

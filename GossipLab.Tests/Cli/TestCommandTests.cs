@@ -78,7 +78,7 @@ public sealed class TestCommandTests : IDisposable
     {
         var node = Save("node.js", ExampleNodes.SolutionOf("echo") + """
             let sent = 0, received = 0;
-            node.on('init', () => { while (sent < 100) node.send(node.peers[0], { type: 'count', count: ++sent }); });
+            node.on('init', () => { while (sent < 8) node.send(node.peers[0], { type: 'count', count: ++sent }); });
             node.on('count', (message) => node.assert(message.body.count === ++received, 'overtaken'));
             """);
         const string Options = "-w echo --node-count 2 --time-limit 1 --seeds 1";
@@ -86,6 +86,7 @@ public sealed class TestCommandTests : IDisposable
         Assert.Equal(0, (await TestAsync(node, Options)).Code);
         var (_, output, _) = await TestAsync(node, $"{Options} --latency 5 --latency-dist uniform");
         Assert.Contains("so that a message can overtake another", output, StringComparison.Ordinal);
+        Assert.Contains("(overtaken by a later one; arrives at", output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -140,7 +141,7 @@ public sealed class TestCommandTests : IDisposable
     public async Task A_course_gets_a_grade_for_each_submission_and_a_slow_one_costs_only_its_limit()
     {
         Save("course/=ann.js", ExampleNodes.SolutionOf("echo"));
-        Save("course/ben/node.js", ExampleNodes.StarterOf("echo", null));
+        Save("course/ben/main.js", ExampleNodes.StarterOf("echo", null));
         Save("course/ben/helper.js", "");
         Save("course/cy.js",
             ExampleNodes.SolutionOf("echo") + "setInterval(() => { for (let i = 0; i < 2e5; i++); }, 1);");
@@ -165,6 +166,49 @@ public sealed class TestCommandTests : IDisposable
         var again = await RunAsync("challenge", "1", PathOf("course/=ann.js"),
             "--replay", PathOf("grades/students/ben/failure.gossiplab.json"));
         Assert.Equal(0, again.Code);
+    }
+
+    [Fact]
+    public async Task A_script_that_needs_more_of_Node_js_than_the_interpreter_has_is_graded_there()
+    {
+        Save("course/ann.js", $"require('node:v8');\n{ExampleNodes.SolutionOf("echo")}");
+        var expected = RequiredProgram.FindInPath("node", "node.exe") is null ? "unknown" : "passed";
+
+        Assert.StartsWith($"ann.js: {expected}", (await GradeAsync()).Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Grading_again_keeps_the_earlier_grades_and_those_of_another_challenge()
+    {
+        Save("course/ann.js", ExampleNodes.SolutionOf("echo"));
+        await GradeAsync();
+        var first = ReadText("grades/grades.csv");
+        Save("course/ann.js", ExampleNodes.StarterOf("echo", null));
+
+        await GradeAsync();
+        var other = await RunAsync("challenge", "3a", "--grade", PathOf("course"), "--results", PathOf("grades"));
+
+        Assert.Equal(first, ReadText("grades/grades-1.csv"));
+        Assert.Contains("has the grades of echo", other.Notes, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_failure_does_not_replace_a_file_that_is_no_run()
+    {
+        var node = Save("node.js", "wrong");
+
+        var (code, _, _) = await RunAsync("challenge", "echo", node, "--out", node);
+
+        Assert.Equal((2, "wrong"), (code, ReadText("node.js")));
+    }
+
+    [Fact]
+    public async Task A_pass_without_a_seed_for_the_goals_says_so()
+    {
+        var (_, output, _) = await RunAsync(
+            "challenge", "3e", Save("node.js", ExampleNodes.SolutionOf("3e")), "--seed", "2");
+
+        Assert.Contains("The goals were not judged", output, StringComparison.Ordinal);
     }
 
     [Fact]

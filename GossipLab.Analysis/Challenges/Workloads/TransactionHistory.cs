@@ -12,6 +12,9 @@ internal sealed class TransactionHistory
     private const string Null = "null";
     private const int MaxShownSteps = 6;
 
+    // A node that orders writes by their time cannot tell two of the same moment apart.
+    private static readonly TimeSpan ClearlyLater = TimeSpan.FromMilliseconds(20);
+
     private readonly List<Transaction> _all;
     private readonly List<Transaction> _committed;
     private readonly ILookup<(string Key, string Value), Transaction> _writers;
@@ -31,7 +34,8 @@ internal sealed class TransactionHistory
     /// <summary>Returns the first anomaly of the most basic kind; null if there is none.</summary>
     public RunFailure? Check() => First(FindChangedStep) ?? First(FindUnwritten) ?? First(FindMissedOwnWrite)
         ?? FindCycle(FailureKind.DirtyWrite, _committed.SelectMany(OverwritesOf))
-        ?? (_readsCommitted ? FindDirtyRead() : null) ?? First(FindMixedState) ?? First(FindLost);
+        ?? (_readsCommitted ? FindDirtyRead() : null) ?? First(FindMixedState) ?? First(FindLost)
+        ?? First(FindIgnoredWrite);
 
     private static RunFailure? FindChangedStep(Transaction one)
     {
@@ -194,6 +198,25 @@ internal sealed class TransactionHistory
                     + $"without faults, {last.Operation.Node} still reads null from it.",
                     writer.Operation, last.Operation)
                 { Maelstrom = "Maelstrom does not check that writes reach all nodes, which the challenge asks for." };
+            }
+        }
+
+        return null;
+    }
+
+    // Several nodes may end with an older value, because it has reached one of them later.
+    private RunFailure? FindIgnoredWrite(Transaction last)
+    {
+        foreach (var (read, older) in _isOneNode && last.Operation.IsFinal ? ForeignReadsOf(last) : [])
+        {
+            var newer = _committed.Find(one => older.Operation.IsOk
+                && one.Operation.Start - older.Operation.End >= ClearlyLater && one.LastWriteTo(read.Key) is not null);
+            if (newer is not null)
+            {
+                return new RunFailure(FailureKind.LostValue, $"{newer} wrote key {read.Key}. At the end, the only node "
+                    + $"still reads {read.Value} from it, which was written before, at {older.Operation.Start}.",
+                    older.Operation, newer.Operation, last.Operation)
+                { Maelstrom = "Maelstrom has no final reads, and allows every old read at this isolation level." };
             }
         }
 

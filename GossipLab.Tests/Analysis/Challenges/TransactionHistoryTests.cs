@@ -35,6 +35,24 @@ public sealed class TransactionHistoryTests
             + "T1 reads what T2 wrote to key 1. No order fits this cycle.",
         Check("w11 r21; w21 r11", true)?.Text);
 
+    [Theory]
+    [InlineData(0, "final r11", FailureKind.LostValue)]
+    [InlineData(0, "final r12", null)]
+    [InlineData(1, "final r11", null)]
+    public void A_single_node_must_end_with_the_later_write(int secondWriter, string last, FailureKind? expected)
+    {
+        ClientOperation At(int second, string text, int node) => Read(text, second) with
+        {
+            Node = new NodeId(node),
+            Start = Instant.FromMilliseconds(1_000 * second),
+            End = Instant.FromMilliseconds(1_000 * second + 1),
+        };
+
+        var history = new TransactionHistory([At(0, "w11", 0), At(1, "w12", secondWriter), At(2, last, 0)], false);
+
+        Assert.Equal(expected, history.Check()?.Kind);
+    }
+
     [Fact]
     public void A_reply_must_repeat_the_writes()
     {

@@ -91,9 +91,12 @@ internal static class BuildText
     public static string Omitted(int count) =>
         count == 1 ? "1 other message is not shown." : Invariant($"{count:N0} other messages are not shown.");
 
-    public static string Extent(ChallengeReport report, ChallengeRun run) => RunExtent.Of(run.Scenario) is var size
-        && size == report.Found ? Invariant($"Seed {run.Scenario.Seed} has {size}.")
-        : Invariant($"Seed {run.Scenario.Seed} had {report.Found}. Shrunk to {size}.");
+    public static string Extent(ChallengeReport report, ChallengeRun run)
+    {
+        var size = RunExtent.Of(run.Scenario);
+        var name = report.Replay is null ? Invariant($"Seed {run.Scenario.Seed}") : "This run";
+        return size == report.Found ? $"{name} has {size}." : $"{name} had {report.Found}. Shrunk to {size}.";
+    }
 
     public static string Figure(RunFigure figure, FigureGoal? goal)
     {

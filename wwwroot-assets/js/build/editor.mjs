@@ -51,11 +51,13 @@ export function read() {
 export function create(parent, { prefix, name, start, label }, component) {
   const tell = (method) => component.invokeMethodAsync(method).catch(() => {});
   let isKept = true;
+  let isFollowing = false;
 
   function onUpdate(update) {
     if (!update.docChanged) return;
     if (isRead) tell("CodeChanged");
     isRead = false;
+    if (isFollowing) return;
     const wasKept = isKept;
     isKept = keep(`${prefix}-${name}`, update.state.doc.toString());
     if (wasKept && !isKept) tell("StorageFailed");
@@ -76,6 +78,16 @@ export function create(parent, { prefix, name, start, label }, component) {
     }),
   });
   current = view;
+
+  // Otherwise a second tab with older code would replace the newer one at its next key.
+  /** @param {StorageEvent} event */
+  function followOtherTab({ key, newValue }) {
+    if (key !== `${prefix}-${name}` || newValue === null || newValue === view.state.doc.toString()) return;
+    isFollowing = true;
+    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: newValue } });
+    isFollowing = false;
+  }
+  addEventListener("storage", followOtherTab);
 
   const lineAt = (number) => view.state.doc.line(Math.min(number, view.state.doc.lines));
 
@@ -102,6 +114,7 @@ export function create(parent, { prefix, name, start, label }, component) {
 
     dispose() {
       if (current === view) current = null;
+      removeEventListener("storage", followOtherTab);
       view.destroy();
     },
   };
