@@ -289,8 +289,14 @@ public sealed class ChallengeCheck : IDisposable
             Report = Report with { Figures = [], MessagesByType = [] };
         }
 
-        if (failed.Failure is not { CanShrink: true } failure || Report.Doubt is not null)
+        if (failed.Failure is not { CanShrink: true } failure)
         {
+            yield break;
+        }
+
+        if (Report.Doubt is not null)
+        {
+            Report = Report with { Explanation = Explain(failed, failure).Result };
             yield break;
         }
 
@@ -298,19 +304,27 @@ public sealed class ChallengeCheck : IDisposable
         var shrinker = new FailureShrinker(failed, BatchOf);
         foreach (var batch in _options.Shrinks && _options.Replay is null ? shrinker.Shrink() : [])
         {
-            Report = Report with { Run = shrinker.Best };
+            // A round in real time is long, so it is often interrupted.
+            var early = Report.IsRealTime ? Explain(shrinker.Best, failure).Result : null;
+            Report = Report with { Run = shrinker.Best, Explanation = early };
             yield return batch;
         }
 
-        Report = Report with { Run = shrinker.Best };
-        var explainer = new FailureExplainer(shrinker.Best, shrinker.Best.Failure ?? failure);
-        explainer.ReadMessages();
+        var explainer = Explain(shrinker.Best, failure);
+        Report = Report with { Run = shrinker.Best, Explanation = explainer.Result };
         if (_options.Shrinks)
         {
             yield return explainer.TestCauses(BatchOf);
         }
 
         Report = Report with { Explanation = explainer.Result };
+    }
+
+    private static FailureExplainer Explain(ChallengeRun run, RunFailure first)
+    {
+        var explainer = new FailureExplainer(run, run.Failure ?? first);
+        explainer.ReadMessages();
+        return explainer;
     }
 }
 

@@ -23,7 +23,7 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
     /// <summary>The answer so far.</summary>
     public FailureExplanation Result => new(
         failure.Missing is var (value, node) ? $"Why does {node} not have {value}?" : "How does it happen?",
-        _sentences,
+        [.. _sentences],
         new Instant(Math.Max(0, ((_turningPoint ?? failure.Crash?.At ?? FirstCause) - Microsecond).Microseconds)))
     {
         Sequence = _sequence,

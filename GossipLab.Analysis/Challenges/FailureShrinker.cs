@@ -144,21 +144,37 @@ internal sealed class FailureShrinker(ChallengeRun failed, BatchMaker batchOf)
         scenario.UserCode is { } setup
             ? UserNodeProtocol.Attach(scenario, change(setup) with { IsMeasured = false }) : scenario;
 
-    // Often the requests that show the failure are enough, with no fault or with those of their time.
+    // Often the requests that show the failure are enough, or the last ones before it; with no fault, or with those of
+    // their time.
     private IEnumerable<Scenario> Focus()
     {
-        if (KeepEvidence().FirstOrDefault()?.ToList() is not { } kept)
+        foreach (var keep in new Func<IEnumerable<IEnumerable<TimedCommand>>>[] { KeepEvidence, KeepLast })
         {
-            yield break;
+            foreach (var kept in keep().Select(commands => commands.ToList()))
+            {
+                var requests = kept.FindAll(IsRequest);
+                var faults = InjectedFault.Of(kept);
+                var far = faults.Where(one => one.At > requests[^1].At + Margin || one.End?.At < requests[0].At);
+                foreach (var removed in faults.Count == 0 ? [faults] : new[] { faults, far })
+                {
+                    var rest = kept.Except(removed.SelectMany(fault => fault.Commands)).ToList();
+                    yield return With(EndEarlier(StartEarlier(rest)));
+                }
+            }
         }
+    }
 
-        var requests = kept.FindAll(IsRequest);
-        var faults = InjectedFault.Of(kept);
-        var far = faults.Where(fault => fault.At > requests[^1].At + Margin || fault.End?.At < requests[0].At);
-        foreach (var removed in faults.Count == 0 ? [faults] : new[] { faults, far })
+    private IEnumerable<IEnumerable<TimedCommand>> KeepLast()
+    {
+        foreach (var count in (int[])[4, 30])
         {
-            var rest = kept.Except(removed.SelectMany(fault => fault.Commands)).ToList();
-            yield return With(EndEarlier(StartEarlier(rest)));
+            var named = Evidence.Select(one => Commands[one.Number - 1]).ToList();
+            var end = named.Select(timed => timed.At).DefaultIfEmpty(Instant.Max).Max();
+            var last = Requests.Where(timed => timed.At <= end).TakeLast(count).ToList();
+            if (last.Count == count && Requests.Count > 2 * count)
+            {
+                yield return Commands.Except(Requests.Except(last).Except(named));
+            }
         }
     }
 

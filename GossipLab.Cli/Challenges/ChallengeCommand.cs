@@ -196,6 +196,8 @@ internal sealed class ChallengeCommand
             throw new FormatException("--real-time: needs a command after --, such as: -- node node.js");
         }
 
-        return isCommand ? new UserCodeSource(words, _search.ForcesRealTime(given)) : new UserCodeSource(words[0]);
+        return isCommand
+            ? new UserCodeSource(words, _search.ForcesRealTime(given), UserCodeSource.FolderFor(words))
+            : new UserCodeSource(words[0]);
     }
 }

@@ -183,7 +183,8 @@ internal sealed class TestCommand
         var extension = Path.GetExtension(file);
         if (extension != ".wasm" && (extension is not (".js" or ".cjs") || Submission.IsExecutable(file)))
         {
-            return new UserCodeSource([file, .. arguments], forcesRealTime);
+            string[] words = [file, .. arguments];
+            return new UserCodeSource(words, forcesRealTime, UserCodeSource.FolderFor(words));
         }
 
         return arguments is [var first, ..]

@@ -47,8 +47,8 @@ internal sealed class UserCodeSource : IDisposable
     /// <summary>Prepares a command.</summary>
     /// <param name="words">The executable and its arguments.</param>
     /// <param name="forcesRealTime">Whether Node.js and Python also run in real time.</param>
-    /// <param name="folder">The working directory of the nodes; null for that of this process.</param>
-    public UserCodeSource(IReadOnlyList<string> words, bool forcesRealTime, string? folder = null)
+    /// <param name="folder">The working directory of the nodes; null for an empty one in each run.</param>
+    public UserCodeSource(IReadOnlyList<string> words, bool forcesRealTime, string? folder)
     {
         Command = new UserCommand(words) { Folder = folder };
         _createHost = Command.CreateHost;
@@ -67,6 +67,13 @@ internal sealed class UserCodeSource : IDisposable
 
     /// <summary>Whether all runs are played in real time.</summary>
     public bool IsRealTime { get; }
+
+    /// <summary>
+    /// Returns the working directory for a command: null for a compiled program without arguments, which Maelstrom
+    /// also starts elsewhere. Other commands may name files in the present one.
+    /// </summary>
+    public static string? FolderFor(IReadOnlyList<string> words) =>
+        UserCommand.IsCompiledProgram(words) ? null : Environment.CurrentDirectory;
 
     /// <summary>Adds to the options of a check what this code allows. Only a process reads the outside.</summary>
     public CheckOptions Complete(CheckOptions options) => options with

@@ -143,7 +143,7 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
         var size = RunExtent.Of(run.Scenario);
         var extent = size == Report.Found ? $"has {size}" : $"was shrunk from {Report.Found} to {size}";
         var title = Report.Doubt is null ? failure.Title : $"What was seen: {failure.Title}";
-        if (run.Operations.Count == 0)
+        if (run.Operations.Count == 0 && Report.Explanation?.Sequence is null)
         {
             return ["", $"{title}. {failure.Text}"]; // The node has not got as far as a request.
         }
@@ -178,6 +178,11 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
         if (Report.Failure?.Crash is not null && Way == UserCodeSource.Interpreter)
         {
             yield return "The interpreter has only a part of Node.js. For the rest, give the command: -- node FILE";
+        }
+
+        if (Report is { IsRealTime: true, Failure: { Crash: null, DependsOnSpeed: false } })
+        {
+            yield return "All runs share the files that a node keeps under an absolute path, such as /tmp/data.";
         }
 
         if (Report.Operations > 0 && Report.Unsent > Report.Operations / 4)

@@ -112,6 +112,16 @@ public sealed class TestCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_run_does_not_find_the_temporary_files_of_another()
+    {
+        var python = await RequiredProgram.Python.FindOrSkipAsync();
+        var script = Save("node.py", "import os, tempfile\nos.mkdir(os.path.join(tempfile.gettempdir(), 'data'))\n"
+            + ExampleNodes.FindStarterIn("python"));
+
+        Assert.Equal(0, (await TestAsync(python, $"-w echo --node-count 1 --time-limit 1 --seeds 2 {script}")).Code);
+    }
+
+    [Fact]
     public async Task Seeds_side_by_side_give_the_failure_that_one_after_the_other_gives()
     {
         var bug = BuggyNode.All.Single(one => one.Bug == "gives up after 5 attempts");

@@ -35,10 +35,10 @@ public sealed class UserCommand : IDisposable
     /// <summary>"Node.js" or "Python" if the node can run in virtual time; otherwise null.</summary>
     public string? Shim { get; }
 
-    /// <summary>The working directory of the nodes. Default: that of this process.</summary>
+    /// <summary>The working directory of the nodes. Default: the temporary folder of each run.</summary>
     public string? Folder { get; init; }
 
-    /// <summary>Returns the host for one run.</summary>
+    /// <summary>Returns the host for one run. It has a temporary folder, because runs must not share files.</summary>
     /// <param name="clock">The clock of a run in real time; null for virtual time, which needs a shim.</param>
     public INodeHost CreateHost(RunClock? clock) => new Host(this, clock);
 
@@ -69,6 +69,19 @@ public sealed class UserCommand : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _shims?.Delete(recursive: true);
 
+    /// <summary>Returns whether a command is the path of a file that is no script, without arguments.</summary>
+    /// <param name="words">The executable and its arguments.</param>
+    public static bool IsCompiledProgram(IReadOnlyList<string> words)
+    {
+        if (words is not [var file] || !File.Exists(file))
+        {
+            return false;
+        }
+
+        using var content = File.OpenRead(file);
+        return content.ReadByte() != '#';
+    }
+
     private static string? FindShim(string code)
     {
         var start = new char[128];
@@ -91,14 +104,22 @@ public sealed class UserCommand : IDisposable
 
     private string PathOf(string name) => Path.Combine(_shims?.FullName ?? "", name);
 
-    private CommandProcess Start(uint seed, string? shim)
+    private CommandProcess Start(uint seed, string? shim, string temporary)
     {
         foreach (var ended in _processes.Keys.Where(process => process.IsDisposed))
         {
             _processes.TryRemove(ended, out _);
         }
 
-        var process = new CommandProcess(StartOf(seed, shim), hasShim: shim is not null);
+        var start = StartOf(seed, shim);
+        start.WorkingDirectory = Folder ?? temporary;
+        start.Environment[OperatingSystem.IsWindows() ? "TMP" : "TMPDIR"] = temporary;
+        if (IsCompiledProgram(_words))
+        {
+            start.Environment["HOME"] = temporary; // Interpreters and build tools have their packages in the real one.
+        }
+
+        var process = new CommandProcess(start, hasShim: shim is not null);
         _processes[process] = TimeSpan.Zero;
         return process;
     }
@@ -107,7 +128,6 @@ public sealed class UserCommand : IDisposable
     {
         var start = new ProcessStartInfo(File.Exists(_words[0])
             ? Path.GetFullPath(_words[0]) : _words[0], _words.Skip(1));
-        start.WorkingDirectory = Folder ?? "";
         var variables = start.Environment;
         variables["GOSSIPLAB_SEED"] = $"{seed}";
 
@@ -130,13 +150,23 @@ public sealed class UserCommand : IDisposable
 
     private sealed class Host(UserCommand command, RunClock? clock) : INodeHost
     {
+        private readonly DirectoryInfo _temporary = Directory.CreateTempSubdirectory("gossiplab-run-");
+
         [System.Diagnostics.CodeAnalysis.SuppressMessage("Reliability", "CA2000", Justification = "The node owns it.")]
         public IRunningNode Start(NodeId node, uint seed) => clock is null
-            ? new ShimNode(command.Start(seed, command.Shim))
-            : new RealTimeNode(command.Start(seed, shim: null), node, clock);
+            ? new ShimNode(command.Start(seed, command.Shim, _temporary.FullName))
+            : new RealTimeNode(command.Start(seed, shim: null, _temporary.FullName), node, clock);
 
         public void Dispose()
         {
+            try
+            {
+                _temporary.Delete(recursive: true);
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+            {
+                // A child of a node still uses it. The system cleans its temporary folder.
+            }
         }
     }
 }
