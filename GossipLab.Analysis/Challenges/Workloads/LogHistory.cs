@@ -181,11 +181,19 @@ internal sealed class LogHistory
         foreach (var entry in log.Acknowledged.Where(entry => !seen.Contains(entry.Offset)))
         {
             var polls = late.Where(batch => batch.From <= entry.Offset).GroupBy(batch => batch.Poll.Node)
-                .Where(node => node.Count() >= LogPositions.EmptyPolls).Select(node => node.Last().Poll).ToList();
+                .Where(node => node.Count() >= LogPositions.EmptyPolls).Select(node => node.Last()).ToList();
             if (polls.Count == _nodes)
             {
-                const string Lost = "No poll returned it, although each node was asked for it again at the end.";
-                return Fail(FailureKind.LostValue, $"{log.Describe(entry)}. {Lost}", [entry.Source, .. polls]);
+                var from = polls[0].From;
+                var lost = "No poll returned it. At the end each node was asked for it again, such as "
+                    + Invariant($"{polls[0].Poll.Node} with a poll from offset {from}, and the replies were empty.");
+                var failure = Fail(FailureKind.LostValue, $"{log.Describe(entry)}. {lost}",
+                    [entry.Source, .. polls.Select(batch => batch.Poll)]);
+                return from == 0 ? failure : failure with
+                {
+                    Maelstrom = "Maelstrom's final polls begin at offset 0. It passes a node that still has the "
+                        + "message, and only fails to return it from a later offset.",
+                };
             }
         }
 
