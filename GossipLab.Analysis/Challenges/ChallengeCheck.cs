@@ -70,6 +70,7 @@ public sealed class ChallengeCheck : IDisposable
             }
         }
 
+        Report = Report with { Reached = _player.Reached };
         return false;
     }
 

@@ -17,6 +17,9 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     /// <summary>The one run that is played in place of seeds; null if seeds are played.</summary>
     public Scenario? Replay { get; init; }
 
+    /// <summary>The simulated time of the run that was being played when the check last paused.</summary>
+    public Instant? Reached { get; init; }
+
     /// <summary>Number of runs that have passed.</summary>
     public int PassedSeeds { get; init; }
 

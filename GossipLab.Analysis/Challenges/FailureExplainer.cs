@@ -48,7 +48,12 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
         });
         new ChallengeRun(failed.Challenge, scenario, RecordedCode.Of(failed.Turns), all, ofValue)
             .Continue(static () => true);
-        if (followed is not null && failure.Missing is var (lost, node))
+        if (followed is { } number && FindUntraced(ofValue.Entries, number) is { } holder)
+        {
+            _sentences.Add($"{holder} has {number} without a message that contains this number. So the nodes send "
+                + "values in another form, and the way of this one cannot be followed.");
+        }
+        else if (followed is not null && failure.Missing is var (lost, node))
         {
             Follow([.. ofValue.Entries], lost, node);
         }
@@ -91,6 +96,15 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
 
             return true;
         });
+    }
+
+    // Returns a node that has the value at the end, although no message with it has arrived there.
+    private NodeId? FindUntraced(IEnumerable<TraceEntry> events, long value)
+    {
+        var reached = events.Where(entry => entry.Kind == TraceKind.Arrived).Select(entry => entry.Flight.To)
+            .Append(failure.Operations[0].Node).ToHashSet();
+        return failed.Operations.FirstOrDefault(one => one is { IsFinal: true, IsOk: true }
+            && !reached.Contains(one.Node) && new NodeLine("", "", one.Reply.GetRawText()).Contains(value))?.Node;
     }
 
     private string Outcome(ChallengeRun run) => run.Failure switch

@@ -1,3 +1,4 @@
+using GossipLab.Core.Primitives;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Simulation.UserNodes;
 
@@ -10,6 +11,9 @@ public sealed class SerialPlayer(Func<IUserCode> open) : IRunPlayer
     private IEnumerator<Scenario>? _scenarios;
     private ChallengeRun? _run;
     private IUserCode? _code;
+
+    /// <inheritdoc/>
+    public Instant? Reached => _run?.Now;
 
     /// <inheritdoc/>
     public bool PlayOn(RunBatch batch, Func<bool> goesOn)

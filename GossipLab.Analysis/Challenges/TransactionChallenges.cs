@@ -78,10 +78,10 @@ internal static class TransactionChallenges
         Continues = null,
         Task =
         [
-            "The same task with three more rules. Nobody may read a value of a transaction that was aborted (G1a), or "
-                + "a value that its transaction went on to replace (G1b). And transactions must not read from each "
+            "The task of 6b with three more rules. Nobody may read a value of a transaction that was aborted (G1a), "
+                + "or a value that its transaction went on to replace (G1b). And transactions must not read from each "
                 + "other in a cycle (G1c).",
-            "The starter passes the last challenge. To be fast, it also sends each write to the other nodes at once.",
+            "The starter passes 6b. To be fast, it also sends each write to the other nodes at once.",
         ],
         Hints =
         [

@@ -21,18 +21,18 @@ internal sealed class CheckSession(TextWriter notes, CancellationToken stop)
         while (!check.Continue(() => !stop.IsCancellationRequested && slice.Elapsed < ProgressEvery)
             && !stop.IsCancellationRequested)
         {
-            notes.WriteLine(Describe(check.Report, player, isOpenEnded: options.HasTime is not null));
+            notes.WriteLine(Describe(check.Report, player.Playing, isOpenEnded: options.HasTime is not null));
             slice.Restart();
         }
 
         return check.Report;
     }
 
-    private static string Describe(ChallengeReport report, ParallelPlayer player, bool isOpenEnded)
+    private static string Describe(ChallengeReport report, int playing, bool isOpenEnded)
     {
-        var inRealTime = report.IsRealTime ? Invariant($"; {player.Playing} playing in real time") : "";
+        var inRealTime = report.IsRealTime ? Invariant($"; {playing} playing in real time") : "";
         var planned = isOpenEnded ? "" : Invariant($" of {report.PlannedSeeds}");
-        var next = player.Reached is { } reached ? Invariant($", the next is at {reached.Seconds:0.0} s") : "";
+        var next = report.Reached is { } reached ? Invariant($", the next is at {reached.Seconds:0.0} s") : "";
         return report switch
         {
             { Run: { Failure: { } failure } run } =>

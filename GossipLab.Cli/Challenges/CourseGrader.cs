@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using GossipLab.Analysis.Challenges;
+using GossipLab.Simulation.UserNodes;
 using GossipLab.Teaching.Classes;
 using static System.FormattableString;
 
@@ -81,6 +82,10 @@ internal sealed class CourseGrader(Challenge challenge, string results, Terminal
         return unknown == 0 ? ExitCode.Done : ExitCode.NotWhole;
     }
 
+    // The title alone does not tell a syntax error from a wrong file.
+    private static string ReasonOf(RunFailure failure, FileInfo file) => failure.Crash is var (error, _, _)
+        ? $"{file.Name} stopped: {NodeLine.Shorten(error.Message.ReplaceLineEndings(" "))}" : $"{failure.Title}.";
+
     // The table is written again after each submission, and may now have other students.
     private void ProtectEarlierGrades()
     {
@@ -134,7 +139,7 @@ internal sealed class CourseGrader(Challenge challenge, string results, Terminal
 
             File.Delete(failure);
             output = output.WithNote($"The file that was run: {file.Name}").SaveFailure(failure, script, FailureName);
-            var reason = report.Doubt ?? (report.Failure is { } wrong ? $"{wrong.Title}." : "");
+            var reason = report.Doubt ?? (report.Failure is { } wrong ? ReasonOf(wrong, file) : "");
             if (report is { Verdict: Verdict.Unknown, Phase: not CheckPhase.Done })
             {
                 reason = Invariant($"It reached the limit of {Limit.TotalSeconds:0} s.");

@@ -29,7 +29,6 @@ internal sealed class ParallelPlayer(UserCodeSource code) : IRunPlayer
     /// <summary>Number of runs that are being played.</summary>
     public int Playing => _runs.Count(run => !run.Judged.IsCompleted);
 
-    /// <summary>The simulated time of the oldest run that is being played; null if there is none.</summary>
     public Instant? Reached => _runs.FirstOrDefault(run => !run.Judged.IsCompleted)?.Reached;
 
     public bool PlayOn(RunBatch batch, Func<bool> goesOn)

@@ -4,12 +4,12 @@ namespace GossipLab.Cli.Challenges;
 /// <param name="Entry">The file or the folder.</param>
 internal sealed record Submission(FileSystemInfo Entry)
 {
-    private static readonly string[] MainNames = ["run", "main", "solution", "node", "index"];
+    private static readonly string[] MainNames = ["run", "main", "solution", "index"];
 
     /// <summary>The name of the folder, or of the file without its ending.</summary>
     public string Student => Entry is FileInfo ? Path.GetFileNameWithoutExtension(Entry.Name) : Entry.Name;
 
-    /// <summary>Returns the submissions in a folder, by name. Hidden entries are none.</summary>
+    /// <summary>Returns the submissions in a folder, by name. Hidden entries and a README are none.</summary>
     /// <exception cref="FormatException">The folder does not exist, or has none.</exception>
     public static List<Submission> FindAll(string folder)
     {
@@ -20,7 +20,7 @@ internal sealed record Submission(FileSystemInfo Entry)
 
         List<Submission> all =
         [
-            .. new DirectoryInfo(folder).EnumerateFileSystemInfos().Where(entry => entry.Name[0] != '.')
+            .. new DirectoryInfo(folder).EnumerateFileSystemInfos().Where(IsHandedIn)
                 .OrderBy(entry => entry.Name, StringComparer.Ordinal).Select(entry => new Submission(entry)),
         ];
         return all.Count > 0 ? all : throw new FormatException($"--grade: {folder}: has no submissions");
@@ -60,10 +60,14 @@ internal sealed record Submission(FileSystemInfo Entry)
         return (named ?? nodes) switch
         {
             [var only] => only,
-            [] => throw new FormatException("The submission has no .js, .wasm or .py file, and no executable."),
+            [] => throw new FormatException(
+                "Its top level has no executable and no file that ends in .js, .wasm or .py. Nothing is compiled."),
             _ => throw new FormatException("The submission has several programs. Name one of them run or main."),
         };
     }
+
+    private static bool IsHandedIn(FileSystemInfo entry) => entry.Name is not (['.', ..] or "__MACOSX")
+        && !(entry is FileInfo && Path.GetFileNameWithoutExtension(entry.Name) == "README");
 
     // An archive from Windows makes every file executable.
     private static bool IsNode(FileInfo file) => file.Extension switch

@@ -31,6 +31,9 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
     /// <summary>The exit code of the command.</summary>
     public int Code => Report.IsPassed ? ExitCode.Done : ExitCode.NotWhole;
 
+    // Those of a node that sends no message are all zero.
+    private bool HasFigures => Report.Figures.Any(figure => figure.Value > 0 || GoalOf(figure) is not null);
+
     /// <summary>Writes the run that fails, if there is one, and returns the output that says where it is.</summary>
     /// <param name="path">The file.</param>
     /// <param name="script">The source code if the dashboard can run it; otherwise null.</param>
@@ -103,7 +106,7 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
         [
             Invariant($"{Name}: {Verdict} ({Report.PassedSeeds} of {Report.PlannedSeeds} seeds passed, ")
                 + $"{requests}, {Way}, {time} time)",
-            .. Report.Figures.SelectMany(LinesOf),
+            .. HasFigures ? Report.Figures.SelectMany(LinesOf) : [],
         ];
         if (Report.Doubt is { } doubt)
         {
@@ -160,7 +163,7 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
 
     private IEnumerable<string> Notes()
     {
-        if (Report.PlannedSeeds > 1 && Report.Figures.Count > 0)
+        if (Report.PlannedSeeds > 1 && HasFigures)
         {
             yield return "Each figure is the worst of the seeds that have the stated settings.";
         }
@@ -175,9 +178,9 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
             yield return "The goals were not judged, because no run had the stated settings. Seed 1 has them.";
         }
 
-        if (Report.Failure?.Crash is not null && Way == UserCodeSource.Interpreter)
+        if (Report.Failure?.Crash?.Error.Line is not null && Way == UserCodeSource.Interpreter)
         {
-            yield return "The interpreter has only a part of Node.js. For the rest, give the command: -- node FILE";
+            yield return "If the script needs a part of Node.js that the interpreter lacks, run it as: -- node FILE";
         }
 
         if (Report is { IsRealTime: true, Failure: { Crash: null, DependsOnSpeed: false } })

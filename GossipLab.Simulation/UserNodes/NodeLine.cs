@@ -33,7 +33,7 @@ public sealed record NodeLine(string Source, string Destination, string Body)
 
     /// <summary>Reads a line that a user node wrote.</summary>
     /// <param name="text">The line; it is not trusted.</param>
-    /// <returns>Null unless the line is a JSON object with two names and an object in <c>body</c>.</returns>
+    /// <returns>Null unless the line is a JSON object with only two names and an object in <c>body</c>.</returns>
     public static NodeLine? Read(string text)
     {
         try
@@ -42,6 +42,11 @@ public sealed record NodeLine(string Source, string Destination, string Body)
             var root = json.RootElement;
             if (NameOf(root.Field("src")) is not { } source || NameOf(root.Field("dest")) is not { } destination
                 || root.Field("body") is not { ValueKind: JsonValueKind.Object } body)
+            {
+                return null;
+            }
+
+            if (root.EnumerateObject().Any(field => !IsOfEnvelope(field)))
             {
                 return null;
             }
@@ -129,6 +134,10 @@ public sealed record NodeLine(string Source, string Destination, string Body)
 
     /// <summary>Returns the line as a user node writes it.</summary>
     public override string ToString() => $$"""{"src":"{{Source}}","dest":"{{Destination}}","body":{{Body}}}""";
+
+    // Maelstrom refuses other fields. A node may send back the id that it was given.
+    private static bool IsOfEnvelope(JsonProperty field) => field.NameEquals("src") || field.NameEquals("dest")
+        || field.NameEquals("body") || (field.NameEquals("id") && field.Value.AsWhole() is not null);
 
     private static string? NameOf(JsonElement field) => field.AsText() is { Length: > 0 and <= MaxNameLength } name
         && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_') ? name : null;

@@ -305,7 +305,12 @@ public sealed class UserNode : INode
 
     private void Send(in Turn<DriverEffects> turn, NodeLine line, int hops)
     {
-        if (line.Destination == Starter)
+        if (!IsKnown(line.Source))
+        {
+            Stop(turn, new UserCodeError($"The node sends a message with the src {line.Source}, which does not exist. "
+                + "Its own name is the node_id of init."));
+        }
+        else if (line.Destination == Starter)
         {
             OnStarterAnswered(turn, line);
         }
@@ -340,11 +345,15 @@ public sealed class UserNode : INode
         {
             var isService = KeyValueNode.IsService(line.Destination);
             Stop(turn, new UserCodeError(isService ? $"This run has no service {line.Destination}."
-                : $"The node sends a message to {line.Destination}, which does not exist. There are the nodes n0 to "
-                + $"{new NodeId(Started - 1)}, and the services lin-kv, seq-kv, lww-kv and lin-tso.")
+                : $"The node sends a message to {line.Destination}, which does not exist. The last node is "
+                + $"{new NodeId(Started - 1)}, and there are the services lin-kv, seq-kv, lww-kv and lin-tso.")
             { NeedsServices = isService && _setup.Joins == 0 });
         }
     }
+
+    // A node that passes a request on may keep its sender.
+    private bool IsKnown(string name) =>
+        name is ['c', >= '0' and <= '9', ..] || KeyValueNode.IsService(name) || FindReceiver(name) is not null;
 
     private void OnStarterAnswered(in Turn<DriverEffects> turn, NodeLine line)
     {

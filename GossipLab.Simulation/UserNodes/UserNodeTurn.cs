@@ -20,15 +20,12 @@ public sealed class UserNodeTurn
         Error = output.Error;
         Unsent = output.Unsent;
         var lines = new List<NodeLine>(output.Lines.Count);
-        foreach (var text in output.Lines.Where(text => !string.IsNullOrWhiteSpace(text)))
+        foreach (var text in output.Lines)
         {
             if (NodeLine.Read(text) is not { } line)
             {
-                var advice = text.Contains("}{", StringComparison.Ordinal)
-                    ? "A line break is missing between two objects: end each message with \\n."
-                    : "Write your log to standard error.";
                 Error = new UserCodeError("Standard output is only for messages: one JSON object per line, with src, "
-                    + $"dest and body. {advice} The line was: {NodeLine.Shorten(text)}");
+                    + $"dest and body. {Describe(text)}");
                 break;
             }
 
@@ -93,6 +90,19 @@ public sealed class UserNodeTurn
 
         return Input == again.Input && Wake == again.Wake && Error is null == again.Error is null ? null
             : $"At {Input.At}, {Input.Node} set another timer or ended in only one of two runs.";
+    }
+
+    private static string Describe(string wrong)
+    {
+        var quote = $"The line was: {NodeLine.Shorten(wrong)}";
+        return wrong.Trim() switch
+        {
+            "" => "The node wrote an empty line, which Maelstrom refuses too. End a message with one line break.",
+            var text when text.Contains("}{", StringComparison.Ordinal) =>
+                $"A line break is missing between two objects: end each message with \\n. {quote}",
+            ['{', .., '}'] => $"All other fields belong into the body. {quote}",
+            _ => $"Write your log to standard error. {quote}",
+        };
     }
 
     private static string Quote(NodeLine? line) => line is null ? "nothing" : NodeLine.Shorten(line.ToString());

@@ -156,6 +156,7 @@ public sealed class TestCommandTests : IDisposable
         Save("course/cy.js",
             ExampleNodes.SolutionOf("echo") + "setInterval(() => { for (let i = 0; i < 2e5; i++); }, 1);");
         Save("course/dee.pdf", "");
+        Save("course/README.md", "");
 
         var (code, _, _) = await GradeAsync("--limit", "3s");
 
@@ -166,8 +167,8 @@ public sealed class TestCommandTests : IDisposable
                 "'=ann,'=ann.js,echo,passed,1,2,2,",
                 "ben,ben,echo,failed,0,0,2,A reply is wrong.",
                 "cy,cy.js,echo,unknown,,0,2,It reached the limit of 3 s.",
-                "dee,dee.pdf,echo,unknown,,0,2,\"It was not run. The submission has no .js, .wasm or .py file, and no "
-                    + "executable.\"",
+                "dee,dee.pdf,echo,unknown,,0,2,\"It was not run. Its top level has no executable and no file that ends "
+                    + "in .js, .wasm or .py. Nothing is compiled.\"",
             ],
             ReadText("grades/grades.csv").TrimEnd().Split("\r\n"));
         var test = JsonElement.Parse(ReadText("grades/students/ben/results.json")).GetProperty("tests")[0];

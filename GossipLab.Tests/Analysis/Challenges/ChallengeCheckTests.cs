@@ -80,6 +80,25 @@ public sealed class ChallengeCheckTests
         Assert.StartsWith("Maelstrom could pass this run", report.Failure!.Maelstrom, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_value_that_nodes_send_in_another_form_is_not_followed()
+    {
+        var script = ExampleNodes.WithLibrary("""
+            const node = createNode();
+            const values = [];
+            node.on('topology', (request) => node.reply(request, { type: 'topology_ok' }));
+            node.on('read', (request) => node.reply(request, { type: 'read_ok', messages: values }));
+            node.on('hex', ({ body }) => values.push(parseInt(body.hex, 16)));
+            node.on('broadcast', (request) => {
+              values.push(request.body.message);
+              for (const peer of node.peers) node.send(peer, { type: 'hex', hex: request.body.message.toString(16) });
+              node.reply(request, { type: 'broadcast_ok' });
+            });
+            """);
+
+        Assert.Contains("in another form", Check("3c", script).Explanation!.Answer[0], StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("3c", "3b")]
     [InlineData("lin-kv", null)]
@@ -103,6 +122,9 @@ public sealed class ChallengeCheckTests
     [InlineData("3b", "node.reply(request, { type: 'broadcast_ok', more: 1 })", "must not have the field more")]
     [InlineData("3b", "node.send(request.src, { type: 'broadcast_ok' })", "as in_reply_to")]
     [InlineData("3b", "node.send('n5', {})", "n5, which does not exist")]
+    [InlineData("3b", "console.log('')", "an empty line")]
+    [InlineData("3b", "console.log(JSON.stringify({ ...request, foo: 1 }))", "other fields belong into the body")]
+    [InlineData("3b", "console.log(JSON.stringify({ ...request, src: 'n9' }))", "src n9, which does not exist")]
     [InlineData("3b", "console.log('hello')", "The line was: hello")]
     public void A_node_that_does_not_serve_its_clients_never_passes(string name, string handler, string expected)
     {

@@ -89,6 +89,8 @@ public sealed class DoubtTests
     {
         private int _runs;
 
+        public Instant? Reached => null;
+
         public bool PlayOn(RunBatch batch, Func<bool> goesOn)
         {
             _ = batch.Scenarios.All(scenario => batch.Take(Play(batch, scenario)));

@@ -72,7 +72,8 @@ internal static class BuildText
 
     public static string Progress(ChallengeReport report) => report.Run is { } run
         ? $"A run fails. Removing what the failure does not need: {RunExtent.Of(run.Scenario)}."
-        : Invariant($"Checking: {report.PassedSeeds} of {Quantity.Of(report.PlannedSeeds, "seed")} passed.");
+        : Invariant($"Checking run {Math.Min(report.PassedSeeds + 1, report.PlannedSeeds)} of {report.PlannedSeeds}, ")
+            + Invariant($"at {report.Reached?.Seconds ?? 0:0} s. Nothing has failed so far.");
 
     public static string Evidence(ChallengeReport report) =>
         Invariant($"All {report.PassedSeeds} seeds are right, with {report.Operations:N0} requests.");

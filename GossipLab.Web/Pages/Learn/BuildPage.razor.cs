@@ -170,6 +170,12 @@ public sealed partial class BuildPage(
         }
 
         var options = new CheckOptions { Replay = replay };
+        if (challenge.StatedEvery > challenge.Seeds)
+        {
+            // Seed 1 is far longer than the others, which find most bugs at once. So it comes last.
+            options = options with { SeedOf = place => (ulong)((place + 1) % challenge.Seeds + 1) };
+        }
+
         if (challenge != _challenge || await CheckAsync(() => OpenScript(code), options, isHard) is not { } report)
         {
             return;
