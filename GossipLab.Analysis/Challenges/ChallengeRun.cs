@@ -201,7 +201,7 @@ public sealed class ChallengeRun : IUserCode, IMessageObserver
         if (line.InReplyTo is not { } id)
         {
             Failure ??= new RunFailure(FailureKind.InvalidReply, $"{input.Node} writes {NodeLine.Shorten(line.Body)} "
-                + "to a client. A reply needs the msg_id of its request as in_reply_to.");
+                + "to a client. A reply needs the msg_id of its request, a whole number, as in_reply_to.");
         }
         else if (_open.Remove((line.Destination, id), out var place)
             && input.At - _operations[place].Start <= _setup.ClientTimeout)

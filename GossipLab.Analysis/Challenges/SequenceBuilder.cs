@@ -77,12 +77,14 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         }
     }
 
-    private static MessageStep StepOf(List<SentMessage> same)
+    private MessageStep StepOf(List<SentMessage> same)
     {
         var first = same[0];
         var due = first.Entry.Flight.DueAt;
         var (mark, note) = first switch
         {
+            { Loss: LossReason.Partition or LossReason.Cut } when BeginsFault(first.At, due) =>
+                (StepMark.Lost, $"lost in the partition; it would have arrived at {due}"),
             { Loss: LossReason.Partition or LossReason.Cut } => (StepMark.Lost, "lost in the partition"),
             { Loss: LossReason.ReceiverDown } => (StepMark.Lost, $"lost: {first.To} is down"),
             { Loss: not null } => (StepMark.Lost, "lost"),
@@ -101,6 +103,9 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         var text = MessageStep.Summarize(first.Message.Line.Body);
         return new MessageStep(first.At, first.From, first.To, text) { Mark = mark, Note = note };
     }
+
+    private bool BeginsFault(Instant after, Instant until) =>
+        InjectedFault.Of(run.Scenario.Commands).Any(fault => after < fault.At && fault.At <= until);
 
     // All requests of a small run; of a larger one, those that show the failure.
     private List<ClientOperation> ChooseOperations()

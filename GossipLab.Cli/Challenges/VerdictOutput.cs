@@ -178,7 +178,8 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
             yield return "The goals were not judged, because no run had the stated settings. Seed 1 has them.";
         }
 
-        if (Report.Failure?.Crash?.Error.Line is not null && Way == UserCodeSource.Interpreter)
+        if (Report.Failure?.Crash?.Error is { Line: not null } error && Way == UserCodeSource.Interpreter
+            && !error.Message.StartsWith("SyntaxError", StringComparison.Ordinal))
         {
             yield return "If the script needs a part of Node.js that the interpreter lacks, run it as: -- node FILE";
         }

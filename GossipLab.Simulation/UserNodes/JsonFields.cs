@@ -18,9 +18,9 @@ internal static class JsonFields
         }
     }
 
+    /// <summary>Returns a number without a point or an exponent. In Maelstrom, 1.0 is another value than 1.</summary>
     public static long? AsWhole(this JsonElement json) =>
-        json.ValueKind == JsonValueKind.Number && json.TryGetDecimal(out var number)
-        && decimal.IsInteger(number) && number is >= long.MinValue and <= long.MaxValue ? (long)number : null;
+        json.ValueKind == JsonValueKind.Number && json.TryGetInt64(out var number) ? number : null;
 
     public static string? AsText(this JsonElement json)
     {

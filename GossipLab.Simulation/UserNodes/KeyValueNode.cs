@@ -76,7 +76,8 @@ internal sealed class KeyValueNode : INode
             (_linear, fields) = Run(_linear, request);
         }
 
-        var number = line.Id is { } id ? FormattableString.Invariant($",\"in_reply_to\":{id}") : "";
+        var id = request.Field("msg_id");
+        var number = id.ValueKind == JsonValueKind.Undefined ? "" : $",\"in_reply_to\":{id.GetRawText()}";
         var body = $"{{{fields}{number}}}";
         var type = JsonElement.Parse(body).Field("type").AsText() ?? "";
         var reply = new NodeLine(line.Destination, from.ToString(), body) { Type = type, InReplyTo = line.Id };

@@ -100,7 +100,8 @@ public sealed class UserNodeTurn
             "" => "The node wrote an empty line, which Maelstrom refuses too. End a message with one line break.",
             var text when text.Contains("}{", StringComparison.Ordinal) =>
                 $"A line break is missing between two objects: end each message with \\n. {quote}",
-            ['{', .., '}'] => $"All other fields belong into the body. {quote}",
+            ['{', .., '}'] =>
+                $"It must be valid JSON of at most 64 levels, and all other fields belong into the body. {quote}",
             _ => $"Write your log to standard error. {quote}",
         };
     }

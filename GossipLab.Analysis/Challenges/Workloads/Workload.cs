@@ -89,6 +89,11 @@ public abstract class Workload
             return $"Its type must be {done.Type}_ok or error.";
         }
 
+        if (done.Reply.Field("msg_id") is var id && id.ValueKind != default && id.AsWhole() is null)
+        {
+            return "Its msg_id must be a whole number, or be left out.";
+        }
+
         var field = FieldOf(done.Type);
         if (field is not null && done.Reply.Field(field).ValueKind == default)
         {

@@ -36,6 +36,7 @@ public static class SceneText
         links = LinkLabel.Of(scene.Links),
         drawing = DrawingOf(scene),
         edges = scene.Nodes <= FrameBuilder.MaxLabelled ? EdgesOf(scene) : [],
+        hidesEdges = scene.Protocol is UserNodeProtocol && scene.Partitions.Count > 0,
         walls = scene.Partitions.Select(partition => new { name = partition.Name, side = partition.Side }),
         cuts = scene.Cuts.Select(cut => new[] { cut.From, cut.To }),
         lens = scene.Lens?.Index,
@@ -80,6 +81,7 @@ public static class SceneText
         };
     }
 
+    // A suggested topology is hidden during a partition, whose line may cross edges that still work.
     private static IEnumerable<int[]> EdgesOf(StageScene scene) => scene.Protocol is UserNodeProtocol user
         ? user.SuggestedLinks.Select(link => new[] { link.From, link.To }) : EdgesOf(scene.Overlay);
 

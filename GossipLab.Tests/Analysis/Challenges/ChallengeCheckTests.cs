@@ -122,6 +122,8 @@ public sealed class ChallengeCheckTests
     [InlineData("3b", "node.reply(request, { type: 'broadcast_ok', more: 1 })", "must not have the field more")]
     [InlineData("3b", "node.send(request.src, { type: 'broadcast_ok' })", "as in_reply_to")]
     [InlineData("3b", "node.send('n5', {})", "n5, which does not exist")]
+    [InlineData("3b", "node.reply(request, { type: 'broadcast_ok', msg_id: null })", "msg_id must be a whole number")]
+    [InlineData("3b", """console.log(`{"src":"n0","dest":"${request.src}","body":{"in_reply_to":1.0}}`)""", "a whole")]
     [InlineData("3b", "console.log('')", "an empty line")]
     [InlineData("3b", "console.log(JSON.stringify({ ...request, foo: 1 }))", "other fields belong into the body")]
     [InlineData("3b", "console.log(JSON.stringify({ ...request, src: 'n9' }))", "src n9, which does not exist")]

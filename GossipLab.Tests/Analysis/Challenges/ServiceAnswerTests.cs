@@ -17,6 +17,12 @@ public sealed class ServiceAnswerTests
             Ask($"for (const body of [{requests}]) got.push(await ask('{service}', body));"), StringComparison.Ordinal);
 
     [Fact]
+    public void A_service_tells_1_point_0_from_1_as_Clojure_does() => Assert.Contains("<ok error22>", Ask("""
+        console.log('{"src":"n0","dest":"lin-kv","body":{"type":"write","key":"k","value":1.0,"msg_id":"any"}}');
+        got.push(await ask('lin-kv', { type: 'write', key: 'other' }), await ask('lin-kv', { type: 'cas', from: 1 }));
+        """), StringComparison.Ordinal);
+
+    [Fact]
     public void The_eventual_service_returns_old_values_and_then_settles() => Assert.Contains("<true 1>", Ask("""
         let isOld = false;
         for (let value = 1; value <= 20; value++) {

@@ -130,6 +130,7 @@ function drawLinkLabel(ctx, picture, { text, points }) {
 
 /** Draws a line between neighbors in an overlay. */
 function drawEdges(ctx, { layout, cluster, palette }) {
+  if (cluster.scene.hidesEdges) return;
   ctx.beginPath();
   for (const [from, to] of cluster.scene.edges) {
     ctx.moveTo(layout.x[from], layout.y[from]);

@@ -106,6 +106,6 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
   if (isRing && treeOf(cluster).length > 0) marks.add('tree');
   if (partitions.some(partition => partition.endedAt === null)) marks.add('partition');
   if (scene.cuts.length > 0 && mode !== 'grid') marks.add('cut');
-  if (scene.edges.length > 0) marks.add('neighbors');
+  if (scene.edges.length > 0 && !scene.hidesEdges) marks.add('neighbors');
   return marks;
 }
