@@ -1,6 +1,6 @@
 /**
- * Draws what a node is and holds as a disc: its value, or that it is killed, paused or has left. A text, a sign, a
- * stripe or dots accompany each color. Beliefs are drawn by belief-badges.mjs and health-rings.mjs, faults by
+ * Draws what a node is and holds as a disc: its value, or that it is killed, paused or has left. A text, a sign,
+ * stripes or dots accompany each color. Beliefs are drawn by belief-badges.mjs and health-rings.mjs, faults by
  * badges.mjs.
  */
 import { drawSign, Signs } from './belief-badges.mjs';
@@ -112,17 +112,20 @@ function drawBody(ctx, palette, disc, fill) {
   circle(ctx, x, y, r - 1.5);
   ctx.clip();
   ctx.globalAlpha *= 0.5;
-  if (slot === Fill.B) stripe(ctx, x, y, r, palette.ink(name));
+  if (slot === Fill.B) stripes(ctx, x, y, r, palette.ink(name));
   if (slot === Fill.C) dots(ctx, x, y, r, palette.ink(name));
   ctx.restore();
 }
 
-function stripe(ctx, x, y, r, ink) {
+/** A single stripe would cross the node out, as if it were down. */
+function stripes(ctx, x, y, r, ink) {
   ctx.strokeStyle = ink;
-  ctx.lineWidth = r * 0.34;
+  ctx.lineWidth = r * 0.12;
   ctx.beginPath();
-  ctx.moveTo(x - r, y + r);
-  ctx.lineTo(x + r, y - r);
+  for (const shift of [-0.9 * r, -0.3 * r, 0.3 * r, 0.9 * r]) {
+    ctx.moveTo(x - r + shift, y + r);
+    ctx.lineTo(x + r + shift, y - r);
+  }
   ctx.stroke();
 }
 
