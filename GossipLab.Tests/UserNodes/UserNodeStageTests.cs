@@ -84,20 +84,6 @@ public sealed class UserNodeStageTests
     }
 
     [Fact]
-    public void The_suggested_topology_is_hidden_during_a_partition_whose_line_could_cross_a_working_link()
-    {
-        using var code = CodeOf(ExampleNodes.SolutionOf("3c"));
-        var run = RunOf("3c", code);
-        bool IsHiddenAt(int milliseconds)
-        {
-            run.History.RunUntil(Instant.FromMilliseconds(milliseconds));
-            return JsonElement.Parse(SceneText.Of(StageScene.Of(run, 1))).GetProperty("hidesEdges").GetBoolean();
-        }
-
-        Assert.Equal((false, true, false), (IsHiddenAt(100), IsHiddenAt(200), IsHiddenAt(7_000)));
-    }
-
-    [Fact]
     public void Labels_mark_an_old_answer_and_are_limited()
     {
         static UserNodeMessage Of(string type) => new(new NodeLine("n0", "n1", "{}") { Type = type });

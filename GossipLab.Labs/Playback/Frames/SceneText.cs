@@ -36,7 +36,6 @@ public static class SceneText
         links = LinkLabel.Of(scene.Links),
         drawing = DrawingOf(scene),
         edges = scene.Nodes <= FrameBuilder.MaxLabelled ? EdgesOf(scene) : [],
-        hidesEdges = scene.Protocol is UserNodeProtocol && scene.Partitions.Count > 0,
         walls = scene.Partitions.Select(partition => new { name = partition.Name, side = partition.Side }),
         cuts = scene.Cuts.Select(cut => new[] { cut.From, cut.To }),
         lens = scene.Lens?.Index,

@@ -73,7 +73,7 @@ internal static class CommandSentences
         [var one, var other] =>
             new($"A partition cuts off {one} and {other}.", Tone.Plain, "They reach only each other."),
         var side =>
-            new($"A partition cuts off {Quantity.Of(side.Count, "node")}.", Tone.Plain, "No message crosses it."),
+            new($"A partition cuts off {Quantity.Of(side.Count, "node")}.", Tone.Plain, "They reach only each other."),
     };
 
     private static bool Ends(ClusterCommand later, CreatePartition partition) => later switch

@@ -60,6 +60,7 @@ internal static class StageText
     public const string Lossy = "loses messages";
     public const string Observer = "observer";
     public const string Partition = "partition";
+    public const string CutOff = "cut off by a partition";
     public const string Cut = "cut link";
     public const string Subject = "Subject of the stage";
     public const string SubjectValue = "Value";

@@ -4,7 +4,7 @@
  */
 import { Trait } from './frame-format.mjs';
 import { clamp01, easeOut, Lasts } from './motion.mjs';
-import { drawLink, linkBetween, pointOn } from './links.mjs';
+import { drawLink, linkBetween, pointOn, shareBeforeLine } from './links.mjs';
 import { markOf, traceMark } from './message-marks.mjs';
 
 const Margin = 5;
@@ -22,14 +22,16 @@ export function drawEndings(ctx, picture, legend) {
   for (const ending of flights.endings) {
     const { flight } = ending;
     if (flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
-    const at = pointOn(linkBetween(layout, flight.from, flight.to, Margin), ending.share);
+    const link = linkBetween(layout, flight.from, flight.to, Margin);
+    const share = shareBeforeLine(layout, flight, link, ending.share);
+    const at = pointOn(link, share);
     const age = wallMs - ending.since;
     const isRedundant = (flight.traits & Trait.Redundant) !== 0;
     if (isRedundant && ending.type !== 'trace' && ending.type !== 'dropped') continue;
     if (ending.type === 'trace') legend.add(isRedundant ? 'redundant' : `kind-${flight.kind}`);
     else if (ending.type !== 'landing') legend.add('lost');
     ctx.globalAlpha = (picture.isFlightBright(flight) ? 1 : 0.15) * (isRedundant && ending.type === 'trace' ? 0.3 : 1);
-    if (ending.type === 'trace') drawTrace(ctx, picture, ending, { age, faint });
+    if (ending.type === 'trace') drawTrace(ctx, picture, ending, { link, share, age, faint });
     else if (ending.type === 'landing') drawLanding(ctx, picture, { flight, at, age, size });
     else drawLoss(ctx, picture, { type: ending.type, flight, at, age, size });
   }
@@ -38,8 +40,7 @@ export function drawEndings(ctx, picture, legend) {
 
 const colorOf = (palette, flight) => palette.messageColors[flight.color] ?? 'text2';
 
-function drawTrace(ctx, { layout, palette }, { flight, share, lasts }, { age, faint }) {
-  const link = linkBetween(layout, flight.from, flight.to, Margin);
+function drawTrace(ctx, { layout, palette }, { flight, lasts }, { link, share, age, faint }) {
   ctx.globalAlpha *= 0.55 * faint * (1 - age / lasts);
   const color = palette.css(colorOf(palette, flight));
   ctx.strokeStyle = color;

@@ -5,9 +5,8 @@
 import { Color, Fate, Trait } from './frame-format.mjs';
 import { shareAt } from './flights.mjs';
 import { drawPill, measurePill } from './labels.mjs';
-import { drawLink, linkBetween, pointOn } from './links.mjs';
+import { drawLink, linkBetween, pointOn, shareBeforeLine } from './links.mjs';
 import { drawMark, labelOf, markOf } from './message-marks.mjs';
-import { stopShare } from './partitions.mjs';
 
 /**
  * @typedef {object} FlightMark  A message at its place in this picture.
@@ -88,9 +87,8 @@ function collect(picture) {
   const marks = [];
   for (const flight of flights.inFlight) {
     if (flight.departsMs > playheadMs || flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
-    if (flight.fate === Fate.Stopped && flight.stop === null) flight.stop = stopShare(picture, flight, Margin);
     const link = linkBetween(layout, flight.from, flight.to, Margin);
-    const share = picture.isReduced ? 0.5 : shareAt(flight, playheadMs);
+    const share = shareBeforeLine(layout, flight, link, picture.isReduced ? 0.5 : shareAt(flight, playheadMs));
     flight.seen++;
 
     // A message of another node may have been faster. That of a real node is drawn after it has arrived.
@@ -102,7 +100,8 @@ function collect(picture) {
     flight.isSlow ||= !picture.isPlaying || (speed > 0 && flight.arrivesMs - flight.departsMs > MinLabeledMs * speed);
 
     // A symbol that touched its disc would look like a part of it.
-    const inset = flight.stop === null ? Math.min(0.3, (1.5 * sizeOf(picture)) / Math.max(1, link.length)) : 0;
+    const isStopped = flight.fate === Fate.Stopped;
+    const inset = isStopped ? 0 : Math.min(0.3, (1.5 * sizeOf(picture)) / Math.max(1, link.length));
     const drawnShare = inset + share * (1 - 2 * inset);
     marks.push({ id: flight.id, flight, link, share, drawnShare, ...pointOn(link, drawnShare) });
   }

@@ -12,7 +12,6 @@ const MinFramesSeen = 5;
 /**
  * @typedef {object} FlightState
  * @property {number} endMs        simulated time at which it stops moving
- * @property {number | null} stop  share of the link at which it is drawn to stop, if more precise than in the frame
  * @property {number} seen         number of times it was drawn
  * @property {boolean} isSlow      on the screen long enough for a label
  * @property {boolean} isTracer    leaves a line in any case
@@ -51,7 +50,7 @@ export class Flights {
     for (const record of frame.flights) {
       const old = this.#inFlight.get(record.id);
       this.#inFlight.set(record.id, {
-        ...record, endMs: endOf(record), stop: null, seen: old?.seen ?? 0, isTracer: false, isSlow: false,
+        ...record, endMs: endOf(record), seen: old?.seen ?? 0, isTracer: false, isSlow: false,
       });
     }
     while (this.#inFlight.size > MaxFlights) this.#inFlight.delete(this.#inFlight.keys().next().value);
@@ -131,8 +130,7 @@ function endOf(flight) {
 }
 
 /**
- * Returns the position of a message on its link. If a partition stops it at a known point, it moves evenly to that
- * point.
+ * Returns the position of a message on its link.
  * @param {Flight} flight
  * @param {number} playheadMs
  * @returns {number} 0..1
@@ -141,8 +139,7 @@ export function shareAt(flight, playheadMs) {
   const way = flight.arrivesMs - flight.departsMs;
   const even = way > 0 ? (Math.min(playheadMs, flight.endMs) - flight.departsMs) / way : 1;
   const share = Math.min(1, Math.max(0, even));
-  if (flight.fate === Fate.Held) return Math.min(share, flight.fateAt);
-  return flight.stop !== null && flight.fateAt > 0 ? Math.min(1, share / flight.fateAt) * flight.stop : share;
+  return flight.fate === Fate.Held ? Math.min(share, flight.fateAt) : share;
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Draws the background under the nodes, which rarely changes: zones, cut links, partitions. */
-import { clearLinkBetween, drawLink as drawCurve, linkBetween, pointOn } from './links.mjs';
+import { clearLinkBetween, drawLink as drawCurve, linkBetween, pointOn, straightLink } from './links.mjs';
 import { drawPartitions } from './partitions.mjs';
 import { nameOf, zoneNameOf } from './scene-names.mjs';
 
@@ -20,8 +20,8 @@ export function paintGround(ctx, picture) {
   if (layout.name === 'cloud' || layout.name === 'drawn') drawZones(ctx, picture);
   else drawNodeZones(ctx, picture);
   drawEdges(ctx, picture);
-  const placeOf = index => ({ x: layout.x[index], y: layout.y[index] });
-  const labels = cluster.scene.links.map(link => drawLink(ctx, picture.palette, link, placeOf));
+  const labels = cluster.scene.links
+    .map(link => drawLink(ctx, picture.palette, link, linkBetween(layout, link.from, link.to, 0, 0)));
   for (const label of [...zoneLabels, ...labels]) drawLinkLabel(ctx, picture, label);
   drawCuts(ctx, picture);
   drawPartitions(ctx, picture);
@@ -97,24 +97,15 @@ function drawZoneLinks(ctx, { layout, cluster, palette }) {
   if (layout.name !== 'drawn') return [];
   const places = new Map(layout.zones.map(zone => [zone.zone, zone]));
   return cluster.scene.zoneLinks.filter(link => places.has(link.from) && places.has(link.to))
-    .map(link => drawLink(ctx, palette, link, zone => places.get(zone)));
+    .map(link => drawLink(ctx, palette, link, straightLink(places.get(link.from), places.get(link.to))));
 }
 
 /** Draws a line, and returns its label: loss and latency. That of a single direction stands near the sender. */
-function drawLink(ctx, palette, { from, to, isBothWays, text }, placeOf) {
-  const start = placeOf(from);
-  const end = placeOf(to);
+function drawLink(ctx, palette, { isBothWays, text }, path) {
   const share = isBothWays ? 0.5 : 0.32;
-  ctx.beginPath();
-  ctx.moveTo(start.x, start.y);
-  ctx.lineTo(end.x, end.y);
-  ctx.lineWidth = 1.3;
-  ctx.setLineDash([6, 4]);
   ctx.strokeStyle = palette.css('text2', 0.5);
-  ctx.stroke();
-  ctx.setLineDash([]);
-  const points = [0, -0.05, 0.05, -0.1, 0.1, -0.16, 0.16].map(shift =>
-    ({ x: start.x + (end.x - start.x) * (share + shift), y: start.y + (end.y - start.y) * (share + shift) }));
+  drawCurve(ctx, path, { width: 1.3, dash: [6, 4] });
+  const points = [0, -0.05, 0.05, -0.1, 0.1, -0.16, 0.16].map(shift => pointOn(path, share + shift));
   return { text, points };
 }
 
@@ -130,11 +121,11 @@ function drawLinkLabel(ctx, picture, { text, points }) {
 
 /** Draws a line between neighbors in an overlay. */
 function drawEdges(ctx, { layout, cluster, palette }) {
-  if (cluster.scene.hidesEdges) return;
   ctx.beginPath();
   for (const [from, to] of cluster.scene.edges) {
-    ctx.moveTo(layout.x[from], layout.y[from]);
-    ctx.lineTo(layout.x[to], layout.y[to]);
+    const { x, y, viaX, viaY, endX, endY } = linkBetween(layout, from, to, 0, 0);
+    ctx.moveTo(x, y);
+    ctx.quadraticCurveTo(viaX, viaY, endX, endY);
   }
   ctx.lineWidth = 1.2;
   ctx.strokeStyle = palette.css('text2', 0.35);

@@ -11,6 +11,7 @@
  * @property {number} width
  * @property {number} height
  * @property {number} [columns] of squares
+ * @property {import('./partition-field.mjs').Field[]} [partitionLines] the partitions that are drawn as lines
  * @property {boolean} [isRow] whether the stage is one cluster of a race, which shows only members and beliefs
  *
  * @typedef {{ width: number, height: number, surround?: number }} Size

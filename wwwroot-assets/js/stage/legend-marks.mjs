@@ -104,8 +104,10 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
   }
   if (isRing && hasRoomForGauge(layout.r)) cluster.gauges.forEach(gauge => marks.add(`gauge-${gauge.type}`));
   if (isRing && treeOf(cluster).length > 0) marks.add('tree');
-  if (partitions.some(partition => partition.endedAt === null)) marks.add('partition');
+  for (const { field, endedAt } of partitions) {
+    if (endedAt === null) marks.add(field ? 'partition' : 'cut-off');
+  }
   if (scene.cuts.length > 0 && mode !== 'grid') marks.add('cut');
-  if (scene.edges.length > 0 && !scene.hidesEdges) marks.add('neighbors');
+  if (scene.edges.length > 0) marks.add('neighbors');
   return marks;
 }

@@ -1,7 +1,10 @@
 /**
  * The path of a message on the stage: a curve from rim to rim. It bends toward the center of the stage, more in one
- * direction than in the other, so that it passes the discs in between and a reply does not overlap it.
+ * direction than in the other, so that it passes the discs in between and a reply does not overlap it. Between
+ * two nodes of one side it goes around the line of a partition, because a link that crosses the line looks cut.
  */
+import { Fate } from './frame-format.mjs';
+import { sideAt } from './partition-field.mjs';
 
 const MaxBend = 120;
 /** In a ring of up to this number of nodes, even a straight line passes the discs. */
@@ -9,6 +12,12 @@ const MaxSparse = 6;
 /** The bends with which a link tries to pass other discs, in radii. */
 const ClearBends = [0, 1.5, -1.5, 2.8, -2.8, 3.4, -3.4, 4.2, -4.2, 6, -6];
 const Samples = Array.from({ length: 23 }, (_, index) => (index + 1) / 24);
+/** The number of bends to each side with which a link tries to go around the line of a partition. */
+const Detours = 16;
+/** Distance between the points at which a link is compared with the line of a partition, CSS px. */
+const ProbeStep = 6;
+/** Distance between a stopped message and the line of the partition, CSS px. */
+const StopGap = 8;
 
 /**
  * @typedef {object} Link
@@ -26,10 +35,78 @@ const Samples = Array.from({ length: 23 }, (_, index) => (index + 1) / 24);
  * @param {number} from
  * @param {number} to
  * @param {number} margin distance between the rim of a disc and the link
- * @param {number} [fixedBend] how far the control point is to the left; default: toward the center of the stage
+ * @param {number} [wantedBend] how far the control point is to the left; default: toward the center of the stage
  * @returns {Link}
  */
-export function linkBetween(layout, from, to, margin, fixedBend) {
+export function linkBetween(layout, from, to, margin, wantedBend = usualBend(layout, from, to)) {
+  return curve(layout, from, to, margin, bendAroundLines(layout, from, to, wantedBend) ?? wantedBend);
+}
+
+/** Returns the straight link between two points. @returns {Link} */
+export function straightLink({ x, y }, end) {
+  const length = Math.hypot(end.x - x, end.y - y);
+  return { x, y, viaX: (x + end.x) / 2, viaY: (y + end.y) / 2, endX: end.x, endY: end.y, length };
+}
+
+/**
+ * Returns whether the link between two nodes is cut by a partition, or finds a way that crosses no line of one.
+ * @param {import('./layouts.mjs').Layout} layout
+ * @param {number} from
+ * @param {number} to
+ */
+export function isDrawnTruly(layout, from, to) {
+  return bendAroundLines(layout, from, to, usualBend(layout, from, to)) !== null;
+}
+
+/**
+ * Returns where on its link a message is drawn. A message that a partition stops moves evenly up to the line.
+ * @param {import('./layouts.mjs').Layout} layout
+ * @param {import('./frame-decoder.mjs').FlightRecord} flight
+ * @param {Link} link
+ * @param {number} share how far it has come according to the run, 0..1
+ * @returns {number} 0..1
+ */
+export function shareBeforeLine(layout, { from, to, fate, fateAt }, link, share) {
+  const lines = layout.partitionLines ?? [];
+  if (fate !== Fate.Stopped || fateAt <= 0 || !areSeparated(lines, from, to)) return share;
+  const count = probesOn(link);
+  let reached = 0;
+  while (reached < count && isOnSideOf(from, lines, pointOn(link, (reached + 1) / count))) reached++;
+  const stop = Math.max(0, reached / count - StopGap / Math.max(1, link.length));
+  return Math.min(1, share / fateAt) * stop;
+}
+
+const areSeparated = (lines, from, to) => lines.some(({ side }) => side[from] !== side[to]);
+const probesOn = link => Math.ceil(link.length / ProbeStep) + 4;
+const isOnSideOf = (node, lines, { x, y }) => lines.every(line => sideAt(line, x, y) === line.side[node]);
+
+/** Returns the bend nearest to the wanted one with which a working link crosses no line, or null. */
+function bendAroundLines(layout, from, to, wanted) {
+  const lines = layout.partitionLines ?? [];
+  if (lines.length === 0 || areSeparated(lines, from, to) || layout.name === 'cloud') return wanted;
+  const staysOnSide = bend => isAwayFromLines(layout, from, curve(layout, from, to, 0, bend));
+  if (staysOnSide(wanted)) return wanted;
+
+  // The two directions try different bends, so that a reply does not overlap its request.
+  const step = Math.hypot(layout.x[to] - layout.x[from], layout.y[to] - layout.y[from]) / 8;
+  const sizes = Array.from({ length: Detours }, (_, index) => (index + (from < to ? 0.5 : 1)) * step);
+  const bends = [0, usualBend(layout, from, to), ...sizes, ...sizes.map(size => -size)];
+  return bends.sort((one, other) => Math.abs(one - wanted) - Math.abs(other - wanted)).find(staysOnSide) ?? null;
+}
+
+function isAwayFromLines({ partitionLines, r, width, height }, from, link) {
+  const gap = Math.min(9, r * 0.3);
+  const count = probesOn(link);
+  for (let probe = 0; probe <= count; probe++) {
+    const { x, y, ux, uy } = pointOn(link, probe / count);
+    const isAway = [-gap, gap].every(left => isOnSideOf(from, partitionLines, { x: x + uy * left, y: y - ux * left }));
+    if (!isAway || x < 0 || y < 0 || x > width || y > height) return false;
+  }
+  return true;
+}
+
+/** @returns {Link} */
+function curve(layout, from, to, margin, bend) {
   const x1 = layout.x[from];
   const y1 = layout.y[from];
   const x2 = layout.x[to];
@@ -37,8 +114,6 @@ export function linkBetween(layout, from, to, margin, fixedBend) {
   const distance = Math.hypot(x2 - x1, y2 - y1) || 1;
   const leftX = (y2 - y1) / distance;
   const leftY = (x1 - x2) / distance;
-  const inward = leftX * (layout.width - x1 - x2) / 2 + leftY * (layout.height - y1 - y2) / 2;
-  const bend = fixedBend ?? (layout.name === 'cloud' ? 0 : bendOf(layout, distance, inward));
   const viaX = (x1 + x2) / 2 + leftX * bend;
   const viaY = (y1 + y2) / 2 + leftY * bend;
   const trim = Math.min(0.85, (layout.r + margin) / Math.hypot(distance / 2, bend));
@@ -68,8 +143,15 @@ function isClear({ x, y, r, width, height }, point, from, to) {
     index === from || index === to || Math.hypot(discX - point.x, y[index] - point.y) > r + 3);
 }
 
-/** Returns how far the control point is to the left. @param {number} inward how far the center is to the left */
-function bendOf(layout, distance, inward) {
+/** Returns how far the control point is to the left if nothing is in the way. */
+function usualBend(layout, from, to) {
+  if (layout.name === 'cloud') return 0;
+  const dx = layout.x[to] - layout.x[from];
+  const dy = layout.y[to] - layout.y[from];
+  const distance = Math.hypot(dx, dy) || 1;
+  const toCenterX = (layout.width - layout.x[from] - layout.x[to]) / 2;
+  const toCenterY = (layout.height - layout.y[from] - layout.y[to]) / 2;
+  const inward = (dy * toCenterX - dx * toCenterY) / distance;
   const passesDiscs = layout.name === 'ring' && layout.x.length > MaxSparse && Math.abs(inward) >= distance * 0.2;
   if (!passesDiscs) return Math.min(MaxBend / 2, distance * 0.12);
   const least = Math.min(distance * 0.6, layout.r * (layout.x.length > 10 ? 2.2 : 1.2));

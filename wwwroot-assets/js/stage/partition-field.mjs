@@ -1,22 +1,74 @@
 /**
- * Computes the line of a partition. A partition is two sets of nodes without a position. Each node contributes to a
+ * Computes the shape of a partition. A partition is two sets of nodes without a position. Each node contributes to a
  * field that decreases with distance, positive on one side and negative on the other; the line is where the field is
- * zero. It works for every layout, even if the sides are scattered.
+ * zero.
  * @typedef {{ x: number, y: number }[]} Polyline
+ *
+ * @typedef {object} Field  The field at the corners of square cells.
+ * @property {Uint8Array} side  1 for nodes on the partition's side
+ * @property {Float64Array} values  row by row; above 0 on the partition's side
+ * @property {number} left  position of the first corner, CSS px
+ * @property {number} top
+ * @property {number} step  size of a cell, CSS px
+ * @property {number} columns  number of cells
+ * @property {number} rows
  */
 
-/** Size of a cell of the field, CSS px. */
-const Step = 9;
+/** The cells of the field are smaller than the radius of a disc, within these limits. CSS px. */
+const MinStep = 3;
+const MaxStep = 9;
 
 /** Distance by which a line extends beyond the outermost nodes, CSS px. */
 const Overhang = 44;
 
+/** Distance by which an area extends beyond the rims of its nodes. It includes their names. CSS px. */
+const AreaMargin = 30;
+
 /**
- * Returns the field at a point: above 0 on the partition's side, below 0 on the other.
+ * Returns the field over the part of the stage that has nodes.
  * @param {import('./layouts.mjs').Layout} layout
  * @param {Uint8Array} side 1 for nodes on the partition's side
+ * @returns {Field}
  */
-export function pullAt(layout, side, x, y) {
+export function fieldOf(layout, side) {
+  const box = boxAround(layout, Overhang);
+  return sample(layout, side, {
+    left: Math.max(2, box.left), top: Math.max(2, box.top),
+    right: Math.min(layout.width - 2, box.right), bottom: Math.min(layout.height - 2, box.bottom),
+  });
+}
+
+/** Returns on which side of the line a point is: 1 on the partition's side, else 0. @param {Field} field */
+export function sideAt({ values, left, top, step, columns, rows }, x, y) {
+  const across = Math.max(0, Math.min(columns - 1e-6, (x - left) / step));
+  const down = Math.max(0, Math.min(rows - 1e-6, (y - top) / step));
+  const corner = Math.floor(down) * (columns + 1) + Math.floor(across);
+  const between = first => values[first] + (values[first + 1] - values[first]) * (across % 1);
+  const above = between(corner);
+  const below = between(corner + columns + 1);
+  return above + (below - above) * (down % 1) > 0 ? 1 : 0;
+}
+
+/** Returns the lines between the sides. @param {Field} field @returns {Polyline[]} */
+export function linesOf(field) {
+  return join(segments(field)).map(smooth);
+}
+
+/**
+ * Returns the closed outlines of the area around the nodes on the partition's side. An outline within another one is a
+ * hole.
+ * @param {import('./layouts.mjs').Layout} layout
+ * @param {Uint8Array} side
+ * @returns {Polyline[]}
+ */
+export function areaOf(layout, side) {
+  const radius = layout.r + Math.min(AreaMargin, 2 * layout.r);
+  const field = sample(layout, side, boxAround(layout, 2 * radius));
+  const least = 1 / radius ** 4;
+  return linesOf({ ...field, values: field.values.map(value => value - least) });
+}
+
+function pullAt(layout, side, x, y) {
   let pull = 0;
   for (let i = 0; i < side.length; i++) {
     const dx = layout.x[i] - x;
@@ -27,35 +79,24 @@ export function pullAt(layout, side, x, y) {
   return pull;
 }
 
-/**
- * @param {import('./layouts.mjs').Layout} layout
- * @param {Uint8Array} side
- * @returns {Polyline[]}
- */
-export function partitionLines(layout, side) {
-  const box = reach(layout);
-  const columns = Math.max(2, Math.ceil((box.right - box.left) / Step));
-  const rows = Math.max(2, Math.ceil((box.bottom - box.top) / Step));
-  const field = new Float64Array((columns + 1) * (rows + 1));
+/** @returns {Field} */
+function sample(layout, side, { left, top, right, bottom }) {
+  const step = Math.max(MinStep, Math.min(MaxStep, layout.r * 0.7));
+  const columns = Math.max(2, Math.ceil((right - left) / step));
+  const rows = Math.max(2, Math.ceil((bottom - top) / step));
+  const values = new Float64Array((columns + 1) * (rows + 1));
   for (let row = 0; row <= rows; row++) {
     for (let column = 0; column <= columns; column++) {
-      field[row * (columns + 1) + column] = pullAt(layout, side, box.left + column * Step, box.top + row * Step);
+      values[row * (columns + 1) + column] = pullAt(layout, side, left + column * step, top + row * step);
     }
   }
-  return join(segments(field, columns, rows, box)).map(smooth);
+  return { side, values, left, top, step, columns, rows };
 }
 
-function reach(layout) {
-  const box = { left: Infinity, top: Infinity, right: -Infinity, bottom: -Infinity };
-  for (let i = 0; i < layout.x.length; i++) {
-    box.left = Math.min(box.left, layout.x[i] - Overhang);
-    box.right = Math.max(box.right, layout.x[i] + Overhang);
-    box.top = Math.min(box.top, layout.y[i] - Overhang);
-    box.bottom = Math.max(box.bottom, layout.y[i] + Overhang);
-  }
+function boxAround({ x, y }, margin) {
   return {
-    left: Math.max(2, box.left), top: Math.max(2, box.top),
-    right: Math.min(layout.width - 2, box.right), bottom: Math.min(layout.height - 2, box.bottom),
+    left: Math.min(...x) - margin, top: Math.min(...y) - margin,
+    right: Math.max(...x) + margin, bottom: Math.max(...y) + margin,
   };
 }
 
@@ -63,16 +104,16 @@ function reach(layout) {
  * Marching squares: returns the segments of the zero line, one or two per cell. Points are identified by the cell edge
  * on which they are.
  */
-function segments(field, columns, rows, box) {
+function segments({ values, left, top, step, columns, rows }) {
   const wide = columns + 1;
   const found = [];
   const point = (a, b) => {
-    const share = field[a] / (field[a] - field[b]);
+    const share = values[a] / (values[a] - values[b]);
     const ax = a % wide;
     const ay = Math.floor(a / wide);
     const bx = b % wide;
     const by = Math.floor(b / wide);
-    return { x: box.left + (ax + (bx - ax) * share) * Step, y: box.top + (ay + (by - ay) * share) * Step };
+    return { x: left + (ax + (bx - ax) * share) * step, y: top + (ay + (by - ay) * share) * step };
   };
   for (let row = 0; row < rows; row++) {
     for (let column = 0; column < columns; column++) {
@@ -82,7 +123,7 @@ function segments(field, columns, rows, box) {
       for (let e = 0; e < 4; e++) {
         const a = ring[e];
         const b = ring[(e + 1) % 4];
-        if ((field[a] > 0) !== (field[b] > 0)) crossings.push([Math.min(a, b), Math.max(a, b)]);
+        if ((values[a] > 0) !== (values[b] > 0)) crossings.push([Math.min(a, b), Math.max(a, b)]);
       }
       for (let e = 0; e + 1 < crossings.length; e += 2) {
         const ends = crossings.slice(e, e + 2);
@@ -131,29 +172,4 @@ function smooth(line) {
     });
   }
   return points;
-}
-
-/**
- * Returns where a link crosses the partition.
- * @param {import('./layouts.mjs').Layout} layout
- * @param {Uint8Array} side
- * @param {number} from
- * @param {number} to
- * @returns {number | null} share of the link, or null if both ends are on one side
- */
-export function crossing(layout, side, from, to) {
-  if (side[from] === side[to]) return null;
-  const sign = side[from] ? 1 : -1;
-  let low = 0;
-  let high = 1;
-  // The field is very strong at both ends, so bisection finds a crossing. If there are several, any of them is
-  // suitable.
-  for (let round = 0; round < 14; round++) {
-    const middle = (low + high) / 2;
-    const x = layout.x[from] + (layout.x[to] - layout.x[from]) * middle;
-    const y = layout.y[from] + (layout.y[to] - layout.y[from]) * middle;
-    if (pullAt(layout, side, x, y) * sign > 0) low = middle;
-    else high = middle;
-  }
-  return (low + high) / 2;
 }

@@ -1,18 +1,32 @@
-/** Draws the partitions of the scene as lines in the current layout. They appear and disappear with an animation. */
-import { crossing, partitionLines } from './partition-field.mjs';
+/**
+ * Draws the partitions of the scene in the current layout. A partition is a line if every working link can be drawn
+ * without crossing it. Otherwise, as when the sides alternate around a ring, the nodes that it cuts off stand on a
+ * hatched area. Both appear and disappear with an animation.
+ */
+import { areaOf, fieldOf, linesOf } from './partition-field.mjs';
 import { easeOut, Lasts, progress } from './motion.mjs';
-import { linkBetween } from './links.mjs';
+import { isDrawnTruly } from './links.mjs';
 
-/** Above this number of nodes, partitions are not drawn as lines, because there is no visible space between nodes. */
+/** Above this number of nodes, partitions are not drawn, because there is no visible space between nodes. */
 const MaxNodes = 1_000;
+/** The directions in which the extent of a side in a cloud is measured. */
+const Directions = Array.from({ length: 32 }, (_, index) => (index * Math.PI) / 16)
+  .map(angle => ({ x: Math.cos(angle), y: Math.sin(angle) }));
+/** Distance between the strokes of a hatched area, CSS px. */
+const HatchGap = 9;
 
 /**
- * @typedef {object} PartitionShape
+ * @typedef {object} Outline  The geometry of a partition in one layout.
+ * @property {import('./partition-field.mjs').Field | null} field  null if the partition is drawn as an area
+ * @property {import('./partition-field.mjs').Polyline[]} lines  its lines, or the outlines of its area
+ *
+ * @typedef {object} Appearance
  * @property {string} name
- * @property {Uint8Array} side
- * @property {import('./partition-field.mjs').Polyline[]} lines
+ * @property {string} key  equal for the same partitions in the same layout
  * @property {number} since  wall-clock ms
  * @property {number | null} endedAt  wall-clock ms of the removal
+ *
+ * @typedef {Outline & Appearance} PartitionShape
  */
 
 /**
@@ -24,17 +38,54 @@ const MaxNodes = 1_000;
  */
 export function buildPartitions(old, scene, layout, wallMs) {
   if (scene.n > MaxNodes || layout.x.length < scene.n) return [];
-  const standing = scene.partitions.map(partition => {
-    const before = old.find(shape => shape.name === partition.name && shape.endedAt === null);
-    const side = new Uint8Array(scene.n);
-    for (const index of partition.side) side[index] = 1;
-    const lines = partitionLines(layout, side);
-    return { name: partition.name, side, lines, since: before?.since ?? wallMs, endedAt: null };
+  const key = JSON.stringify(scene.partitions.map(({ side }) => [side, layout.r, `${layout.x} ${layout.y}`]));
+  const before = old.filter(shape => shape.endedAt === null);
+  const outlines = before[0]?.key === key ? before : outlinesOf(layout, scene.partitions.map(({ side }) => side));
+  const standing = scene.partitions.map(({ name }, index) => {
+    const since = before.find(shape => shape.name === name)?.since ?? wallMs;
+    return { ...outlines[index], name, key, since, endedAt: null };
   });
   const gone = old.filter(shape => !standing.some(partition => partition.name === shape.name))
     .map(shape => ({ ...shape, endedAt: shape.endedAt ?? wallMs }))
     .filter(shape => wallMs - shape.endedAt < Lasts.partitionOut);
   return [...standing, ...gone];
+}
+
+/**
+ * Returns the layout in which links go around the lines of the partitions.
+ * @param {import('./layouts.mjs').Layout} layout
+ * @param {PartitionShape[]} partitions
+ * @returns {import('./layouts.mjs').Layout}
+ */
+export function withPartitions(layout, partitions) {
+  const lines = partitions.filter(({ field, endedAt }) => field !== null && endedAt === null);
+  return { ...layout, partitionLines: lines.map(({ field }) => field) };
+}
+
+/** @param {import('./layouts.mjs').Layout} layout @param {number[][]} members of each side @returns {Outline[]} */
+function outlinesOf(layout, members) {
+  const sides = members.map(indexes => Uint8Array.from(layout.x, (_, index) => (indexes.includes(index) ? 1 : 0)));
+  const asLines = sides.map(side => fieldOf(layout, side)).map(field => ({ field, lines: linesOf(field) }));
+  if (asLines.length === 0 || areLinesTrue(layout, asLines)) return asLines;
+  return sides.map(side => ({ field: null, lines: areaOf(layout, side) }));
+}
+
+/** Links in a cloud are too many to go around anything, so there no line may run between the nodes of one side. */
+function areLinesTrue(layout, outlines) {
+  const nodes = [...layout.x.keys()];
+  if (layout.name === 'cloud') {
+    const isAmong = (lines, members) => lines.flat().some(isWithinExtentOf(layout, members));
+    return outlines.every(({ field, lines }) =>
+      [0, 1].every(side => !isAmong(lines, nodes.filter(node => field.side[node] === side))));
+  }
+  const divided = { ...layout, partitionLines: outlines.map(({ field }) => field) };
+  return nodes.every(from => nodes.every(to => from === to || isDrawnTruly(divided, from, to)));
+}
+
+/** Returns a test for points within a convex polygon around the nodes. */
+function isWithinExtentOf(layout, nodes) {
+  const extents = Directions.map(({ x, y }) => Math.max(...nodes.map(node => layout.x[node] * x + layout.y[node] * y)));
+  return point => Directions.every(({ x, y }, index) => point.x * x + point.y * y <= extents[index]);
 }
 
 /** @param {PartitionShape[]} partitions @param {number} wallMs @returns {boolean} */
@@ -48,17 +99,18 @@ export function arePartitionsMoving(partitions, wallMs) {
  */
 export function drawPartitions(ctx, picture) {
   const { palette, wallMs } = picture;
-  for (const partition of picture.partitions) {
+  for (const [index, partition] of picture.partitions.entries()) {
     const shown = picture.isReduced ? 1 : easeOut(progress(wallMs - partition.since, Lasts.partitionIn));
     const left = partition.endedAt === null ? 1 : 1 - progress(wallMs - partition.endedAt, Lasts.partitionOut);
     if (left <= 0) continue;
-    ctx.globalAlpha = left;
-    for (const line of partition.lines) drawPartition(ctx, palette, line, shown);
+    ctx.globalAlpha = partition.field ? left : left * shown;
+    if (partition.field) partition.lines.forEach(line => drawLine(ctx, palette, line, shown));
+    else drawArea(ctx, picture, partition.lines, index);
     ctx.globalAlpha = 1;
   }
 }
 
-function drawPartition(ctx, palette, line, shown) {
+function drawLine(ctx, palette, line, shown) {
   const last = Math.max(1, Math.round((line.length - 1) * shown));
   ctx.beginPath();
   line.slice(0, last + 1).forEach((point, i) => ctx[i ? 'lineTo' : 'moveTo'](point.x, point.y));
@@ -79,25 +131,24 @@ function drawPartition(ctx, palette, line, shown) {
   ctx.setLineDash([]);
 }
 
-/**
- * Returns where on its link a message meets an active partition.
- * @param {import('./picture.mjs').Picture} picture
- * @param {{ from: number, to: number }} flight
- * @param {number} margin
- * @returns {number | null}
- */
-export function stopShare(picture, flight, margin) {
-  const { layout } = picture;
-  for (const partition of picture.partitions) {
-    if (partition.endedAt !== null) continue;
-    const share = crossing(layout, partition.side, flight.from, flight.to);
-    if (share === null) continue;
-    const link = linkBetween(layout, flight.from, flight.to, margin);
-    const dx = layout.x[flight.to] - layout.x[flight.from];
-    const dy = layout.y[flight.to] - layout.y[flight.from];
-    const distance = Math.hypot(dx, dy);
-    const along = (share * distance - (distance - link.length) / 2 - 8) / Math.max(1, link.length);
-    return Math.min(1, Math.max(0.04, along));
+/** The strokes of each further partition have another direction. */
+function drawArea(ctx, { palette, layout }, outlines, index) {
+  ctx.save();
+  ctx.beginPath();
+  for (const outline of outlines) outline.forEach((point, i) => ctx[i ? 'lineTo' : 'moveTo'](point.x, point.y));
+  ctx.fillStyle = palette.css('text', layout.name === 'cloud' ? 0.22 : 0.07); // A cloud has little room for strokes.
+  ctx.fill('evenodd');
+  ctx.clip('evenodd');
+  ctx.translate(layout.width / 2, layout.height / 2);
+  ctx.rotate(Math.PI / 4 + index * 1.2);
+  const reach = Math.hypot(layout.width, layout.height);
+  ctx.beginPath();
+  for (let x = -reach; x < reach; x += HatchGap) {
+    ctx.moveTo(x, -reach);
+    ctx.lineTo(x, reach);
   }
-  return null;
+  ctx.lineWidth = 1.5;
+  ctx.strokeStyle = palette.css('text', 0.2);
+  ctx.stroke();
+  ctx.restore();
 }

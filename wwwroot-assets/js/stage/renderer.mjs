@@ -14,7 +14,7 @@ import { RingPainter } from './ring-painter.mjs';
 import { drawRulers } from './rulers.mjs';
 import { drawStreaks } from './streak-painter.mjs';
 import { drawTree } from './tree-painter.mjs';
-import { arePartitionsMoving, buildPartitions } from './partitions.mjs';
+import { arePartitionsMoving, buildPartitions, withPartitions } from './partitions.mjs';
 import { drawGridOutlines } from './grid-overlay.mjs';
 
 /** Whether most neighbors in the overlay have near numbers. A single ring shows them next to each other. */
@@ -152,14 +152,14 @@ export class Renderer {
     const old = picture.layout;
     const room = { width: size.width, height: size.height, surround: picture.palette.surround };
     const { drawing } = cluster.scene;
-    this.#target = drawing && this.#layoutName === 'auto'
+    const places = drawing && this.#layoutName === 'auto'
       ? layOutDrawn(count, room, drawing, zones) : layOut(name, count, room, zones, old);
     const isGrown = old.width === size.width && old.height === size.height && old.x.length !== count;
     const mayMove = isGrown && !picture.isReduced && old.x.length > 0 && this.mode === 'ring';
     this.#move = mayMove ? { old, since: picture.wallMs } : null;
+    picture.partitions = buildPartitions(picture.partitions, cluster.scene, places, picture.wallMs);
+    this.#target = withPartitions(places, picture.partitions);
     picture.layout = this.#target;
-    picture.partitions = buildPartitions(picture.partitions, cluster.scene, this.#target, picture.wallMs);
-    for (const flight of picture.flights.inFlight) flight.stop = null;
   }
 
   /** Animates the nodes from the old layout to the new one. */

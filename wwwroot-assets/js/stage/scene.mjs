@@ -10,7 +10,6 @@
  * @property {string[]} zoneNames
  * @property {import('./drawn-layout.mjs').Drawing | null} drawing where a person drew nodes and zones
  * @property {[number, number][]} edges the neighbors in an overlay; empty for a complete graph and a large cluster
- * @property {boolean} hidesEdges whether the edges only decide the layout, and are not drawn
  * @property {LinkLabel[]} zoneLinks loss and latency between zones
  * @property {LinkLabel[]} links     links between nodes with loss or latency of their own
  * @property {{ name: string, side: number[] }[]} partitions
@@ -41,7 +40,6 @@ const Words = ['alive', 'suspect', 'dead', 'left'];
 /** @type {Readonly<Scene>} */
 export const EmptyScene = Object.freeze({
   n: 0, mode: 'ring', names: null, fullNames: null, zones: null, zoneNames: [], drawing: null, edges: [],
-  hidesEdges: false,
   zoneLinks: [], links: [], partitions: [], cuts: [], lens: null, values: [], marks: new Map(), cue: null, epoch: 0,
   generation: 0, hasGenerations: true, hasInitialValue: true, member: null, words: Words, pastMessages: [],
   gauges: [], types: [], states: [],
@@ -63,7 +61,6 @@ export function toScene(raw) {
     zoneNames: list(raw.zoneNames).map(String),
     drawing: toDrawing(raw.n, list(raw.drawing?.nodes), list(raw.drawing?.zones)),
     edges: list(raw.edges).filter(edge => list(edge).length === 2 && edge.every(isNode)),
-    hidesEdges: raw.hidesEdges === true,
     zoneLinks: list(raw.zoneLinks).map(toLabel),
     links: list(raw.links).filter(link => isNode(link?.from) && isNode(link.to)).map(toLabel),
     partitions: list(raw.walls)

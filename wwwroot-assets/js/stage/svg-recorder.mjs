@@ -77,7 +77,7 @@ class SvgLayer {
     const box = (x, y, width, height) =>
       `M${[[x, y], [x + width, y], [x + width, y + height], [x, y + height]].map(at => this.#point(...at)).join('L')}Z`;
     return {
-      fill: () => this.#add(`<path d="${this.#path}" ${this.#paint('fill')}/>`),
+      fill: rule => this.#add(`<path d="${this.#path}" ${this.#paint('fill')}${rule ? ` fill-rule="${rule}"` : ''}/>`),
       stroke: () => this.#add(`<path d="${this.#path}" ${this.#stroke(this.#scale())}/>`),
       fillRect: (...place) => this.#add(`<path d="${box(...place)}" ${this.#paint('fill')}/>`),
       strokeRect: (...place) => this.#add(`<path d="${box(...place)}" ${this.#stroke(this.#scale())}/>`),
@@ -85,9 +85,9 @@ class SvgLayer {
       strokeText: (text, x, y, maxWidth) => this.#text(text, { x, y, maxWidth }, this.#stroke(1)),
       save: () => this.#savedClips.push(this.#clip),
       restore: () => { this.#clip = this.#savedClips.pop() ?? null; },
-      clip: () => {
+      clip: (rule = 'nonzero') => {
         this.#clip = `${this.#name}-${this.#elements.length}`;
-        this.#elements.push(`<clipPath id="${this.#clip}"><path d="${this.#path}"/></clipPath>`);
+        this.#elements.push(`<clipPath id="${this.#clip}"><path d="${this.#path}" clip-rule="${rule}"/></clipPath>`);
       },
       drawImage: usePixels,
       putImageData: usePixels,

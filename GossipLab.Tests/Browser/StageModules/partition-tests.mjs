@@ -1,0 +1,116 @@
+import { Fate } from '/js/stage/frame-format.mjs';
+import { layOut } from '/js/stage/layouts.mjs';
+import { linkBetween, pointOn, shareBeforeLine } from '/js/stage/links.mjs';
+import { buildPartitions, withPartitions } from '/js/stage/partitions.mjs';
+import { equal, isTrue } from './check.mjs';
+
+const Laptop = { width: 816, height: 588 };
+const Phone = { width: 374, height: 300 };
+
+const range = (first, count) => Array.from({ length: count }, (_, index) => first + index);
+
+/** Sides of every size and shape: a node, a run of neighbors, a half, alternating nodes, and two partitions at once. */
+const Cases = [
+  [3, [1]], [4, [0]], [4, [0, 2]], [5, [0]], [5, [1, 2]], [5, [0, 2]], [8, [3]], [8, range(0, 4)], [9, [4]],
+  [16, [0]], [16, [2, 3, 4]], [16, range(0, 8)], [16, [1, 5, 9]], [16, range(0, 5), range(5, 5)], [25, [12]],
+  [25, [0, 3, 4, 7, 11, 12, 18, 19, 22]], [40, [0, 1, 30]], [64, range(0, 16)], [100, range(0, 50)], [100, [7]],
+];
+
+function drawn(n, sides, size = Laptop, zones = null) {
+  const places = layOut('auto', n, size, zones);
+  const scene = { n, partitions: sides.map((side, index) => ({ name: `p${index}`, side })) };
+  const shapes = buildPartitions([], scene, places, 0);
+  return { shapes, layout: withPartitions(places, shapes) };
+}
+
+function* everyCase() {
+  for (const size of [Phone, Laptop]) {
+    for (const [n, ...sides] of Cases) {
+      const isCut = (from, to) => sides.some(side => side.includes(from) !== side.includes(to));
+      const pairs = range(0, n).flatMap(from => range(0, n).filter(to => to !== from).map(to => [from, to]));
+      const name = `${JSON.stringify(sides)} of ${n} at ${size.width}`;
+      yield { ...drawn(n, sides, size), sides, isCut, pairs, name };
+    }
+  }
+}
+
+const turn = (a, b, c) => Math.sign((b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x));
+const meet = (a, b, c, d) => turn(a, b, c) !== turn(a, b, d) && turn(c, d, a) !== turn(c, d, b);
+
+function crossings(path, lines) {
+  let count = 0;
+  for (const line of lines) {
+    for (let i = 1; i < line.length; i++) {
+      for (let k = 1; k < path.length; k++) count += meet(line[i - 1], line[i], path[k - 1], path[k]) ? 1 : 0;
+    }
+  }
+  return count;
+}
+
+const pathOf = (link, until = 1) => range(0, 9).map(step => pointOn(link, (until * step) / 8));
+const linesOf = shapes => shapes.filter(shape => shape.field).flatMap(shape => shape.lines);
+
+export function No_message_and_no_edge_between_nodes_of_one_side_crosses_the_line_of_a_partition() {
+  for (const { layout, shapes, isCut, pairs, name } of everyCase()) {
+    for (const [from, to] of pairs.filter(pair => !isCut(...pair))) {
+      for (const link of [linkBetween(layout, from, to, 5), linkBetween(layout, from, to, 0, 0)]) {
+        equal(crossings(pathOf(link), linesOf(shapes)), 0, `n${from} to n${to}, ${name}`);
+      }
+    }
+  }
+}
+
+export function A_message_that_a_partition_stops_ends_before_its_line() {
+  for (const { layout, shapes, isCut, pairs, name } of everyCase()) {
+    for (const [from, to] of pairs.filter(pair => isCut(...pair))) {
+      const link = linkBetween(layout, from, to, 5);
+
+      const share = shareBeforeLine(layout, { from, to, fate: Fate.Stopped, fateAt: 0.5 }, link, 0.5);
+
+      isTrue(share === 0 || crossings(pathOf(link, share), linesOf(shapes)) === 0, `n${from} to n${to}, ${name}`);
+    }
+  }
+}
+
+export function A_hatched_area_has_exactly_the_nodes_that_are_cut_off() {
+  for (const { layout, shapes, sides, name } of everyCase()) {
+    for (const [index, { lines }] of [...shapes.entries()].filter(([, shape]) => !shape.field)) {
+      const isInside = node => crossings([{ x: layout.x[node], y: layout.y[node] }, { x: -999, y: -777 }], lines) % 2;
+      equal([...layout.x.keys()].filter(isInside).join(), sides[index].join(), name);
+    }
+  }
+}
+
+export function Neighbors_on_a_ring_are_cut_off_by_one_line() {
+  for (const size of [Phone, Laptop]) {
+    for (const n of [2, 3, 4, 5, 6, 8, 12, 16]) {
+      for (const count of range(1, n - 1)) {
+        equal(linesOf(drawn(n, [range(1, count)], size).shapes).length, 1, `${count} of ${n} at ${size.width}`);
+      }
+    }
+  }
+}
+
+export function Sides_that_alternate_around_a_ring_are_hatched() {
+  equal(drawn(5, [[0, 2]]).shapes[0].field, null);
+  equal(drawn(16, [[1, 9]]).shapes[0].field, null);
+}
+
+export function Two_zones_of_a_cloud_are_separated_by_a_line() {
+  const zones = range(0, 200).map(node => node % 2);
+
+  const { shapes } = drawn(200, [range(0, 200).filter(node => zones[node] === 1)], Laptop, zones);
+
+  equal(linesOf(shapes).length, 1);
+}
+
+export function A_partition_line_keeps_its_distance_from_nodes() {
+  const { layout, shapes } = drawn(16, [[2, 3, 4, 5]]);
+
+  for (const point of linesOf(shapes).flat()) {
+    for (let i = 0; i < 16; i++) {
+      const distance = Math.hypot(layout.x[i] - point.x, layout.y[i] - point.y);
+      isTrue(distance > layout.r, `the partition runs through node ${i}`);
+    }
+  }
+}
