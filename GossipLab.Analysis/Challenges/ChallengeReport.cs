@@ -124,7 +124,7 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
     }
 
     private static string TextOf(TimedCommand timed) => timed.Command is SendRequest request
-        ? $"A client sends {NodeLine.Shorten(request.Body)} to {request.Node} at {timed.At}."
+        ? $"A client sends {NodeLine.ShortenRequest(request.Body)} to {request.Node} at {timed.At}."
         : $"At {timed.At}: {CommandText.Of(timed.Command)}.";
 }
 

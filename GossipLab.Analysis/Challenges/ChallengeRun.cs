@@ -193,7 +193,9 @@ public sealed class ChallengeRun : IUserCode, IMessageObserver
             return next > _lastCommand + TimeSpan.FromSeconds(11);
         }
 
-        return _open.Values.All(place => next > _operations[place].Start + _setup.ClientTimeout + Microsecond);
+        return _open.Values.All(place => next > _operations[place].Start + _setup.ClientTimeout + Microsecond)
+            && !Enumerable.Range(0, _setup.Nodes)
+                .Any(node => UserNode.Of(_cluster.Node(new NodeId(node)))?.RepeatsFrom(next) is true);
     }
 
     private void Take(TurnInput input, NodeLine line)

@@ -110,7 +110,10 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
     // All requests of a small run; of a larger one, those that show the failure.
     private List<ClientOperation> ChooseOperations()
     {
-        var requests = run.Operations.Where(one => !one.IsFinal).ToList();
+        // Of a poll that was repeated with the same result, the last one is enough.
+        var requests = run.Operations.Where(one => !one.IsFinal)
+            .GroupBy(one => (one.Number, one.Request.Field("offsets").Canonical(), one.Reply.Field("msgs").Canonical()))
+            .Select(same => same.Last()).ToList();
         var lastAtCrash = run.Operations.Where(one => one.Node == failure.Crash?.Node).TakeLast(1);
         return
         [

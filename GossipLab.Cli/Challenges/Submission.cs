@@ -4,7 +4,7 @@ namespace GossipLab.Cli.Challenges;
 /// <param name="Entry">The file or the folder.</param>
 internal sealed record Submission(FileSystemInfo Entry)
 {
-    private static readonly string[] MainNames = ["run", "main", "solution", "index"];
+    private static readonly string[] MainNames = ["run", "main", "solution", "index", "node"];
 
     /// <summary>The name of the folder, or of the file without its ending.</summary>
     public string Student => Entry is FileInfo ? Path.GetFileNameWithoutExtension(Entry.Name) : Entry.Name;

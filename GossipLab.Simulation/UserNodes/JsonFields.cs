@@ -51,10 +51,19 @@ internal static class JsonFields
             .Select(field => $"\"{field.RawName()}\":{field.Value.Canonical()}").Order(StringComparer.Ordinal)) + "}",
         JsonValueKind.String when json.AsText() is { } text => $"\"{text}\"",
         JsonValueKind.Number when json.AsWhole() is { } whole => FormattableString.Invariant($"{whole}"),
+        JsonValueKind.Number when json.GetRawText().AsSpan().ContainsAny(".eE") && json.TryGetDouble(out var real) =>
+            WithPoint(real),
         _ => json.GetRawText(),
     };
 
     /// <summary>Returns the name of a field as it was written.</summary>
     public static string RawName(this JsonProperty field) =>
         System.Text.Encoding.UTF8.GetString(System.Runtime.InteropServices.JsonMarshal.GetRawUtf8PropertyName(field));
+
+    // 1.50 is 1.5, but 1.0 is not 1.
+    private static string WithPoint(double number)
+    {
+        var text = FormattableString.Invariant($"{number:R}");
+        return text.AsSpan().ContainsAny(".E") ? text : $"{text}.0";
+    }
 }

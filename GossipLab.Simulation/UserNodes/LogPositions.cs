@@ -13,20 +13,29 @@ internal sealed record LogPositions(ImmutableDictionary<string, long> Polled)
     /// <summary>Stands for the offset after the last polled one; at first 0.</summary>
     public const string Next = "next";
 
-    /// <summary>As <see cref="Next"/>, and the client repeats the poll until it brings nothing new.</summary>
+    /// <summary>
+    /// As <see cref="Next"/>, and the poll is repeated until it brings nothing new and no message is missing that this
+    /// node has acknowledged.
+    /// </summary>
     public const string Rest = "rest";
 
     /// <summary>Stands for the last polled offset. A key without one is left out.</summary>
     public const string Last = "polled";
-
-    /// <summary>Number of polls in a row without news after which a client has read the rest.</summary>
-    public const int EmptyPolls = 5;
 
     /// <summary>Maximum number of polls with which a client reads the rest.</summary>
     public const int MaxPolls = 1_000;
 
     /// <summary>The positions before the first poll.</summary>
     public static LogPositions Start { get; } = new(ImmutableDictionary<string, long>.Empty);
+
+    // The highest offset that a send has returned, by the key as JSON writes it.
+    private ImmutableDictionary<string, long> Acknowledged { get; init; } = ImmutableDictionary<string, long>.Empty;
+
+    /// <summary>Returns a request for a reader, in which the words cannot be taken for what a client sends.</summary>
+    public static string Describe(string body) => !body.Contains("\"offsets\"", StringComparison.Ordinal) ? body : body
+        .Replace($":\"{Next}\"", ":<next offset>", StringComparison.Ordinal)
+        .Replace($":\"{Rest}\"", ":<next offset>", StringComparison.Ordinal)
+        .Replace($":\"{Last}\"", ":<last polled>", StringComparison.Ordinal);
 
     /// <summary>Returns whether a client repeats a request.</summary>
     public static bool ReadsRest(string body) => body.Contains($":\"{Rest}\"", StringComparison.Ordinal);
@@ -49,6 +58,20 @@ internal sealed record LogPositions(ImmutableDictionary<string, long> Polled)
         return body.Replace(offsets.GetRawText(), $"{{{string.Join(',', fields)}}}", StringComparison.Ordinal);
     }
 
+    /// <summary>Returns whether a log of a poll has an acknowledged message that no poll has returned.</summary>
+    public bool IsBehind(string poll) => JsonElement.Parse(poll).Field("offsets") is var offsets
+        && offsets.ValueKind == JsonValueKind.Object && offsets.EnumerateObject().Select(log => log.RawName())
+            .Any(key => Acknowledged.GetValueOrDefault(key, -1) > Polled.GetValueOrDefault(key, -1));
+
+    /// <summary>Returns the positions after the reply to a send.</summary>
+    public LogPositions AfterSend(string send, NodeLine reply)
+    {
+        var key = JsonElement.Parse(send).Field("key").AsText();
+        var offset = JsonElement.Parse(reply.Body).Field("offset").AsWhole() ?? -1;
+        return key is not null && offset > Acknowledged.GetValueOrDefault(key, -1)
+            ? this with { Acknowledged = Acknowledged.SetItem(key, offset) } : this;
+    }
+
     /// <summary>Returns the positions after a reply; the same object if it has no new message.</summary>
     public LogPositions After(NodeLine reply)
     {
@@ -68,7 +91,7 @@ internal sealed record LogPositions(ImmutableDictionary<string, long> Polled)
             }
         }
 
-        return polled == Polled ? this : new LogPositions(polled);
+        return polled == Polled ? this : this with { Polled = polled };
     }
 
     private string? Fill(JsonProperty field)

@@ -82,6 +82,9 @@ public sealed record NodeLine(string Source, string Destination, string Body)
         !body.AsSpan().ContainsAny('\n', '\r')
         && Read(new NodeLine("c1", "n0", body).ToString()) is { Type.Length: > 0, Id: null } line && line.Body == body;
 
+    /// <summary>Returns the request of a scenario for a sentence, with its open offsets in angle brackets.</summary>
+    public static string ShortenRequest(string body) => Shorten(LogPositions.Describe(body));
+
     /// <summary>Returns the beginning of a text that a user node wrote, for a sentence.</summary>
     /// <param name="text">The whole text.</param>
     public static string Shorten(string text) => Shorten(text, MaxQuoted);

@@ -177,6 +177,9 @@ public sealed class UserNode : INode
             (_last, _waiting, _clients, _askedTypes, _timerAt, _second, _inSecond, _answered, Error, Value),
             static immutable => immutable);
 
+    /// <summary>Returns whether its clients will send a poll again at a time or later.</summary>
+    internal bool RepeatsFrom(Instant at) => _clients.RepeatsFrom(at);
+
     private void NoteValue(VersionedValue? value)
     {
         if (Error is null && value?.Generation > (Value?.Generation ?? Generation.Zero))
@@ -206,8 +209,8 @@ public sealed class UserNode : INode
             }
             else
             {
-                var timeout = _clients.NextTimeout;
-                SetTimer(turn, timeout < _last.Wake ? timeout : _last.Wake);
+                var chance = _clients.NextChance(turn.Now);
+                SetTimer(turn, chance < _last.Wake ? chance : _last.Wake);
                 return;
             }
         }

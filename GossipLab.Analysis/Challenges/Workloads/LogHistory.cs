@@ -173,28 +173,32 @@ internal sealed class LogHistory
         return null;
     }
 
-    // A message may appear late. It is lost if no poll has it, although each node was asked several times at the end.
+    // A message may appear late. It is lost if no poll has it, although each node was asked at the end, and the node
+    // that acknowledged it again and again. Failed polls count, but an unanswered one says nothing about a slow node.
     private RunFailure? FindUnseen(Log log)
     {
         var seen = log.Batches.SelectMany(batch => batch.Entries).Select(entry => entry.Offset).ToHashSet();
         var late = log.Batches.FindAll(batch => batch.Poll.Start >= _settled && batch.Entries.Count == 0);
         foreach (var entry in log.Acknowledged.Where(entry => !seen.Contains(entry.Offset)))
         {
-            var polls = late.Where(batch => batch.From <= entry.Offset).GroupBy(batch => batch.Poll.Node)
-                .Where(node => node.Count() >= LogPositions.EmptyPolls).Select(node => node.Last()).ToList();
-            if (polls.Count == _nodes)
+            var byNode = late.Where(batch => batch.From <= entry.Offset).ToLookup(batch => batch.Poll.Node);
+            if (byNode.Count < _nodes || byNode[entry.Source.Node].ToList() is not [var first, .., var last]
+                || last.Poll.End - first.Poll.Start < NodeClients.Patience / 2)
             {
-                var from = polls[0].From;
-                var lost = "No poll returned it. At the end each node was asked for it again, such as "
-                    + Invariant($"{polls[0].Poll.Node} with a poll from offset {from}, and the replies were empty.");
-                var failure = Fail(FailureKind.LostValue, $"{log.Describe(entry)}. {lost}",
-                    [entry.Source, .. polls.Select(batch => batch.Poll)]);
-                return from == 0 ? failure : failure with
-                {
-                    Maelstrom = "Maelstrom's final polls begin at offset 0. It passes a node that still has the "
-                        + "message, and only fails to return it from a later offset.",
-                };
+                continue;
             }
+
+            var asked = Invariant($"{last.Poll.Node} for {(last.Poll.End - first.Poll.Start).TotalSeconds:0} s with ")
+                + Invariant($"polls from offset {last.From}");
+            var outcome = last.Poll.IsOk ? "The last reply was empty for this log" : $"The last {last.Poll.Outcome}";
+            var failure = Fail(FailureKind.LostValue,
+                $"{log.Describe(entry)}. No poll returned it. At the end each node was asked, {asked}. {outcome}.",
+                [entry.Source, .. byNode.Select(polls => polls.Last().Poll)]);
+            return last.From == 0 ? failure : failure with
+            {
+                Maelstrom = "Maelstrom's final polls begin at offset 0. It passes a node that still has the message, "
+                    + "and only fails to return it from a later offset.",
+            };
         }
 
         return null;
@@ -254,7 +258,7 @@ internal sealed class LogHistory
             case LogWorkload.Send:
                 AddSend(operation);
                 break;
-            case LogWorkload.Poll when operation.IsOk:
+            case LogWorkload.Poll when operation.End < Instant.Max:
                 AddPoll(operation);
                 break;
             case LogWorkload.Commit:
@@ -289,7 +293,8 @@ internal sealed class LogHistory
     private void AddPoll(ClientOperation poll)
     {
         var asked = poll.Request.Field("offsets");
-        var returned = FieldsOf(poll.Reply.Field("msgs")).ToLookup(field => field.RawName(), field => field.Value);
+        var returned = FieldsOf(poll.IsOk ? poll.Reply.Field("msgs") : default)
+            .ToLookup(field => field.RawName(), field => field.Value);
         foreach (var key in FieldsOf(asked).Select(field => field.RawName()).Union(returned.Select(log => log.Key)))
         {
             var pairs = returned[key].LastOrDefault().AsList() ?? [];
@@ -301,7 +306,7 @@ internal sealed class LogHistory
     // What a send or a poll says about one offset.
     private sealed record Entry(long Offset, string Message, ClientOperation Source);
 
-    // What a poll returned for one log. From is null if it did not ask for this log.
+    // What a poll returned for one log; nothing if it failed. From is null if it did not ask for this log.
     private sealed record Batch(ClientOperation Poll, long? From, List<Entry> Entries);
 
     // An offset that was committed or listed.

@@ -65,6 +65,7 @@ internal sealed class LogWorkload : Workload
     private protected override string? FindProblem(string type, JsonElement value) => type switch
     {
         Send when value.AsWhole() is null => "Its offset must be a whole number.",
+        Send when value.AsWhole() < 0 => "Its offset must be 0 or more, because clients poll from offset 0 on.",
         Poll when !IsMap(value, log => log.AsList()?.All(IsPair) is true) =>
             "Its msgs must be an object with a list of pairs [offset, message] for each key.",
         List when !IsMap(value, offset => offset.AsWhole() is not null) =>

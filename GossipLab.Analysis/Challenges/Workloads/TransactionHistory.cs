@@ -96,8 +96,11 @@ internal sealed class TransactionHistory
                 : writer.Operation.Start <= one.Operation.End);
             if (!isWritten)
             {
-                return new RunFailure(FailureKind.WrongReply, $"{one} reads {read.Value} from key {read.Key}, which "
-                    + "nobody had written there. A key without a value reads as null.", one.Operation)
+                var why = _writers[(read.Key, read.Value)].Contains(one)
+                    ? "it writes only in a later step. The steps of a transaction happen in their order."
+                    : "nobody had written there. A key without a value reads as null.";
+                return new RunFailure(
+                    FailureKind.WrongReply, $"{one} reads {read.Value} from key {read.Key}, which {why}", one.Operation)
                 { Maelstrom = "Maelstrom may pass a read of a value that nobody wrote." };
             }
         }

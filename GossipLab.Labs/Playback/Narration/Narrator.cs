@@ -4,6 +4,7 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Observers;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
+using GossipLab.Simulation.UserNodes;
 using static System.FormattableString;
 
 namespace GossipLab.Labs.Playback.Narration;
@@ -287,7 +288,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     {
         if (!facts.DetectsFailures)
         {
-            var body = Simulation.UserNodes.NodeLine.Shorten(request.Body);
+            var body = NodeLine.ShortenRequest(request.Body);
             var sentence = new StageSentence($"A client asks {request.Node}:", Tone.Plain, body);
             var rank = request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable;
             Log.Add(new Remark(at, rank, sentence, RemarkCondition.ProcessStays(facts, request.Node)));

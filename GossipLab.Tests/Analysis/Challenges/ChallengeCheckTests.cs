@@ -1,3 +1,4 @@
+using System.Text.Json;
 using GossipLab.Analysis.Challenges;
 using GossipLab.Benchmarks.Challenges;
 using GossipLab.Simulation.Scenarios;
@@ -39,6 +40,34 @@ public sealed class ChallengeCheckTests
         Assert.NotNull(failure);
         Assert.Null(failure.Crash);
     }
+
+    // Maelstrom's final polls go on for up to 10 s until they have caught up (jepsen.tests.kafka, final-polls).
+    [Theory]
+    [InlineData(1_500, null)]
+    [InlineData(60_000, FailureKind.LostValue)]
+    public void A_log_may_show_a_message_only_some_time_after_a_poll_asked_for_it(int delayMs, FailureKind? kind)
+    {
+        var script = ExampleNodes.SolutionOf("5a").Replace(".slice(from)", ".slice(from, loaded[key] ?? 0);\n"
+            + $"setTimeout(() => {{ loaded[key] = logs[key]?.length; }}, {delayMs})") + "\nconst loaded = {};";
+        var options = PlantedBugTests.ShortSeedsOf(ChallengeCatalog.Find("5a")!) with { Seeds = 3, Shrinks = false };
+
+        Assert.Equal(kind, Check("5a", script, options).Failure?.Kind);
+    }
+
+    [Fact]
+    public void An_offset_below_0_is_refused_because_no_poll_asks_for_it()
+    {
+        var report = Check("5a", ExampleNodes.SolutionOf("5a").Replace("logs[key].length", "logs[key].length - 1"));
+
+        Assert.Contains("Its offset must be 0 or more", report.Failure?.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("1.50", "1.5", true)]
+    [InlineData("1e2", "100.0", true)]
+    [InlineData("1.0", "1", false)]
+    public void Numbers_are_equal_if_Maelstrom_reads_them_as_equal(string one, string other, bool isEqual) =>
+        Assert.Equal(isEqual, JsonElement.Parse(one).Canonical() == JsonElement.Parse(other).Canonical());
 
     [Theory]
     [InlineData("let a = ;", true)]

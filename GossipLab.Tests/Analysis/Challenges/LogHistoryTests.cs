@@ -35,10 +35,11 @@ public sealed class LogHistoryTests
         Assert.Equal(kind, Check(history)?.Kind);
 
     [Theory]
-    [InlineData(6, null)]
-    [InlineData(7, FailureKind.LostValue)]
-    public void A_message_is_lost_after_five_empty_polls_at_the_end(int polls, FailureKind? kind) =>
-        Assert.Equal(kind, Check("send 1 0" + string.Concat(Enumerable.Repeat("; poll 0 []", polls)))?.Kind);
+    [InlineData(4, "[]", null)]
+    [InlineData(5, "[]", FailureKind.LostValue)]
+    [InlineData(5, "error30", FailureKind.LostValue)]
+    public void A_message_is_lost_if_polls_at_the_end_lack_it_for_seconds(int polls, string reply, FailureKind? kind) =>
+        Assert.Equal(kind, Check("send 1 0" + string.Concat(Enumerable.Repeat($"; poll 0 {reply}", polls)))?.Kind);
 
     [Fact]
     public void A_skip_names_the_poll_and_the_message_that_it_lacks()
