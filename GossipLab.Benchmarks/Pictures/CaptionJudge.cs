@@ -21,7 +21,7 @@ public sealed class CaptionJudge
 
     // Explanations and reports of the past, which no later state contradicts.
     private const string Timeless = @"Nobody is told about a crash|To the others this looks like a crash"
-        + @"|It tells the others before it stops|No message crosses it|They reach only each other"
+        + @"|It tells the others before it stops|It reaches no other node|They cannot reach the rest"
         + @"|Lost messages stay lost|That took .*|The higher incarnation won"
         + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
@@ -185,7 +185,7 @@ public sealed class CaptionJudge
             n => Cluster.Network.Partitions.Any(partition => partition.Side.SetEquals(n)));
         Add($"A partition cuts off {Count} nodes",
             n => Cluster.Network.Partitions.Any(partition => partition.Side.Count == n[0]));
-        Add("The partition ends|The network is healed", _ => Cluster.Network.Partitions.Count == 0);
+        Add("A partition ends|The network is healed", _ => Cluster.Network.Partitions.Count == 0);
         Add($"The link (?:between|from) {Node} (?:and|to) {Node} is cut",
             n => Cluster.Network.Links.GetValueOrDefault((n[0], n[1])).IsCut);
         Add($"The network changes: latency {Count} ms.*", n => Latency.TotalMilliseconds == n[0]);

@@ -68,6 +68,16 @@ public static class CommandText
             + FormattableString.Invariant($", sigma {latency.SigmaPercent} %"),
     };
 
+    /// <summary>Returns the side of a partition as a short list with ranges, such as "n0-n7, n12".</summary>
+    /// <param name="side">The nodes, in any order.</param>
+    public static string Ranges(IEnumerable<NodeId> side)
+    {
+        const int MaxItems = 8;
+        var items = ScenarioJsonSide.Write([.. side.OrderBy(node => node.Index)]).Take(MaxItems + 1)
+            .Select(item => "n" + item.Trim('"').Replace("-", "-n", StringComparison.Ordinal)).ToList();
+        return string.Join(", ", items.Take(MaxItems)) + (items.Count > MaxItems ? " and more" : "");
+    }
+
     internal static string Names(IReadOnlyList<NodeId> side) => side.Count <= 4
         ? string.Join(", ", side) : FormattableString.Invariant($"{side[0]}, {side[1]} and {side.Count - 2} more");
 }

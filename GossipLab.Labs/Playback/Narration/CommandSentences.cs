@@ -55,7 +55,7 @@ internal static class CommandSentences
     private static CommandSentence OfNetwork(ClusterCommand command) => command switch
     {
         CreatePartition partition => new(SentenceOf(partition), "partition", Until(later => Ends(later, partition))),
-        RemovePartition => Plain("The partition ends.", "heal", Until(static later => later is CreatePartition)),
+        RemovePartition => Plain("A partition ends.", "heal", Until(static later => later is CreatePartition)),
         HealNetwork => new(new("The network is healed.", Tone.Plain, "Lost messages stay lost."), "heal",
             Until(static later => later is CreatePartition or CutLink or SetLink or SetNodeLoss)),
         CutLink { BothWays: true } cut =>
@@ -67,13 +67,14 @@ internal static class CommandSentences
         _ => OfChange(CommandText.Of(command), UntilLinkChanges()),
     };
 
+    // Another partition can divide the side, so nothing is said about whom its nodes reach.
     private static StageSentence SentenceOf(CreatePartition partition) => partition.Side switch
     {
-        [var alone] => new($"A partition cuts off {alone}.", Tone.Plain, "No message crosses it."),
+        [var alone] => new($"A partition cuts off {alone}.", Tone.Plain, "It reaches no other node."),
         [var one, var other] =>
-            new($"A partition cuts off {one} and {other}.", Tone.Plain, "They reach only each other."),
+            new($"A partition cuts off {one} and {other}.", Tone.Plain, "They cannot reach the rest."),
         var side =>
-            new($"A partition cuts off {Quantity.Of(side.Count, "node")}.", Tone.Plain, "They reach only each other."),
+            new($"A partition cuts off {Quantity.Of(side.Count, "node")}.", Tone.Plain, "They cannot reach the rest."),
     };
 
     private static bool Ends(ClusterCommand later, CreatePartition partition) => later switch

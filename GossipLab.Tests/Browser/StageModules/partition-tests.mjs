@@ -1,6 +1,6 @@
 import { Fate } from '/js/stage/frame-format.mjs';
 import { layOut } from '/js/stage/layouts.mjs';
-import { linkBetween, pointOn, shareBeforeLine } from '/js/stage/links.mjs';
+import { linkBetween, pointOn, shareBeforePartition } from '/js/stage/links.mjs';
 import { buildPartitions, withPartitions } from '/js/stage/partitions.mjs';
 import { equal, isTrue } from './check.mjs';
 
@@ -48,7 +48,7 @@ function crossings(path, lines) {
 }
 
 const pathOf = (link, until = 1) => range(0, 9).map(step => pointOn(link, (until * step) / 8));
-const linesOf = shapes => shapes.filter(shape => shape.field).flatMap(shape => shape.lines);
+const linesOf = shapes => shapes.filter(shape => shape.look === 'partition').flatMap(shape => shape.lines);
 
 export function No_message_and_no_edge_between_nodes_of_one_side_crosses_the_line_of_a_partition() {
   for (const { layout, shapes, isCut, pairs, name } of everyCase()) {
@@ -65,20 +65,50 @@ export function A_message_that_a_partition_stops_ends_before_its_line() {
     for (const [from, to] of pairs.filter(pair => isCut(...pair))) {
       const link = linkBetween(layout, from, to, 5);
 
-      const share = shareBeforeLine(layout, { from, to, fate: Fate.Stopped, fateAt: 0.5 }, link, 0.5);
+      const share = shareBeforePartition(layout, { from, to, fate: Fate.Stopped, fateAt: 0.5 }, link, 0.5);
 
       isTrue(share === 0 || crossings(pathOf(link, share), linesOf(shapes)) === 0, `n${from} to n${to}, ${name}`);
     }
   }
 }
 
+export function A_message_that_was_sent_before_the_partition_does_not_cross_its_line() {
+  const { layout, shapes } = drawn(16, [[2, 3, 4, 5]]);
+  const link = linkBetween(layout, 12, 3, 5);
+
+  const share = shareBeforePartition(layout, { from: 12, to: 3, fate: Fate.Arrives, fateAt: 1 }, link, 0.99);
+
+  equal(crossings(pathOf(link, share), linesOf(shapes)), 0);
+}
+
+function nodesWithin(layout, { lines }) {
+  const isInside = node => crossings([{ x: layout.x[node], y: layout.y[node] }, { x: -999, y: -777 }], lines) % 2;
+  return [...layout.x.keys()].filter(isInside);
+}
+
 export function A_hatched_area_has_exactly_the_nodes_that_are_cut_off() {
   for (const { layout, shapes, sides, name } of everyCase()) {
-    for (const [index, { lines }] of [...shapes.entries()].filter(([, shape]) => !shape.field)) {
-      const isInside = node => crossings([{ x: layout.x[node], y: layout.y[node] }, { x: -999, y: -777 }], lines) % 2;
-      equal([...layout.x.keys()].filter(isInside).join(), sides[index].join(), name);
+    for (const shape of shapes.filter(({ look }) => look === 'cut-off')) {
+      equal(nodesWithin(layout, shape), sides[0], name);
     }
   }
+}
+
+export function Of_overlapping_partitions_each_group_that_reaches_itself_has_a_letter() {
+  const { layout, shapes } = drawn(16, [[1, 5, 12], [5, 9]]);
+
+  equal(shapes.map(shape => [shape.name, nodesWithin(layout, shape)]), [['A', [1, 12]], ['B', [5]], ['C', [9]]]);
+}
+
+export function A_message_to_a_hatched_node_ends_at_the_border_of_its_area() {
+  const { layout } = drawn(16, [[1, 9]]);
+  const link = linkBetween(layout, 2, 9, 5);
+
+  const share = shareBeforePartition(layout, { from: 2, to: 9, fate: Fate.Stopped, fateAt: 0.5 }, link, 0.5);
+
+  const { x, y } = pointOn(link, share);
+  const distance = Math.hypot(layout.x[9] - x, layout.y[9] - y);
+  isTrue(distance > 1.5 * layout.r && distance < 3 * layout.r, `it ends ${distance} px from the node`);
 }
 
 export function Neighbors_on_a_ring_are_cut_off_by_one_line() {
@@ -92,8 +122,8 @@ export function Neighbors_on_a_ring_are_cut_off_by_one_line() {
 }
 
 export function Sides_that_alternate_around_a_ring_are_hatched() {
-  equal(drawn(5, [[0, 2]]).shapes[0].field, null);
-  equal(drawn(16, [[1, 9]]).shapes[0].field, null);
+  equal(drawn(5, [[0, 2]]).shapes[0].look, 'cut-off');
+  equal(drawn(16, [[1, 9]]).shapes[0].look, 'cut-off');
 }
 
 export function Two_zones_of_a_cloud_are_separated_by_a_line() {

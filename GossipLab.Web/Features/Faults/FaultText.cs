@@ -81,7 +81,8 @@ internal static class FaultText
     public static string NotInRange(string least, string most, string unit) =>
         $"Enter a number from {least} to {most} {unit}.";
 
-    public static string PartitionStands(string name, int nodes) => $"{name}: {nodes} nodes on one side";
+    public static string PartitionStands(string name, IEnumerable<NodeId> side) =>
+        $"{name} cuts off {CommandText.Ranges(side)}";
 
     public static string LinksChanged(int count) =>
         count == 1 ? "1 link changed" : $"{count} links changed";

@@ -48,7 +48,8 @@ internal static class LegendEntries
         new("tree", StageText.Tree), new("redundant", StageText.Redundant), new("lost", StageText.LostMessage),
         new("silent", StageText.Silent), new("down", StageText.Down), new("gone", StageText.Gone),
         new("paused", StageText.Paused), new("slow", StageText.Slow), new("lossy", StageText.Lossy),
-        new("partition", StageText.Partition), new("cut-off", StageText.CutOff), new("cut", StageText.Cut),
+        new("partition", StageText.Partition), new("cut-off", StageText.CutOff),
+        new("groups", StageText.Groups), new("cut", StageText.Cut),
         new("sampled", StageText.Sampled), new("observer", StageText.Observer),
     ];
 

@@ -61,6 +61,7 @@ internal static class StageText
     public const string Observer = "observer";
     public const string Partition = "partition";
     public const string CutOff = "cut off by a partition";
+    public const string Groups = "cut off; only nodes with the same letter reach each other";
     public const string Cut = "cut link";
     public const string Subject = "Subject of the stage";
     public const string SubjectValue = "Value";

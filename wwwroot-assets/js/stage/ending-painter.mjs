@@ -2,9 +2,9 @@
  * Draws the marks that messages leave when they end: a cross for a lost message, a fading outline, and a line for a
  * message that was too fast to see.
  */
-import { Trait } from './frame-format.mjs';
+import { Fate, Trait } from './frame-format.mjs';
 import { clamp01, easeOut, Lasts } from './motion.mjs';
-import { drawLink, linkBetween, pointOn, shareBeforeLine } from './links.mjs';
+import { drawLink, linkBetween, pointOn, shareBeforePartition } from './links.mjs';
 import { markOf, traceMark } from './message-marks.mjs';
 
 const Margin = 5;
@@ -23,7 +23,8 @@ export function drawEndings(ctx, picture, legend) {
     const { flight } = ending;
     if (flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
     const link = linkBetween(layout, flight.from, flight.to, Margin);
-    const share = shareBeforeLine(layout, flight, link, ending.share);
+    const hasArrived = flight.fate === Fate.Arrives;
+    const share = hasArrived ? ending.share : shareBeforePartition(layout, flight, link, ending.share);
     const at = pointOn(link, share);
     const age = wallMs - ending.since;
     const isRedundant = (flight.traits & Trait.Redundant) !== 0;

@@ -5,7 +5,7 @@
 import { Color, Fate, Trait } from './frame-format.mjs';
 import { shareAt } from './flights.mjs';
 import { drawPill, measurePill } from './labels.mjs';
-import { drawLink, linkBetween, pointOn, shareBeforeLine } from './links.mjs';
+import { drawLink, isPartitioned, linkBetween, pointOn, shareBeforePartition } from './links.mjs';
 import { drawMark, labelOf, markOf } from './message-marks.mjs';
 
 /**
@@ -88,7 +88,8 @@ function collect(picture) {
   for (const flight of flights.inFlight) {
     if (flight.departsMs > playheadMs || flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
     const link = linkBetween(layout, flight.from, flight.to, Margin);
-    const share = shareBeforeLine(layout, flight, link, picture.isReduced ? 0.5 : shareAt(flight, playheadMs));
+    const come = picture.isReduced ? 0.5 : shareAt(flight, playheadMs);
+    const share = shareBeforePartition(layout, flight, link, come);
     flight.seen++;
 
     // A message of another node may have been faster. That of a real node is drawn after it has arrived.
@@ -100,7 +101,7 @@ function collect(picture) {
     flight.isSlow ||= !picture.isPlaying || (speed > 0 && flight.arrivesMs - flight.departsMs > MinLabeledMs * speed);
 
     // A symbol that touched its disc would look like a part of it.
-    const isStopped = flight.fate === Fate.Stopped;
+    const isStopped = isPartitioned(layout, flight.from, flight.to);
     const inset = isStopped ? 0 : Math.min(0.3, (1.5 * sizeOf(picture)) / Math.max(1, link.length));
     const drawnShare = inset + share * (1 - 2 * inset);
     marks.push({ id: flight.id, flight, link, share, drawnShare, ...pointOn(link, drawnShare) });
@@ -167,7 +168,8 @@ function drawWay(ctx, picture, { flight, link, box }) {
   ctx.fillStyle = color;
   const head = Math.max(6, Math.min(10, layout.r * 0.28));
   const width = layout.r >= 24 ? 2 : 1.4;
-  drawLink(ctx, link, isStrong ? { width, dash: [3, 5], head } : { width: 1 });
+  const until = shareBeforePartition(layout, flight, link, 1);
+  drawLink(ctx, link, isStrong ? { width, dash: [3, 5], head, until } : { width: 1, until });
 }
 
 /** Without a line behind it, a symbol would look like a loose arrowhead. */

@@ -12,6 +12,7 @@
  * @property {number} height
  * @property {number} [columns] of squares
  * @property {import('./partition-field.mjs').Field[]} [partitionLines] the partitions that are drawn as lines
+ * @property {import('./partition-field.mjs').Field[]} [partitionAreas] the groups that are drawn as hatched areas
  * @property {boolean} [isRow] whether the stage is one cluster of a race, which shows only members and beliefs
  *
  * @typedef {{ width: number, height: number, surround?: number }} Size

@@ -104,8 +104,8 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
   }
   if (isRing && hasRoomForGauge(layout.r)) cluster.gauges.forEach(gauge => marks.add(`gauge-${gauge.type}`));
   if (isRing && treeOf(cluster).length > 0) marks.add('tree');
-  for (const { field, endedAt } of partitions) {
-    if (endedAt === null) marks.add(field ? 'partition' : 'cut-off');
+  for (const { look, endedAt } of partitions) {
+    if (endedAt === null) marks.add(look);
   }
   if (scene.cuts.length > 0 && mode !== 'grid') marks.add('cut');
   if (scene.edges.length > 0) marks.add('neighbors');

@@ -58,22 +58,35 @@ export function isDrawnTruly(layout, from, to) {
   return bendAroundLines(layout, from, to, usualBend(layout, from, to)) !== null;
 }
 
+/** Returns whether a partition lies between two nodes. @param {import('./layouts.mjs').Layout} layout */
+export function isPartitioned({ partitionLines = [], partitionAreas = [] }, from, to) {
+  return areSeparated(partitionLines, from, to) || areSeparated(partitionAreas, from, to);
+}
+
 /**
- * Returns where on its link a message is drawn. A message that a partition stops moves evenly up to the line.
+ * Returns where on its link a message is drawn. A message that a partition stops moves evenly up to the line, or to
+ * the border of the hatched area of one of its ends. One that was sent before the partition waits there: it is lost
+ * unless the partition ends in time.
  * @param {import('./layouts.mjs').Layout} layout
  * @param {import('./frame-decoder.mjs').FlightRecord} flight
  * @param {Link} link
  * @param {number} share how far it has come according to the run, 0..1
  * @returns {number} 0..1
  */
-export function shareBeforeLine(layout, { from, to, fate, fateAt }, link, share) {
-  const lines = layout.partitionLines ?? [];
-  if (fate !== Fate.Stopped || fateAt <= 0 || !areSeparated(lines, from, to)) return share;
+export function shareBeforePartition(layout, { from, to, fate, fateAt }, link, share) {
+  if (!isPartitioned(layout, from, to)) return share;
+  const stop = Math.max(0, borderOn(layout, from, to, link) - StopGap / Math.max(1, link.length));
+  return fate === Fate.Stopped && fateAt > 0 ? Math.min(1, share / fateAt) * stop : Math.min(share, stop);
+}
+
+/** Returns the share of a link at which it meets a partition. It passes over the areas of other nodes. */
+function borderOn({ partitionLines = [], partitionAreas = [] }, from, to, link) {
+  const own = [...partitionLines, ...partitionAreas.filter(({ side }) => side[from])];
   const count = probesOn(link);
-  let reached = 0;
-  while (reached < count && isOnSideOf(from, lines, pointOn(link, (reached + 1) / count))) reached++;
-  const stop = Math.max(0, reached / count - StopGap / Math.max(1, link.length));
-  return Math.min(1, share / fateAt) * stop;
+  const shares = Array.from({ length: count + 1 }, (_, probe) => probe / count);
+  if (own.length > 0) return (shares.find(share => !isOnSideOf(from, own, pointOn(link, share))) ?? 1) - 1 / count;
+  const target = partitionAreas.filter(({ side }) => side[to]);
+  return shares.findLast(share => !isOnSideOf(to, target, pointOn(link, share))) ?? 0;
 }
 
 const areSeparated = (lines, from, to) => lines.some(({ side }) => side[from] !== side[to]);

@@ -55,17 +55,17 @@ export function linesOf(field) {
 }
 
 /**
- * Returns the closed outlines of the area around the nodes on the partition's side. An outline within another one is a
- * hole.
+ * Returns the field of an area around the nodes on the partition's side. Its lines are closed, and a line within
+ * another one is a hole.
  * @param {import('./layouts.mjs').Layout} layout
  * @param {Uint8Array} side
- * @returns {Polyline[]}
+ * @returns {Field}
  */
 export function areaOf(layout, side) {
   const radius = layout.r + Math.min(AreaMargin, 2 * layout.r);
   const field = sample(layout, side, boxAround(layout, 2 * radius));
   const least = 1 / radius ** 4;
-  return linesOf({ ...field, values: field.values.map(value => value - least) });
+  return { ...field, values: field.values.map(value => value - least) };
 }
 
 function pullAt(layout, side, x, y) {

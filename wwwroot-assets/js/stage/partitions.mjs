@@ -1,8 +1,10 @@
 /**
  * Draws the partitions of the scene in the current layout. A partition is a line if every working link can be drawn
  * without crossing it. Otherwise, as when the sides alternate around a ring, the nodes that it cuts off stand on a
- * hatched area. Both appear and disappear with an animation.
+ * hatched area. If several partitions make more than two groups, the areas have the letter of their group. Lines and
+ * areas appear and disappear with an animation.
  */
+import { drawPill, measurePill } from './labels.mjs';
 import { areaOf, fieldOf, linesOf } from './partition-field.mjs';
 import { easeOut, Lasts, progress } from './motion.mjs';
 import { isDrawnTruly } from './links.mjs';
@@ -14,14 +16,17 @@ const Directions = Array.from({ length: 32 }, (_, index) => (index * Math.PI) / 
   .map(angle => ({ x: Math.cos(angle), y: Math.sin(angle) }));
 /** Distance between the strokes of a hatched area, CSS px. */
 const HatchGap = 9;
+/** The number of letters, and of the areas of one group that have theirs. */
+const MaxLettered = 26;
 
 /**
- * @typedef {object} Outline  The geometry of a partition in one layout.
- * @property {import('./partition-field.mjs').Field | null} field  null if the partition is drawn as an area
+ * @typedef {object} Outline  The geometry of a partition or of a group in one layout.
+ * @property {string} name  of the partition, or the letter of the group
+ * @property {'partition' | 'cut-off' | 'groups'} look  a line, the area of a side, or that of a group
+ * @property {import('./partition-field.mjs').Field} field
  * @property {import('./partition-field.mjs').Polyline[]} lines  its lines, or the outlines of its area
  *
  * @typedef {object} Appearance
- * @property {string} name
  * @property {string} key  equal for the same partitions in the same layout
  * @property {number} since  wall-clock ms
  * @property {number | null} endedAt  wall-clock ms of the removal
@@ -38,12 +43,12 @@ const HatchGap = 9;
  */
 export function buildPartitions(old, scene, layout, wallMs) {
   if (scene.n > MaxNodes || layout.x.length < scene.n) return [];
-  const key = JSON.stringify(scene.partitions.map(({ side }) => [side, layout.r, `${layout.x} ${layout.y}`]));
+  const key = JSON.stringify(scene.partitions.map(partition => [partition, layout.r, `${layout.x} ${layout.y}`]));
   const before = old.filter(shape => shape.endedAt === null);
-  const outlines = before[0]?.key === key ? before : outlinesOf(layout, scene.partitions.map(({ side }) => side));
-  const standing = scene.partitions.map(({ name }, index) => {
-    const since = before.find(shape => shape.name === name)?.since ?? wallMs;
-    return { ...outlines[index], name, key, since, endedAt: null };
+  const outlines = before[0]?.key === key ? before : outlinesOf(layout, scene.partitions);
+  const standing = outlines.map(outline => {
+    const since = before.find(shape => shape.name === outline.name)?.since ?? wallMs;
+    return { ...outline, key, since, endedAt: null };
   });
   const gone = old.filter(shape => !standing.some(partition => partition.name === shape.name))
     .map(shape => ({ ...shape, endedAt: shape.endedAt ?? wallMs }))
@@ -52,22 +57,43 @@ export function buildPartitions(old, scene, layout, wallMs) {
 }
 
 /**
- * Returns the layout in which links go around the lines of the partitions.
+ * Returns the layout in which links go around the partitions, and stopped messages end at them.
  * @param {import('./layouts.mjs').Layout} layout
  * @param {PartitionShape[]} partitions
  * @returns {import('./layouts.mjs').Layout}
  */
 export function withPartitions(layout, partitions) {
-  const lines = partitions.filter(({ field, endedAt }) => field !== null && endedAt === null);
-  return { ...layout, partitionLines: lines.map(({ field }) => field) };
+  const standing = partitions.filter(({ endedAt }) => endedAt === null);
+  return {
+    ...layout,
+    partitionLines: standing.filter(({ look }) => look === 'partition').map(({ field }) => field),
+    partitionAreas: standing.filter(({ look }) => look !== 'partition').map(({ field }) => field),
+  };
 }
 
-/** @param {import('./layouts.mjs').Layout} layout @param {number[][]} members of each side @returns {Outline[]} */
-function outlinesOf(layout, members) {
-  const sides = members.map(indexes => Uint8Array.from(layout.x, (_, index) => (indexes.includes(index) ? 1 : 0)));
-  const asLines = sides.map(side => fieldOf(layout, side)).map(field => ({ field, lines: linesOf(field) }));
+/** @returns {Outline[]} */
+function outlinesOf(layout, partitions) {
+  const sideOf = members => Uint8Array.from(layout.x, (_, node) => (members.includes(node) ? 1 : 0));
+  const outline = (name, look, field) => ({ name, look, field, lines: linesOf(field) });
+  const asLines = partitions.map(({ name, side }) => outline(name, 'partition', fieldOf(layout, sideOf(side))));
   if (asLines.length === 0 || areLinesTrue(layout, asLines)) return asLines;
-  return sides.map(side => ({ field: null, lines: areaOf(layout, side) }));
+  if (partitions.length === 1) return [outline(partitions[0].name, 'cut-off', areaOf(layout, asLines[0].field.side))];
+  const groups = groupsOf(layout, asLines.map(({ field }) => field.side));
+  if (groups.length > MaxLettered) return [outline('', 'cut-off', areaOf(layout, sideOf(groups.flat())))];
+  return groups.map((members, index) =>
+    outline(String.fromCharCode(65 + index), 'groups', areaOf(layout, sideOf(members))));
+}
+
+/** Returns the groups of nodes that reach each other, except for the nodes that no partition names. */
+function groupsOf(layout, sides) {
+  const byPattern = new Map();
+  for (const node of layout.x.keys()) {
+    const pattern = sides.map(side => side[node]).join('');
+    if (!byPattern.has(pattern)) byPattern.set(pattern, []);
+    byPattern.get(pattern).push(node);
+  }
+  byPattern.delete('0'.repeat(sides.length));
+  return [...byPattern.values()];
 }
 
 /** Links in a cloud are too many to go around anything, so there no line may run between the nodes of one side. */
@@ -99,14 +125,27 @@ export function arePartitionsMoving(partitions, wallMs) {
  */
 export function drawPartitions(ctx, picture) {
   const { palette, wallMs } = picture;
-  for (const [index, partition] of picture.partitions.entries()) {
+  for (const partition of picture.partitions) {
     const shown = picture.isReduced ? 1 : easeOut(progress(wallMs - partition.since, Lasts.partitionIn));
     const left = partition.endedAt === null ? 1 : 1 - progress(wallMs - partition.endedAt, Lasts.partitionOut);
     if (left <= 0) continue;
-    ctx.globalAlpha = partition.field ? left : left * shown;
-    if (partition.field) partition.lines.forEach(line => drawLine(ctx, palette, line, shown));
-    else drawArea(ctx, picture, partition.lines, index);
+    const isLine = partition.look === 'partition';
+    ctx.globalAlpha = isLine ? left : left * shown;
+    if (isLine) partition.lines.forEach(line => drawLine(ctx, palette, line, shown));
+    else drawArea(ctx, picture, partition.lines);
     ctx.globalAlpha = 1;
+  }
+}
+
+/**
+ * Writes the letters of the groups. They lie above the arrows of the stage.
+ * @param {CanvasRenderingContext2D} ctx
+ * @param {import('./picture.mjs').Picture} picture
+ */
+export function drawGroupLetters(ctx, picture) {
+  const groups = picture.partitions.filter(({ look, endedAt }) => look === 'groups' && endedAt === null);
+  for (const { name, lines } of groups) {
+    for (const outline of lines.slice(0, MaxLettered)) drawLetter(ctx, picture, name, outline);
   }
 }
 
@@ -131,16 +170,27 @@ function drawLine(ctx, palette, line, shown) {
   ctx.setLineDash([]);
 }
 
-/** The strokes of each further partition have another direction. */
-function drawArea(ctx, { palette, layout }, outlines, index) {
+/** Writes the letter of a group on the outline of one of its areas, toward the center of the stage. */
+function drawLetter(ctx, picture, text, outline) {
+  const { layout, board, palette } = picture;
+  const size = measurePill(ctx, picture, text);
+  const fromCenter = ({ x, y }) => Math.hypot(x - layout.width / 2, y - layout.height / 2);
+  const boxes = outline.toSorted((one, other) => fromCenter(one) - fromCenter(other)).map(at => ({ ...at, ...size }));
+  drawPill(ctx, palette, board?.place(boxes) ?? boxes[0], { text, color: 'text' });
+}
+
+function drawArea(ctx, { palette, layout }, outlines) {
   ctx.save();
   ctx.beginPath();
   for (const outline of outlines) outline.forEach((point, i) => ctx[i ? 'lineTo' : 'moveTo'](point.x, point.y));
   ctx.fillStyle = palette.css('text', layout.name === 'cloud' ? 0.22 : 0.07); // A cloud has little room for strokes.
   ctx.fill('evenodd');
+  ctx.lineWidth = 1;
+  ctx.strokeStyle = palette.css('text', 0.3);
+  ctx.stroke();
   ctx.clip('evenodd');
   ctx.translate(layout.width / 2, layout.height / 2);
-  ctx.rotate(Math.PI / 4 + index * 1.2);
+  ctx.rotate(Math.PI / 4);
   const reach = Math.hypot(layout.width, layout.height);
   ctx.beginPath();
   for (let x = -reach; x < reach; x += HatchGap) {
@@ -148,7 +198,7 @@ function drawArea(ctx, { palette, layout }, outlines, index) {
     ctx.lineTo(x, reach);
   }
   ctx.lineWidth = 1.5;
-  ctx.strokeStyle = palette.css('text', 0.2);
+  ctx.strokeStyle = palette.css('text', 0.25);
   ctx.stroke();
   ctx.restore();
 }

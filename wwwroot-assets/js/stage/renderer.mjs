@@ -14,7 +14,7 @@ import { RingPainter } from './ring-painter.mjs';
 import { drawRulers } from './rulers.mjs';
 import { drawStreaks } from './streak-painter.mjs';
 import { drawTree } from './tree-painter.mjs';
-import { arePartitionsMoving, buildPartitions, withPartitions } from './partitions.mjs';
+import { arePartitionsMoving, buildPartitions, drawGroupLetters, withPartitions } from './partitions.mjs';
 import { drawGridOutlines } from './grid-overlay.mjs';
 
 /** Whether most neighbors in the overlay have near numbers. A single ring shows them next to each other. */
@@ -194,6 +194,7 @@ export class Renderer {
     if (this.mode === 'grid') drawRulers(ctx, picture, this.gridView);
     else paintGround(ctx, picture);
     if (picture.board && this.#hasLines) drawTree(ctx, picture, picture.board);
+    drawGroupLetters(ctx, picture);
   }
 
   #drawNodes(changed) {

@@ -1,7 +1,7 @@
 /** Draws messages in a cloud: up to 600 small symbols, each with a trail, grouped by color and shape. */
 import { Trait } from './frame-format.mjs';
 import { isSampled, shareAt } from './flights.mjs';
-import { linkBetween, pointOn, shareBeforeLine } from './links.mjs';
+import { linkBetween, pointOn, shareBeforePartition } from './links.mjs';
 import { markOf, traceMark } from './message-marks.mjs';
 
 const MaxDrawn = 600;
@@ -40,7 +40,7 @@ function collect(picture, share) {
     if (flight.departsMs > playheadMs || !isSampled(flight.id, share)) continue;
     if (flight.from >= layout.x.length || flight.to >= layout.x.length) continue;
     const link = linkBetween(layout, flight.from, flight.to, Margin);
-    const done = shareBeforeLine(layout, flight, link, shareAt(flight, playheadMs));
+    const done = shareBeforePartition(layout, flight, link, shareAt(flight, playheadMs));
     const isDim = !picture.isFlightBright(flight) || (flight.traits & Trait.Redundant) !== 0;
     const key = (flight.color << 8) | (isDim ? 0x80 : 0) | (flight.kind & 0x7f);
     if (!groups.has(key)) groups.set(key, []);

@@ -4,7 +4,7 @@
  */
 import { Badge, Fill, Ring } from './frame-format.mjs';
 import { drawPill, measurePill } from './labels.mjs';
-import { drawLink, linkBetween, pointOn } from './links.mjs';
+import { drawLink, isPartitioned, linkBetween, pointOn } from './links.mjs';
 
 /** With more arrows than this, only those of the latest round have labels, and with more of these none has. */
 const MaxLabeled = 8;
@@ -63,9 +63,12 @@ export function drawTree(ctx, picture, board) {
     .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, Math.min(13, layout.r * 0.28)) }));
   const width = Math.max(1.2, Math.min(2.8, layout.r * 0.068));
   const head = Math.max(6, Math.min(14, layout.r * 0.36));
-  for (const { link, color, alpha, isDashed, isThin, to } of arrows.toReversed()) {
+
+  // An arrow across a partition is from before it.
+  const brightnessOf = (from, to) => (picture.isBright(to) && !isPartitioned(layout, from, to) ? 1 : 0.16);
+  for (const { link, color, alpha, isDashed, isThin, from, to } of arrows.toReversed()) {
     // An opaque blend, because a translucent line would show through its arrowhead.
-    ctx.globalAlpha = picture.isBright(to) ? 1 : 0.16;
+    ctx.globalAlpha = brightnessOf(from, to);
     const blend = `rgb(${palette.over(color, alpha)})`;
     ctx.strokeStyle = blend;
     ctx.fillStyle = blend;
@@ -74,14 +77,14 @@ export function drawTree(ctx, picture, board) {
   }
   const isTight = layout.r < 19 || layout.height < 400; // A label is then not repeated.
   const said = new Set();
-  for (const { link, color, text, to } of arrows) {
+  for (const { link, color, text, from, to } of arrows) {
     if (text === '' || (isTight && said.has(text))) continue;
     const size = measurePill(ctx, picture, text);
     const box = link.length > size.width * 0.6 + 2 * head
       && board.place(LabelShares.map(share => ({ ...pointOn(link, share), ...size })));
     if (!box) continue;
     said.add(text);
-    ctx.globalAlpha = picture.isBright(to) ? 1 : 0.16;
+    ctx.globalAlpha = brightnessOf(from, to);
     drawPill(ctx, palette, box, { text, color });
   }
   ctx.globalAlpha = 1;
