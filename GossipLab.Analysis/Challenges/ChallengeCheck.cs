@@ -316,6 +316,10 @@ public sealed class ChallengeCheck : IDisposable
         if (_options.Shrinks)
         {
             yield return explainer.TestCauses(BatchOf);
+            foreach (var batch in explainer.Observe(BatchOf))
+            {
+                yield return batch;
+            }
         }
 
         Report = Report with { Explanation = explainer.Result };

@@ -99,11 +99,13 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
 
     /// <summary>Returns the run to watch, and the moment at which to pause it.</summary>
     /// <param name="script">The source code, which the scenario then contains; null for none.</param>
+    /// <param name="isForStage">Whether to prefer <see cref="FailureExplanation.Observed"/>.</param>
     /// <returns>The failing run; or a short example without a pause, if no single run shows what is wrong.</returns>
-    public (Scenario Scenario, Instant? PauseAt) ToScenario(string? script)
+    public (Scenario Scenario, Instant? PauseAt) ToScenario(string? script, bool isForStage = false)
     {
         var failed = Failure is { CanShrink: true } ? Run?.Scenario : null;
-        var scenario = failed ?? Replay ?? Challenge.DrawExample(1);
+        var observed = isForStage ? Explanation?.Observed : null;
+        var scenario = observed ?? failed ?? Replay ?? Challenge.DrawExample(1);
         var setup = scenario.UserCode!; // Runs of challenges have user code.
         if (script is not null)
         {

@@ -14,11 +14,16 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
 {
     private const int MaxTestedFaults = 3;
     private const int MaxEvents = 100_000;
+    private const int MaxShrunkRequests = 10;
+    private const string Status = """{"type":"status"}""";
+    private static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan AskAfter = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Microsecond = TimeSpan.FromMicroseconds(1);
 
     private readonly List<string> _sentences = [];
     private Instant? _turningPoint;
     private MessageSequence? _sequence;
+    private Scenario? _observed;
 
     /// <summary>The answer so far.</summary>
     public FailureExplanation Result => new(
@@ -27,12 +32,20 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
         new Instant(Math.Max(0, ((_turningPoint ?? failure.Crash?.At ?? FirstCause) - Microsecond).Microseconds)))
     {
         Sequence = _sequence,
+        Observed = _observed,
     };
 
-    private Instant FirstCause => failure.Kind is FailureKind.FalseDeath ? failure.Operations[0].Start
-        : failed.Scenario.Commands.FirstOrDefault(timed =>
-            FailureShrinker.IsRequest(timed) || timed.Command is KillNode or LeaveNode or AddNode)
-            ?.At ?? Instant.Zero;
+    private Instant FirstCause => failure.Kind switch
+    {
+        FailureKind.FalseDeath => failure.Operations[0].Start,
+        FailureKind.MissedJoin => AfterJoins,
+        FailureKind.MissedCrash or FailureKind.MissedLeave => FindFirst(IsStop),
+        _ => FindFirst(timed => FailureShrinker.IsRequest(timed) || IsStop(timed)),
+    };
+
+    // Before that, the stage would lack the nodes that the failure is about.
+    private Instant AfterJoins => failed.Scenario.Commands.Where(timed => timed.Command is AddNode)
+        .Select(timed => timed.At + 2 * Microsecond).LastOrDefault(at => at <= failure.Operations[0].Start);
 
     /// <summary>Repeats the record of the run, and reads the cause from its messages.</summary>
     public void ReadMessages()
@@ -63,12 +76,6 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
             _sequence = new SequenceBuilder(failed, failure, followed).Build(all.Entries);
             NameOldRead(all.Entries);
         }
-
-        var hasFault = InjectedFault.Of(scenario.Commands).Count > 0 || RunSettingsText.FaultsOf(scenario).Any();
-        if (!hasFault && failure.Crash is null && failed.Challenge.Faults != ChallengeFaults.None)
-        {
-            _sentences.Add("This happens without any fault.");
-        }
     }
 
     /// <summary>Returns runs that each lack one possible cause. Their results become sentences.</summary>
@@ -97,6 +104,42 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
             return true;
         });
     }
+
+    /// <summary>Returns a run with the requests for the status that shrinking has removed, if it has.</summary>
+    public IEnumerable<RunBatch> Observe(BatchMaker batchOf)
+    {
+        var scenario = failed.Scenario;
+        if (!failed.Challenge.Workload.AsksAllTheTime || failed.RealTime is not null
+            || failed.Operations.Count > MaxShrunkRequests || failure.Operations is not [{ IsOk: true } wrong, ..])
+        {
+            yield break;
+        }
+
+        var history = new MemberHistory(scenario.Nodes, scenario.Commands);
+        var commands = scenario.Commands.ToList();
+        for (var at = Challenge.Begin + AskEvery; at <= wrong.Start + AskAfter; at += AskEvery)
+        {
+            var running = history.NodesAt(at).Where(node => history.FindLast(node, at)?.State == MemberHistory.Alive);
+            commands.AddRange(running.Select(node => new TimedCommand(at, new SendRequest(node, Status))));
+        }
+
+        yield return batchOf([scenario with { Commands = [.. commands.OrderBy(timed => timed.At)] }], run =>
+        {
+            // A request can change what a node does. Then this is another run.
+            if (run.Operations.Any(one => one.IsOk && (one.Node, one.End) == (wrong.Node, wrong.End)
+                && MessageStep.Describe(one.Reply.GetRawText()) == MessageStep.Describe(wrong.Reply.GetRawText())))
+            {
+                _observed = run.Scenario;
+            }
+
+            return true;
+        });
+    }
+
+    private static bool IsStop(TimedCommand timed) => timed.Command is KillNode or LeaveNode;
+
+    private Instant FindFirst(Func<TimedCommand, bool> isCause) =>
+        failed.Scenario.Commands.FirstOrDefault(isCause)?.At ?? Instant.Zero;
 
     // Returns a node that has the value at the end, although no message with it has arrived there.
     private NodeId? FindUntraced(IEnumerable<TraceEntry> events, long value)
@@ -194,4 +237,10 @@ public sealed record FailureExplanation(string Question, IReadOnlyList<string> A
 {
     /// <summary>The few messages that lead to the failure; null if the run is too large for that.</summary>
     public MessageSequence? Sequence { get; init; }
+
+    /// <summary>
+    /// The run with the same wrong status, in which all nodes are asked for theirs; null if there is none. The stage
+    /// needs it, because it knows the beliefs of a node only from its replies.
+    /// </summary>
+    public Scenario? Observed { get; init; }
 }

@@ -60,6 +60,6 @@ public enum StepMark
     /// <summary>A service has answered from an old state.</summary>
     OldState,
 
-    /// <summary>It is a reply to a client that shows the failure, or a request that got none.</summary>
+    /// <summary>It is a wrong reply, a part of a conflict, or a request that needed a reply and got none.</summary>
     Evidence,
 }

@@ -7,7 +7,10 @@ namespace GossipLab.Analysis.Challenges;
 /// <summary>What is wrong in a run.</summary>
 /// <param name="Kind">The kind of failure. Shrinking keeps it.</param>
 /// <param name="Text">The evidence, as sentences.</param>
-/// <param name="Operations">The requests that show the failure; may be empty.</param>
+/// <param name="Operations">
+/// The requests that show the failure; may be empty. A wrong reply comes first, except that of a final read which
+/// lacks a value.
+/// </param>
 public sealed record RunFailure(FailureKind Kind, string Text, params IReadOnlyList<ClientOperation> Operations)
 {
     /// <summary>The error of a user node, and where and when it ended; null for other kinds.</summary>

@@ -17,12 +17,18 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
     private const int MaxNearMessages = 6;
     private const int MaxParties = 8;
     private const int MaxFaults = 4;
+    private const string WrongReply = "wrong reply";
+    private const string Conflict = "part of the conflict";
 
     // A message that is sent this soon after a request is probably caused by it.
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(1);
 
     // The arrival of a message that takes this long is named.
     private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(10);
+
+    // The status of a node that is wrong about others. It rests on the messages to that node.
+    private ClientOperation? WrongStatus =>
+        run.Challenge.Workload.AsksAllTheTime && failure.Operations is [var status, ..] ? status : null;
 
     /// <summary>Returns the diagram; null if it would have no message.</summary>
     /// <param name="events">All sends and losses of the run.</param>
@@ -39,7 +45,8 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
 
         // What the final reads of other nodes cause would stand there without its request.
         bool IsWanted(SentMessage one) =>
-            one.At <= end && (one.At < finalReads || DistanceOf(one, operations) <= TimeSpan.Zero);
+            one.At <= end && (WrongStatus is null || one.Entry.Flight.To == WrongStatus.Node)
+            && (one.At < finalReads || DistanceOf(one, operations) <= TimeSpan.Zero);
         var shown = ChooseMessages(all.FindAll(IsWanted), operations, parties);
         List<MessageStep> steps =
         [
@@ -120,7 +127,10 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
     }
 
     private bool IsEvidence(ClientOperation one) => (one.IsFinal && one.Node == failure.Missing?.Node)
-        || failure.Operations.Any(named => named.Number == one.Number && named.Start == one.Start);
+        || failure.Operations.Any(named => IsSame(named, one));
+
+    private static bool IsSame(ClientOperation one, ClientOperation other) =>
+        one.Number == other.Number && one.Start == other.Start;
 
     // Returns groups of equal messages, and adds their parties.
     private List<List<SentMessage>> ChooseMessages(
@@ -170,6 +180,11 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
             return end - at;
         }
 
+        if (WrongStatus is { } status && at <= status.Start)
+        {
+            return status.Start - at;
+        }
+
         var request = operations.FindLast(one => !one.IsFinal && one.Node == from && one.Start <= at);
         return at - request?.Start ?? TimeSpan.MaxValue;
     }
@@ -178,7 +193,8 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
     {
         var text = MessageStep.Summarize(one.Request.GetRawText());
         var step = new MessageStep(one.Start, MessageSequence.Client, one.Node.ToString(), text);
-        return one.End < Instant.Max ? step : step with { Note = "no reply", Mark = MarkOf(one) };
+        var mark = BlameOf(one) is null ? StepMark.None : StepMark.Evidence;
+        return one.End < Instant.Max ? step : step with { Note = "no reply", Mark = mark };
     }
 
     private IEnumerable<MessageStep> ReplyOf(ClientOperation one)
@@ -186,11 +202,20 @@ internal sealed class SequenceBuilder(ChallengeRun run, RunFailure failure, long
         if (one.End < Instant.Max)
         {
             var text = MessageStep.Summarize(one.Reply.GetRawText());
-            yield return new MessageStep(one.End, $"{one.Node}", MessageSequence.Client, text) { Mark = MarkOf(one) };
+            var step = new MessageStep(one.End, $"{one.Node}", MessageSequence.Client, text);
+            yield return BlameOf(one) is { } note ? step with { Mark = StepMark.Evidence, Note = note } : step;
         }
     }
 
-    private StepMark MarkOf(ClientOperation one) => IsEvidence(one) ? StepMark.Evidence : StepMark.None;
+    // Null for a right reply, also if the failure needs it. In a conflict, no single reply is to blame.
+    private string? BlameOf(ClientOperation one) => failure.Kind switch
+    {
+        _ when !IsEvidence(one) => null,
+        FailureKind.LostValue => one is { IsFinal: true, IsOk: true } ? WrongReply : null,
+        FailureKind.Disagreement => one.IsFinal ? Conflict : null,
+        FailureKind.OffsetConflict or FailureKind.DirtyWrite or FailureKind.CircularFlow => Conflict,
+        _ => IsSame(one, failure.Operations[0]) ? WrongReply : null,
+    };
 
     // With many faults, the notes on lost messages must do.
     private IEnumerable<MessageStep> FaultSteps()

@@ -18,9 +18,13 @@ internal static class SequenceText
         yield return $"{"",TimeWidth}  {names}".TrimEnd();
         foreach (var step in sequence.Steps)
         {
-            var mark = step.Mark == StepMark.Evidence ? "  <== evidence" : "";
-            var note = step.Note is null ? "" : $"  ({step.Note})";
-            yield return $"{step.At,TimeWidth}  {ArrowOf(step, [.. sequence.Parties])}  {step.Text}{note}{mark}";
+            var note = step switch
+            {
+                { Note: null } => "",
+                { Mark: StepMark.Evidence } => $"  <== {step.Note}",
+                _ => $"  ({step.Note})",
+            };
+            yield return $"{step.At,TimeWidth}  {ArrowOf(step, [.. sequence.Parties])}  {step.Text}{note}";
         }
 
         if (sequence.Omitted > 0)

@@ -26,6 +26,7 @@ public sealed class WasmTests
         (data (i32.const 100) "tmp/x.log\n")
         (data (i32.const 120) "../../etc/passwd")
         (data (i32.const 140) "failed to spawn thread\n")
+        (data (i32.const 400) "12:00 @state leader\n@broken two leaders\n")
         (func $check (param i32) (if (local.get 0) (then (call $exit (local.get 0)))))
         (func $open (param $at i32) (param $length i32) (param $creates i32)
           (call $check (call $path_open (i32.const 3) (i32.const 0) (local.get $at) (local.get $length)
@@ -52,6 +53,15 @@ public sealed class WasmTests
 
         Assert.Equal(["tmp/x.log"], output.Log);
         Assert.Equal(["x.log"], output.Lines);
+    }
+
+    [Fact]
+    public void A_state_and_a_broken_assertion_reach_the_log()
+    {
+        var output = Run("(call $write (i32.const 2) (i32.const 400) (i32.const 40))");
+
+        Assert.Equal("leader", LogMarks.FindState(output.Log[0]));
+        Assert.Equal("two leaders", LogMarks.FindBroken(output.Log[1]));
     }
 
     [Fact]

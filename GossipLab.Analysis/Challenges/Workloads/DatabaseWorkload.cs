@@ -40,7 +40,7 @@ internal sealed class DatabaseWorkload : Workload
         {
             return new RunFailure(FailureKind.Disagreement,
                 $"After 10 s without faults, {first.Node} has {winner} and {other.Node} has {ValueOf(other)}.",
-                writes.FindAll(one => ValueOf(one) == winner || ValueOf(one) == ValueOf(other)));
+                [.. writes.Where(one => ValueOf(one) == winner || ValueOf(one) == ValueOf(other)), first, other]);
         }
 
         return (

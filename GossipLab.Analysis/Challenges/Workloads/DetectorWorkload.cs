@@ -39,8 +39,8 @@ internal sealed class DetectorWorkload : Workload
     {
         var crashes = CrashesOf(scenario);
         return FalseDeathsOf(operations, crashes).Select(wrong => new RunFailure(FailureKind.FalseDeath,
-                $"At {wrong.Status.End}, {wrong.Status.Node} lists {wrong.Name} as dead. No such node was killed "
-                + "before.", wrong.Status))
+                $"At {wrong.Status.End}, {wrong.Status.Node} lists {wrong.Name} as dead. But {wrong.Name} has not "
+                + "been killed.", wrong.Status))
             .Concat(
                 from crash in crashes
                 from status in operations

@@ -108,7 +108,7 @@ internal sealed class LogHistory
             {
                 const string Rule = "Both are from one client, so the later one needs the higher offset.";
                 return Fail(FailureKind.ReorderedOffset, $"{log.Describe(before)}. {log.Describe(entry)}. {Rule}",
-                    before.Source, entry.Source);
+                    entry.Source, before.Source);
             }
 
             last[entry.Source.Client] = entry;

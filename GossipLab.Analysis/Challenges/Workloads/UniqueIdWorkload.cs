@@ -24,7 +24,7 @@ internal sealed class UniqueIdWorkload : Workload
             if (!seen.TryAdd(id, one))
             {
                 return new RunFailure(FailureKind.WrongReply, $"{one.Node} gives out the id {NodeLine.Shorten(id)} at "
-                    + $"{one.End}. {seen[id].Node} gave out the same id at {seen[id].End}.", seen[id], one);
+                    + $"{one.End}. {seen[id].Node} gave out the same id at {seen[id].End}.", one, seen[id]);
             }
         }
 
