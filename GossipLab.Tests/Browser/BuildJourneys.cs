@@ -61,9 +61,10 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await Expect(visit.Find("build-verdict")).ToContainTextAsync("No node sent 7001 to n0 again.");
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "200.999");
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-status", "paused");
+        await visit.Find("build-sequence").Locator("summary").ClickAsync();
         await Expect(visit.Find("build-sequence").Locator("[data-mark=lost]").First)
             .ToContainTextAsync("gossip {message: 7001} lost in the partition");
-        await Expect(visit.Find("build-sequence").Locator("[data-mark=evidence]").Last).ToBeVisibleAsync();
+        await Expect(visit.Find("build-sequence").Locator("[data-mark=evidence]")).ToBeVisibleAsync();
         Assert.Empty(await Axe.FindBarriersAsync(visit));
         await TypeAsync(visit, ExampleNodes.SolutionOf("3c"));
         await Expect(visit.Page.GetByText("This verdict is for the code before.")).ToBeVisibleAsync();
@@ -77,6 +78,26 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await visit.Find("build-more").ClickAsync();
         await visit.Find("build-check-run").ClickAsync();
         await Expect(visit.Find("build-verdict")).ToHaveAttributeAsync("data-verdict", "unknown");
+        Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task On_a_phone_the_code_wraps_and_a_button_leads_from_the_verdict_to_the_playing_stage()
+    {
+        await using var visit = await browser.VisitFirstTimeAsync();
+        await visit.Page.SetViewportSizeAsync(390, 844);
+        await visit.GoAsync("/build/echo");
+
+        await visit.Find("build-run").ClickAsync();
+        await Expect(visit.Find("build-sequence").GetByText("wrong reply")).ToBeVisibleAsync();
+        await visit.Find("build-watch").ClickAsync();
+
+        await Expect(visit.Page.Locator(".stage-area")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Expect(visit.Page.Locator("button.play")).ToBeInViewportAsync();
+        await Expect(visit.Find("lab")).Not.ToHaveAttributeAsync("data-t", "200.999");
+        await Expect(visit.Find("lab")).Not.ToContainTextAsync("No change of values");
+        Assert.Equal(0, await visit.Page.Locator(".cm-scroller").EvaluateAsync<int>(
+            "box => box.scrollWidth - box.clientWidth"));
         Faults.AssertNone(visit.Errors);
     }
 

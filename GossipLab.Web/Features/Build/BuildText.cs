@@ -17,7 +17,7 @@ internal static class BuildText
         + "one-way cuts where the challenge allows them.";
     public const string NoVerdict = "No verdict";
     public const string ByType = "Messages per operation by type:";
-    public const string EvidenceMark = "evidence";
+    public const string Seen = "What was seen:";
     public const string FailureNotKept = "This browser cannot keep this failure. You can run it again until you leave "
         + "the page.";
     public const string RunTooLarge = "This run is too large for a file, which holds 10,000 commands and 1 MB. Save "
@@ -48,7 +48,8 @@ internal static class BuildText
     public const string Worst = "Each figure is the worst of the seeds that have the stated settings.";
     public const string Example = "The stage plays a short example. Add your own faults there, and choose \"Judge the "
         + "run\" in the menu beside the challenge.";
-    public const string Paused = "The stage shows this run, paused before it goes wrong. Press Play.";
+    public const string WatchFailure = "Play this run on the stage";
+    public const string WatchExample = "Show the stage";
     public const string Maelstrom = "Compared with Maelstrom, the usual checker for these challenges";
     public const string FileScript = "This run uses the script of the file, not the code in the editor.";
     public const string FileRecord = "This is the record of a user node. It can be rewound, but not changed.";
@@ -130,5 +131,6 @@ internal static class BuildTestIds
     public const string OpenRun = "build-open-run";
     public const string Solution = "build-solution";
     public const string Verdict = "build-verdict";
+    public const string Watch = "build-watch";
     public const string Next = "build-next";
 }

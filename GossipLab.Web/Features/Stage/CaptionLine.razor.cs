@@ -44,6 +44,7 @@ public sealed partial class CaptionLine(TimeProvider time)
 
     private string Quiet => View.Capabilities switch
     {
+        _ when View is LabView { Scenario.UserCode: not null } => CaptionText.UserNodeQuiet,
         { KnowsTruth: true } => CaptionText.Quiet,
         { CanControl: true } => CaptionText.RealQuiet,
         _ => View.ObservedNodes == 0 ? CaptionText.RealNothingHeard : CaptionText.AttachQuiet,

@@ -8,6 +8,9 @@ internal static class CaptionText
 {
     public const string Quiet = "No change of values or beliefs right now.";
 
+    // The data of a user node can change unseen.
+    public const string UserNodeQuiet = "Nothing to report right now.";
+
     public const string AttachQuiet = "No changes yet. What the nodes report appears here.";
 
     public const string RealQuiet = "Set a value or kill a node, and watch how the other nodes react.";

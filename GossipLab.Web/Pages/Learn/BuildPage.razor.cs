@@ -74,6 +74,8 @@ public sealed partial class BuildPage(
     private EventCallback<int> LineChosen =>
         _opened is null ? EventCallback.Factory.Create<int>(this, Editor.GoToAsync) : default;
 
+    private EventCallback WatchWanted => _lab is null ? default : EventCallback.Factory.Create(this, PlayAsync);
+
     public async ValueTask DisposeAsync() => await StopAsync();
 
     protected override Task OnParametersSetAsync() =>
@@ -189,7 +191,7 @@ public sealed partial class BuildPage(
         }
         else
         {
-            await WatchAsync(report.ToScenario(code));
+            await WatchAsync(report.ToScenario(code, isForStage: true));
             await KeepFailureAsync(challenge);
         }
 
@@ -302,6 +304,18 @@ public sealed partial class BuildPage(
 
         StateHasChanged();
         await js.CallModuleAsync(CodeEditor.Module, "reveal", _outcome);
+    }
+
+    private async Task PlayAsync()
+    {
+        await js.CallModuleAsync(CodeEditor.Module, "revealLab", _outcome);
+        if (_lab is { } lab && _link.StandAt is { } start)
+        {
+            await lab.SendAsync(new JumpTo(start));
+
+            // After the last request for a status, the beliefs on the stage would grow old.
+            await lab.SendAsync(new Play(_report?.Explanation?.Observed?.Commands[^1].At));
+        }
     }
 
     private async Task SaveCodeAsync()

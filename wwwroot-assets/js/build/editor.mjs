@@ -24,6 +24,7 @@ const theme = EditorView.theme({
   ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.5" },
   ".cm-gutters": { background: "var(--surface)", color: "var(--text-secondary)", border: "none" },
   ".cm-lineNumbers .cm-gutterElement": { padding: "0 8px 0 12px" },
+  ".cm-line": { paddingLeft: "calc(6px + 6ch)", textIndent: "-6ch" }, // The rest of a wrapped line is indented.
   ".cm-cursor": { borderLeftColor: "var(--text)" },
   ".cm-activeLine": { background: tint(5) },
   "&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground":
@@ -73,7 +74,7 @@ export function create(parent, { prefix, name, start, label }, component) {
         closeBrackets(), autocompletion({ activateOnTyping: false }), javascript(), syntaxHighlighting(colors), theme,
         keymap.of([run, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
         EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
-        EditorView.updateListener.of(onUpdate),
+        EditorView.lineWrapping, EditorView.updateListener.of(onUpdate),
       ],
     }),
   });
@@ -120,12 +121,12 @@ export function create(parent, { prefix, name, start, label }, component) {
   };
 }
 
-/** Opens a folded part of the verdict, except where that would push the stage off the screen. */
-export function unfold(details) {
-  if (details) details.open = matchMedia("(min-width: 1024px)").matches;
+/** Scrolls to the lab that follows the verdict. */
+export function revealLab(outcome) {
+  outcome?.parentElement?.querySelector(".lab")?.scrollIntoView({ block: "start" });
 }
 
-/** Scrolls an element into view, which only a phone needs. */
+/** Scrolls an element into view. */
 export function reveal(element) {
   element?.scrollIntoView({ block: "nearest" });
 }
