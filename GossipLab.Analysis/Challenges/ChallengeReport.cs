@@ -112,6 +112,12 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
             setup = setup with { Script = script, Record = null };
         }
 
+        // The stage knows the beliefs of a node only from its replies, and would show those of long ago.
+        if (observed is null && !IsAskedOften(scenario))
+        {
+            setup = setup with { DetectsFailures = false };
+        }
+
         if (Failure?.Missing is var (value, _))
         {
             scenario = scenario with
@@ -123,6 +129,13 @@ public sealed record ChallengeReport(Challenge Challenge, int PlannedSeeds)
         }
 
         return (UserNodeProtocol.Attach(scenario, setup), failed is null ? null : Explanation?.PauseAt ?? Instant.Zero);
+    }
+
+    private static bool IsAskedOften(Scenario scenario)
+    {
+        const int MinPerSecond = 4;
+        var requests = scenario.Commands.Where(timed => timed.Command is SendRequest).ToList();
+        return requests.Count > MaxSteps && requests.Count >= MinPerSecond * requests[^1].At.Seconds;
     }
 
     private static string TextOf(TimedCommand timed) => timed.Command is SendRequest request

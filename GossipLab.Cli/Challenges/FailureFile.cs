@@ -14,12 +14,13 @@ internal sealed record FailureFile(string Text, bool IsWhole)
     /// <param name="script">The source code; without it, the file has as much of the record as fits.</param>
     public static FailureFile? Of(ChallengeReport report, string? script)
     {
-        if (report.Run is not { Scenario: { UserCode: { } setup, Commands.Count: <= Scenario.MaxCommands } } run)
+        if (report.Run is not { Scenario.Commands.Count: <= Scenario.MaxCommands } run)
         {
             return null;
         }
 
         var scenario = report.Failure is { CanShrink: true } ? report.ToScenario(script).Scenario : run.Scenario;
+        var setup = scenario.UserCode!; // Runs of challenges have user code.
         for (var turns = run.Turns.Count; ; turns /= 2)
         {
             var record = script is null ? RecordedCode.Write(run.Turns.Take(turns)) : null;

@@ -131,6 +131,17 @@ public sealed class UserNodeStageTests
         Assert.Equal(run.Options.UserCode, read.UserCode);
     }
 
+    [Fact]
+    public void The_caption_says_when_the_beliefs_of_a_detector_are_no_longer_updated()
+    {
+        using var code = CodeOf(ExampleNodes.SolutionOf("failure-detector"));
+        var run = RunOf("failure-detector", code);
+
+        run.History.RunUntil(run.Options.Commands[^1].At + TimeSpan.FromSeconds(1));
+
+        Assert.Equal("The badges keep the last replies.", run.Narration.Narrator.Log.Last?.Sentence.Detail);
+    }
+
     [Theory]
     [InlineData("return 'left';", "return 'dead';", FailureKind.MissedLeave)]
     [InlineData("return 'left';", "return undefined;", FailureKind.WrongReply)]

@@ -3,6 +3,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Core.Values;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Labs.Playback.Narration;
 
@@ -32,6 +33,9 @@ public interface IClusterFacts
 
     /// <summary>Whether it is known that all nodes with the newest value have stopped pushing it.</summary>
     bool HasPushingStopped => false;
+
+    /// <summary>The last request that the scenario has for a user node; null if there is none.</summary>
+    TimedCommand? LastRequest => null;
 
     /// <summary>The rule for two values of one generation; null if it is unknown.</summary>
     TieBreak? TieBreak { get; }

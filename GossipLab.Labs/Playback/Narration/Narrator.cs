@@ -293,6 +293,11 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             var rank = request.IsFinal ? RemarkRank.Routine : RemarkRank.Notable;
             Log.Add(new Remark(at, rank, sentence, RemarkCondition.ProcessStays(facts, request.Node)));
         }
+        else if (facts.LastRequest == new TimedCommand(at, request))
+        {
+            StageSentence sentence = new("The clients stop asking.", Tone.Plain, "The badges keep the last replies.");
+            Log.Add(new Remark(at, RemarkRank.Command, sentence, RemarkCondition.Until(later => later is SendRequest)));
+        }
     }
 
     private void FollowValue(Instant at)

@@ -70,6 +70,9 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public bool HasGenerations => _scenario.UserCode is null;
 
     /// <inheritdoc/>
+    public TimedCommand? LastRequest => _scenario.Commands.LastOrDefault(timed => timed.Command is SendRequest);
+
+    /// <inheritdoc/>
     public bool HasPushingStopped => HasGenerations && _scenario.Node.Dissemination.Mode == DisseminationMode.Push
         && !Enumerable.Range(0, NodeCount).Any(index => IsPushing(new NodeId(index)));
 

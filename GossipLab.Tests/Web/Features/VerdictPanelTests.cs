@@ -47,6 +47,15 @@ public sealed class VerdictPanelTests : MudContext
     }
 
     [Fact]
+    public void A_run_in_which_nodes_are_hardly_asked_shows_no_beliefs()
+    {
+        var report = CheckStarter("membership");
+
+        Assert.False(report.ToScenario(null).Scenario.Node.MembershipKind.DetectsFailures);
+        Assert.True(report.ToScenario(null, isForStage: true).Scenario.Node.MembershipKind.DetectsFailures);
+    }
+
+    [Fact]
     public void A_failure_in_doubt_is_no_verdict()
     {
         var panel = RenderPanel(CheckStarter("echo") with { Doubt = "The machine was busy." });

@@ -107,8 +107,9 @@ function bendAroundLines(layout, from, to, wanted) {
   return bends.sort((one, other) => Math.abs(one - wanted) - Math.abs(other - wanted)).find(staysOnSide) ?? null;
 }
 
-function isAwayFromLines({ partitionLines, r, width, height }, from, link) {
-  const gap = Math.min(9, r * 0.3);
+/** Among few nodes there is room to keep the label of a message away from the line too. */
+function isAwayFromLines({ partitionLines, x: places, r, width, height }, from, link) {
+  const gap = places.length <= MaxSparse ? Math.min(20, r * 0.55) : Math.min(9, r * 0.3);
   const count = probesOn(link);
   for (let probe = 0; probe <= count; probe++) {
     const { x, y, ux, uy } = pointOn(link, probe / count);
