@@ -284,6 +284,8 @@ public sealed class CaptionJudge
         Add("Its new incarnation races the accusation",
             _ => Runs(_member) && Dissenters.Any() && Dissenters.All(IsOutdated));
         Add("The others have not heard yet", _ => Dissenters.Any() && Dissenters.All(IsOutdated));
+        Add("A partition keeps that from some nodes",
+            _ => Cluster.Network.Partitions.Count > 0 && Dissenters.Any() && Dissenters.All(IsOutdated));
         Add("The others do not list it",
             _ => Dissenters.Any() && Dissenters.All(node => Belief(node, _member) is null));
         Add($"No other node (?:is known to list|lists) {Node}",

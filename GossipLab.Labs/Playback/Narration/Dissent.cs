@@ -6,6 +6,7 @@ namespace GossipLab.Labs.Playback.Narration;
 /// <summary>The nodes that do not share a belief about a member, and what can be said about all of them.</summary>
 internal sealed class Dissent
 {
+    private readonly IClusterFacts _facts;
     private readonly ObservedBelief _belief;
     private readonly List<Entry> _believers = [];
     private readonly List<Entry> _others = [];
@@ -13,6 +14,7 @@ internal sealed class Dissent
     /// <summary>Reads the present beliefs of all running nodes except the member.</summary>
     public Dissent(IClusterFacts facts, NodeId member, MemberState belief)
     {
+        _facts = facts;
         _belief = ObservedBeliefs.Of(belief);
         for (var index = 0; index < facts.NodeCount; index++)
         {
@@ -20,7 +22,7 @@ internal sealed class Dissent
             if (observer != member && facts.BeliefOf(observer, member) is { } held)
             {
                 var side = held == _belief ? _believers : _others;
-                side.Add(new Entry(held, facts.IncarnationOf(observer, member)));
+                side.Add(new Entry(index, held, facts.IncarnationOf(observer, member)));
             }
         }
     }
@@ -38,6 +40,24 @@ internal sealed class Dissent
         }
     }
 
+    /// <summary>Whether a partition separates one of these nodes from all that hold the belief.</summary>
+    public bool IsCutOff
+    {
+        get
+        {
+            var sides = _facts.PartitionSides.ToList();
+            if (sides.Count == 0)
+            {
+                return false;
+            }
+
+            var reached = _believers.Select(GroupOf).ToHashSet();
+            return _others.Exists(other => !reached.Contains(GroupOf(other)));
+
+            string GroupOf(Entry entry) => string.Concat(sides.Select(side => side.Contains(entry.Node)));
+        }
+    }
+
     /// <summary>Whether a node holds the belief only for an older incarnation than another that holds it.</summary>
     public bool HasOutdatedBeliever =>
         _believers.Min(believer => believer.Incarnation) < _believers.Max(believer => believer.Incarnation);
@@ -52,5 +72,5 @@ internal sealed class Dissent
         _ => other.Incarnation < newest,
     };
 
-    private readonly record struct Entry(ObservedBelief Belief, long? Incarnation);
+    private readonly record struct Entry(int Node, ObservedBelief Belief, long? Incarnation);
 }

@@ -37,6 +37,9 @@ public interface IClusterFacts
     /// <summary>The last request that the scenario has for a user node; null if there is none.</summary>
     TimedCommand? LastRequest => null;
 
+    /// <summary>One side of each partition that is known, as indexes of nodes.</summary>
+    IEnumerable<IReadOnlySet<int>> PartitionSides => [];
+
     /// <summary>The rule for two values of one generation; null if it is unknown.</summary>
     TieBreak? TieBreak { get; }
 

@@ -125,6 +125,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         {
             (MemberState.Dead, ProcessState.Running) => $"But {member} is running.",
 
+            _ when dissent is { IsBehind: true, IsCutOff: true } => "A partition keeps that from some nodes.",
+
             // Those that list it as alive include those that the accusation has yet to reach, so the count can fall.
             (MemberState.Alive, _) when isRefuted && dissent is { IsBehind: true, IsUnlisted: false } =>
                 "Its refutation races the accusation.",

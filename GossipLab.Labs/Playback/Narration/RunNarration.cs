@@ -73,6 +73,9 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public TimedCommand? LastRequest => _scenario.Commands.LastOrDefault(timed => timed.Command is SendRequest);
 
     /// <inheritdoc/>
+    public IEnumerable<IReadOnlySet<int>> PartitionSides => Cluster.Network.Partitions.Select(one => one.Side);
+
+    /// <inheritdoc/>
     public bool HasPushingStopped => HasGenerations && _scenario.Node.Dissemination.Mode == DisseminationMode.Push
         && !Enumerable.Range(0, NodeCount).Any(index => IsPushing(new NodeId(index)));
 

@@ -88,7 +88,7 @@ function nodesWithin(layout, { lines }) {
 
 export function A_hatched_area_has_exactly_the_nodes_that_are_cut_off() {
   for (const { layout, shapes, sides, name } of everyCase()) {
-    for (const shape of shapes.filter(({ look }) => look === 'cut-off')) {
+    for (const shape of shapes.filter(({ look }) => look !== 'partition' && sides.length === 1)) {
       equal(nodesWithin(layout, shape), sides[0], name);
     }
   }
@@ -122,8 +122,8 @@ export function Neighbors_on_a_ring_are_cut_off_by_one_line() {
 }
 
 export function Sides_that_alternate_around_a_ring_are_hatched() {
-  equal(drawn(5, [[0, 2]]).shapes[0].look, 'cut-off');
-  equal(drawn(16, [[1, 9]]).shapes[0].look, 'cut-off');
+  equal(drawn(5, [[0, 2]]).shapes[0].look, 'groups');
+  equal(drawn(16, [[1, 9]]).shapes[0].look, 'groups');
 }
 
 export function Two_zones_of_a_cloud_are_separated_by_a_line() {

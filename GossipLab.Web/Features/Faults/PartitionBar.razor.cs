@@ -44,7 +44,8 @@ public sealed partial class PartitionBar
 
     private async Task CreateAsync()
     {
-        if (_error is null && await Commands.PostAsync(Draft.ToCommand(View.Partitions)))
+        // The button stays enabled, because a side that is being typed arrives only when its field loses the focus.
+        if (Draft.Side.Count > 0 && _error is null && await Commands.PostAsync(Draft.ToCommand(View.Partitions)))
         {
             await Closed.InvokeAsync();
         }

@@ -1,8 +1,8 @@
 /**
  * Draws the partitions of the scene in the current layout. A partition is a line if every working link can be drawn
- * without crossing it. Otherwise, as when the sides alternate around a ring, the nodes that it cuts off stand on a
- * hatched area. If several partitions make more than two groups, the areas have the letter of their group. Lines and
- * areas appear and disappear with an animation.
+ * without crossing it. Otherwise, as when the sides alternate around a ring, the nodes that it cuts off stand on
+ * hatched areas, and areas whose nodes reach each other have the same letter. Lines and areas
+ * appear and disappear with an animation.
  */
 import { drawPill, measurePill } from './labels.mjs';
 import { areaOf, fieldOf, linesOf } from './partition-field.mjs';
@@ -77,9 +77,11 @@ function outlinesOf(layout, partitions) {
   const outline = (name, look, field) => ({ name, look, field, lines: linesOf(field) });
   const asLines = partitions.map(({ name, side }) => outline(name, 'partition', fieldOf(layout, sideOf(side))));
   if (asLines.length === 0 || areLinesTrue(layout, asLines)) return asLines;
-  if (partitions.length === 1) return [outline(partitions[0].name, 'cut-off', areaOf(layout, asLines[0].field.side))];
   const groups = groupsOf(layout, asLines.map(({ field }) => field.side));
-  if (groups.length > MaxLettered) return [outline('', 'cut-off', areaOf(layout, sideOf(groups.flat())))];
+  const isOneInCloud = groups.length === 1 && layout.name === 'cloud';
+  if (isOneInCloud || groups.length > MaxLettered) {
+    return [outline('', 'cut-off', areaOf(layout, sideOf(groups.flat())))];
+  }
   return groups.map((members, index) =>
     outline(String.fromCharCode(65 + index), 'groups', areaOf(layout, sideOf(members))));
 }
