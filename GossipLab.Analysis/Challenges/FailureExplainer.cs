@@ -196,8 +196,10 @@ internal sealed class FailureExplainer(ChallengeRun failed, RunFailure failure)
             var at = arrival?.Stamp.At ?? write.Start;
             var kill = events.Find(entry => entry.Command == new KillNode(node) && entry.Stamp.At >= at);
             _turningPoint = kill?.Stamp.At ?? arrival?.Flight.SentAt ?? at;
+            var count = events.Count(entry => entry.Kind == TraceKind.Arrived && entry.Flight.To == node);
+            var times = count > 1 ? FormattableString.Invariant($" {count} times, last") : "";
             _sentences.Add(arrival is null ? $"{node} got {value} from the client at {at}."
-                : $"{node} got {value} from {arrival.Flight.From} at {at}, in {Quote(arrival)}.");
+                : $"{node} got {value}{times} from {arrival.Flight.From} at {at}, in {Quote(arrival)}.");
             _sentences.Add(kill is null ? "So the value arrived, but it is not in the reply to read."
                 : $"{node} was killed at {kill.Stamp.At} and lost its memory. After that, the value never reached it.");
         }

@@ -102,9 +102,10 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
     {
         var time = Report.IsRealTime ? "real" : "virtual";
         var requests = Report.Operations == 1 ? "1 request" : Invariant($"{Report.Operations:N0} requests");
+        var stop = Report.PassedSeeds + 1 < Report.PlannedSeeds ? " before the search stopped" : "";
         List<string> lines =
         [
-            Invariant($"{Name}: {Verdict} ({Report.PassedSeeds} of {Report.PlannedSeeds} seeds passed, ")
+            Invariant($"{Name}: {Verdict} ({Report.PassedSeeds} of {Report.PlannedSeeds} seeds passed{stop}, ")
                 + $"{requests}, {Way}, {time} time)",
             .. HasFigures ? Report.Figures.SelectMany(LinesOf) : [],
         ];
@@ -134,7 +135,8 @@ internal sealed record VerdictOutput(ChallengeReport Report, string Name, string
     private IEnumerable<string> LinesOf(RunFigure figure)
     {
         var goal = GoalOf(figure) is { } below ? Invariant($" (goal: less than {below})") : "";
-        yield return Invariant($"  {figure.Name}: {figure.Value:0.#}{goal}");
+        var value = Math.Round(figure.Value, figure.Value < 1 ? 2 : 1, MidpointRounding.AwayFromZero);
+        yield return Invariant($"  {figure.Name}: {value}{goal}");
         foreach (var type in figure.Name == RunFigure.Messages ? Report.MessagesByType : [])
         {
             yield return Invariant($"    {type.Name}: {type.Value:0.##}");
