@@ -164,11 +164,20 @@ internal static class BenchmarkCommands
 
     private static Command Logs()
     {
+        var situations = new Option<string>("--situations")
+        {
+            Description = "Judges only the recordings with several faults in this folder; see situations/record.sh",
+        };
         var command = new Command("logs", "Diagnoses recorded logs of real agents and compares the result with the "
             + "true cause. Then measures time and memory for large logs, except with --quick. Exits with code 1 if "
-            + "more than one cause is wrong or a limit is exceeded.") { Quick };
-        command.SetAction(async (given, _) => RecordedLog.Print(Console.Out)
-            && (given.GetValue(Quick) || await LargeLogBenchmark.RunAsync(Console.Out)) ? 0 : 1);
+            + "more than one cause is wrong or a limit is exceeded.") { Quick, situations };
+        command.SetAction(async (given, _) =>
+        {
+            var isPassed = given.GetValue(situations) is { } folder ? RecordedSituation.Print(folder, Console.Out)
+                : RecordedLog.Print(Console.Out)
+                    && (given.GetValue(Quick) || await LargeLogBenchmark.RunAsync(Console.Out));
+            return isPassed ? 0 : 1;
+        });
         return command;
     }
 

@@ -57,24 +57,39 @@ internal static class DiagnoseCommand
 
     private static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName($"{value}");
 
+    private static object JsonOf(LikelyCause cause, ClusterLog log) => new
+    {
+        kind = NameOf(cause.Kind),
+        members = cause.Members.Select(member => log.Members[member].Name),
+        from = IncidentPeriod.Write(cause.Period.From),
+        until = cause.Period.Until is { } end ? IncidentPeriod.Write(end) : null,
+        explainedShare = Math.Round(cause.Share, 3),
+        title = cause.Title,
+        advice = cause.Advice,
+        speaksFor = cause.For.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
+        speaksAgainst = cause.Against.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
+    };
+
     private static string Json(ClusterDiagnosis diagnosis)
     {
-        string[] NamesOf(LikelyCause cause) => [.. cause.Members.Select(member => diagnosis.Log.Members[member].Name)];
         return JsonSerializer.Serialize(new
         {
             verdict = NameOf(diagnosis.Verdict),
             summary = diagnosis.Summary,
             notes = diagnosis.Notes,
-            causes = diagnosis.Causes.Select(cause => new
+            state = diagnosis.State is not { } state ? null : new
             {
-                kind = NameOf(cause.Kind),
-                members = NamesOf(cause),
-                explainedShare = Math.Round(cause.Share, 3),
-                title = cause.Title,
-                advice = cause.Advice,
-                speaksFor = cause.For.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
-                speaksAgainst = cause.Against.Select(evidence => new { text = evidence.Text, lines = evidence.Lines }),
-            }),
+                at = IncidentPeriod.Write(state.At),
+                text = state.Text,
+                absent = state.Absent.Select(one => new
+                {
+                    member = diagnosis.Log.Members[one.Member].Name,
+                    kind = NameOf(one.Kind),
+                    since = IncidentPeriod.Write(one.Since),
+                }),
+            },
+            causes = diagnosis.Causes.Select(cause => JsonOf(cause, diagnosis.Log)),
+            otherIncidents = diagnosis.Others.Select(incident => JsonOf(incident, diagnosis.Log)),
             simulation = diagnosis.Check is not { } check ? null : new
             {
                 summary = check.Summary,

@@ -3,7 +3,7 @@ using GossipLab.Analysis.Diagnosis;
 
 namespace GossipLab.Cli;
 
-/// <summary>Writes the result of <c>diagnose</c> as text: the causes with their evidence, messages, members.</summary>
+/// <summary>Writes the result of <c>diagnose</c> as text: the state, the incidents, messages, members.</summary>
 internal static class DiagnosisReport
 {
     private const int MaxMembers = 20;
@@ -13,11 +13,13 @@ internal static class DiagnosisReport
     {
         var text = new StringBuilder();
         var log = diagnosis.Log;
-        text.Append(Line($"{diagnosis.Summary}"));
+        text.Append(diagnosis.State is { } state ? Line(state.Text) : "");
+        text.Append(diagnosis.Causes.Count == 0 ? Line(diagnosis.Summary) : "");
         text.AppendJoin("", diagnosis.Notes.Select(note => Line($"Note: {note}")));
-        foreach (var (index, cause) in diagnosis.Causes.Index())
+        foreach (var (index, cause) in diagnosis.Incidents.Index())
         {
-            text.Append(Line($"\n{(index == 0 ? "Likely cause" : "Also possible")}: {cause.Title}"));
+            text.Append(Line($"\nIncident {index + 1}, {cause.Period}:"));
+            text.Append(Line(cause.Title));
             cause.For.ToList().ForEach(evidence => Add(text, "+", evidence));
             cause.Against.ToList().ForEach(evidence => Add(text, "-", evidence));
             text.Append(Line($"  Next: {cause.Advice}"));
@@ -30,7 +32,7 @@ internal static class DiagnosisReport
 
         if (diagnosis.Check is { } check)
         {
-            text.Append(Line($"\nSimulation: {check.Summary}"));
+            text.Append(Line($"\nSimulation{SubjectOf(diagnosis)}: {check.Summary}"));
             text.AppendJoin("", check.Figures.Select(figure => Line($"  {figure.Name}: {figure.Logged:N0} in the logs, "
                 + $"{figure.Simulated:N0} simulated{(figure.IsMatch ? "" : " (differs)")}")));
         }
@@ -41,6 +43,10 @@ internal static class DiagnosisReport
         AddMembers(text, diagnosis);
         return text.ToString();
     }
+
+    private static string SubjectOf(ClusterDiagnosis diagnosis) =>
+        diagnosis is { Causes: [var first, ..], Incidents: { Count: > 1 } all }
+            ? $" of incident {all.ToList().IndexOf(first) + 1}" : "";
 
     private static void AddMessages(StringBuilder text, ClusterLog log)
     {

@@ -12,25 +12,14 @@ public enum DiagnosisVerdict
     /// <summary>The logs do not tell: no cause explains their problems, or they could not show one.</summary>
     Unclear,
 
-    /// <summary>At least one cause explains many of the problems.</summary>
+    /// <summary>At least one incident has a cause.</summary>
     Explained,
 }
 
 /// <summary>Explains why members were suspected or declared failed, from the logs of one or more members.</summary>
 public sealed record ClusterDiagnosis
 {
-    private const int MaxOfKind = 3;
-    private const double MinShare = 0.1;
-    private const double MinFirstShare = 0.3;
-
-    // In the order of their evidence: each sees only the problems that those before it do not explain.
-    private static readonly Func<LogFacts, Explanation?>[] Finders =
-    [
-        MemberCauses.NameConflict, MemberCauses.KeyMismatch, MergedClusters.Find, WrongAddresses.Find,
-        MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
-        StoppedProcesses.Find, Partitions.Find, FrozenProcesses.Find, NetworkCauses.FaultyLink,
-        NetworkCauses.BlockedUdp, OverloadedMembers.Find, PacketLosses.Find,
-    ];
+    private const int MaxInSummary = 5;
 
     /// <summary>The log that was explained.</summary>
     public required ClusterLog Log { get; init; }
@@ -41,6 +30,15 @@ public sealed record ClusterDiagnosis
     /// <summary>The causes found, the one that explains most problems first; empty if there is none.</summary>
     public IReadOnlyList<LikelyCause> Causes { get; init; } = [];
 
+    /// <summary>The incidents without a cause, and harmless ones in logs that tell no cause.</summary>
+    public IReadOnlyList<LikelyCause> Others { get; init; } = [];
+
+    /// <summary>All incidents, with a cause or without, in the order of their start.</summary>
+    public IReadOnlyList<LikelyCause> Incidents => [.. Causes.Concat(Others).OrderBy(one => one.Period.From)];
+
+    /// <summary>Who is missing at the end of the logs; null if they have no events.</summary>
+    public EndState? State { get; init; }
+
     /// <summary>Times in which members were suspected or listed as failed.</summary>
     public IReadOnlyList<LogOutage> Outages { get; init; } = [];
 
@@ -50,7 +48,7 @@ public sealed record ClusterDiagnosis
     /// <summary>Refutations, gaps and other figures, by index of the member; empty if there are no events.</summary>
     public IReadOnlyList<MemberActivity> Activities { get; init; } = [];
 
-    /// <summary>The result in a few sentences. Without a cause, it says what would help to find one.</summary>
+    /// <summary>The causes as sentences. Without a cause, it says what would help to find one.</summary>
     public required string Summary { get; init; }
 
     /// <summary>What limits the result: lines that were not used, shifted clocks, risks in the configuration.</summary>
@@ -64,79 +62,93 @@ public sealed record ClusterDiagnosis
     public static ClusterDiagnosis Of(ClusterLog log)
     {
         ArgumentNullException.ThrowIfNull(log);
-        if (log is { Redis: { } redis, Events.Count: 0 })
-        {
-            return RedisDiagnosis.Of(log, redis);
-        }
-
         if (log.Events.Count == 0)
         {
-            var (verdict, summary) = OpenQuestions.WithoutEvents(log);
-            return new ClusterDiagnosis { Log = log, Verdict = verdict, Summary = summary,
-                Notes = DiagnosisNotes.Of(log) };
+            return WithoutEvents(log);
         }
 
         var facts = new LogFacts(log);
         var isQuiet = LogHealth.IsQuiet(facts);
         var question = isQuiet ? LogHealth.FindDoubt(facts) : OpenQuestions.Describe(facts);
-        var causes = isQuiet ? [] : FindCauses(facts);
-        if (isQuiet && MemberCauses.StrayTraffic(facts) is { } stray)
+        var search = new IncidentSearch(facts);
+        var causes = isQuiet ? [] : search.FindCauses();
+        if (causes.Count == 0 && !log.Program.HasCluster)
         {
-            causes = [stray];
+            return WithoutEvents(log);
         }
 
+        var harmless = search.FindHarmless(isQuiet);
+
+        // What is harmless must not stand for the answer while something else is open.
+        var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
+        causes.AddRange(isExplained ? harmless : []);
         return new ClusterDiagnosis
         {
-            Log = log,
-            Verdict = VerdictOf(isExplained: causes.Count > 0, question),
-            Summary = causes is [var first, ..] ? first.Title : question ?? LogHealth.Describe(facts),
-            Notes = DiagnosisNotes.Of(log),
+            Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
+            Verdict = (isExplained, question) switch
+            {
+                (true, _) => DiagnosisVerdict.Explained,
+                (_, null) => DiagnosisVerdict.Healthy,
+                _ => DiagnosisVerdict.Unclear,
+            },
+            Summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts),
+            Notes = [.. search.Notes(causes), .. DiagnosisNotes.Of(log)],
             Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
-            Outages = facts.Outages,
+            Others = [.. search.FindUnexplained(causes), .. isExplained ? [] : harmless],
+            State = EndState.Of(facts, causes),
+            Outages = facts.AllOutages,
             Restarts = facts.Restarts,
             Activities = MemberActivity.Of(log),
         };
-    }
-
-    internal static DiagnosisVerdict VerdictOf(bool isExplained, string? doubt)
-    {
-        if (isExplained)
-        {
-            return DiagnosisVerdict.Explained;
-        }
-
-        return doubt is null ? DiagnosisVerdict.Healthy : DiagnosisVerdict.Unclear;
     }
 
     /// <summary>Simulates the first cause and its rivals, and withdraws the cause if its figures differ.</summary>
     public ClusterDiagnosis WithSimulation() => ReplayCheck.Run(this) switch
     {
         null => this,
-        { IsRefuted: true } check => this with
+        { IsRefuted: true } check when Causes.Count == 1 => WithoutFirstCause() with
         {
             Verdict = DiagnosisVerdict.Unclear,
             Summary = $"The logs report problems, but do not tell the cause. This one was withdrawn: {Summary} "
                 + "Add the logs of more members at level DEBUG, and the configuration if it changes the timing.",
-            Causes = [],
             Check = check,
         },
+        { IsRefuted: true } => (WithoutFirstCause() with { Summary = SummaryOf(Causes.Skip(1)) }).WithSimulation(),
         var check => this with { Check = check },
     };
 
-    private static List<LikelyCause> FindCauses(LogFacts facts)
+    private static ClusterDiagnosis WithoutEvents(ClusterLog log)
     {
-        var causes = new List<LikelyCause>();
-        foreach (var finder in Finders)
-        {
-            for (var count = 0; count < MaxOfKind && facts.Problems.Count > 0 && finder(facts) is { } found; count++)
-            {
-                causes.Add(facts.Explain(found));
-            }
-        }
-
-        var ranked = causes.Where(cause => cause.Share >= MinShare).OrderByDescending(cause => cause.Share).ToList();
-        return ranked is [{ Share: >= MinFirstShare }, ..] ? ranked : [];
+        var (verdict, summary) = OpenQuestions.WithoutEvents(log);
+        return new ClusterDiagnosis { Log = log, Verdict = verdict, Summary = summary, Notes = DiagnosisNotes.Of(log) };
     }
+
+    private static string SummaryOf(IEnumerable<LikelyCause> causes) =>
+        string.Join(' ', causes.Take(MaxInSummary).Select(cause => cause.Title));
+
+    private static ClusterLog AsSingleInstance(ClusterLog log) => log with
+    {
+        Messages =
+        [
+            .. log.Messages.Select(seen =>
+                seen.Note.IsHarmlessAlone ? seen with { Note = seen.Note with { IsHarmless = true } } : seen),
+        ],
+    };
+
+    private ClusterDiagnosis WithoutFirstCause() => this with
+    {
+        Causes = [.. Causes.Skip(1)],
+        Others =
+        [
+            .. Others,
+            Causes[0] with
+            {
+                Kind = FaultKind.Unknown,
+                Title = $"The cause is unknown. A simulation speaks against this one: {Causes[0].Title}",
+                Advice = "Add the logs of more members at level DEBUG, and the configuration if it changes the timing.",
+            },
+        ],
+    };
 }
 
 /// <summary>What the logs tell about a member, apart from accusations.</summary>

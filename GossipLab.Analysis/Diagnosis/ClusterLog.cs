@@ -34,9 +34,6 @@ public sealed record ClusterLog
     /// <summary>Name of a program with another protocol that wrote the text; null if none was recognized.</summary>
     public string? OtherProgram { get; init; }
 
-    /// <summary>The lines of a cluster of Redis or Valkey, which has no events here; null if there are none.</summary>
-    internal RedisLog? Redis { get; init; }
-
     /// <summary>The configuration among the files; null if there is none.</summary>
     public GossipConfiguration? Configuration { get; init; }
 
@@ -81,6 +78,15 @@ public sealed record LogMember(string Name)
     /// <summary>What was added to the times of its log, because it is in another time zone. Default zero.</summary>
     public TimeSpan Shift { get; init; }
 
-    /// <summary>Whether the log of this member was read.</summary>
+    /// <summary>Whether the log of this member was read and has lines.</summary>
     public bool HasLog => First is not null;
+
+    /// <summary>Whether a file of this member was read, also an empty one.</summary>
+    public bool HasFile { get; init; }
+
+    /// <summary>Whether it had another name after a restart. Its old name then fails while it runs.</summary>
+    public bool IsRenamed { get; init; }
+
+    /// <summary>Whether no line has its id, so that its log was recognized as the one that never names it.</summary>
+    public bool IsInferred { get; init; }
 }

@@ -1,4 +1,6 @@
+using System.Buffers;
 using System.Runtime.InteropServices;
+using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -16,6 +18,9 @@ internal sealed class ClusterLogBuilder
     private static readonly TimeSpan RepetitionPeriod = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan TextInterval = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
+
+    private static readonly SearchValues<string> SecondPoolMarks = SearchValues.Create(
+        [.. ProgramCatalog.Logs.SelectMany(log => log.SecondPoolMarks)], StringComparison.Ordinal);
 
     private readonly NameTable _names = new(ClusterLogReader.MaxMembers);
     private readonly NameTable _addresses = new(4 * ClusterLogReader.MaxMembers);
@@ -49,7 +54,8 @@ internal sealed class ClusterLogBuilder
             message = message with { Form = SubjectForm.Name, Subject = own };
         }
 
-        if (_events.Count == ClusterLogReader.MaxEvents || SubjectOf(message, line) is not { } subject)
+        var isSecondPool = line.ContainsAny(SecondPoolMarks);
+        if (_events.Count == ClusterLogReader.MaxEvents || SubjectOf(message, isSecondPool) is not { } subject)
         {
             _skipped++;
             return;
@@ -59,8 +65,11 @@ internal sealed class ClusterLogBuilder
         {
             Number = message.Number,
             IsJoin = message.IsJoin,
+            IsSync = message.IsSync,
+            IsSecondPool = isSecondPool,
+            IsLateStart = message.IsLateStart,
         };
-        LearnOwnName(source, found, message.IsLateStart);
+        LearnOwnName(source, found);
         if (source.OwnHost is null && (found.IsConnectionError || found.Kind == LogEventKind.SendRefused)
             && LogAddress.FindOwnEnd(line) is { Length: > 0 and <= LogName.MaxLength } host
             && !LogAddress.IsLocal(host))
@@ -87,11 +96,11 @@ internal sealed class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
-        return Removals.Classify(LogClocks.Align(log));
+        return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(LogClocks.Align(log))));
     }
 
     // Returns null if a table is full.
-    private int? SubjectOf(LogMessage message, ReadOnlySpan<char> line)
+    private int? SubjectOf(LogMessage message, bool isSecondPool)
     {
         if (message.Form == SubjectForm.Author)
         {
@@ -99,10 +108,9 @@ internal sealed class ClusterLogBuilder
         }
 
         var name = message.Subject;
-        if (message.Form == SubjectForm.Name && name.LastIndexOf('.') is > 0 and var dot
-            && (line.Contains(".wan: ", StringComparison.Ordinal) || line.Contains(".wan\"", StringComparison.Ordinal)))
+        if (message.Form == SubjectForm.Name && isSecondPool && name.LastIndexOf('.') is > 0 and var dot)
         {
-            name = name[..dot]; // Consul adds the data center.
+            name = name[..dot]; // The rest is the data center.
         }
 
         var table = message.Form == SubjectForm.Name ? _names : _addresses;
@@ -117,14 +125,14 @@ internal sealed class ClusterLogBuilder
 
     // The first member that an agent lists after its start is the agent itself. Clients of Consul list it before they
     // report their start.
-    private void LearnOwnName(LogSource source, LogEvent found, bool isLateStart)
+    private void LearnOwnName(LogSource source, LogEvent found)
     {
         var isInSuccession = source.Joins.First is not null && found.At - source.Joins.Last <= StartDuration;
-        if (found.Kind == LogEventKind.Started && !isLateStart)
+        if (found.Kind == LogEventKind.Started && !found.IsLateStart)
         {
             source.StartingSince = found.At;
         }
-        else if (isLateStart && isInSuccession && source is { OwnNames: [], Joins.First: { } first })
+        else if (found.IsLateStart && isInSuccession && source is { OwnNames: [], Joins.First: { } first })
         {
             source.AddOwnName(first);
         }

@@ -32,9 +32,8 @@ public sealed class ClusterLogReader
     // Most lines of a real log have none of these phrases, and only their time is read.
     private static readonly PhraseSearch OfCluster = new(
     [
-        .. LogPhrase.All.Select(phrase => phrase.Text), .. MessageGuide.All.Select(note => note.Parts[0]),
+        .. KnownPhrases.All.Select(phrase => phrase.Text), .. MessageGuide.All.Select(note => note.Parts[0]),
         .. LogProgram.All.SelectMany(program => program.Marks), .. LogName.BeforeOwnName, .. MessageCounter.Libraries,
-        .. RedisLog.Phrases,
     ]);
 
     private static readonly PhraseSearch Debug = new(["[DEBUG]", "level=debug", "level\":\"debug"]);
@@ -47,7 +46,6 @@ public sealed class ClusterLogReader
     private readonly ClusterLogBuilder _found = new();
     private readonly MessageCounter _messages = new();
     private readonly ProgramMarks _marks = new();
-    private readonly RedisLog _redis = new();
     private StringBuilder? _untimed = new(); // The file so far; null if it is no configuration.
     private GossipConfiguration? _configuration;
     private int _configurations;
@@ -56,6 +54,8 @@ public sealed class ClusterLogReader
     private long _unread;
     private int _length;
     private int? _file;
+    private bool _hasText = true; // Whether the file so far has more than blank lines.
+    private bool _isWithinFile; // Whether the file was begun by a line of another one.
 
     /// <summary>Number of lines read so far.</summary>
     public long Lines { get; private set; }
@@ -70,6 +70,8 @@ public sealed class ClusterLogReader
         ArgumentNullException.ThrowIfNull(name);
         EndFile();
         var folder = name.LastIndexOfAny(['/', '\\']) + 1;
+        _hasText = false;
+        _isWithinFile = false;
         _file = PathOf(name.AsSpan(folder).IndexOf(".log") is > 0 and var end ? name.AsSpan(0, folder + end) : name);
         if (_file >= 0)
         {
@@ -105,17 +107,10 @@ public sealed class ClusterLogReader
         EndFile();
         var log = _found.Build(_sources);
         var program = _marks.Choose();
-        var redis = _redis.IsOfCluster && log.Events.Count == 0 ? _redis : null;
-        if (redis is not null)
-        {
-            program = program with { Name = "Redis or Valkey" };
-        }
-
         return log with
         {
             Lines = Lines,
-            KnownLines = KnownLines + (redis?.Nodes.Sum(node => node.Events.Count) ?? 0),
-            Redis = redis,
+            KnownLines = KnownLines,
             SkippedEvents = log.SkippedEvents + _unread,
             Messages = _messages.Seen,
             UnknownWarnings = _messages.Unknown,
@@ -145,6 +140,11 @@ public sealed class ClusterLogReader
     private void EndFile()
     {
         EndLine();
+        if (!_hasText && _file >= 0)
+        {
+            _latest[_file.Value].HasEmptyFile = true;
+        }
+
         if (_untimed is { Length: > 0 } && _configuration is null && ++_configurations <= MaxConfigurations
             && GossipConfiguration.Read(_untimed.ToString()) is { Program: not GossipProgram.Unknown } read)
         {
@@ -161,17 +161,20 @@ public sealed class ClusterLogReader
         line = line.TrimEnd('\r');
         if (line.Length >= 8 && line.StartsWith("==> ") && line.EndsWith(" <=="))
         {
+            _hasText |= !_isWithinFile;
             BeginFile(line[4..^4].ToString()); // The programs tail and head separate files so.
+            _isWithinFile = true;
             return;
         }
 
+        _hasText = _hasText || !line.IsWhiteSpace();
         if (++Lines <= LinesOfStart)
         {
             _otherProgram ??= ProgramMarks.FindOther(line.ToString());
         }
 
         // A further line of the same second that is about something else tells nothing new.
-        var isOfCluster = OfCluster.IsIn(line);
+        var isOfCluster = OfCluster.IsIn(line) || MessageCounter.IsOwnWarning(line);
         if (!isOfCluster && _secondLength > 0 && line.StartsWith(_second.AsSpan(0, _secondLength)))
         {
             return;
@@ -186,7 +189,7 @@ public sealed class ClusterLogReader
             ? _untimed?.Append(line).Append('\n') : null;
         if (path < 0)
         {
-            if (isOfCluster && LogPhrase.TryFind(line, out _))
+            if (isOfCluster && KnownPhrases.TryFind(line, out _))
             {
                 _unread++;
             }
@@ -205,12 +208,7 @@ public sealed class ClusterLogReader
 
     private void ReadMessage(int path, TimeSpan? time, ReadOnlySpan<char> line)
     {
-        var isKnown = LogPhrase.TryFind(line, out var message);
-        if (!isKnown && time is { } written && _redis.TryAdd(_latest[path], written, line))
-        {
-            return;
-        }
-
+        var isKnown = KnownPhrases.TryFind(line, out var message);
         var own = isKnown ? message.OwnName : LogName.FindOwn(line);
         var source = _latest[path];
         if (((isKnown && time is { } at && source.IsBefore(at)) || IsOfAnother(source, own))
@@ -233,7 +231,8 @@ public sealed class ClusterLogReader
 
         source.IsVerbose = source.IsVerbose || Debug.IsIn(line);
         _messages.Add(line, isKnown);
-        _marks.Add(line, isKnown && message.Kind is LogEventKind.FailedPing or LogEventKind.Suspicion);
+        _marks.Add(line, isKnown
+            && message.Kind is LogEventKind.FailedPing or LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered);
         if (isKnown)
         {
             _untimed = null;

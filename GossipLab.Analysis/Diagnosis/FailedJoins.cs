@@ -64,6 +64,7 @@ internal sealed class FailedJoins
     /// <summary>Returns whether an event shows that its author knew another member.</summary>
     public static bool IsCompany(LogEvent found) => found.Kind switch
     {
+        LogEventKind.Available or LogEventKind.Synchronized => true,
         LogEventKind.Counted or LogEventKind.JoinSucceeded => found.Number > 1,
         LogEventKind.Joined or LogEventKind.Left or LogEventKind.Removed or LogEventKind.Failed
             or LogEventKind.DeclaredFailed or LogEventKind.Suspicion or LogEventKind.FailedPing
@@ -116,7 +117,7 @@ internal sealed class FailedJoins
                     + $"{LogTime.Write(named.Max(one => one.Last.At))}, and no line reports a later success.", IsNamed),
             ],
             Against = FindCounterEvidence(),
-        }, IsNamed);
+        }, IsNamed) { IsRepeating = true };
 
         bool IsNamed(LogEvent found) => found.IsJoin && pairs.Contains((found.Author, found.Subject));
 
@@ -164,7 +165,7 @@ internal sealed class FailedJoins
                     found => found.Subject == contact && found.Kind == LogEventKind.ConnectionRefused),
             ],
             Against = [new LogEvidence("A firewall that rejects connections causes the same lines.", [])],
-        }, found => found.Subject == contact);
+        }, found => found.Subject == contact) { IsRepeating = true };
     }
 
     /// <summary>Returns whether an event is one of the attempts after which no success is known.</summary>
@@ -190,7 +191,8 @@ internal sealed class FailedJoins
         var count = own.FindIndex(Math.Max(0, start), found => found.Kind == LogEventKind.Counted);
         var isAlone = !(inCompany >= (start < 0 ? TimeSpan.MinValue : own[start].At));
         foreach (var all in own.Skip(Math.Max(start, success) + 1)
-            .Where(found => found.IsJoin && found.Kind != LogEventKind.KeyMismatch && found.Subject != author)
+            .Where(found => found.IsJoin && found.Subject != author
+                && found.Kind is not (LogEventKind.KeyMismatch or LogEventKind.SameId or LogEventKind.OtherDatacenter))
             .GroupBy(found => found.Subject))
         {
             var last = all.Last();
@@ -198,15 +200,15 @@ internal sealed class FailedJoins
             var patience = last.Kind == LogEventKind.ConnectionRefused ? Retry : Retry + Dial;
             bool? isFromStart = start < 0 ? null : isAlone || first.At <= own[Math.Max(start, count)].At + patience;
 
-            // Alertmanager reports no success. Its attempts only end, for example when a late contact starts.
-            var hasEnded = _facts.Log.Program.Name == LogProgram.Alertmanager.Name
+            // Without a report of the success, the attempts only end, for example when a late contact starts.
+            var hasEnded = _facts.Log.Program.HidesJoinSuccess
                 && (_facts.Log.Members[author].Last - last.At > 3 * Retry || _lastStart > last.At);
             if (!hasEnded && (isAlone ? start >= 0 || _facts.Log.Members[author].Last - last.At < MaxPause
                 : last.At > inCompany || last.At - first.At > 2 * Retry))
             {
                 yield return new FailedAttempts(first, last, isAlone, isFromStart)
                 {
-                    IsReportedOnce = _facts.Log.Program.Name == LogProgram.Docker.Name && isFromStart == true,
+                    IsReportedOnce = _facts.Log.Program.ReportsJoinOnce && isFromStart == true,
                 };
             }
         }

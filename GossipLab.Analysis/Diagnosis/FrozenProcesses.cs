@@ -3,6 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds processes that stood still and then continued without a restart.</summary>
 internal static class FrozenProcesses
 {
+    public const string Advice = "Look at this time for a pause of the virtual machine (snapshot, live migration), for "
+        + "swapping, for a full disk, or for a debugger or a signal that stopped the process.";
+
     private const int MaxFreezes = 20;
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1); // Many logs have only whole seconds.
@@ -10,11 +13,17 @@ internal static class FrozenProcesses
     private static readonly TimeSpan MinFreeze = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns the member that was frozen for the longest time, with all its freezes.</summary>
-    public static Explanation? Find(LogFacts facts)
+    public static Explanation? Find(LogFacts facts) => FindAmong(facts, facts.Outages);
+
+    /// <summary>As <see cref="Find"/>, but only what the member's log and its machine both show.</summary>
+    public static Explanation? FindStated(LogFacts facts) => FindAmong(facts,
+        facts.Outages.Where(outage => IsStated(facts, outage)));
+
+    private static Explanation? FindAmong(LogFacts facts, IEnumerable<LogOutage> all)
     {
         var minAccusers = facts.Authors.Count > 2 ? 2 : 1; // One could be wrong.
         var left = facts.Accused();
-        var freezes = facts.Outages
+        var freezes = all
             .Where(outage => outage.Accusers.Count >= minAccusers && left.Contains(outage.Member))
             .GroupBy(outage => outage.Member).Where(outages => IsRare([.. outages]))
             .Select(outages => (Count: outages.Count(), Frozen: outages.Where(one => IsFrozen(facts, one)).ToList()))
@@ -27,15 +36,24 @@ internal static class FrozenProcesses
         }
 
         LogOutage[] longest = [.. freezes.OrderByDescending(outage => outage.End - outage.From).Take(MaxFreezes)];
-        return new Explanation(Describe(facts, longest), found => Array.Exists(longest, one => IsOf(found, one)));
+        return new Explanation(Describe(facts, longest), found => Array.Exists(longest, one => IsOf(facts, found, one)));
     }
 
     // A member that fails again and again within minutes is slow, and silent by chance.
     private static bool IsRare(LogOutage[] outages) => outages.Length <= 2
         || (outages[^1].From - outages[0].From) / (outages.Length - 1) > MinDistance;
 
-    private static bool IsOf(LogEvent found, LogOutage outage) => found.At >= outage.From - Settling
-        && found.At <= outage.End + Settling && (found.Subject == outage.Member || found.Author == outage.Member);
+    // What it reports before, or about a member that others suspect too, belongs to other incidents.
+    private static bool IsOf(LogFacts facts, LogEvent found, LogOutage outage) => found.Kind != LogEventKind.Started
+        && found.Concerns(outage.Member) && found.At >= outage.From - Settling
+        && (found.At >= outage.From || (found.Subject == outage.Member && found.Kind != LogEventKind.OnlyTcpAnswered))
+        && (outage.IsOpen || found.At <= outage.End + Settling)
+        && (found.Subject == outage.Member || !facts.About(found.Subject, found.At - Settling, found.At + Settling)
+            .Any(other => other.Kind == LogEventKind.Suspicion && other.Author != outage.Member));
+
+    // On a lossy network a connection can stay silent once by chance.
+    private static bool IsStated(LogFacts facts, LogOutage outage) => outage.IsListening
+        && facts.Log.Members[outage.Member].HasFile && (outage.IsFailed || outage.End - outage.From >= 2 * MinFreeze);
 
     // The member wrote nothing until it was back, and then at once; one that is only slow writes on. Without its log,
     // an accepted connection without an answer shows that the machine runs and the process does not. One witness
@@ -44,7 +62,8 @@ internal static class FrozenProcesses
     {
         var member = facts.Log.Members[outage.Member];
         if (outage.IsRefusing || facts.About(outage.Member, outage.From, outage.End).Any(found =>
-            found.Kind == LogEventKind.Started || (found.Kind == LogEventKind.Refutation && found.At < outage.To)))
+            found.Kind == LogEventKind.Started
+            || (found.Kind == LogEventKind.Refutation && found.At < outage.To - Moment && !found.IsSecondPool)))
         {
             return false;
         }
@@ -60,6 +79,12 @@ internal static class FrozenProcesses
 
     private static LogSilence? SilenceAround(LogMember member, LogOutage outage)
     {
+        // A log that begins when the member returns was silent before.
+        if (member.First is { } first && !outage.IsOpen && (first - outage.End).Duration() <= 2 * Moment)
+        {
+            return new LogSilence(outage.From, first);
+        }
+
         // The silences are in the order of time: this is the last one that begins before the outage.
         var low = 0;
         var high = member.Silences.Count;
@@ -99,14 +124,17 @@ internal static class FrozenProcesses
 
         return new LikelyCause(FaultKind.FrozenProcess, [member])
         {
-            Title = freezes.Length == 1 ? $"The process of {name} was frozen for about {duration}."
-                : $"The process of {name} was frozen {freezes.Length} times, for up to {duration}.",
-            Advice = "Look at this time for a pause of the virtual machine (snapshot, live migration), for swapping, "
-                + "for a full disk, or for a debugger or a signal that stopped the process.",
+            Title = freezes switch
+            {
+                _ when Array.Exists(freezes, one => one.IsOpen) => $"The process of {name} is frozen or hangs.",
+                [_] => $"The process of {name} was frozen for about {duration}.",
+                _ => $"The process of {name} was frozen {freezes.Length} times, for up to {duration}.",
+            },
+            Advice = Advice,
             For = evidence,
-            Rivals = facts.Log.Members[member].HasLog ? [] : [FaultKind.OverloadedMember],
-            IsStated = facts.Log.Members[member].HasLog && outage.IsListening,
-            Against = facts.Log.Members[member].HasLog ? [] :
+            Rivals = facts.Log.Members[member].HasFile ? [] : [FaultKind.OverloadedMember],
+            IsStated = IsStated(facts, outage),
+            Against = facts.Log.Members[member].HasFile ? [] :
             [
                 new LogEvidence($"The log of {name} is missing. If it has lines from this time, {name} was slow, not "
                     + "frozen.",

@@ -53,9 +53,48 @@ public enum FaultKind
 
     /// <summary>A replica of Redis or Valkey became primary on request. That is harmless.</summary>
     PlannedFailover,
+
+    /// <summary>A process ended or hangs. The logs cannot tell which.</summary>
+    StoppedOrHung,
+
+    /// <summary>A process was shut down on request, without telling the others.</summary>
+    Shutdown,
+
+    /// <summary>A process ended and started again several times.</summary>
+    CrashLoop,
+
+    /// <summary>Members refuse one that has the id of another, or is of another data center.</summary>
+    Rejected,
+
+    /// <summary>A firewall lets UDP through, but not TCP.</summary>
+    BlockedTcp,
+
+    /// <summary>Small packets arrive, and large ones do not.</summary>
+    LargePackets,
+
+    /// <summary>Only the pool between data centers fails.</summary>
+    SecondPool,
+
+    /// <summary>An instance that has ended is still in the ring of the application.</summary>
+    LeftInRing,
+
+    /// <summary>A member without peers warns that it cannot spread its updates. That is harmless.</summary>
+    SingleInstance,
+
+    /// <summary>The nodes restarted at new addresses, and try the old ones of each other.</summary>
+    OldAddresses,
+
+    /// <summary>A replica cannot take over from its failed primary.</summary>
+    FailoverBlocked,
+
+    /// <summary>A replica gets no data from its primary, although both run.</summary>
+    ReplicationBroken,
+
+    /// <summary>A member was taken for failed, and the logs do not tell why.</summary>
+    Unknown,
 }
 
-/// <summary>A cause that explains what the logs report.</summary>
+/// <summary>An incident: what the logs report in some time, and the cause that explains it.</summary>
 /// <param name="Kind">The kind of the cause.</param>
 /// <param name="Members">The members concerned, by index; for a partition its smaller side; empty for all.</param>
 public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
@@ -71,6 +110,12 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
 
     /// <summary>Time of the last event that the cause explains.</summary>
     public TimeSpan To { get; init; }
+
+    /// <summary>When the incident began and ended, as far as the logs tell.</summary>
+    public IncidentPeriod Period { get; init; }
+
+    /// <summary>Whether it is no fault.</summary>
+    public bool IsHarmless => Kind is FaultKind.StrayTraffic or FaultKind.PlannedFailover or FaultKind.SingleInstance;
 
     /// <summary>Share of the reported problems that the cause explains; 0 to 1.</summary>
     public double Share { get; init; }
@@ -92,6 +137,32 @@ public sealed record LikelyCause(FaultKind Kind, IReadOnlyList<int> Members)
 
     /// <summary>Whether lines state the cause, so that it does not rest on the figures.</summary>
     internal bool IsStated { get; init; }
+
+    /// <summary>The problems that it explains.</summary>
+    internal IReadOnlyList<LogEvent> Problems { get; init; } = [];
+
+    /// <summary>The outages that it explains.</summary>
+    internal IReadOnlyList<LogOutage> Outages { get; init; } = [];
+}
+
+/// <summary>The time of an incident.</summary>
+/// <param name="From">Time of its first sign, since the start of year 1.</param>
+/// <param name="Until">Time of its end; null if it is still going on at the end of the logs.</param>
+public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
+{
+    /// <summary>Returns a time as in ISO 8601, without a date if its line had no year.</summary>
+    public static string Write(TimeSpan time) => LogTime.HasYear(time)
+        ? FormattableString.Invariant($"{DateOnly.FromDayNumber(time.Days):yyyy-MM-dd}T{LogTime.Write(time)}")
+        : LogTime.Write(time);
+
+    /// <summary>Returns the times of day, such as "16:23:45 to 16:24:24".</summary>
+    public override string ToString() => Until switch
+    {
+        null => $"since {LogTime.Write(From)}, still going on",
+        { } end when LogTime.Write(end) == LogTime.Write(From) => $"at {LogTime.Write(From)}",
+        { } end when end.Days != From.Days => $"{Write(From).Replace('T', ' ')} to {Write(end).Replace('T', ' ')}",
+        { } end => $"{LogTime.Write(From)} to {LogTime.Write(end)}",
+    };
 }
 
 /// <summary>An observation in the logs.</summary>

@@ -8,7 +8,7 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="Line">Index of the stored text of the line; -1 if the text was not stored.</param>
 public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Author, int Subject, int Line)
 {
-    /// <summary>Peer confirmations, a health score or a number of members; null if the line has none.</summary>
+    /// <summary>Peer confirmations, a health score, members or seconds; null if the line has none.</summary>
     public byte? Number { get; init; }
 
     /// <summary>
@@ -20,6 +20,15 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is the result of an attempt to join.</summary>
     public bool IsJoin { get; init; }
 
+    /// <summary>Whether the line is the result of the periodic exchange of all state over TCP.</summary>
+    public bool IsSync { get; init; }
+
+    /// <summary>Whether the line is from the pool between data centers of a program with two pools.</summary>
+    public bool IsSecondPool { get; init; }
+
+    /// <summary>Whether the line is a second report of a start, which some members write alone.</summary>
+    internal bool IsLateStart { get; init; }
+
     /// <summary>Whether the address is the one that the subject announces.</summary>
     internal bool IsAnnouncement => Address >= 0 && Kind is LogEventKind.Joined or LogEventKind.Failed
         or LogEventKind.Left or LogEventKind.Removed or LogEventKind.Reconnecting or LogEventKind.ReconnectFailed;
@@ -28,7 +37,7 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     internal bool IsReconnect => Kind is LogEventKind.Reconnecting or LogEventKind.ReconnectFailed;
 
     /// <summary>Whether the author takes the subject for failed.</summary>
-    internal bool IsFailure => Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed;
+    internal bool IsFailure => Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed or LogEventKind.Unheard;
 
     /// <summary>Whether the line reports a TCP connection that failed.</summary>
     internal bool IsConnectionError =>
@@ -142,4 +151,82 @@ public enum LogEventKind
 
     /// <summary>The author warns that it announces a loopback or unspecified address.</summary>
     Unroutable,
+
+    /// <summary>The author and the subject have the same id, so they reject each other.</summary>
+    SameId,
+
+    /// <summary>The author and the subject are of different data centers, so they reject each other.</summary>
+    OtherDatacenter,
+
+    /// <summary>The subject is in the ring of the application, but no longer writes its heartbeat.</summary>
+    UnhealthyInRing,
+
+    /// <summary>The author dropped updates, because too many waited to be spread.</summary>
+    BroadcastsDropped,
+
+    /// <summary>The author has noticed that it stood still; the number has the seconds.</summary>
+    Paused,
+
+    /// <summary>The author starts without a saved state, and writes its id or address.</summary>
+    Identified,
+
+    /// <summary>The author starts with the id and the members that it had before.</summary>
+    Resumed,
+
+    /// <summary>The author names the subject, which is therefore another node.</summary>
+    Mentioned,
+
+    /// <summary>The subject announces a new address.</summary>
+    AddressChanged,
+
+    /// <summary>The author serves requests.</summary>
+    Available,
+
+    /// <summary>The author refuses requests, because a primary has failed.</summary>
+    Unavailable,
+
+    /// <summary>The author refuses requests, because it cannot reach a majority.</summary>
+    LostMajority,
+
+    /// <summary>The author has lost the majority, and the subject is one of those that did not report that.</summary>
+    Unheard,
+
+    /// <summary>Somebody asked the author to take over from its primary.</summary>
+    FailoverRequested,
+
+    /// <summary>The author, a replica, has become a primary.</summary>
+    Promoted,
+
+    /// <summary>The author does not take over, because it has been without its primary for too long.</summary>
+    TooOldToTakeOver,
+
+    /// <summary>The author got too few votes to take over.</summary>
+    ElectionLost,
+
+    /// <summary>The author connects to its primary at the address.</summary>
+    Following,
+
+    /// <summary>The connection of the author to its primary has ended.</summary>
+    PrimaryLost,
+
+    /// <summary>The machine of the author's primary refuses connections.</summary>
+    PrimaryRefused,
+
+    /// <summary>The author finds no route to its primary, or gets no connection in time.</summary>
+    PrimaryUnreachable,
+
+    /// <summary>The primary refuses the password of the author.</summary>
+    ReplicationRefused,
+
+    /// <summary>The author has the data of its primary.</summary>
+    Synchronized,
+
+    /// <summary>The author has loaded a snapshot without any key, from its disk or from its primary.</summary>
+    LoadedNothing,
+
+    /// <summary>A replica has connected to the author, from the address if the line has one.</summary>
+    ReplicaConnected,
+
+    /// <summary>The connection of a replica to the author has ended.</summary>
+    ReplicaLost,
 }

@@ -5,7 +5,11 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>A cause with the problems that it explains.</summary>
 /// <param name="Cause">The cause.</param>
 /// <param name="Explains">Whether the cause explains a problem.</param>
-internal sealed record Explanation(LikelyCause Cause, Func<LogEvent, bool> Explains);
+internal sealed record Explanation(LikelyCause Cause, Func<LogEvent, bool> Explains)
+{
+    /// <summary>Whether the cause is reported again and again while it lasts, and no line tells its end.</summary>
+    public bool IsRepeating { get; init; }
+}
 
 /// <summary>
 /// The problems in a log, and functions to count and cite events. Causes are looked for one after the other; what a
@@ -14,8 +18,9 @@ internal sealed record Explanation(LikelyCause Cause, Func<LogEvent, bool> Expla
 internal sealed class LogFacts
 {
     private const int MaxCited = 3;
-    private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LeaveDuration = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(20);
 
     private readonly int _total;
     private readonly bool _isLocalCluster; // No log shows a member that announces more than a loopback address.
@@ -34,8 +39,10 @@ internal sealed class LogFacts
         Authors = [.. Enumerable.Range(0, MemberCount).Where(member => log.Members[member].HasLog)];
         _isLocalCluster = !Authors.Any(member => By(member).Any(found => found.Kind == LogEventKind.Started)
             && !By(member).Any(found => found.Kind == LogEventKind.Unroutable));
-        Outages = LogOutage.Find(log);
-        Restarts = [.. FindRestarts(log)];
+        End = log.Members.Max(member => member.Last) ?? TimeSpan.Zero;
+        AllOutages = LogOutage.Find(log);
+        Outages = AllOutages;
+        Starts = new ProcessStarts(this);
         Joins = new FailedJoins(this);
         Problems = [.. log.Events.Where(found => IsProblem(found) && !IsOfLeave(found))];
         _total = Problems.Count;
@@ -43,11 +50,20 @@ internal sealed class LogFacts
 
     public ClusterLog Log { get; }
 
-    /// <summary>The outages in the order of their start.</summary>
-    public IReadOnlyList<LogOutage> Outages { get; }
+    /// <summary>Time of the last line of all logs.</summary>
+    public TimeSpan End { get; }
+
+    /// <summary>All outages in the order of their start.</summary>
+    public IReadOnlyList<LogOutage> AllOutages { get; }
+
+    /// <summary>The outages that no cause has explained yet.</summary>
+    public IReadOnlyList<LogOutage> Outages { get; private set; }
+
+    /// <summary>The restarts of processes, and which of them follow a crash.</summary>
+    public ProcessStarts Starts { get; }
 
     /// <summary>The starts of processes that the logs knew before.</summary>
-    public IReadOnlyList<LogEvent> Restarts { get; }
+    public IReadOnlyList<LogEvent> Restarts => Starts.Restarts;
 
     /// <summary>The problems that no cause has explained yet, in the order of time.</summary>
     public IReadOnlyList<LogEvent> Problems { get; private set; }
@@ -98,6 +114,10 @@ internal sealed class LogFacts
         && _leaves.Has(found.Subject)
         && _leaves.Of(found.Subject, found.At - LeaveDuration, found.At + LeaveDuration).Any();
 
+    /// <summary>Returns the first event of a kind that a member wrote from a time on; null if there is none.</summary>
+    public LogEvent? Next(int member, LogEventKind kind, TimeSpan from) => By(member, from, TimeSpan.MaxValue)
+        .Where(found => found.Kind == kind).Cast<LogEvent?>().FirstOrDefault();
+
     public string NameOf(int member) => Log.Members[member].Name;
 
     /// <summary>Returns names as a list in a sentence, for example "n1, n2 and n3".</summary>
@@ -142,18 +162,48 @@ internal sealed class LogFacts
             .Select(found => $"{NameOf(found.Author)}: {Log.Texts[found.Line]}"),
     ]);
 
-    /// <summary>Removes the problems that a cause explains, and returns the cause with their share.</summary>
+    /// <summary>Removes the problems that a cause explains, and returns the cause with their share and time.</summary>
     public LikelyCause Explain(Explanation explanation)
     {
-        var explained = Problems.Where(explanation.Explains).ToList();
-        Problems = [.. Problems.Where(found => !explanation.Explains(found))];
-        return explained.Count == 0 ? explanation.Cause : explanation.Cause with
+        var problems = Problems.ToLookup(explanation.Explains);
+        var outages = Outages.ToLookup(outage => explanation.Explains(outage.FirstFailure ?? outage.First));
+        Problems = [.. problems[false]];
+        Outages = [.. outages[false]];
+        if (problems[true].ToList() is not [_, ..] explained)
+        {
+            return explanation.Cause;
+        }
+
+        var cause = explanation.Cause with
         {
             Share = (double)explained.Count / _total,
             From = explained[0].At,
             To = explained[^1].At,
+            Problems = explained,
+            Outages = [.. outages[true]],
         };
+        return cause.Period == default ? cause with { Period = PeriodOf(cause, explanation.IsRepeating) } : cause;
     }
+
+    /// <summary>Divides events in the order of time wherever a pause is longer than a limit.</summary>
+    public static List<List<LogEvent>> Split(IEnumerable<LogEvent> events, TimeSpan maxPause)
+    {
+        var parts = new List<List<LogEvent>>();
+        foreach (var found in events)
+        {
+            if (parts.Count == 0 || found.At - parts[^1][^1].At > maxPause)
+            {
+                parts.Add([]);
+            }
+
+            parts[^1].Add(found);
+        }
+
+        return parts;
+    }
+
+    /// <summary>Returns a duration in seconds, with its unit.</summary>
+    public static string Seconds(TimeSpan span) => span.TotalSeconds.ToString("0.# s", CultureInfo.InvariantCulture);
 
     /// <summary>Returns a number and a noun in singular or plural.</summary>
     public static string Count(int count, string noun) =>
@@ -165,37 +215,32 @@ internal sealed class LogFacts
         LogEventKind.FailedPing or LogEventKind.OnlyTcpAnswered or LogEventKind.Suspicion or LogEventKind.Failed
             or LogEventKind.DeclaredFailed or LogEventKind.AddressConflict or LogEventKind.KeyMismatch
             or LogEventKind.SendRefused or LogEventKind.IntentsDropped => true,
+        LogEventKind.SameId or LogEventKind.OtherDatacenter or LogEventKind.UnhealthyInRing
+            or LogEventKind.BroadcastsDropped or LogEventKind.LostMajority or LogEventKind.Unheard
+            or LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost or LogEventKind.PrimaryUnreachable
+            or LogEventKind.ReplicationRefused => true,
+        LogEventKind.Paused => !Starts.IsStarting(found),
+        LogEventKind.Started => Starts.IsAfterCrash(found),
+        LogEventKind.ConnectionTimeout or LogEventKind.ConnectionSilent when found.IsSync => true,
         LogEventKind.UnexpectedPing => found.Subject != found.Author,
         LogEventKind.Unroutable => !_isLocalCluster,
         LogEventKind.Unencrypted => found.Subject < MemberCount,
         _ => Joins.IsLasting(found),
     };
 
-    // The first start in a log is a restart only if the member was listed before, by a log in the same time zone.
-    // Some agents report a start with two messages.
-    private static IEnumerable<LogEvent> FindRestarts(ClusterLog log)
+    private IncidentPeriod PeriodOf(LikelyCause cause, bool isRepeating)
     {
-        var knownSince = new TimeSpan?[log.Members.Count];
-        var started = new TimeSpan[log.Members.Count];
-        foreach (var found in log.Events)
+        var members = cause.Members.ToHashSet();
+        var outages = cause.Outages.Where(outage => members.Count == 0 || members.Contains(outage.Member)).ToList();
+        var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
+        var isRecent = End - cause.To <= MinPause || End - cause.To <= 3 * usualPause;
+        if (outages.Exists(outage => outage.IsOpen) || (isRepeating && isRecent))
         {
-            if (found.Kind == LogEventKind.Started)
-            {
-                if (knownSince[found.Author] < found.At - StartDuration
-                    && started[found.Author] < found.At - StartDuration)
-                {
-                    yield return found;
-                }
-
-                started[found.Author] = found.At;
-            }
-
-            knownSince[found.Author] ??= found.At;
-            if (!found.IsJoin && !LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]))
-            {
-                knownSince[found.Subject] ??= found.At;
-            }
+            return new IncidentPeriod(cause.From, Until: null);
         }
+
+        var end = isRepeating || outages.Count == 0 ? cause.To : outages.Max(outage => outage.End);
+        return new IncidentPeriod(cause.From, end);
     }
 }
 

@@ -3,9 +3,6 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Decides whether logs show a healthy cluster. The absence of problems is not enough for that.</summary>
 internal static class LogHealth
 {
-    public const string AlertmanagerLevel = "At its default level, Alertmanager writes nothing about probes and failed "
-        + "members. Start it with --log.level=debug, or watch the metric alertmanager_cluster_members.";
-
     private const string OfDskit = "These programs write nothing when others join them: look at the page /memberlist "
         + "of that member, or at the metric memberlist_client_cluster_members_count.";
 
@@ -28,8 +25,7 @@ internal static class LogHealth
             .OrderBy(found => found.At).ToList();
         var hours = facts.Log.Members.Sum(member => (member.Last - member.First)?.TotalHours ?? 0);
         var probes = facts.Authors.Count * (Minute / facts.ProbeInterval);
-        return !alarms.Exists(found => found.IsFailure || found.IsJoin || found.Kind is LogEventKind.KeyMismatch
-                or LogEventKind.AddressConflict or LogEventKind.IntentsDropped or LogEventKind.Unroutable)
+        return !alarms.Exists(found => found.IsJoin || !IsOfProbe(found))
             && alarms.Count <= MaxAlarmsPerLogHour * hours && PerMinute(alarms) <= MaxAlarmsPerMinute
             && PerMinute(pings) <= PingsByChance + MaxLostPings * probes;
     }
@@ -58,7 +54,20 @@ internal static class LogHealth
 
         if (IsBlind(facts))
         {
-            return $"These logs cannot show whether the cluster is healthy. {AlertmanagerLevel}";
+            return $"These logs cannot show whether the cluster is healthy. {log.Program.QuietLevel}";
+        }
+
+        if (!log.Program.ReportsProbes && (ReplicaCauses.FindDoubt(facts) ?? FindTooFew(facts)) is { } doubt)
+        {
+            return doubt;
+        }
+
+        int[] silent = [.. Enumerable.Range(0, facts.MemberCount).Where(one => log.Members[one] is
+            { HasFile: true, HasLog: false })];
+        if (silent.Length > 0)
+        {
+            return $"No problem is reported, but the log of {facts.NamesOf(silent)} is empty. Use logs that begin "
+                + "with the start.";
         }
 
         if (removed.Length > 0)
@@ -99,7 +108,7 @@ internal static class LogHealth
         || log.Messages.Any(seen => !seen.Note.IsHarmless && seen.Unused > 0 && !IsOfStart(seen.Note));
 
     /// <summary>Returns whether the level of the logs hides failed probes.</summary>
-    public static bool IsBlind(LogFacts facts) => facts.Log.Program.Name == LogProgram.Alertmanager.Name
+    public static bool IsBlind(LogFacts facts) => facts.Log.Program.QuietLevel is not null
         && !facts.Log.Members.Any(member => member.IsVerbose);
 
     /// <summary>Returns the summary for a healthy cluster.</summary>
@@ -107,10 +116,27 @@ internal static class LogHealth
         "The members saw each other, and the logs report no more problems than a healthy cluster has."
         + (facts.OnlyAuthor < 0 ? "" : " Only one log was read. It shows neither members that never joined, nor "
             + "whether its own process ended after the last line.")
-        + (facts.Log.Members.Any(member => member.IsVerbose) ? ""
+        + (facts.Log.Members.Any(member => member.IsVerbose) || !facts.Log.Program.ReportsProbes ? ""
             : " Single lost pings and faulty links appear only at level DEBUG.");
 
-    private static bool IsSymptom(LogFacts facts, LogEvent found) => !found.IsJoin && (found.IsConnectionError
+    // Without probes, a node writes nothing while all is well, so each must have said that it serves.
+    private static string? FindTooFew(LogFacts facts)
+    {
+        var last = facts.Authors.Select(member => facts.By(member).LastOrDefault(found => found.Kind
+            is LogEventKind.Started or LogEventKind.Stopped or LogEventKind.Available or LogEventKind.Joined).Kind);
+        return facts.Authors.Count > 1 && last.All(kind => kind is LogEventKind.Available or LogEventKind.Joined)
+            ? null : "No failure is reported, but these lines are too few to call it healthy. Use the logs of several "
+                + "nodes that have started and still run.";
+    }
+
+    // Of these, a healthy cluster has one now and then.
+    private static bool IsOfProbe(LogEvent found) => found.IsConnectionError || found.IsReconnect || found.Kind
+        is LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered or LogEventKind.Refutation or LogEventKind.QueueFull
+        or LogEventKind.LateWrite or LogEventKind.UnexpectedPing or LogEventKind.SendRefused
+        or LogEventKind.Unencrypted;
+
+    private static bool IsSymptom(LogFacts facts, LogEvent found) => !found.IsJoin && (
+        (found.IsConnectionError && (!found.IsSync || found.Kind == LogEventKind.ConnectionRefused))
         || (found.IsReconnect && !facts.HasLeft(found.Subject))
         || found.Kind is LogEventKind.Refutation or LogEventKind.QueueFull or LogEventKind.LateWrite
         || (found.Kind == LogEventKind.UnexpectedPing && found.Subject == found.Author));

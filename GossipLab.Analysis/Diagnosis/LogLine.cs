@@ -12,7 +12,7 @@ public readonly record struct LogLine(LogEventKind Kind, string Subject)
     /// <returns>What it reports; null if it reports nothing about the cluster.</returns>
     public static LogLine? TryRead(ReadOnlySpan<char> text)
     {
-        if (!LogPhrase.TryFind(text, out var message))
+        if (!KnownPhrases.TryFind(text, out var message))
         {
             return null;
         }

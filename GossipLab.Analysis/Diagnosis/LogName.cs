@@ -8,6 +8,9 @@ internal static class LogName
     /// <summary>Maximum length of a name or address.</summary>
     public const int MaxLength = 128;
 
+    /// <summary>Number of letters that stand for the long id of a node.</summary>
+    public const int NodeIdLength = 8;
+
     private static readonly SearchValues<char> Ends = SearchValues.Create(" \t\"',;\\)]|");
 
     private static readonly PhraseSearch OwnNameSearch = new(BeforeOwnName);
@@ -43,9 +46,12 @@ internal static class LogName
         && name.Length - dash - 1 is 8 or 12 && !name.AsSpan(dash + 1).ContainsAnyExcept(Hexadecimal)
             ? name[..dash] : name;
 
-    /// <summary>Returns whether a name is drawn at each start: a ULID of Alertmanager, or an id of Docker.</summary>
+    /// <summary>Returns whether a name is drawn at a start: a ULID, or an id in hexadecimal.</summary>
     public static bool IsRandom(string name) => (name is ['0', '1', ..] && name.Length == 26 && !name.Contains('-'))
-        || (name.Length == 12 && !name.AsSpan().ContainsAnyExcept(Hexadecimal));
+        || (name.Length is 12 or NodeIdLength && !name.AsSpan().ContainsAnyExcept(Hexadecimal));
+
+    /// <summary>Returns whether a name is the id of a node, which the node writes only when it starts.</summary>
+    public static bool IsNodeId(string name) => name.Length == NodeIdLength && IsRandom(name);
 
     /// <summary>Finds the author's own name in the text that an agent prints when it starts.</summary>
     public static ReadOnlySpan<char> FindOwn(ReadOnlySpan<char> line)

@@ -3,7 +3,7 @@ using System.Globalization;
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>
-/// The constant part of a message that memberlist, Serf or a program with them writes. Phrases are searched in the
+/// The constant part of a message that a program or its library for gossip writes. Phrases are searched in the
 /// whole line, so the format around the message does not matter. Neither does case, which differs between versions.
 /// </summary>
 /// <param name="Text">The text before the name of the subject.</param>
@@ -13,14 +13,8 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
 {
     private const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
 
-    // Consul writes this after it has listed itself.
-    private const string LateStart = "started state syncer";
-
-    // The name of the member follows.
-    private const string DockerStart = "will use memberlist nodeID:";
-
-    // The receiver of a message logs these errors with the sender's address, the sender as the result of a connection.
-    private static readonly string[] KeyErrors =
+    /// <summary>The receiver logs these errors with the sender's address, the sender with a connection.</summary>
+    public static readonly string[] KeyErrors =
     [
         "Decrypt packet failed", "No installed keys could decrypt", "Remote state is encrypted and",
         "with unacceptable label", "unexpected double packet label", "unexpected double stream label",
@@ -40,118 +34,36 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     /// <summary>Whether the message is the result of an attempt to join.</summary>
     public bool IsJoin { get; init; }
 
-    /// <summary>The known phrases of all versions.</summary>
-    public static IReadOnlyList<LogPhrase> All { get; } =
-    [
-        new("Failed UDP ping: ", LogEventKind.FailedPing, " (timeout reached)"),
-        new("Failed ping: ", LogEventKind.FailedPing, " (timeout reached)"),
-        new("Was able to connect to ", LogEventKind.OnlyTcpAnswered, " over TCP but"),
-        new("Was able to connect to ", LogEventKind.OnlyTcpAnswered, " but other probes"),
-        new("Was able to reach ", LogEventKind.OnlyTcpAnswered, " via TCP but"),
-        new("Suspect ", LogEventKind.Suspicion, " has failed, no acks"),
-        new("Refuting a suspect message (from: ", LogEventKind.Refutation, ")"),
-        new("Refuting a dead message (from: ", LogEventKind.Refutation, ")"),
-        new("Marking ", LogEventKind.DeclaredFailed, " as failed, suspect timeout"),
-        new("EventMemberFailed: ", LogEventKind.Failed),
-        new("EventMemberJoin: ", LogEventKind.Joined),
-        new("EventMemberLeave: ", LogEventKind.Left),
-        new("EventMemberLeave (forced): ", LogEventKind.Left),
-        new("attempting reconnect to ", LogEventKind.Reconnecting),
-        new("Conflicting address for ", LogEventKind.AddressConflict, ". Mine:"),
-        new("Got ping for unexpected node ", LogEventKind.UnexpectedPing),
-        new("NotifyJoin", LogEventKind.Joined) { Field = "node" },
-        new("NotifyLeave", LogEventKind.Removed) { Field = "node" },
-        new("reconnect result=success", LogEventKind.Reconnecting) { Field = "peer" },
-        new("reconnect result=failure", LogEventKind.ReconnectFailed) { Field = "peer" },
-        new("Node join event for ", LogEventKind.Joined, "/"),
-        new("Node leave event for ", LogEventKind.Removed, "/"),
-        new(", joined gossip cluster", LogEventKind.Joined),
-        new(", left gossip cluster", LogEventKind.Removed),
-        OfAddress("Failed to send ping: ", LogEventKind.FailedPing),
-        OfAddress("Failed to send UDP ping: ", LogEventKind.FailedPing),
-        OfAddress("compound ping and suspect message to ", LogEventKind.FailedPing),
-        OfAuthor("sendto: ", LogEventKind.SendRefused),
-        OfJoin("Failed to join "),
-        OfJoin("Failed to join ") with { Form = SubjectForm.Contact },
-        OfJoin("Join failed: dial "),
-        OfJoin("Error joining the cluster: dial "),
-        OfJoin("Failed to resolve ") with { Kind = LogEventKind.Unresolved, Form = SubjectForm.Lookup },
-        OfAddress("Failed fallback TCP ping: ", LogEventKind.ConnectionTimeout),
-        OfAddress("Failed TCP fallback ping: ", LogEventKind.ConnectionTimeout),
-        OfAddress("Failed fallback ping: ", LogEventKind.ConnectionTimeout),
-        OfAddress("WriteTo failed", LogEventKind.ConnectionTimeout),
-        new("Push/Pull with ", LogEventKind.ConnectionTimeout, " failed: "),
-        .. KeyErrors.Select(text => OfAddress(text, LogEventKind.KeyMismatch)),
-        OfAddress("Encryption is configured but remote", LogEventKind.Unencrypted),
-        OfAddress("failed to receive: EOF", LogEventKind.EmptyConnection),
-        OfAddress("Failed to receive remote state: EOF", LogEventKind.EmptyConnection),
-        OfAddress("stream label header: EOF", LogEventKind.EmptyConnection),
-        OfAddress("failed to read message type\" err=EOF", LogEventKind.EmptyConnection),
-        OfAddress("invalid msgType (", LogEventKind.HttpRequest),
-        OfAddress(" msgType=", LogEventKind.HttpRequest),
-        OfAddress("unrecognized RPC byte: ", LogEventKind.HttpRequest),
-        OfAuthor("memberlist.health.score", LogEventKind.HealthScore),
-        OfAuthor("handler queue full, dropping message", LogEventKind.QueueFull),
-        OfAuthor("advertises itself on an unroutable address", LogEventKind.Unroutable),
-        OfAuthor("Intent queue depth (", LogEventKind.IntentsDropped),
-        OfAuthor("gossip not settled\"", LogEventKind.Counted) with { Field = "now" },
-        OfAuthor("Join completed", LogEventKind.JoinSucceeded),
-        OfAuthor("Join cluster completed", LogEventKind.JoinSucceeded),
-        OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
-        OfAuthor("joined memberlist cluster", LogEventKind.JoinSucceeded) with { Field = "reached_nodes" },
-        OfAuthor("joining memberlist cluster succeeded", LogEventKind.JoinSucceeded) with { Field = "reached_nodes" },
-        OfAuthor("fast-join finished", LogEventKind.JoinSucceeded) with { Field = "joined_nodes" },
-        OfAuthor("Serf agent starting", LogEventKind.Started),
-        // The greetings of Consul and Nomad have no time, or are missing. Their servers begin with Raft.
-        OfAuthor("raft: initial configuration: ", LogEventKind.Started),
-        OfAuthor("raft: Initial configuration (", LogEventKind.Started),
-        OfAuthor("\"initial configuration\"", LogEventKind.Started),
-        OfAuthor(LateStart, LogEventKind.Started),
-        OfAuthor("Using memberlist cluster label and node name", LogEventKind.Started) with { Field = "node" },
-        OfAuthor("Using memberlist cluster node name", LogEventKind.Started) with { Field = "name" },
-        OfAuthor(DockerStart, LogEventKind.Started),
-        OfAuthor("FinalAdvertiseAddr", LogEventKind.Joined),
-        OfAuthor("Starting Alertmanager", LogEventKind.Started),
-        OfAuthor("requesting serf shutdown", LogEventKind.Stopped),
-        OfAuthor("requesting shutdown", LogEventKind.Stopped),
-        OfAuthor("Processing signal 'terminated'", LogEventKind.Stopped),
-        OfAuthor("Processing signal 'interrupt'", LogEventKind.Stopped),
-        OfAuthor("leaving memberlist cluster", LogEventKind.Stopped),
-        OfAuthor("\"leaving cluster\"", LogEventKind.Stopped),
-    ];
+    /// <summary>Whether the message is the result of the periodic exchange of all state over TCP.</summary>
+    public bool IsSync { get; init; }
 
-    private static readonly PhraseSearch Search = new(All.Select(phrase => phrase.Text));
+    /// <summary>Whether the author reports its start only after it has listed itself.</summary>
+    public bool IsLateStart { get; init; }
 
-    /// <summary>Finds the first known message of a line.</summary>
-    /// <param name="line">The line of the log.</param>
-    /// <param name="message">The message.</param>
-    /// <returns>Whether the line contains a known message.</returns>
-    public static bool TryFind(ReadOnlySpan<char> line, out LogMessage message)
-    {
-        message = default;
-        var first = (Start: int.MaxValue, Phrase: 0);
-        foreach (var (phrase, start) in Search.In(line))
-        {
-            if ((start < first.Start || (start == first.Start && phrase < first.Phrase))
-                && All[phrase].TryRead(line, start, out var read))
-            {
-                message = read;
-                first = (start, phrase);
-            }
-        }
+    /// <summary>Reads the rest of a message whose form is not that of memberlist; default none.</summary>
+    public MessageReader? Read { get; init; }
 
-        return first.Start != int.MaxValue;
-    }
+    public static LogPhrase OfAddress(string text, LogEventKind kind) => new(text, kind) { Form = SubjectForm.Address };
 
-    private static LogPhrase OfAddress(string text, LogEventKind kind) =>
-        new(text, kind) { Form = SubjectForm.Address };
+    public static LogPhrase OfAuthor(string text, LogEventKind kind) => new(text, kind) { Form = SubjectForm.Author };
 
-    private static LogPhrase OfAuthor(string text, LogEventKind kind) => new(text, kind) { Form = SubjectForm.Author };
-
-    private static LogPhrase OfJoin(string text) =>
+    public static LogPhrase OfJoin(string text) =>
         OfAddress(text, LogEventKind.ConnectionTimeout) with { IsJoin = true };
 
-    private bool TryRead(ReadOnlySpan<char> line, int start, out LogMessage message)
+    /// <summary>Reads the message at a place where a line has the phrase.</summary>
+    /// <returns>Whether the rest of the line fits.</returns>
+    public bool TryRead(ReadOnlySpan<char> line, int start, out LogMessage message)
+    {
+        if (Read is null)
+        {
+            return TryReadUsual(line, start, out message);
+        }
+
+        message = Read(new LogMessage { Kind = Kind, Form = Form }, line[..start], line[(start + Text.Length)..]);
+        return Form == SubjectForm.Author || message.Subject.Length is > 0 and <= LogName.MaxLength;
+    }
+
+    private bool TryReadUsual(ReadOnlySpan<char> line, int start, out LogMessage message)
     {
         var text = line[(start + Text.Length)..];
         var kind = FindKind(line[start..], text);
@@ -178,21 +90,12 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
                 _ when Kind == LogEventKind.Joined => FindOwnAddress(line),
                 _ => subject,
             },
-            OwnName = FindOwnName(line, text),
-            IsLateStart = Text == LateStart,
+            OwnName = Kind == LogEventKind.Started && Field.Length > 0 ? LogName.FindField(line, Field) : default,
+            IsLateStart = IsLateStart,
+            IsSync = IsSync,
         };
         return kind is not null && (form == SubjectForm.Author || subject.Length is > 0 and <= LogName.MaxLength)
             && !(Kind == LogEventKind.JoinSucceeded && message.Number == 0);
-    }
-
-    private ReadOnlySpan<char> FindOwnName(ReadOnlySpan<char> line, ReadOnlySpan<char> text)
-    {
-        if (Text == DockerStart)
-        {
-            return LogName.At(text);
-        }
-
-        return Kind == LogEventKind.Started && Field.Length > 0 ? LogName.FindField(line, Field) : default;
     }
 
     private static string FindOwnAddress(ReadOnlySpan<char> line) =>
@@ -287,6 +190,9 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     }
 }
 
+/// <summary>Returns a message with what the texts before and after its phrase tell.</summary>
+internal delegate LogMessage MessageReader(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after);
+
 /// <summary>How a message names the member that it is about.</summary>
 internal enum SubjectForm
 {
@@ -332,4 +238,7 @@ internal readonly ref struct LogMessage
 
     /// <summary>Whether the author reports its start only after it has listed itself.</summary>
     public bool IsLateStart { get; init; }
+
+    /// <summary>Whether the message is the result of the periodic exchange of all state.</summary>
+    public bool IsSync { get; init; }
 }

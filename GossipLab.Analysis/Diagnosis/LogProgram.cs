@@ -1,6 +1,7 @@
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Programs;
 using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Programs;
 using GossipLab.Core.Membership;
 
 namespace GossipLab.Analysis.Diagnosis;
@@ -15,44 +16,51 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// Whether each packet is a TCP connection, as with dskit. An answer is a new connection to the announced address,
     /// and of a connection that fails only a timeout is reported.
     /// </summary>
-    internal bool SendsOverTcp { get; private init; }
+    internal bool SendsOverTcp { get; init; }
 
     /// <summary>The program that is assumed if no other is recognized.</summary>
     public static LogProgram Memberlist { get; } = new("memberlist, LAN", MembershipOptions.Lan, []);
 
-    internal static LogProgram Tempo { get; } =
-        new("Tempo", DefaultsOf(GossipProgram.Tempo), ["Starting Tempo", "[pod/tempo-"]) { SendsOverTcp = true };
-
-    internal static LogProgram Loki { get; } = new(
-        "Loki, Mimir or Cortex", DefaultsOf(GossipProgram.Loki),
-        ["memberlist_logger.go", "memberlist_client.go", "tcp_transport.go", "[pod/loki-", "[pod/mimir-"])
-    {
-        SendsOverTcp = true,
-    };
-
-    internal static LogProgram Docker { get; } =
-        new("Docker Swarm", MembershipOptions.Lan, ["New memberlist node", " gossip cluster", "NetworkDB stats"]);
-
-    internal static LogProgram Alertmanager { get; } = new(
-        "Alertmanager", DefaultsOf(GossipProgram.Alertmanager),
-        ["Starting Alertmanager", "component=cluster", "\"component\":\"cluster\""]);
-
     /// <summary>The programs with marks. Of two that fit equally well, the first is chosen.</summary>
-    public static IReadOnlyList<LogProgram> All { get; } =
-    [
-        new("Consul, LAN", DefaultsOf(GossipProgram.Consul), ["memberlist.lan", "serf.lan", "Consul agent running"]),
-        new("Consul, WAN", DefaultsOf(GossipProgram.Consul, GossipPool.Wan), ["memberlist.wan", "serf.wan"]),
-        new("Nomad", DefaultsOf(GossipProgram.Nomad), ["nomad: memberlist", "nomad: serf", "\"@module\":\"nomad"]),
-        new("Serf agent, WAN", MembershipOptions.Wan, ["Profile: wan"]),
-        new("Serf agent, local", MembershipOptions.Local, ["Profile: local"]),
-        new("Serf agent", MembershipOptions.Lan, ["Serf agent starting"]),
-        Tempo,
-        Loki,
-        Alertmanager,
-        Docker,
-    ];
+    public static IReadOnlyList<LogProgram> All => [.. ProgramCatalog.Logs.SelectMany(format => format.Programs)];
 
-    private static MembershipOptions DefaultsOf(GossipProgram program, GossipPool pool = GossipPool.Lan) =>
+    /// <summary>Whether its name is that of a preset of the search for settings. Default true.</summary>
+    public bool IsTunable { get; init; } = true;
+
+    /// <summary>
+    /// Whether a member writes whom it suspects itself. Otherwise the logs have only verdicts, which are the same for
+    /// every cause, and <see cref="Options"/> has no meaning. Default true.
+    /// </summary>
+    public bool ReportsProbes { get; init; } = true;
+
+    /// <summary>False for lines of a single server, which has no gossip.</summary>
+    internal bool HasCluster { get; init; } = true;
+
+    /// <summary>Whether it is the pool between data centers of a program with two pools.</summary>
+    internal bool IsSecondPool { get; init; }
+
+    /// <summary>Whether it reports failed attempts to join, but not the one that succeeds.</summary>
+    internal bool HidesJoinSuccess { get; init; }
+
+    /// <summary>Whether it reports only its first attempt to join, and makes it when the contact runs.</summary>
+    internal bool ReportsJoinOnce { get; init; }
+
+    /// <summary>The program whose lines it writes after its start; null if there is none.</summary>
+    internal LogProgram? WritesLike { get; init; }
+
+    /// <summary>What to do if its default level hides failed probes; null if that level shows them.</summary>
+    internal string? QuietLevel { get; init; }
+
+    /// <summary>What to do if a node is known only by its id; null if it has no such ids.</summary>
+    internal string? UnknownNode { get; init; }
+
+    /// <summary>Its words for a member that others take for failed, as in "n1 was listed as failed".</summary>
+    internal string FailedWord { get; init; } = "listed as failed";
+
+    /// <summary>Its own advice for some causes, with the names of its settings.</summary>
+    internal IReadOnlyDictionary<FaultKind, string> Advice { get; init; } = new Dictionary<FaultKind, string>();
+
+    internal static MembershipOptions DefaultsOf(GossipProgram program, GossipPool pool = GossipPool.Lan) =>
         ProgramFormat.Of(program, ConfigurationSyntax.Flags, pool).Defaults;
 }
 
@@ -67,10 +75,7 @@ internal sealed class ProgramMarks
     // Programs with other protocols. The first that fits is chosen.
     private static readonly (string Program, string[] Marks)[] Others =
     [
-        ("Redis Cluster", ["Cluster state changed", "as failing (quorum", "FAIL message received", "Clear FAIL state"]),
         ("Redis Sentinel", ["+sdown ", "+odown "]),
-        ("ScyllaDB", ["] gossip - "]),
-        ("Cassandra", ["Gossiper.java", "GossipStage", "GossipTasks", "FailureDetector.java"]),
         ("Akka Cluster", ["akka://", "akka.tcp://", "akka.cluster"]),
         ("Apache Pekko", ["pekko://"]),
         ("Elasticsearch", ["[o.e.", "org.elasticsearch"]),
@@ -113,10 +118,10 @@ internal sealed class ProgramMarks
     {
         var seen = Marks.Zip(_problems).Where(one => one.Second is not null)
             .ToLookup(one => one.First.Program, one => one.Second);
-        var best = LogProgram.All.Where(one => seen.Contains(one.Name)).MaxBy(one => seen[one.Name].Sum());
+        var programs = LogProgram.All.Where(one => seen.Contains(one.Name)).ToList();
 
-        // After its start, Tempo writes the same lines as Loki.
-        return best == LogProgram.Loki && seen.Contains(LogProgram.Tempo.Name)
-            ? LogProgram.Tempo : best ?? LogProgram.Memberlist;
+        // What fails in the first pool also fails in the second, but not the other way round.
+        var best = programs.MaxBy(one => (!one.IsSecondPool && seen[one.Name].Sum() > 0, seen[one.Name].Sum()));
+        return best is null ? LogProgram.Memberlist : programs.Find(one => one.WritesLike == best) ?? best;
     }
 }

@@ -47,7 +47,7 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
         List<TimedCommand> commands = cause switch
         {
             { Members.Count: > 0 } when concerned.Length == 0 => [],
-            { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart, Downtimes.Count: > 0 } =>
+            { Kind: not FaultKind.Partition, Downtimes.Count: > 0 } =>
                 [.. Ends(cause, nodes).OrderBy(command => command.At)],
             _ => [.. Commands(cause, concerned, delay)],
         };

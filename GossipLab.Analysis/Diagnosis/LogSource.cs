@@ -31,6 +31,9 @@ internal sealed class LogSource(int index, string path)
     /// <summary>The address of the member's machine, from an error of a connection; null if there is none.</summary>
     public string? OwnHost { get; set; }
 
+    /// <summary>Whether one of its files has no text. The member then wrote nothing in that time.</summary>
+    public bool HasEmptyFile { get; set; }
+
     /// <summary>Whether the log has lines of level DEBUG about the cluster.</summary>
     public bool IsVerbose { get; set; }
 

@@ -29,7 +29,7 @@ internal static class MemberCauses
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",
                     found => found.Kind == LogEventKind.AddressConflict && found.Subject == member),
             ],
-        }, found => found.Subject == member || found.Author == member);
+        }, found => found.Subject == member || found.Author == member) { IsRepeating = true };
     }
 
     /// <summary>Finds members whose encryption key or label differs.</summary>
@@ -59,13 +59,91 @@ internal static class MemberCauses
                     + $"{LogFacts.Count(refused.Count(Concerns), "line")}.",
                     found => IsMismatch(found) && Concerns(found)),
             ],
-        }, Concerns);
+        }, Concerns) { IsRepeating = true };
 
         // Other problems of a member that only received such packets have another cause.
         bool Concerns(LogEvent found) => (found.Subject == member && (isRefused || peers.Contains(found.Author)))
             || (found.Author == member && peers.Contains(found.Subject));
 
         static bool IsMismatch(LogEvent found) => found.Kind is LogEventKind.KeyMismatch or LogEventKind.Unencrypted;
+    }
+
+    /// <summary>Finds a member that the others refuse, because of its id or its data center.</summary>
+    public static Explanation? Rejected(LogFacts facts)
+    {
+        var all = facts.Problems.Where(found => found.Kind is LogEventKind.SameId or LogEventKind.OtherDatacenter)
+            .ToList();
+        if (all is not [{ Kind: var kind }, ..])
+        {
+            return null;
+        }
+
+        // The newcomer is the one whose join fails. Without its log, it is the one that the others name.
+        var lines = all.FindAll(found => found.Kind == kind);
+        var member = lines.Where(found => found.IsJoin).Select(found => found.Author)
+            .FirstOrDefault(lines.CountBy(found => found.Subject).MaxBy(one => one.Value).Key);
+        var own = lines.FindAll(found => found.Concerns(member));
+        int[] others = [.. own.SelectMany(one => new[] { one.Author, one.Subject }).Except([member]).Order()];
+        int[] named = [.. own.Where(found => found.Author == member).Select(found => found.Subject).Distinct().Order()];
+        var reason = (kind, named) switch
+        {
+            (LogEventKind.SameId, []) => "it has the node id of another member",
+            (LogEventKind.SameId, _) => $"it has the node id of {facts.NamesOf(named)}",
+            _ when others.Length == 0 => "it is of another data center",
+            _ => $"it is of another data center than {facts.NamesOf(others)}",
+        };
+        return new Explanation(new LikelyCause(FaultKind.Rejected, [member])
+        {
+            Title = $"{facts.NameOf(member)} is rejected: {reason}.",
+            Advice = kind == LogEventKind.SameId
+                ? "Give it an id of its own: delete the file node-id in its data folder, and in the image that it was "
+                    + "copied from."
+                : "Give it the data center of the cluster, or the contacts of its own data center.",
+            IsStated = true,
+            For = [facts.Cite($"{LogFacts.Count(own.Count, "line")} with this reason.", own.ToHashSet().Contains)],
+        }, found => found.Concerns(member)) { IsRepeating = true };
+    }
+
+    /// <summary>Finds an instance that stays in the ring. For a moment that is normal during a restart.</summary>
+    public static Explanation? LeftInRing(LogFacts facts)
+    {
+        var lines = facts.Problems.Where(found => found.Kind == LogEventKind.UnhealthyInRing)
+            .GroupBy(found => found.Subject).FirstOrDefault(own => own.Last().At - own.First().At >= 2 * Aftermath);
+        return lines is null ? null : new Explanation(new LikelyCause(FaultKind.LeftInRing, [lines.Key])
+        {
+            Title = $"{facts.NameOf(lines.Key)} is unhealthy in the ring: it is still listed, but writes no heartbeat.",
+            Advice = "If the instance is gone, forget it on the page /ring, or set autoforget_unhealthy. Gossip does "
+                + "not remove it from the ring. If it runs, check that it is in the same gossip cluster.",
+            IsStated = true,
+            For = [facts.Cite($"{LogFacts.Count(lines.Count(), "line")} say so.", lines.ToHashSet().Contains)],
+        }, lines.ToHashSet().Contains) { IsRepeating = true };
+    }
+
+    /// <summary>Finds a member that has no peers and looks for none, so that its updates pile up.</summary>
+    public static Explanation? SingleInstance(LogFacts facts)
+    {
+        var events = facts.Log.Events;
+        if (facts.OnlyAuthor < 0 || !facts.Problems.All(IsDropped) || events.Any(FailedJoins.IsCompany)
+            || events.Any(found => found.IsJoin) || !events.Any(IsAlone))
+        {
+            return null;
+        }
+
+        return new Explanation(new LikelyCause(FaultKind.SingleInstance, [facts.OnlyAuthor])
+        {
+            Title = "This is a single instance without peers, so nobody takes its gossip messages. That is harmless.",
+            Advice = "If it should have no peers, turn its cluster off.",
+            IsStated = true,
+            For =
+            [
+                facts.Cite("It lists only itself, and reports no failed join.", IsAlone),
+                facts.Cite("It drops the messages that wait.", IsDropped),
+            ],
+        }, IsDropped) { IsRepeating = true };
+
+        static bool IsDropped(LogEvent found) => found.Kind == LogEventKind.BroadcastsDropped;
+
+        static bool IsAlone(LogEvent found) => found is { Kind: LogEventKind.Counted, Number: 1 };
     }
 
     /// <summary>Finds members whose operating system refuses to send.</summary>
@@ -92,7 +170,7 @@ internal static class MemberCauses
                 facts.Cite($"{LogFacts.Count(refusals.Count, "packet")} did not leave the machine.",
                     found => found.Kind == LogEventKind.SendRefused),
             ],
-        }, found => IsDuring(found.Author, found.At) || IsDuring(found.Subject, found.At));
+        }, found => IsDuring(found.Author, found.At) || IsDuring(found.Subject, found.At)) { IsRepeating = true };
 
         bool IsDuring(int member, TimeSpan at) => times.TryGetValue(member, out var time) && at >= time.From
             && at <= time.To;
@@ -108,7 +186,7 @@ internal static class MemberCauses
             Advice = "Look for members that join and leave in a loop, for mass removals, and for old leaves that "
                 + "circulate (\"messageLeaveType\" at level DEBUG). Members that miss a leave list it as a failure.",
             For = [facts.Cite("The queue is above its limit, and messages are dropped.", IsDropped)],
-        }, IsDropped);
+        }, IsDropped) { IsRepeating = true };
 
         static bool IsDropped(LogEvent found) => found.Kind == LogEventKind.IntentsDropped;
     }
@@ -132,6 +210,7 @@ internal static class MemberCauses
                 + "from scraping and scanning.",
             From = strays[0].At,
             To = strays[^1].At,
+            Period = new IncidentPeriod(strays[0].At, strays[^1].At),
             Share = 1,
             For =
             [

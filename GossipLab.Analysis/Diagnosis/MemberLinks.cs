@@ -18,6 +18,7 @@ internal sealed partial class MemberLinks(
     private readonly NameSearch _search = new(names);
     private readonly Dictionary<string, string> _aliases = []; // The member for a name that changes with each start.
     private readonly HashSet<string> _anonymous = [];
+    private readonly HashSet<string> _inferred = [];
     private readonly ILookup<string, string> _byStem =
         names.Where(name => LogName.WithoutSuffix(name) != name).ToLookup(LogName.WithoutSuffix);
 
@@ -90,7 +91,7 @@ internal sealed partial class MemberLinks(
     private string?[] FindAuthors()
     {
         var authors = new string?[sources.Count];
-        var logs = sources.Where(source => source.HasTimes).ToList();
+        var logs = sources.Where(source => source.HasTimes || source.HasEmptyFile).ToList();
         var parts = logs.ToLookup(log => log.Path);
         var namesakes = logs.DistinctBy(log => log.Path).ToLookup(log => log.Name);
         string LabelOf(LogSource log) => namesakes[log.Name].Count() > 1 ? log.Path : log.Name;
@@ -110,6 +111,14 @@ internal sealed partial class MemberLinks(
             authors[log.Index] = FromFileName(log, CanBe)
                 ?? (byHost[log.OwnHost ?? log.Name].Select(MemberOf).Distinct().Take(2).ToList() is [var only]
                     && CanBe(only) ? only : null);
+        }
+
+        var unnamed = logs.FindAll(log => authors[log.Index] is null && parts[log.Path].Count() == 1);
+        foreach (var (id, log) in UnnamedLogs.Match(names, events, unnamed, id => _aliases.ContainsKey(id)))
+        {
+            authors[log.Index] = LabelOf(log);
+            _aliases[id] = LabelOf(log);
+            _inferred.Add(LabelOf(log));
         }
 
         // Parts of one file that follow each other in time are one log. Parts of the same time are several.
@@ -165,6 +174,11 @@ internal sealed partial class MemberLinks(
         string? Contained(string text)
         {
             var found = _search.FindIn(text).Where(canBe).OrderByDescending(name => name.Length).Take(2).ToArray();
+            if (found is [var id] && LogName.IsNodeId(id))
+            {
+                _aliases.TryAdd(id, log.Name);
+            }
+
             return found is [_] || (found is [var longest, var next] && longest.Contains(next))
                 ? MemberOf(found[0]) : null;
         }
@@ -204,8 +218,11 @@ internal sealed partial class MemberLinks(
 
     private LogMember Describe(string name, LogSource[] logs) => logs.Length == 0 ? new(name) : new(name)
     {
-        First = logs.Min(log => log.First),
-        Last = logs.Max(log => log.Last),
+        HasFile = true,
+        IsRenamed = logs.SelectMany(log => log.OwnNames).Distinct().Count() > 1,
+        IsInferred = _inferred.Contains(name),
+        First = logs.Min(log => log.HasTimes ? log.First : (TimeSpan?)null),
+        Last = logs.Max(log => log.HasTimes ? log.Last : (TimeSpan?)null),
         Silences = [.. logs.SelectMany(log => log.Silences).OrderBy(silence => silence.From)],
         IsVerbose = logs.Any(log => log.IsVerbose),
         IsAnonymous = _anonymous.Contains(name) && !_known.Contains(name),

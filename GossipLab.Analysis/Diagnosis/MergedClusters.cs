@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>Finds two clusters that became one, because a member of one got the address of a failed member.</summary>
@@ -9,7 +11,7 @@ internal static class MergedClusters
 
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MinAge = TimeSpan.FromSeconds(10);
-    private static readonly string[] Products = ["loki", "mimir", "tempo", "pyroscope"];
+    private static readonly string[] Products = [.. ProgramCatalog.Logs.SelectMany(log => log.Products)];
 
     /// <summary>Returns the member whose address was used again, and its successor.</summary>
     public static Explanation? Find(LogFacts facts)

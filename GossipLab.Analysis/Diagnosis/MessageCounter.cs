@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>Counts the messages that have an explanation, and keeps examples of warnings that have none.</summary>
@@ -11,12 +13,29 @@ internal sealed class MessageCounter
 
     private static readonly PhraseSearch LibrarySearch = new(Libraries);
 
+    private static readonly Func<ReadOnlySpan<char>, bool>[] OwnWarnings =
+        [.. ProgramCatalog.Logs.Select(log => log.IsWarning).OfType<Func<ReadOnlySpan<char>, bool>>()];
+
     private readonly (long All, long Unused)[] _counts = new (long, long)[MessageGuide.All.Count];
     private readonly List<string> _examples = [];
     private int _unknownCount;
 
     /// <summary>What the libraries write into each of their lines.</summary>
-    public static string[] Libraries => ["memberlist", "serf: ", "component=cluster"];
+    public static string[] Libraries => [.. ProgramCatalog.Logs.SelectMany(log => log.Libraries)];
+
+    /// <summary>Returns whether a line is a warning of a program that has levels of its own.</summary>
+    public static bool IsOwnWarning(ReadOnlySpan<char> line)
+    {
+        foreach (var isWarning in OwnWarnings)
+        {
+            if (isWarning(line))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     /// <summary>The messages with an explanation: those to act on first, then the frequent ones.</summary>
     public IReadOnlyList<SeenMessage> Seen =>
@@ -41,7 +60,8 @@ internal sealed class MessageCounter
                 _counts[note].Unused++;
             }
         }
-        else if (!isEvent && Levels.IsIn(line) && LibrarySearch.IsIn(line) && ++_unknownCount <= MaxExamples)
+        else if (!isEvent && ((Levels.IsIn(line) && LibrarySearch.IsIn(line)) || IsOwnWarning(line))
+            && ++_unknownCount <= MaxExamples)
         {
             _examples.Add(line[..Math.Min(line.Length, MaxLength)].Trim().ToString());
         }

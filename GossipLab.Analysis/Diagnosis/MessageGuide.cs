@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>What a message of a log means.</summary>
@@ -9,6 +11,12 @@ public sealed record MessageNote(string Source, string Message, bool IsHarmless,
 {
     /// <summary>"harmless" or "act on it".</summary>
     public string Rating => IsHarmless ? "harmless" : "act on it";
+
+    /// <summary>Whether it states the reason for another message in the same line, and is chosen instead.</summary>
+    internal bool HasPriority { get; init; }
+
+    /// <summary>Whether it needs no action if its author is the only member.</summary>
+    internal bool IsHarmlessAlone { get; init; }
 
     /// <summary>The constant parts of the message, the longest first. A line must have all.</summary>
     internal string[] Parts { get; } =
@@ -24,16 +32,16 @@ public sealed record SeenMessage(MessageNote Note, long Count)
     internal long Unused { get; init; }
 }
 
-/// <summary>Explains the common messages of memberlist and of the programs that use it.</summary>
+/// <summary>Explains the common messages of all programs.</summary>
 public static class MessageGuide
 {
     /// <summary>All notes. If a line has several of the messages, the first of this list is chosen.</summary>
-    public static IReadOnlyList<MessageNote> All { get; } = [.. MemberlistMessages.All, .. ProgramMessages.All];
+    public static IReadOnlyList<MessageNote> All { get; } = [.. ProgramCatalog.Logs.SelectMany(log => log.Messages)];
 
     private static readonly PhraseSearch Search = new(All.Select(note => note.Parts[0]));
 
     /// <summary>Returns the notes as a page in Markdown, one heading for each message.</summary>
-    public static string ToMarkdown() => "# Messages of memberlist, Serf, Consul, Loki, Alertmanager and Docker\n\n"
+    public static string ToMarkdown() => "# Messages of memberlist, Consul, Loki, Redis and others\n\n"
         + "What each message means, and whether it needs action. `gossiplab diagnose FILE` and the page `/diagnose`\n"
         + "show the same texts for the messages of your logs, and look for the cause.\n"
         + string.Concat(All.GroupBy(note => note.Source).Select(notes => $"\n## {notes.Key}\n"
@@ -42,16 +50,17 @@ public static class MessageGuide
     /// <summary>Returns the index of the note for a line; -1 if there is none.</summary>
     internal static int Find(ReadOnlySpan<char> line)
     {
-        var first = int.MaxValue;
+        var best = (Rank: int.MaxValue, Note: -1);
         foreach (var (note, _) in Search.In(line))
         {
-            if (note < first && HasAll(line, All[note].Parts.AsSpan(1)))
+            var rank = All[note].HasPriority ? -1 : note;
+            if (rank < best.Rank && HasAll(line, All[note].Parts.AsSpan(1)))
             {
-                first = note;
+                best = (rank, note);
             }
         }
 
-        return first == int.MaxValue ? -1 : first;
+        return best.Note;
     }
 
     private static bool HasAll(ReadOnlySpan<char> line, ReadOnlySpan<string> parts) => parts.IsEmpty

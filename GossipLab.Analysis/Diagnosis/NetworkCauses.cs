@@ -4,6 +4,9 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class NetworkCauses
 {
     private const int MinCount = 5;
+    private const int MaxPeriods = 20;
+    private const int ProbesOfPause = 45;
+    private const int ProbesOfMargin = 5;
     private const double Most = 0.8;
     private const double MaxSilent = 0.1; // More connections without an answer show a slow process.
 
@@ -18,12 +21,51 @@ internal static class NetworkCauses
     /// <summary>Finds members that answer over TCP only.</summary>
     public static Explanation? BlockedUdp(LogFacts facts)
     {
-        var answers = facts.Problems.Where(found => found.Kind == LogEventKind.OnlyTcpAnswered).ToList();
-        var pings = facts.Problems.Count(found => found.Kind == LogEventKind.FailedPing);
-        var suspicions = facts.Problems.Count(found => found.Kind == LogEventKind.Suspicion);
-        if (answers.Count < MinCount || answers.Count < Most * pings || suspicions > (1 - Most) * answers.Count
-            || facts.Log.Events.Count(found => found.Kind == LogEventKind.ConnectionSilent) > MaxSilent * answers.Count
-            || FindBlocked(facts, answers) is not { } members)
+        var all = facts.Problems.Where(found => found.Kind == LogEventKind.OnlyTcpAnswered).ToList();
+        if (all.Count < MinCount)
+        {
+            return null;
+        }
+
+        return LogFacts.Split(OfFirstMember(facts, all), ProbesOfPause * facts.ProbeInterval)
+            .Where(answers => answers.Count >= MinCount).Take(MaxPeriods).Select(answers => BlockedIn(facts, answers))
+            .FirstOrDefault(found => found is not null);
+    }
+
+    // If two members without UDP account for all answers, each is an incident of its own.
+    private static List<LogEvent> OfFirstMember(LogFacts facts, List<LogEvent> answers)
+    {
+        var first = MostConcerned(answers);
+        var rest = answers.FindAll(found => !found.Concerns(first));
+        if (rest.Count < MinCount || facts.Authors.Count <= 3)
+        {
+            return answers;
+        }
+
+        var second = MostConcerned(rest);
+        return rest.Count(found => !found.Concerns(second)) > MaxSilent * rest.Count ? answers
+            : answers.FindAll(found => found.Concerns(first) && !found.Concerns(second));
+    }
+
+    private static int MostConcerned(List<LogEvent> events) => events
+        .SelectMany(found => new[] { found.Author, found.Subject }).CountBy(one => one).MaxBy(one => one.Value).Key;
+
+    private static Explanation? BlockedIn(LogFacts facts, List<LogEvent> answers)
+    {
+        if (FindBlocked(facts, answers) is not { } members)
+        {
+            return null;
+        }
+
+        var margin = ProbesOfMargin * facts.ProbeInterval;
+        var pings = facts.Problems.Count(found => found.Kind == LogEventKind.FailedPing && IsOfBlock(found));
+        var suspicions = facts.Problems.Count(found => found.Kind == LogEventKind.Suspicion && IsOfBlock(found));
+        var accused = facts.Problems.Where(found => found.Kind == LogEventKind.Suspicion).Select(one => one.Subject)
+            .Union(members).ToHashSet();
+        var silent = facts.Log.Events.Count(found => found.Kind == LogEventKind.ConnectionSilent && IsOfBlock(found)
+            && (members is [] || accused.Contains(found.Subject)));
+        if (answers.Count < Most * pings || suspicions > (1 - Most) * answers.Count
+            || silent > MaxSilent * answers.Count)
         {
             return null;
         }
@@ -50,12 +92,15 @@ internal static class NetworkCauses
             For =
             [
                 facts.Cite($"{LogFacts.Count(answers.Count, "time")} a member answered over TCP, but not over UDP.",
-                    found => found.Kind == LogEventKind.OnlyTcpAnswered),
+                    answers.ToHashSet().Contains),
             ],
             Against = members.Length == 2 || members.Contains(facts.OnlyAuthor)
                 ? [new LogEvidence("These logs cannot tell which end blocks. The log of a third member can.", [])] : [],
         };
-        return new Explanation(cause, found => !found.IsJoin && (members is [] || members.Any(found.Concerns)));
+        return new Explanation(cause, found => IsOfBlock(found) && !found.IsSync) { IsRepeating = true };
+
+        bool IsOfBlock(LogEvent found) => !found.IsJoin && (members is [] || members.Any(found.Concerns))
+            && found.At >= answers[0].At - margin && found.At <= answers[^1].At + margin;
     }
 
     /// <summary>Finds two members that cannot reach each other.</summary>
@@ -91,7 +136,7 @@ internal static class NetworkCauses
                 facts.Cite($"{worst.Count()} of {pings.Count} pings without an answer are between these two. Other "
                     + "members reached both, so nobody was suspected.", IsBetween),
             ],
-        }, IsBetween);
+        }, IsBetween) { IsRepeating = true };
 
         bool IsBetween(LogEvent found) => PairOf(found) == (left, right);
     }

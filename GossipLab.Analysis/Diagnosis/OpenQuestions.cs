@@ -8,16 +8,16 @@ internal static class OpenQuestions
     /// <summary>Returns the result for a text that has no known message with a time.</summary>
     public static (DiagnosisVerdict Verdict, string Summary) WithoutEvents(ClusterLog log)
     {
-        if (log.OtherProgram is "Redis Cluster" && log.KnownLines == 0)
+        if (!log.Program.HasCluster)
         {
-            return (DiagnosisVerdict.Unclear, "These lines of Redis Cluster lack their time or the full ids of the "
-                + "nodes. Use the logs as Redis wrote them.");
+            return (DiagnosisVerdict.NoLog, $"This is a log of {log.OtherProgram ?? log.Program.Name}, or a part in "
+                + "which no line is about the cluster. Use the logs of its nodes from their start.");
         }
 
         if (log.OtherProgram is { } other && log.KnownLines == 0)
         {
             return (DiagnosisVerdict.NoLog, $"This is a log of {other}, which has another protocol and is not read. "
-                + "GossipLab reads the logs of Redis Cluster and of programs with memberlist, such as Consul.");
+                + "GossipLab reads the logs of Redis Cluster, of Cassandra, and of programs with memberlist.");
         }
 
         if (log is { Configuration: not null, KnownLines: 0, Messages.Count: 0 })
@@ -25,14 +25,15 @@ internal static class OpenQuestions
             return (DiagnosisVerdict.NoLog, "This is a configuration. Add the logs of the members to find a cause.");
         }
 
-        if (log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0)
+        if (log.Messages.Count > 0 || log.UnknownWarnings is not null || log.KnownLines > 0
+            || !log.Program.ReportsProbes)
         {
             return (DiagnosisVerdict.Unclear, "These lines alone do not tell the state of the cluster. To find a "
                 + "cause, use some minutes of the logs of several members, with the time of each line.");
         }
 
-        return (DiagnosisVerdict.NoLog, "The text has no line with a time and a message of memberlist or Serf. Use the "
-            + "log of a Serf, Consul or Nomad agent, or of a program with memberlist.");
+        return (DiagnosisVerdict.NoLog, "The text has no line with a time and a message about gossip. Use the "
+            + "log of Serf, Consul, Nomad or another program with memberlist, of Redis Cluster, or of Cassandra.");
     }
 
     /// <summary>Returns the summary for logs with problems, before any cause has explained them.</summary>
@@ -67,6 +68,12 @@ internal static class OpenQuestions
 
     private static string OfJoins(LogFacts facts)
     {
+        if (facts.Problems.Any(found => found.Kind == LogEventKind.LostMajority))
+        {
+            return "Nodes refused commands, but named no failed node. So they could not reach a majority of the "
+                + "primaries. If these are the logs of all primaries, the network was divided. ";
+        }
+
         if (facts.Joins.All is not [var first, ..])
         {
             return OfFormerMember(facts);
@@ -81,6 +88,13 @@ internal static class OpenQuestions
     private static string OfMember(LogFacts facts, int member)
     {
         var name = facts.NameOf(member);
+        if (!facts.Log.Program.ReportsProbes)
+        {
+            var node = LogName.IsNodeId(name) ? $"Node {name}" : name;
+            return $"{node} was {facts.Log.Program.FailedWord}, but only its own log tells whether it crashed, stood "
+                + "still or was cut off. ";
+        }
+
         var about = facts.About(member).Where(found => found.Author != member).ToList();
         var returns = about.SkipWhile(found => !found.IsFailure).Where(found => found.Kind == LogEventKind.Joined)
             .ToList();
@@ -148,16 +162,21 @@ internal static class OpenQuestions
             : "";
     }
 
-    // A log under another name may be the one that seems to be missing.
-    private static string NextStep(LogFacts facts, List<int> accused)
+    /// <summary>Returns what would help. A log under another name may be the one that seems to be missing.</summary>
+    public static string NextStep(LogFacts facts, List<int> accused)
     {
         int[] anonymous = [.. facts.Authors.Where(member => facts.Log.Members[member].IsAnonymous)];
-        int[] missing = [.. accused.Where(member => !facts.Log.Members[member].HasLog).Take(1)];
+        int[] missing = [.. accused.Where(member => !facts.Log.Members[member].HasFile).Take(1)];
         var isOnlyPings = facts.Problems.Count > 0
             && facts.Problems.All(found => found.Kind == LogEventKind.FailedPing);
-        if (LogHealth.IsBlind(facts))
+        if (LogHealth.IsBlind(facts) && facts.Log.Program.QuietLevel is { } level)
         {
-            return LogHealth.AlertmanagerLevel;
+            return level;
+        }
+
+        if (missing.Select(facts.NameOf).Any(LogName.IsNodeId) && facts.Log.Program.UnknownNode is { } how)
+        {
+            return how;
         }
 
         if (facts.OnlyAuthor >= 0 && isOnlyPings)
@@ -180,7 +199,7 @@ internal static class OpenQuestions
             return "Add the log of another member from the same time.";
         }
 
-        return facts.Authors.All(member => facts.Log.Members[member].IsVerbose)
+        return !facts.Log.Program.ReportsProbes || facts.Authors.All(member => facts.Log.Members[member].IsVerbose)
             ? "A longer part of the logs, from before the first problem on, may tell it."
             : "Logs at level DEBUG also have the pings without an answer, and may tell it.";
     }

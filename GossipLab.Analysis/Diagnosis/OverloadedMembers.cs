@@ -126,7 +126,7 @@ internal static class OverloadedMembers
                 _ => [new LogEvidence($"The log of {facts.NamesOf(missing)} is missing: it may have accusations.", [])],
             },
         };
-        return new Explanation(cause, found => Concerns(found, members));
+        return new Explanation(cause, found => Concerns(found, members)) { IsRepeating = true };
     }
 
     // If the log of the accuser is missing, the refutation of the accused one tells.

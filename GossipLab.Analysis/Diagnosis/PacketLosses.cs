@@ -59,7 +59,7 @@ internal static class PacketLosses
                 rescued,
             ],
             Rivals = [FaultKind.BlockedUdp],
-        }, found => !found.IsJoin);
+        }, found => !found.IsJoin) { IsRepeating = true };
     }
 
     private static Explanation OfMember(LogFacts facts, int member, double loss, LogEvidence rescued)
@@ -78,7 +78,7 @@ internal static class PacketLosses
                     + "each other.", IsFailedPing),
                 rescued,
             ],
-        }, found => found.Subject == member || found.Author == member);
+        }, found => found.Subject == member || found.Author == member) { IsRepeating = true };
 
         bool IsFailedPing(LogEvent found) =>
             found.Kind == LogEventKind.FailedPing && (found.Subject == member || found.Author == member);

@@ -4,6 +4,7 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class Partitions
 {
     private const int MaxIncidents = 20;
+    private const int MaxInTurn = 3;
     private const int MaxFailuresOfPair = 2;
     private const int ProbesToMeet = 4;
     private const double Most = 0.8;
@@ -14,52 +15,99 @@ internal static class Partitions
 
     /// <summary>Returns the partition with the most failed members.</summary>
     public static Explanation? Find(LogFacts facts) => Incidents(facts)
-        .Select(losses => FindIn(facts, losses)).FirstOrDefault(found => found is not null);
+        .Select(losses => FindIn(facts, losses, only: null)).FirstOrDefault(found => found is not null);
 
     // Losses with less than 90 s between them, the largest group first. With the timing of dskit a suspicion can last
     // for minutes, so it counts as a loss.
     private static IEnumerable<List<LogEvent>> Incidents(LogFacts facts)
     {
-        var incidents = new List<List<LogEvent>>();
-        foreach (var found in facts.Problems.Where(found => found.IsFailure
-            || (found.Kind == LogEventKind.Suspicion && facts.Log.Program.SendsOverTcp)))
-        {
-            if (incidents.Count == 0 || found.At - incidents[^1][^1].At > Pause)
-            {
-                incidents.Add([]);
-            }
-
-            incidents[^1].Add(found);
-        }
-
-        return incidents.OrderByDescending(losses => losses.Count).Take(MaxIncidents);
+        var losses = facts.Problems.Where(found => found.IsFailure
+            || (found.Kind == LogEventKind.Suspicion && facts.Log.Program.SendsOverTcp));
+        return LogFacts.Split(losses, Pause).OrderByDescending(group => group.Count).Take(MaxIncidents)
+            .SelectMany(group => SplitWhereHealed(facts, group) is { Count: > 1 and <= MaxInTurn } parts
+                ? parts.Append(group) : [group]);
     }
 
-    private static Explanation? FindIn(LogFacts facts, List<LogEvent> losses)
+    // One partition can follow another within seconds, with other sides.
+    private static List<List<LogEvent>> SplitWhereHealed(LogFacts facts, List<LogEvent> losses)
     {
-        var from = losses[0].At - Detection;
+        var parts = new List<List<LogEvent>>();
+        foreach (var part in LogFacts.Split(losses, Detection / 2).Take(MaxIncidents))
+        {
+            var isHealed = !facts.Outages.Any(outage => outage.IsFailed && outage.From <= parts.LastOrDefault()?[^1].At
+                && (outage.IsOpen || outage.End >= part[0].At - Detection / 3));
+            if (isHealed)
+            {
+                parts.Add([]);
+            }
+
+            parts[^1].AddRange(part);
+        }
+
+        return parts;
+    }
+
+    private static Explanation? FindIn(LogFacts facts, List<LogEvent> losses, int? only)
+    {
         var to = losses[^1].At;
-        var events = facts.Log.Events.Where(found => found.At >= from && found.At <= to).ToList();
-        var suspicions = facts.Problems
-            .Where(found => found.Kind == LogEventKind.Suspicion && found.At >= from && found.At <= to).ToList();
+        var from = Since(facts, losses[0].At);
+        var events = facts.Log.Events.Where(IsWithin).ToList();
+        var suspicions = facts.Problems.Where(one => one.Kind == LogEventKind.Suspicion && IsWithin(one)).ToList();
 
         // A member that returns brings false reports about the others, which these refute within seconds.
         var joins = events.Where(found => found.Kind == LogEventKind.Joined)
             .Select(found => (found.Subject, (long)found.At.TotalSeconds)).ToHashSet();
-        var side = PartitionSides.Find(facts.MemberCount, suspicions, losses.FindAll(found => !Enumerable
-            .Range(0, SecondsToRefute)
-            .Any(later => joins.Contains((found.Subject, (long)found.At.TotalSeconds + later)))));
+        var lasting = losses.FindAll(found => !Enumerable.Range(0, SecondsToRefute)
+            .Any(later => joins.Contains((found.Subject, (long)found.At.TotalSeconds + later))));
+        var side = only is { } member ? [member] : PartitionSides.Find(facts.MemberCount, suspicions, lasting);
+        if (only is null && FindIsolated(facts, side, suspicions) is { } alone
+            && losses.FindAll(found => found.Concerns(alone)) is [_, ..] own && FindIn(facts, own, alone) is { } first)
+        {
+            return first;
+        }
+
         var across = losses.FindAll(found => side.Contains(found.Author) != side.Contains(found.Subject));
 
         // Members that meet again and again in between, or that never reached each other, have another problem.
-        return !IsDivided([.. events.Where(found => found.Kind != LogEventKind.Suspicion), .. suspicions], side)
+        var connections = events.Where(found => found.Kind != LogEventKind.Suspicion && suspicions.Count > 0
+            && found.At >= suspicions[0].At && found.At <= suspicions[^1].At);
+        return !IsDivided([.. connections, .. suspicions], side)
             || across.DistinctBy(found => side.Contains(found.Author)).Count() < 2
             || (facts.Log.Program.SendsOverTcp && !HaveBothTimeouts(events, side))
             || across.Where(found => found.IsFailure).CountBy(found => (found.Kind, found.Author, found.Subject))
                 .Any(one => one.Value > MaxFailuresOfPair)
             || HaveJustMet(facts, suspicions[0])
                 ? null : new Explanation(Describe(facts, side, from, to),
-                    found => found.At >= from && found.At <= to + Aftermath && !found.IsJoin);
+                    found => found.At >= from && !found.IsJoin && found.Concerns(only ?? found.Author)
+                        && found.Kind is not (LogEventKind.OnlyTcpAnswered or LogEventKind.Started)
+                        && (found.At <= to + Aftermath / 3 || (found.At <= to + Aftermath && IsOfEnd(found))));
+
+        bool IsWithin(LogEvent found) => found.At >= from && found.At <= to && found.Concerns(only ?? found.Author);
+
+        // Reports from the other side arrive for a while, but later suspicions within a side are another incident.
+        bool IsOfEnd(LogEvent found) => side.Contains(found.Author) != side.Contains(found.Subject)
+            || !facts.AllOutages.Any(outage => outage.Member == found.Subject && outage.Contains(found.At)
+                && (outage.IsOpen || outage.End - outage.From > Detection / 2));
+    }
+
+    // The suspicions that lead to a failure, but not those of a partition that had healed before.
+    private static TimeSpan Since(LogFacts facts, TimeSpan failure) => facts.Outages
+        .Where(outage => outage is { IsFailed: true, IsOpen: false } && outage.End < failure - Detection / 3)
+        .Select(outage => outage.End).Append(failure - Detection).Max();
+
+    // Members of the smaller side that miss each other too are each cut off. Returns the first of them.
+    private static int? FindIsolated(LogFacts facts, HashSet<int> side, List<LogEvent> suspicions)
+    {
+        if (facts.MemberCount > MaxIncidents)
+        {
+            return null;
+        }
+
+        var pairs = suspicions.Select(found => (found.Author, found.Subject)).ToHashSet();
+        var isSplit = pairs.Any(pair => side.Contains(pair.Author) == side.Contains(pair.Subject));
+        return !isSplit ? null : suspicions.Select(found => found.Subject).Distinct().Cast<int?>()
+            .FirstOrDefault(member => pairs.Count(pair => pair.Author == member) > facts.MemberCount / 2
+                && pairs.Count(pair => pair.Subject == member) >= facts.MemberCount / 2);
     }
 
     // If only one side cannot connect, both suspect each other all the same, because each answer is a connection.
@@ -106,7 +154,14 @@ internal static class Partitions
     private static LikelyCause Describe(LogFacts facts, HashSet<int> lost, TimeSpan from, TimeSpan to)
     {
         int[] side = [.. lost.Order()];
-        var others = Enumerable.Range(0, facts.MemberCount).Except(side).ToArray();
+
+        // No line tells the side of a member that was down all the time.
+        var placed = facts.Problems.Where(found => found.At >= from && found.At <= to)
+            .SelectMany(found => new[] { found.Author, found.Subject }).ToHashSet();
+        var down = facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
+            .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
+            .Except(placed);
+        var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down).ToArray();
         var isSmaller = side.Length < others.Length || (side.Length == others.Length && side[0] == 0);
         var (smaller, larger) = isSmaller ? (side, others) : (others, side);
         var inSmaller = smaller.ToHashSet();

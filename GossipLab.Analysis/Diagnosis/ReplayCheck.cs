@@ -90,7 +90,8 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     public static ReplayCheck? Run(ClusterDiagnosis diagnosis)
     {
         ArgumentNullException.ThrowIfNull(diagnosis);
-        if (diagnosis.Causes is not [var cause, ..] || diagnosis.Log.Events.Count == 0)
+        if (diagnosis.Causes is not [var cause, ..] || diagnosis.Log.Events.Count == 0
+            || !diagnosis.Log.Program.ReportsProbes)
         {
             return null;
         }
@@ -164,9 +165,12 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
                 _duration = duration;
             }
 
+            // What another cause explains says nothing about this one.
+            var others = diagnosis.Causes.Skip(1).SelectMany(other => other.Problems).ToHashSet();
             _logged =
             [
                 .. diagnosis.Log.Events.Where(found => found.At >= cause.From && found.At <= cause.From + _duration)
+                    .Where(found => !others.Contains(found))
                     .Select(found => found with { At = found.At - cause.From }),
             ];
         }

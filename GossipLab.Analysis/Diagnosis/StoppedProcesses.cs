@@ -9,53 +9,39 @@ internal static class StoppedProcesses
     private const int ManyMembers = 3;
     private const int MaxCitedEnds = 8;
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan InTurn = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
 
     // A process writes its last lines while it ends, and the others notice its end and its return some probes later.
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
     private const int ProbesToNotice = 10;
 
-    /// <summary>Returns the processes that ended and that others missed.</summary>
+    private enum EndKind
+    {
+        Stopped,
+        StoppedOrHung,
+        Restarted,
+        ShutDown,
+        ShutDownAndRestarted,
+    }
+
+    /// <summary>Returns the first processes that ended in the same way, together or one after the other.</summary>
     public static Explanation? Find(LogFacts facts)
     {
-        var missed = facts.Accused();
-        var all = Ends(facts).OrderBy(end => end.From).ToList();
-
-        // Few survivors do not probe every member before it is back.
-        var restarts = all.Where(end => missed.Contains(end.Member)).Select(end => Period(end.Restart)).ToHashSet();
-        var ends = all.FindAll(end => missed.Contains(end.Member) || (Period(end.Restart) is { } period
-            && (restarts.Contains(period) || restarts.Contains(period - 1) || restarts.Contains(period + 1))));
-        var periods = new ProcessEnds(ends, ProbesToNotice * facts.ProbeInterval);
-        if (!facts.Problems.Any(periods.Explain))
+        var notice = ProbesToNotice * facts.ProbeInterval;
+        if (FirstGroup(facts, Missed(facts), notice) is not [var first, ..] ends)
         {
             return null;
         }
 
         int[] members = [.. ends.Select(end => end.Member).Distinct().Order()];
-        var verb = ends.Count(end => end.Restart is not null) switch
+        var isStated = ends.Exists(end => end.Restart is not null || end.Shutdown is not null || end.IsRefusing);
+        var cause = Describe(facts, ends, members) with
         {
-            0 => "stopped",
-            var restarted when restarted == ends.Count => "restarted",
-            _ => "stopped or restarted",
-        };
-        var together = AtOnce(ends);
-        var order = members.Length > 1 && together.Length == 1 ? " one after the other" : "";
-        var cause = together.Length >= ManyMembers && 2 * together.Length > members.Length
-            ? new LikelyCause(FaultKind.MassRestart, members)
-            {
-                Title = $"{members.Length} members {verb} at about the same time: {facts.NamesOf(members)}.",
-                Advice = "Restart members one after the other, and wait until each is listed as alive. Do not "
-                    + "let Consul or Nomad servers leave for a restart: that removes them from the Raft peers.",
-            }
-            : new LikelyCause(FaultKind.StoppedProcess, members)
-            {
-                Title = $"{facts.NamesOf(members)} {verb}{order}, so the others were right to suspect a failure.",
-                Advice = Advice,
-            };
-        var isStated = ends.Exists(end => end.Restart is not null || end.Outage is { IsRefusing: true });
-        return new Explanation(cause with
-        {
-            For = [.. Evidence(facts, ends)],
+            For = [.. Evidence(facts, ends), .. Consequences.Of(facts, members, first.From)],
             IsStated = isStated,
+            Period = new IncidentPeriod(ends.Min(end => end.Shutdown?.At ?? end.EndedAt ?? end.From),
+                ends.Exists(end => end.Until is null) ? null : ends.Max(end => end.Until)),
             Downtimes = [.. ends.DistinctBy(end => end.Member).Select(end => (end.Member, end.From, end.Restart?.At))],
             Rivals = isStated ? [] : [FaultKind.Partition],
             Against = isStated ? [] :
@@ -63,7 +49,80 @@ internal static class StoppedProcesses
                 new LogEvidence("No connection was refused. If its log was copied before that time, or if the process "
                     + "hangs, it did not stop.", []),
             ],
-        }, periods.Explain);
+        };
+        return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
+    }
+
+    // Few survivors do not probe every member before it is back.
+    private static List<ProcessEnd> Missed(LogFacts facts)
+    {
+        var missed = facts.Accused();
+        var all = Ends(facts).OrderBy(end => end.From).ToList();
+        var restarts = all.Where(end => missed.Contains(end.Member)).Select(end => Period(end.Restart)).ToHashSet();
+        return all.FindAll(end => missed.Contains(end.Member) || (Period(end.Restart) is { } period
+            && (restarts.Contains(period) || restarts.Contains(period - 1) || restarts.Contains(period + 1))));
+    }
+
+    private static List<ProcessEnd> FirstGroup(LogFacts facts, List<ProcessEnd> ends, TimeSpan notice)
+    {
+        var problems = new EventIndex(facts.Log with { Events = facts.Problems }, found => found.Subject);
+        var group = new List<ProcessEnd>();
+        foreach (var end in ends)
+        {
+            var isOpen = problems.Of(end.Member, end.From - notice, end.To).Any(ProcessEnds.CanExplain);
+            var distance = end.Restart is null ? 2 * Together : InTurn;
+            if (group.Count == 0 ? isOpen : end.Kind == group[0].Kind && end.From - group[^1].From <= distance)
+            {
+                group.Add(end);
+            }
+        }
+
+        // The start of a member that was missed for long is in the list twice.
+        var restarts = group.Select(end => end.Restart).OfType<LogEvent>().ToHashSet();
+        return [.. group.Union(ends.Where(end => end.Restart is { } restart && restarts.Contains(restart)))];
+    }
+
+    private static LikelyCause Describe(LogFacts facts, List<ProcessEnd> ends, int[] members)
+    {
+        var was = members.Length == 1 ? "was" : "were";
+        var (kind, verb) = ends[0].Kind switch
+        {
+            EndKind.Stopped => (FaultKind.StoppedProcess, "stopped"),
+            EndKind.StoppedOrHung => (FaultKind.StoppedOrHung, "stopped or hung"),
+            EndKind.Restarted => (FaultKind.StoppedProcess, "restarted"),
+            EndKind.ShutDown => (FaultKind.Shutdown, $"{was} shut down"),
+            _ => (FaultKind.Shutdown, $"{was} shut down and restarted"),
+        };
+        var together = AtOnce(ends);
+        if (together.Length >= ManyMembers && 2 * together.Length > members.Length)
+        {
+            return new LikelyCause(FaultKind.MassRestart, members)
+            {
+                Title = $"{members.Length} members {verb} at about the same time: {facts.NamesOf(members)}.",
+                Advice = "Restart members one after the other, and wait until each is listed as alive. Do not let "
+                    + "servers leave for a restart if that removes them from the peers of Raft.",
+            };
+        }
+
+        var order = members.Length > 1 && together.Length == 1 ? " one after the other" : "";
+        var rest = ends[0].Kind switch
+        {
+            EndKind.StoppedOrHung => "; these logs cannot tell which.",
+            EndKind.Restarted => ", with no shutdown in the logs: a crash or a kill.",
+            EndKind.Stopped => ", so the others were right to suspect a failure.",
+            _ => ", and the others took that for a failure.",
+        };
+        return new LikelyCause(kind, members)
+        {
+            Title = $"{facts.NamesOf(members)} {verb}{order}{rest}",
+            Advice = kind switch
+            {
+                FaultKind.StoppedOrHung => "Look whether the process still exists. If it does, it hangs or its machine "
+                    + "stands still. If not, look at its exit code, and for a kill when memory ran out.",
+                FaultKind.Shutdown => "If you planned it, nothing is wrong. A member that leaves first is not missed.",
+                _ => Advice,
+            },
+        };
     }
 
     private static long? Period(LogEvent? restart) => restart?.At.Ticks / TimeSpan.TicksPerSecond / 2;
@@ -94,33 +153,52 @@ internal static class StoppedProcesses
     private static IEnumerable<ProcessEnd> Ends(LogFacts facts)
     {
         var restarts = new EventIndex(facts.Log with { Events = facts.Restarts }, found => found.Author);
-        var outages = facts.Outages.CountBy(outage => outage.Member).ToDictionary();
+        var outages = facts.AllOutages.CountBy(outage => outage.Member).ToDictionary();
         var notice = ProbesToNotice * facts.ProbeInterval;
+        var lost = new LostConnections(facts);
         foreach (var outage in facts.Outages)
         {
             var until = outage.ReturnedAt is null ? TimeSpan.MaxValue : outage.End;
-            var restart = restarts.Of(outage.Member, outage.From - Ending, outage.ReturnedAt is null
-                ? until : until + Ending)
+            var since = outage.From - (facts.Log.Members[outage.Member].IsRenamed ? notice : Ending);
+            var restart = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + Ending)
                 .Cast<LogEvent?>().FirstOrDefault();
+            var end = new ProcessEnd(outage.Member, outage.From, until) { Outage = outage };
 
             // A member that was cut off writes on until somebody restarts it.
-            if (restart is { At: var at } && !facts.By(outage.Member, outage.From + Ending, at - Ending).Any())
+            if (restart is { } start && !facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any())
             {
-                yield return new ProcessEnd(outage.Member, outage.From, at + notice) { Restart = restart,
-                    Outage = outage };
+                var back = start.At + notice > outage.To ? start.At + notice : outage.To;
+                yield return end with { To = back, Restart = start, Shutdown = facts.Starts.ShutdownBefore(start) };
+            }
+            else if (restart is null && ShutdownBefore(facts, outage) is { } shutdown)
+            {
+                yield return end with { Shutdown = shutdown };
             }
             else if (restart is null && HasEnded(facts, outage, outages[outage.Member]))
             {
-                yield return new ProcessEnd(outage.Member, outage.From, until) { Outage = outage };
+                var endedAt = lost.FindEndOf(outage);
+                var isRefusing = outage.IsRefusing || endedAt is not null;
+                var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true };
+                var mayHang = !isRefusing && !showsHangs;
+                yield return end with { EndedAt = endedAt, IsRefusing = isRefusing, MayHang = mayHang };
             }
         }
 
         // A quick restart costs only some pings.
         foreach (var restart in facts.Restarts)
         {
-            yield return new ProcessEnd(restart.Author, restart.At, restart.At + Ending) { Restart = restart };
+            yield return new ProcessEnd(restart.Author, restart.At, restart.At + Ending)
+            {
+                Restart = restart,
+                Shutdown = facts.Starts.ShutdownBefore(restart),
+            };
         }
     }
+
+    private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage) => facts
+        .By(outage.Member, outage.From - MaxDetection, outage.IsOpen ? TimeSpan.MaxValue : outage.End)
+        .Where(found => found.Kind is LogEventKind.Stopped or LogEventKind.Started).Cast<LogEvent?>().LastOrDefault()
+        is { Kind: LogEventKind.Stopped } stop && stop.At <= outage.From + Ending && outage.IsFailed ? stop : null;
 
     // A member whose log goes on has not stopped, and one that returns again and again may refuse at a wrong port. A
     // process that hangs accepts connections.
@@ -132,18 +210,35 @@ internal static class StoppedProcesses
             return false;
         }
 
-        return outage.IsRefusing ? member.HasLog || outageCount == 1 : IsEndOfLog(facts, outage);
+        return outage.IsRefusing ? member.HasFile || outageCount == 1 : IsEndOfLog(facts, outage);
     }
 
     // A log that is older than those of the accusers may be in another time zone.
-    private static bool IsEndOfLog(LogFacts facts, LogOutage outage) =>
-        outage is { IsFailed: true, ReturnedAt: null, IsListening: false }
-        && facts.Log.Members[outage.Member] is var member && member.Last < outage.From + Ending
-        && !facts.By(outage.Member, member.Last.GetValueOrDefault() - Together, TimeSpan.MaxValue)
-            .Any(found =>
-                found.Kind is LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered or LogEventKind.Refutation)
-        && facts.About(outage.Member, outage.From, outage.To).Take(1)
-            .All(found => !LogClocks.AreApart(member, facts.Log.Members[found.Author]));
+    private static bool IsEndOfLog(LogFacts facts, LogOutage outage)
+    {
+        var member = facts.Log.Members[outage.Member];
+        var last = member.Last ?? outage.From;
+        return outage is { IsOpen: true, IsListening: false } && member.HasFile && last < outage.From + Ending
+            && IsListedByMost(facts, outage)
+            && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue).Any(found => IsOfOwnFault(facts, found))
+            && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
+            && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
+    }
+
+    // A member that is cut off lists all others as failed, and these need not write anything.
+    private static bool IsListedByMost(LogFacts facts, LogOutage outage) => outage.Listers.Count > ManyMembers
+        || outage.First.Kind == LogEventKind.Unheard || 2 * outage.Listers.Count >= facts.Authors
+            .Count(other => other != outage.Member && facts.Log.Members[other].Last >= outage.From - MaxDetection / 4);
+
+    // A member that misses one whom nobody else misses has a fault of its own, which is no end.
+    private static bool IsOfOwnFault(LogFacts facts, LogEvent found) => found.Kind switch
+    {
+        LogEventKind.Refutation => !facts.Starts.IsStarting(found),
+        LogEventKind.Suspicion or LogEventKind.OnlyTcpAnswered =>
+            !facts.About(found.Subject, found.At - 3 * Together, found.At + 3 * Together)
+                .Any(other => other.Kind == found.Kind && other.Author != found.Author),
+        _ => false,
+    };
 
     private static IEnumerable<LogEvidence> Evidence(LogFacts facts, List<ProcessEnd> ends)
     {
@@ -161,6 +256,12 @@ internal static class StoppedProcesses
             yield return facts.Cite($"{LogFacts.Count(restarts.Count, "restart")} in the logs.", restarts.Contains);
         }
 
+        var shutdowns = ends.Select(end => end.Shutdown).OfType<LogEvent>().ToHashSet();
+        if (shutdowns.Count > 0)
+        {
+            yield return facts.Cite("The shutdown was requested.", shutdowns.Contains);
+        }
+
         if (facts.Problems.Any(IsInherited))
         {
             yield return facts.Cite("Its pings now arrive at another member, which has got its address. If that one "
@@ -170,9 +271,8 @@ internal static class StoppedProcesses
         var ended = ends.FindAll(end => end is { Restart: null, Outage: { } outage } && IsEndOfLog(facts, outage));
         foreach (var member in ended.Take(MaxCitedEnds).Select(end => end.Member))
         {
-            var last = facts.Log.Members[member].Last ?? TimeSpan.Zero; // There is a log, because it has an end.
-            yield return facts.Cite(
-                $"The log of {facts.NameOf(member)} ends at {LogTime.Write(last)}; others continue.",
+            var end = facts.Log.Members[member].Last is { } last ? $"ends at {LogTime.Write(last)}" : "is empty";
+            yield return facts.Cite($"The log of {facts.NameOf(member)} {end}; others continue.",
                 found => found.Subject == member && found.IsFailure);
         }
 
@@ -180,6 +280,13 @@ internal static class StoppedProcesses
         {
             yield return new LogEvidence(
                 $"The same holds for {LogFacts.Count(ended.Count - MaxCitedEnds, "more log")}.", []);
+        }
+
+        if (ends.Exists(end => end.EndedAt is not null))
+        {
+            yield return facts.Cite("Its primary or replica lost the connection at once, so the process was gone.",
+                found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.ReplicaLost
+                    && found.At <= ends[0].From && found.At >= ends[0].From - LostConnections.MaxDetection);
         }
 
         bool IsInherited(LogEvent found) =>
@@ -193,7 +300,28 @@ internal static class StoppedProcesses
     {
         public LogEvent? Restart { get; init; }
 
+        public LogEvent? Shutdown { get; init; }
+
         public LogOutage? Outage { get; init; }
+
+        // When its connections were closed, if a line tells.
+        public TimeSpan? EndedAt { get; init; }
+
+        public bool IsRefusing { get; init; }
+
+        // The program writes the same lines about a process that hangs.
+        public bool MayHang { get; init; }
+
+        public TimeSpan? Until => Restart?.At ?? (Outage is { IsOpen: false, ReturnedAt: { } back } ? back : null);
+
+        public EndKind Kind => this switch
+        {
+            { Shutdown: not null, Restart: null } => EndKind.ShutDown,
+            { Shutdown: not null } => EndKind.ShutDownAndRestarted,
+            { Restart: not null } => EndKind.Restarted,
+            { MayHang: true } => EndKind.StoppedOrHung,
+            _ => EndKind.Stopped,
+        };
     }
 
     // Tells whether a problem is in the time of an end, with one search in the ends of its subject.
@@ -202,10 +330,14 @@ internal static class StoppedProcesses
         private readonly Dictionary<int, (TimeSpan[] From, TimeSpan[] To)> _byMember = ends.GroupBy(end => end.Member)
             .ToDictionary(own => own.Key, own => (own.Select(end => end.From - before).ToArray(), Latest(own)));
 
-        // A member that answers over TCP runs, so a restart does not explain that.
+        // A member that answers over TCP runs, and one that reports a fault does too.
+        public static bool CanExplain(LogEvent found) =>
+            found.Kind == LogEventKind.Started
+            || (found.Kind != LogEventKind.OnlyTcpAnswered && found.Subject != found.Author);
+
         public bool Explain(LogEvent found)
         {
-            if (found.Kind == LogEventKind.OnlyTcpAnswered || !_byMember.TryGetValue(found.Subject, out var times))
+            if (!CanExplain(found) || !_byMember.TryGetValue(found.Subject, out var times))
             {
                 return false;
             }

@@ -214,6 +214,6 @@ internal static class WrongAddresses
             Title = title,
             Advice = advice,
             For = [.. evidence.Where(one => one.Lines.Count > 0)],
-        }, found => named.Contains(found.Subject) || named.Contains(found.Author));
+        }, found => named.Contains(found.Subject) || named.Contains(found.Author)) { IsRepeating = true };
     }
 }

@@ -26,7 +26,7 @@ public sealed class MessageGuideTests
     [Fact]
     public void The_search_finds_each_phrase_at_each_place_and_in_any_case()
     {
-        string[] phrases = [.. LogPhrase.All.Select(phrase => phrase.Text), "serf: ", "aaaaaa"];
+        string[] phrases = [.. KnownPhrases.All.Select(phrase => phrase.Text), "serf: ", "aaaaaa"];
         var search = new PhraseSearch(phrases);
 
         Faults.AssertNone(
@@ -59,8 +59,7 @@ public sealed class MessageGuideTests
         let text = Read(log.Name)
         let filtered = Diagnose(text.Chunk(1_000).Select(piece => new string(piece))).Log
         let lines = text.Split('\n')
-        where filtered.KnownLines != lines.Count(line => LogLine.TryRead(line) is not null
-                || RedisLog.Phrases.Any(phrase => line.Contains(phrase, StringComparison.Ordinal)))
+        where filtered.KnownLines != lines.Count(line => LogLine.TryRead(line) is not null)
             || filtered.Messages.Sum(seen => seen.Count) != lines.Count(line => MessageGuide.Find(line) >= 0)
         select log.Name);
 }

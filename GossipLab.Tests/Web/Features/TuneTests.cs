@@ -40,7 +40,7 @@ public sealed class TuneTests : MudContext
     // Docker has no configuration for gossip.
     [Fact]
     public void Every_program_that_logs_can_name_has_a_preset_with_the_settings_of_its_replay() =>
-        Assert.All(LogProgram.All.Except([LogProgram.Docker]), program =>
+        Assert.All(LogProgram.All.Where(program => program.IsTunable), program =>
         {
             var preset = Assert.Single(TunePreset.All, one => one.Name == program.Name);
             Assert.Equal(program.Options, GossipConfiguration.Read(preset.Text, preset.Pool).Options);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Core.Protocol;
+using GossipLab.Web.Parts;
 
 namespace GossipLab.Web.Features.Diagnose;
 
@@ -9,8 +10,8 @@ internal static class DiagnoseText
 {
     public const string Title = "Diagnose my cluster";
     public const string Lead =
-        "Healthy members are marked as failed? Open the logs of your Serf, Consul, Nomad, Loki, Redis or Valkey "
-            + "cluster, or of any program with memberlist. GossipLab names the likely cause and its evidence.";
+        "Healthy members are marked as failed? Open the logs of your Serf, Consul, Nomad, Loki, Redis, Valkey "
+            + "or Cassandra cluster. GossipLab says who is down, and names each incident with its likely cause.";
 
     public const string Files = "Log files, best one per member, and the configuration if you have it";
     public const string Text = "Or paste log lines";
@@ -27,8 +28,6 @@ internal static class DiagnoseText
         "Level DEBUG also shows pings without an answer, so more causes can be told apart. Logs of several members "
         + "show who accused whom. A few minutes around the problem are enough.";
 
-    public const string Answer = "Likely cause";
-    public const string Others = "Also possible";
     public const string Next = "What to do";
     public const string SpeaksFor = "speaks for it";
     public const string SpeaksAgainst = "speaks against it";
@@ -63,7 +62,7 @@ internal static class DiagnoseText
     public const string Checked = "Simulation";
     public const string Messages = "What the messages mean";
     public const string AllMessages = "All known messages";
-    public const string GuideTitle = "Messages of memberlist, Serf, Consul, Loki, Alertmanager and Docker";
+    public const string GuideTitle = "Messages of memberlist, Consul, Loki, Redis and others";
     public const string GuideLead = "What each message means, and whether it needs action.";
     public const string GuideLink = "Find the cause in your logs";
     public const string Figure = "Figure";
@@ -110,8 +109,13 @@ internal static class DiagnoseText
         CultureInfo.InvariantCulture, $"{accuser} suspected {accused} {count.Suspicions:N0} times and got no "
             + $"answer to {count.FailedPings:N0} pings in time");
 
-    public static string Verdict(DiagnosisVerdict verdict) => verdict switch
+    public static string When(IncidentPeriod period) => UiSentence.Of(period.ToString());
+
+    public static string Heading(ClusterDiagnosis diagnosis) => diagnosis.Verdict switch
     {
+        DiagnosisVerdict.Explained when diagnosis.Incidents.Count is > 1 and var count =>
+            string.Create(CultureInfo.InvariantCulture, $"{count} incidents"),
+        DiagnosisVerdict.Explained => "Likely cause",
         DiagnosisVerdict.Healthy => "No problem found",
         DiagnosisVerdict.Unclear => "The logs do not tell",
         _ => "This is not a log that GossipLab reads",
@@ -140,6 +144,8 @@ internal static class DiagnoseTestIds
     public const string Progress = "diagnose-progress";
     public const string Error = "diagnose-error";
     public const string Answer = "diagnose-answer";
+    public const string State = "diagnose-state";
+    public const string Incident = "diagnose-incident";
     public const string Matrix = "diagnose-matrix";
     public const string Timeline = "diagnose-timeline";
     public const string Members = "diagnose-members";

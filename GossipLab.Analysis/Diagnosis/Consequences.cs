@@ -1,0 +1,57 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>What an incident meant for a cluster of primaries and replicas.</summary>
+internal static class Consequences
+{
+    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Reload = TimeSpan.FromSeconds(12);
+
+    /// <summary>Returns the failover, the refused commands and the lost data that followed.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="members">The members that failed.</param>
+    /// <param name="from">Time at which the first of them was declared failed or restarted.</param>
+    public static IEnumerable<LogEvidence> Of(LogFacts facts, IReadOnlyList<int> members, TimeSpan from)
+    {
+        if (facts.Log.Program.ReportsProbes)
+        {
+            yield break;
+        }
+
+        var later = facts.Log.Events.SkipWhile(found => found.At < from).TakeWhile(found => found.At < from + Soon)
+            .Where(found => !members.Contains(found.Author)).ToList();
+        if (later.Find(found => found.Kind == LogEventKind.Unavailable) is { Kind: LogEventKind.Unavailable } down
+            && down.At - from < Soon / 5)
+        {
+            if (later.Find(found => found.Kind == LogEventKind.Promoted) is { Kind: LogEventKind.Promoted } won)
+            {
+                yield return facts.Cite($"Failover: the replica {facts.NameOf(won.Author)} took over "
+                    + $"{LogFacts.Seconds(won.At - from)} later.", found => found == won);
+            }
+
+            var duration = facts.Next(down.Author, LogEventKind.Available, down.At) is { } ok
+                ? $"for {LogFacts.Seconds(ok.At - down.At)}" : "from then on";
+            yield return facts.Cite(
+                $"{facts.NameOf(down.Author)} refused commands {duration}.", found => found == down);
+        }
+
+        if (FindEmptied(facts, members, from, from) is { } emptied)
+        {
+            yield return facts.Cite(LossOf(facts, emptied), found => found == emptied);
+        }
+    }
+
+    /// <summary>Returns the line of a replica that copied an empty primary after its restart; null for none.</summary>
+    public static LogEvent? FindEmptied(LogFacts facts, IReadOnlyList<int> members, TimeSpan from, TimeSpan to)
+    {
+        var restarts = facts.Restarts.Where(one => members.Contains(one.Author) && one.At >= from && one.At <= to);
+        return restarts.SelectMany(restart => facts.Authors.Except(members)
+                .SelectMany(other => facts.By(other, restart.At, restart.At + Reload)))
+            .Where(found => found.Kind == LogEventKind.LoadedNothing && facts
+                .By(found.Author, found.At - 2 * Reload, found.At).Any(one => one.Kind == LogEventKind.PrimaryLost))
+            .Cast<LogEvent?>().FirstOrDefault();
+    }
+
+    /// <summary>Returns the sentence for the result of <see cref="FindEmptied"/>.</summary>
+    public static string LossOf(LogFacts facts, LogEvent emptied) =>
+        $"The replica {facts.NameOf(emptied.Author)} then flushed its data and loaded 0 keys.";
+}

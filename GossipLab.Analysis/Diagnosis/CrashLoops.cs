@@ -1,0 +1,46 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds processes that start again and again without a shutdown, also if nobody misses them.</summary>
+internal static class CrashLoops
+{
+    private const int MinCrashes = 2;
+    private const int ProbesToNotice = 10;
+    private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(6); // Kubernetes waits for up to 5 minutes.
+
+    /// <summary>Returns the first member with such starts.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var loop = facts.Problems.Where(found => found.Kind == LogEventKind.Started).GroupBy(found => found.Author)
+            .SelectMany(starts => LogFacts.Split([.. starts], MaxPause)).Where(starts => starts.Count >= MinCrashes)
+            .MinBy(starts => starts[0].At);
+        if (loop is not [var first, .., var last])
+        {
+            return null;
+        }
+
+        var member = first.Author;
+        var notice = ProbesToNotice * facts.ProbeInterval;
+        var outages = facts.Outages.Where(outage => outage.Member == member
+            && outage.End >= first.At - notice && outage.From <= last.At + notice).ToList();
+        var from = outages.Select(outage => outage.From).Append(first.At).Min();
+        var isTooFast = outages.Count == 0 && facts.Log.Events.Any(found => found.Kind == LogEventKind.PrimaryLost
+            && found.At >= first.At - notice && found.At <= last.At);
+        var emptied = Consequences.FindEmptied(facts, [member], first.At, last.At);
+        var isOver = !outages.Exists(outage => outage.IsOpen) && facts.End - last.At > (last.At - first.At) / 2;
+        return new Explanation(new LikelyCause(FaultKind.CrashLoop, [member])
+        {
+            Title = $"{facts.NameOf(member)} started {loop.Count} times without a shutdown"
+                + (isTooFast ? ", too fast for a failover." : ": it crashes or is killed again and again.")
+                + (emptied is { } loss ? $" {Consequences.LossOf(facts, loss)}" : ""),
+            Advice = StoppedProcesses.Advice,
+            IsStated = true,
+            Period = new IncidentPeriod(from, isOver ? last.At : null),
+            For =
+            [
+                facts.Cite("No shutdown comes before these starts.", loop.ToHashSet().Contains),
+                .. emptied is null ? [] : new[] { facts.Cite("Its primary had no keys.", found => found == emptied) },
+            ],
+        }, found => found.Subject == member && found.At >= from - notice && found.At <= last.At + notice
+            && found.Kind != LogEventKind.OnlyTcpAnswered);
+    }
+}

@@ -1,0 +1,113 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Why a member takes no part at the end of the logs.</summary>
+public enum Absence
+{
+    /// <summary>Its process has ended or does not run on.</summary>
+    Down,
+
+    /// <summary>It runs, but the others do not reach it.</summary>
+    Unreached,
+
+    /// <summary>Others list it as failed, and the logs do not tell whether it runs.</summary>
+    ListedAsFailed,
+
+    /// <summary>It was suspected in the last seconds of the logs.</summary>
+    Suspected,
+
+    /// <summary>It has left, or was shut down on request.</summary>
+    Left,
+}
+
+/// <summary>A member that takes no part at the end of the logs.</summary>
+/// <param name="Member">Index of the member.</param>
+/// <param name="Kind">What the logs show about it.</param>
+/// <param name="Since">Time of the first line that shows it.</param>
+public sealed record AbsentMember(int Member, Absence Kind, TimeSpan Since);
+
+/// <summary>Who is missing at the end of the logs.</summary>
+/// <param name="At">Time of the last line of all logs.</param>
+/// <param name="Absent">The members that take no part, by index.</param>
+/// <param name="Text">The same as sentences.</param>
+public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, string Text)
+{
+    private const int ProbesOfSuspicion = 15;
+
+    internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
+    {
+        var explained = causes.SelectMany(cause => cause.Outages.Select(outage => (outage, cause)))
+            .ToDictionary(one => one.outage, one => one.cause);
+        var outages = facts.AllOutages.ToLookup(outage => outage.Member);
+        List<AbsentMember> absent =
+        [
+            .. Enumerable.Range(0, facts.MemberCount).Select(member => outages[member]
+                    .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage)))
+                    .OfType<AbsentMember>().MinBy(one => one.Kind) ?? FindLeave(facts, member))
+                .OfType<AbsentMember>(),
+        ];
+
+        // A contact that refuses connections is known only from the failed attempts to reach it.
+        absent.AddRange(
+            from cause in causes
+            where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Until: null }
+            from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
+            select new AbsentMember(member, Absence.Down, cause.Period.From));
+        var sentences = absent.GroupBy(one => one.Kind).OrderBy(same => same.Key)
+            .Select(same => Describe(facts, [.. same])).DefaultIfEmpty($"no member is {facts.Log.Program.FailedWord}");
+        int[] refusing =
+        [
+            .. facts.Authors.Except(absent.Select(one => one.Member))
+                .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
+        ];
+        var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
+        var refusal = $"refuse{(refusing.Length == 1 ? "s" : "")} commands";
+        return new EndState(
+            facts.End, absent, refusing.Length == 0 ? text : $"{text} {facts.NamesOf(refusing)} {refusal}.");
+    }
+
+    private static AbsentMember? AbsenceOf(LogFacts facts, LogOutage outage, LikelyCause? cause)
+    {
+        var member = facts.Log.Members[outage.Member];
+        var isUnanswered = !outage.IsFailed && outage.ReturnedAt is null;
+        Absence? kind = cause switch
+        {
+            _ when !outage.IsOpen && !isUnanswered => null,
+            { Kind: FaultKind.SecondPool } => null,
+
+            // The smaller side of a partition lists the larger one as failed.
+            not null when cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) => null,
+            { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart or FaultKind.Shutdown, Period.Until: not null } =>
+                null,
+            { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown
+                or FaultKind.FrozenProcess, Period.Until: null } => Absence.Down,
+            _ when isUnanswered => facts.End - outage.To <= ProbesOfSuspicion * facts.ProbeInterval
+                && !(member.Last >= outage.From - facts.ProbeInterval * 2) ? Absence.Suspected : null,
+            { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
+            _ => Absence.ListedAsFailed,
+        };
+        return kind is { } absence ? new AbsentMember(outage.Member, absence, outage.From) : null;
+    }
+
+    private static AbsentMember? FindLeave(LogFacts facts, int member)
+    {
+        var leaves = !facts.HasLeft(member) ? [] : facts.About(member).Reverse()
+            .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Joined) || found.IsSecondPool)
+            .Where(found => found.Kind is LogEventKind.Left or LogEventKind.Stopped).ToList();
+        return leaves is [.., var first] ? new AbsentMember(member, Absence.Left, first.At) : null;
+    }
+
+    private static string Describe(LogFacts facts, List<AbsentMember> same)
+    {
+        var isOne = same.Count == 1;
+        var (one, several) = same[0].Kind switch
+        {
+            Absence.Down => ("is down", "are down"),
+            Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
+            Absence.ListedAsFailed => ($"is {facts.Log.Program.FailedWord}", $"are {facts.Log.Program.FailedWord}"),
+            Absence.Suspected => ("is suspected", "are suspected"),
+            _ => ("has left or was shut down", "have left or were shut down"),
+        };
+        var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
+        return isOne ? $"{names} {one} (since {LogTime.Write(same[0].Since)})" : $"{names} {several}";
+    }
+}

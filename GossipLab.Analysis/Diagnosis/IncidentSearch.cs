@@ -1,0 +1,127 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Divides the problems of a log into incidents, and looks for the cause of each.</summary>
+internal sealed class IncidentSearch(LogFacts facts)
+{
+    private const int MaxOfKind = 8;
+    private const int MaxUnexplained = 20;
+    private const int MaxListedOutages = 3;
+    private const int Passes = 2;
+    private const double MinShare = 0.1;
+    private const double MinTotalShare = 0.3;
+
+    // In the order of their evidence: each sees only the problems that those before it do not explain.
+    private static readonly Func<LogFacts, Explanation?>[] Specific =
+    [
+        MemberCauses.Rejected, MemberCauses.NameConflict, MemberCauses.KeyMismatch, MemberCauses.LeftInRing,
+        MemberCauses.SingleInstance, MergedClusters.Find, WrongAddresses.Find, ReplicaCauses.WrongAnnouncement,
+        ReplicaCauses.OldAddresses, ReplicaCauses.ReplicationBroken, ReplicaCauses.FailoverBlocked,
+        MemberCauses.SendRefused, MemberCauses.IntentQueue, FailedJoins.NeverJoined, FailedJoins.StoppedContact,
+        SecondPool.Find, MissedMembers.CutOff, MissedMembers.Paused, CrashLoops.Find, StoppedProcesses.Find,
+        FrozenProcesses.FindStated, Partitions.Find, FrozenProcesses.Find, MissedMembers.Frozen,
+        NetworkCauses.FaultyLink, NetworkCauses.BlockedUdp,
+    ];
+
+    // These rest on the figures of all that remains.
+    private static readonly Func<LogFacts, Explanation?>[] Remaining =
+        [OverloadedMembers.Find, PacketLosses.Find, StreamCauses.BlockedTcp, StreamCauses.LargePackets];
+
+    /// <summary>Returns the causes, the one that explains most problems first.</summary>
+    public List<LikelyCause> FindCauses()
+    {
+        // One incident can hide another from a finder that comes earlier.
+        var causes = new List<LikelyCause>();
+        for (var pass = 0; pass < Passes && (pass == 0 || causes.Count > 0); pass++)
+        {
+            causes.AddRange(Specific.SelectMany(Apply));
+        }
+
+        causes.AddRange(Remaining.SelectMany(Apply));
+        var isMostExplained = causes.Sum(cause => cause.Share) >= MinTotalShare;
+        return
+        [
+            .. causes.Where(cause => cause.IsStated
+                    || (isMostExplained && (cause.Share >= MinShare || cause.Kind == FaultKind.BlockedUdp
+                        || cause.Outages.Any(outage => outage.IsFailed))))
+                .OrderByDescending(cause => cause.Share).Select(WithOwnWords),
+        ];
+    }
+
+    /// <summary>Returns what looks like a problem and is none.</summary>
+    public List<LikelyCause> FindHarmless(bool isQuiet)
+    {
+        LikelyCause?[] found = [isQuiet ? MemberCauses.StrayTraffic(facts) : null, ReplicaCauses.Planned(facts)];
+        return [.. found.OfType<LikelyCause>().Select(WithOwnWords)];
+    }
+
+    /// <summary>Returns the failures that none of the causes explains, as incidents.</summary>
+    public IEnumerable<LikelyCause> FindUnexplained(List<LikelyCause> causes)
+    {
+        var explained = causes.SelectMany(cause => cause.Outages).ToHashSet();
+        return facts.AllOutages.Where(outage => outage.IsFailed && !explained.Contains(outage))
+            .GroupBy(outage => outage.Member).OrderByDescending(outages => outages.Any(outage => outage.IsOpen))
+            .SelectMany(outages => outages.Count() <= MaxListedOutages ? outages.Chunk(1) : [[.. outages]])
+            .Take(MaxUnexplained).Select(Describe);
+    }
+
+    /// <summary>Returns what the reader has to know about the causes.</summary>
+    public IEnumerable<string> Notes(List<LikelyCause> causes)
+    {
+        var rest = 1 - causes.Sum(cause => cause.Share);
+        if (causes.Exists(cause => cause.Share > 0) && rest >= MinTotalShare)
+        {
+            yield return FormattableString.Invariant($"No cause explains {100 * rest:0} % of the reported problems.");
+        }
+
+        int[] inferred = [.. Enumerable.Range(0, facts.MemberCount).Where(one => facts.Log.Members[one].IsInferred)];
+        if (inferred.Length > 0)
+        {
+            yield return $"No line has the id of {facts.NamesOf(inferred)}. A failed node was matched with the only "
+                + "log that does not report its failure, which is right if these are the logs of all nodes.";
+        }
+    }
+
+    private IEnumerable<LikelyCause> Apply(Func<LogFacts, Explanation?> finder)
+    {
+        for (var count = 0; count < MaxOfKind && facts.Problems.Count > 0 && finder(facts) is { } found; count++)
+        {
+            var cause = facts.Explain(found);
+            if (cause.Problems.Count == 0)
+            {
+                yield break;
+            }
+
+            yield return cause;
+        }
+    }
+
+    private LikelyCause WithOwnWords(LikelyCause cause) =>
+        cause with { Advice = facts.Log.Program.Advice.GetValueOrDefault(cause.Kind, cause.Advice) };
+
+    private LikelyCause Describe(LogOutage[] outages)
+    {
+        var member = outages[0].Member;
+        var isOpen = Array.Exists(outages, outage => outage.IsOpen);
+        var what = outages[0].First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
+        var extent = outages switch
+        {
+            [_, _, ..] => $" {outages.Length} times",
+            [{ IsOpen: false } only] => $" for {LogFacts.Seconds(only.End - only.From)}",
+            _ => "",
+        };
+        int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
+        return new LikelyCause(FaultKind.Unknown, [member])
+        {
+            Title = $"{facts.NameOf(member)} was {what}{extent}. The logs do not tell why.",
+            Advice = OpenQuestions.NextStep(facts, [member]),
+            From = outages[0].From,
+            To = outages[^1].To,
+            Period = new IncidentPeriod(outages[0].From, isOpen ? null : outages[^1].End),
+            For =
+            [
+                facts.Cite($"That is in the log of {facts.NamesOf(listers)}.",
+                    found => found.Subject == member && found.IsFailure && found.At >= outages[0].From),
+            ],
+        };
+    }
+}

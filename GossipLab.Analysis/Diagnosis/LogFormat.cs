@@ -1,0 +1,26 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>The lines that a program or a library writes, and the events that they stand for.</summary>
+internal sealed record LogFormat
+{
+    /// <summary>The programs or profiles that can be told apart by their lines.</summary>
+    public IReadOnlyList<LogProgram> Programs { get; init; } = [];
+
+    /// <summary>The messages that are events.</summary>
+    public IReadOnlyList<LogPhrase> Phrases { get; init; } = [];
+
+    /// <summary>The messages that have an explanation.</summary>
+    public IReadOnlyList<MessageNote> Messages { get; init; } = [];
+
+    /// <summary>Texts in each line about gossip. With them, a usual level shows an unknown warning.</summary>
+    public IReadOnlyList<string> Libraries { get; init; } = [];
+
+    /// <summary>Recognizes a warning that is no routine, if the program has levels of its own; default none.</summary>
+    public Func<ReadOnlySpan<char>, bool>? IsWarning { get; init; }
+
+    /// <summary>Texts in the lines of a second gossip pool, whose names end with the data center.</summary>
+    public IReadOnlyList<string> SecondPoolMarks { get; init; } = [];
+
+    /// <summary>Words in the names of members by which programs with these lines can be told apart.</summary>
+    public IReadOnlyList<string> Products { get; init; } = [];
+}

@@ -1,0 +1,51 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// The connections between primaries and replicas that ended for no reason in the logs. The end of a process closes its
+/// connections at once, and a process that hangs keeps them. The lines do not name the other end.
+/// </summary>
+internal sealed class LostConnections(LogFacts facts)
+{
+    /// <summary>Longest time from the end of a process until it is declared failed.</summary>
+    public static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(45);
+
+    private const int MaxLosses = 200;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    private List<LogEvent> Losses => field ??= [.. FindLosses()];
+
+    /// <summary>Returns when the process ended; null unless each outage of that time has such a loss.</summary>
+    public TimeSpan? FindEndOf(LogOutage outage)
+    {
+        var last = facts.Log.Members[outage.Member].Last;
+        var losses = Losses.FindAll(loss => IsBefore(loss, outage) && !(last > loss.At));
+        var outages = facts.AllOutages.Count(other => other.IsOpen && losses.Exists(loss => IsBefore(loss, other)));
+        return losses.Count > 0 && losses.Count >= outages ? losses[^1].At : null;
+    }
+
+    private static bool IsBefore(LogEvent loss, LogOutage outage) =>
+        outage.From - loss.At > Moment && outage.From - loss.At <= MaxDetection;
+
+    private IEnumerable<LogEvent> FindLosses()
+    {
+        var reasons = new EventIndex(facts.Log, _ => 0, found => found.Kind is LogEventKind.Stopped
+            or LogEventKind.Promoted or LogEventKind.ReplicationRefused or LogEventKind.Joined);
+        var refusals = facts.Authors.SelectMany(member => LogFacts.Split(
+            facts.By(member).Where(found => found.Kind == LogEventKind.PrimaryRefused), MaxDetection / 4));
+        var closed = facts.Log.Events.Where(found => found.Kind == LogEventKind.ReplicaLost);
+        return
+            from loss in refusals.Select(series => series[0]).Concat(closed).OrderBy(one => one.At).TakeLast(MaxLosses)
+            where !reasons.Of(0, loss.At - Moment, loss.At + Moment).Any(reason => IsReason(reason, loss))
+                && !facts.By(loss.Author, loss.At, loss.At + MaxDetection / 3)
+                    .Any(next => next.Kind is LogEventKind.Synchronized or LogEventKind.ReplicaConnected)
+                && !IsTimeout(loss)
+            select loss;
+
+        static bool IsReason(LogEvent reason, LogEvent loss) =>
+            loss.Kind == LogEventKind.ReplicaLost || reason.Kind == LogEventKind.Stopped;
+    }
+
+    // A primary also drops a replica that has been silent for a minute.
+    private bool IsTimeout(LogEvent loss) => loss.Kind == LogEventKind.ReplicaLost && facts.AllOutages.Any(outage =>
+        outage.Contains(loss.At) && loss.At - outage.From is { TotalSeconds: > 30 and < 60 });
+}

@@ -1,0 +1,88 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Some programs declare a node failed only with a majority. Without one, their logs name nobody: the missing nodes
+/// are then those that do not report the loss.
+/// </summary>
+internal static class MajorityLosses
+{
+    /// <summary>The sides of a partition time out at about the same time. A usual timeout is 15 s.</summary>
+    public static readonly TimeSpan Together = TimeSpan.FromSeconds(20);
+
+    private const int MaxLosses = 200;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+
+    /// <summary>Returns the log with <see cref="LogEventKind.LostMajority"/> and its missing nodes.</summary>
+    public static ClusterLog Infer(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.Unavailable))
+        {
+            return log;
+        }
+
+        var classified = log with { Events = Classify(log) };
+        return classified with { Events = LogClocks.InOrder([.. classified.Events, .. FindUnheard(classified)]) };
+    }
+
+    /// <summary>Returns whether a node refused requests at a time, so that it would not report a further loss.</summary>
+    public static bool WasUnavailable(IEnumerable<LogEvent> written, TimeSpan at) => written
+        .Where(found => found.At < at && (found.Kind == LogEventKind.Available || IsRefusal(found)))
+        .Select(IsRefusal).LastOrDefault();
+
+    private static bool IsRefusal(LogEvent found) => found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority;
+
+    // A node that refuses requests without having just learned of a failure has lost the majority.
+    private static LogEvent[] Classify(ClusterLog log)
+    {
+        var lastFailure = new TimeSpan?[log.Members.Count];
+        LogEvent[] events = [.. log.Events];
+        foreach (ref var found in events.AsSpan())
+        {
+            if (found.IsFailure)
+            {
+                lastFailure[found.Author] = found.At;
+            }
+            else if (found.Kind == LogEventKind.Unavailable && !(found.At - lastFailure[found.Author] < Moment))
+            {
+                found = found with { Kind = LogEventKind.LostMajority };
+            }
+        }
+
+        return events;
+    }
+
+    private static IEnumerable<LogEvent> FindUnheard(ClusterLog log)
+    {
+        var written = new EventIndex(log, found => found.Author);
+        var outages = LogOutage.Find(log).ToLookup(outage => outage.Member);
+        var failures = new EventIndex(log, _ => 0, found => found.IsFailure);
+        var until = TimeSpan.MinValue;
+        foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
+        {
+            // If somebody is declared failed, there is a majority on another side.
+            if (loss.At <= until || failures.Of(0, loss.At - Together / 2, loss.At + Together / 2).Any()
+                || outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
+            {
+                continue;
+            }
+
+            var end = written.Of(loss.Author, loss.At, TimeSpan.MaxValue).Cast<LogEvent?>()
+                .FirstOrDefault(found => found?.Kind == LogEventKind.Available);
+            until = end?.At ?? TimeSpan.MaxValue;
+            foreach (var member in Enumerable.Range(0, log.MemberCount).Where(member => IsSilent(member, loss.At)))
+            {
+                yield return loss with { Kind = LogEventKind.Unheard, Subject = member };
+                if (end is { } back && !outages[member].Any(outage => outage.From > loss.At && outage.Contains(back.At)))
+                {
+                    yield return back with { Kind = LogEventKind.Joined, Subject = member };
+                }
+            }
+        }
+
+        bool IsSilent(int member, TimeSpan at) => log.Members[member].HasFile
+            && !outages[member].Any(outage => outage.Contains(at))
+            && !WasUnavailable(written.Of(member, TimeSpan.MinValue, at + Together), at + Together)
+            && !written.Of(member, at - Together / 2, at + Together).Any(IsRefusal)
+            && !written.Of(member, at, TimeSpan.MaxValue).Take(2).Any(found => found.Kind == LogEventKind.Identified);
+    }
+}

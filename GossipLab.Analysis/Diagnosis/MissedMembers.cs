@@ -1,0 +1,138 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Explains failures in logs that have only verdicts. The others write the same lines whatever the cause, so only the
+/// log of the failed member tells: it loses the majority, it reports a pause, or it notices nothing.
+/// </summary>
+internal static class MissedMembers
+{
+    private const int MaxOutages = 200;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ZoneStep = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan Together = MajorityLosses.Together;
+
+    /// <summary>Finds members that lost the majority when the majority declared them failed.</summary>
+    public static Explanation? CutOff(LogFacts facts)
+    {
+        var all = OutagesOf(facts).Where(outage => LossOf(facts, outage) is not null).ToList();
+        if (all is not [var first, ..])
+        {
+            return null;
+        }
+
+        var outages = all.FindAll(outage => outage.From - first.From < Together / 2);
+        int[] members = [.. outages.Select(outage => outage.Member).Distinct().Order()];
+        var losses = outages.Select(outage => LossOf(facts, outage)).ToHashSet();
+        return new Explanation(new LikelyCause(FaultKind.Partition, members)
+        {
+            Title = $"{facts.NamesOf(members)} kept running, cut off from the majority.",
+            Advice = "Look at this time for changes of routes, firewall rules and switches between the two sides.",
+            IsStated = true,
+            For =
+            [
+                Verdict(facts, first),
+                facts.Cite("At the same time it missed the majority itself.", found => losses.Contains(found)),
+                .. Consequences.Of(facts, members, first.From),
+            ],
+        }, found => outages.Exists(outage => IsOf(found, outage)));
+    }
+
+    /// <summary>Finds a member that reports a pause of its own.</summary>
+    public static Explanation? Paused(LogFacts facts)
+    {
+        var all = facts.Problems.Where(found => found.Kind == LogEventKind.Paused).ToList();
+        if (all is not [{ Author: var member }, ..])
+        {
+            return null;
+        }
+
+        var pauses = all.FindAll(found => found.Author == member);
+        var longest = LogFacts.Count(pauses.Max(pause => pause.Number ?? 0), "second");
+        var periods = pauses.TakeLast(MaxOutages)
+            .Select(pause => (From: pause.At - TimeSpan.FromSeconds(pause.Number ?? 0), To: pause.At)).ToList();
+        return new Explanation(new LikelyCause(FaultKind.FrozenProcess, [member])
+        {
+            Title = $"{facts.AuthorOf(pauses[0])} stood still "
+                + (pauses.Count == 1 ? $"for {longest}." : $"{pauses.Count} times, for up to {longest}."),
+            Advice = FrozenProcesses.Advice,
+            IsStated = true,
+            Period = new IncidentPeriod(periods[0].From, periods[^1].To),
+            For = [facts.Cite("It reports that itself.", pauses.ToHashSet().Contains)],
+        }, found => found.Subject == member && (found.Kind == LogEventKind.Paused
+            || periods.Exists(period => found.At >= period.From && found.At <= period.To + Together / 2)));
+    }
+
+    /// <summary>Finds a member that returned without a restart, and without having missed anybody.</summary>
+    public static Explanation? Frozen(LogFacts facts)
+    {
+        var all = OutagesOf(facts).Where(outage => IsFrozen(facts, outage)).ToList();
+        if (all is not [{ Member: var member } first, ..])
+        {
+            return null;
+        }
+
+        var outages = all.FindAll(outage => outage.Member == member);
+        var times = outages.Count > 1 ? $" {outages.Count} times" : "";
+        var isSilent = !(facts.Log.Members[member].Last >= outages[^1].From);
+        return new Explanation(new LikelyCause(FaultKind.FrozenProcess, [member])
+        {
+            Title = $"{facts.NameOf(member)} stood still{times}, and continued"
+                + (isSilent ? ", if its log is complete: it has no line since then." : "."),
+            Advice = FrozenProcesses.Advice,
+            For =
+            [
+                Verdict(facts, first),
+                new("Its own log has no start, no shutdown and no loss of the majority at that time.", []),
+                .. Consequences.Of(facts, [member], first.From),
+            ],
+            Against =
+            [
+                new LogEvidence("This rests on lines that are missing. If its log was copied before that time, or if a "
+                    + "restart began a new file, the cause can be another.", []),
+            ],
+        }, found => outages.Exists(outage => IsOf(found, outage)));
+    }
+
+    private static IEnumerable<LogOutage> OutagesOf(LogFacts facts) =>
+        facts.Log.Program.ReportsProbes ? [] : facts.Outages.TakeLast(MaxOutages);
+
+    private static bool IsOf(LogEvent found, LogOutage outage) => found.Subject == outage.Member
+        && found.Kind != LogEventKind.Started && found.At >= outage.From - Together
+        && (outage.IsOpen || found.At <= outage.End + Moment);
+
+    private static LogEvent? LossOf(LogFacts facts, LogOutage outage) => facts
+        .By(outage.Member, outage.From - Together, outage.From + Together)
+        .Where(found => found.Kind == LogEventKind.LostMajority && outage.First.Kind != LogEventKind.Unheard)
+        .Cast<LogEvent?>().FirstOrDefault();
+
+    // Only a program that reports the loss of the majority would have reported a partition.
+    private static bool IsFrozen(LogFacts facts, LogOutage outage)
+    {
+        var member = facts.Log.Members[outage.Member];
+        return !outage.IsOpen && member.HasFile && !(member.First > outage.End + Moment)
+            && facts.Log.Events.Any(found => found.Kind is LogEventKind.Available or LogEventKind.Unavailable
+                or LogEventKind.DeclaredFailed)
+            && !facts.By(outage.Member, outage.From - Moment, outage.End + Moment).Any(IsStartOrStop)
+            && !IsStartOrStop(facts.By(outage.Member, outage.From - 6 * Together, outage.From)
+                .LastOrDefault(found => IsStartOrStop(found) || found.Kind == LogEventKind.Available))
+            && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From)
+            && !MayBeShifted(facts, outage);
+    }
+
+    private static bool IsStartOrStop(LogEvent found) => found.Kind is LogEventKind.Started or LogEventKind.Stopped;
+
+    // Silence is evidence only if the log has the same clock as the others.
+    private static bool MayBeShifted(LogFacts facts, LogOutage outage) => facts.By(outage.Member).Any(found =>
+        found.Kind is LogEventKind.Started or LogEventKind.Stopped or LogEventKind.LostMajority
+        && (found.At - outage.From).Duration() is var distance && distance > ZoneStep / 2 && distance.TotalHours < 27
+        && (distance - Math.Round(distance / ZoneStep) * ZoneStep).Duration() < 2 * Together);
+
+    private static LogEvidence Verdict(LogFacts facts, LogOutage outage)
+    {
+        var what = outage.First.Kind == LogEventKind.Unheard ? "The others lost the majority, so they named nobody,"
+            : $"{facts.NameOf(outage.Member)} was {facts.Log.Program.FailedWord}";
+        var end = outage.IsOpen ? "and that never ended" : $"for {LogFacts.Seconds(outage.End - outage.From)}";
+        return facts.Cite($"{what} at {LogTime.Write(outage.From)}, {end}.",
+            found => found.Subject == outage.Member && found.IsFailure && outage.Contains(found.At));
+    }
+}

@@ -1,0 +1,89 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>The restarts in a log. One without a shutdown before it follows a crash.</summary>
+internal sealed class ProcessStarts
+{
+    private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxDowntime = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(5);
+
+    private readonly LogFacts _facts;
+    private readonly List<LogEvent> _restarts = [];
+    private readonly HashSet<LogEvent> _crashes = [];
+    private readonly Dictionary<LogEvent, LogEvent> _shutdowns = [];
+
+    // The first start in a log is a restart only if the member was listed before, by a log in the same time zone.
+    public ProcessStarts(LogFacts facts)
+    {
+        _facts = facts;
+        var log = facts.Log;
+        var withEarlyStart = log.Events.Where(found => found is { Kind: LogEventKind.Started, IsLateStart: false })
+            .Select(found => found.Author).ToHashSet();
+        var knownSince = new TimeSpan?[log.Members.Count];
+        var started = new TimeSpan[log.Members.Count];
+        var stops = new LogEvent?[log.Members.Count];
+        TimeSpan? lastLoss = null;
+        foreach (var found in log.Events)
+        {
+            if (found.Kind == LogEventKind.Started && !(found.IsLateStart && withEarlyStart.Contains(found.Author)))
+            {
+                var isKnown = knownSince[found.Author] < found.At - StartDuration
+                    || (found.At - lastLoss <= MaxDowntime && IsResumed(found));
+                if (isKnown && started[found.Author] < found.At - StartDuration)
+                {
+                    Add(found, stops[found.Author]);
+                }
+
+                started[found.Author] = found.At;
+                stops[found.Author] = null;
+            }
+            else if (found.Kind == LogEventKind.Stopped || (found.Kind == LogEventKind.Left && !IsForced(found)))
+            {
+                stops[found.Subject] ??= found;
+            }
+            else if (found.Kind is LogEventKind.PrimaryLost or LogEventKind.ReplicaLost)
+            {
+                lastLoss = found.At;
+            }
+
+            knownSince[found.Author] ??= found.At;
+            if (!found.IsJoin && !LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]))
+            {
+                knownSince[found.Subject] ??= found.At;
+            }
+        }
+    }
+
+    /// <summary>The starts of processes that the logs knew before, in the order of time.</summary>
+    public IReadOnlyList<LogEvent> Restarts => _restarts;
+
+    /// <summary>Returns whether a start is a restart without a shutdown or a leave before it.</summary>
+    public bool IsAfterCrash(LogEvent start) => _crashes.Contains(start);
+
+    /// <summary>Returns the shutdown or the leave before a restart; null if there is none.</summary>
+    public LogEvent? ShutdownBefore(LogEvent restart) => _shutdowns.TryGetValue(restart, out var stop) ? stop : null;
+
+    /// <summary>Returns whether the author of an event has started only minutes before.</summary>
+    public bool IsStarting(LogEvent found) =>
+        _facts.By(found.Author, found.At - WarmUp, found.At).Any(one => one.Kind == LogEventKind.Started);
+
+    private void Add(LogEvent restart, LogEvent? stop)
+    {
+        _restarts.Add(restart);
+        if (stop is { } shutdown)
+        {
+            _shutdowns[restart] = shutdown;
+        }
+        else
+        {
+            _crashes.Add(restart);
+        }
+    }
+
+    private bool IsResumed(LogEvent start) =>
+        _facts.By(start.Author, start.At, start.At + StartDuration).Any(found => found.Kind == LogEventKind.Resumed);
+
+    // Others can remove a member that has failed. That is no leave of its own.
+    private bool IsForced(LogEvent leave) => _facts.About(leave.Subject, leave.At - MaxDowntime, leave.At)
+        .LastOrDefault(found => found.IsFailure || found.Kind == LogEventKind.Joined).IsFailure;
+}

@@ -1,0 +1,215 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds what goes wrong between primaries and replicas, and failovers that somebody asked for.</summary>
+internal static class ReplicaCauses
+{
+    private const int MinAttempts = 2;
+    private static readonly TimeSpan Together = MajorityLosses.Together;
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
+
+    /// <summary>Finds nodes that all restarted, and have not found each other since.</summary>
+    public static Explanation? OldAddresses(LogFacts facts)
+    {
+        var lost = facts.Problems.Where(found => found.Kind == LogEventKind.LostMajority
+                && facts.Next(found.Author, LogEventKind.Available, found.At) is null
+                && facts.By(found.Author, found.At - MaxDetection, found.At).Any(IsResumed))
+            .ToList();
+        int[] members = [.. lost.Select(found => found.Author).Distinct().Order()];
+        if (members.Length < 2 || 2 * members.Length <= facts.Authors.Count)
+        {
+            return null;
+        }
+
+        var from = members.Min(member => facts.By(member).Last(IsResumed).At) - Together;
+        var attempts = facts.Problems.Where(found => found.Kind == LogEventKind.PrimaryUnreachable && found.At >= from)
+            .ToList();
+        var all = members.Length == facts.MemberCount ? "All nodes" : facts.NamesOf(members);
+        var dials = attempts is [.., var last]
+            ? $": {facts.NameOf(last.Author)} still dials {PrimaryOf(facts, last)}, where nobody answers." : ".";
+        return new Explanation(new LikelyCause(FaultKind.OldAddresses, members)
+        {
+            Title = $"{all} restarted, and no longer find each other at the addresses that they had saved{dials}",
+            Advice = "Tell one node the new address of each other one.",
+            IsStated = true,
+            Period = new IncidentPeriod(from + Together, Until: null),
+            For =
+            [
+                facts.Cite("They started with their saved members.", found => IsResumed(found) && found.At >= from),
+                facts.Cite("Then each of them missed the majority.", lost.Contains),
+            ],
+            Against = [new LogEvidence("A firewall that came with the restart causes the same lines.", [])],
+        }, found => found.At >= from && members.Contains(found.Subject));
+
+        static bool IsResumed(LogEvent found) => found.Kind == LogEventKind.Resumed;
+    }
+
+    /// <summary>Finds a node that announces a new address, at which its replica does not reach it.</summary>
+    public static Explanation? WrongAnnouncement(LogFacts facts)
+    {
+        var attempts = facts.Problems.Where(found => found.Kind == LogEventKind.PrimaryUnreachable).ToList();
+        var accused = facts.Accused();
+        foreach (var change in facts.Log.Events.Where(found => found.Kind == LogEventKind.AddressChanged)
+            .Reverse().DistinctBy(found => found.Subject))
+        {
+            var member = change.Subject;
+            var address = facts.AddressOf(change);
+            var failed = attempts.Where(one => one.At > change.At && one.At < change.At + Together)
+                .Count(one => PrimaryOf(facts, one) == address);
+            var isMissed = accused.Contains(member) && facts.Outages.Any(outage => outage.Member == member
+                && outage.IsOpen && outage.From > change.At && facts.By(member, outage.From + Together / 4, facts.End)
+                    .Any(found => found.Kind is LogEventKind.Synchronized or LogEventKind.Mentioned));
+            if (failed >= MinAttempts || isMissed)
+            {
+                return Describe(facts, change);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Finds a replica that says why it does not take over.</summary>
+    public static Explanation? FailoverBlocked(LogFacts facts)
+    {
+        var lines = facts.Problems
+            .Where(found => found.Kind is LogEventKind.TooOldToTakeOver or LogEventKind.ElectionLost).ToList();
+        if (lines is not [{ Author: var member }, ..])
+        {
+            return null;
+        }
+
+        var own = lines.FindAll(found => found.Author == member);
+        var reason = own[^1].Kind == LogEventKind.ElectionLost ? "it got too few votes"
+            : "it had been without a connection to its primary for too long";
+        var end = facts.Next(member, LogEventKind.Available, own[^1].At);
+        return new Explanation(new LikelyCause(FaultKind.FailoverBlocked, [member])
+        {
+            Title = $"{facts.NameOf(member)} did not take over from its primary: {reason}.",
+            Advice = "Bring the primary back, or force the failover.",
+            IsStated = true,
+            Period = new IncidentPeriod(own[0].At, end?.At),
+            For = [facts.Cite("It says so itself.", own.ToHashSet().Contains)],
+        }, own.ToHashSet().Contains);
+    }
+
+    /// <summary>Finds a replica whose primary refuses its password.</summary>
+    public static Explanation? ReplicationBroken(LogFacts facts)
+    {
+        var lines = facts.Problems.Where(found => found.Kind == LogEventKind.ReplicationRefused).ToList();
+        if (lines is not [{ Author: var member }, ..])
+        {
+            return null;
+        }
+
+        var own = lines.FindAll(found => found.Author == member);
+        var end = facts.Next(member, LogEventKind.Synchronized, own[^1].At);
+        return new Explanation(new LikelyCause(FaultKind.ReplicationBroken, [member])
+        {
+            Title = $"{facts.NameOf(member)} has lost its primary, which refuses its password.",
+            Advice = "Give the replica the password of its primary.",
+            IsStated = true,
+            Period = new IncidentPeriod(own[0].At, end?.At),
+            For = [facts.Cite($"{LogFacts.Count(own.Count, "attempt")} failed.", own.ToHashSet().Contains)],
+        }, own.ToHashSet().Contains);
+    }
+
+    /// <summary>Returns the failovers that were requested, with the planned restarts around them.</summary>
+    public static LikelyCause? Planned(LogFacts facts)
+    {
+        var requests = facts.Log.Events.Where(found => found.Kind == LogEventKind.FailoverRequested
+            && facts.Next(found.Author, LogEventKind.Promoted, found.At)?.At - found.At <= Together).ToList();
+        if (requests.Count == 0)
+        {
+            return null;
+        }
+
+        int[] members = [.. requests.Select(found => found.Author).Distinct().Order()];
+        var missed = facts.AllOutages.Select(outage => outage.Member).ToHashSet();
+        var restarts = facts.Restarts.Where(one => !facts.Starts.IsAfterCrash(one) && !missed.Contains(one.Author))
+            .ToList();
+        var times = requests.Concat(restarts).Select(found => found.At).ToList();
+        var title = (restarts.Count, requests.Count) switch
+        {
+            (0, 1) => $"{facts.NamesOf(members)} became primary because somebody asked for a failover.",
+            (0, var count) => $"Somebody asked for {count} failovers, to {facts.NamesOf(members)}.",
+            _ => $"{LogFacts.Count(restarts.Count, "planned restart")} and "
+                + $"{LogFacts.Count(requests.Count, "requested failover")}.",
+        };
+        return new LikelyCause(FaultKind.PlannedFailover, members)
+        {
+            Title = $"{title} That is no fault.",
+            Advice = "If nobody of you asked for it, look for an operator or a maintenance job that does.",
+            From = times.Min(),
+            To = times.Max(),
+            Period = new IncidentPeriod(times.Min(), times.Max()),
+            For = [facts.Cite("The failover was requested.", requests.ToHashSet().Contains)],
+        };
+    }
+
+    /// <summary>Returns why logs with primaries and replicas do not prove health; null if nothing is open.</summary>
+    public static string? FindDoubt(LogFacts facts)
+    {
+        var events = facts.Log.Events;
+        var promotions = events.Count(found => found.Kind == LogEventKind.Promoted);
+        if (promotions > events.Count(found => found.Kind == LogEventKind.FailoverRequested)
+            || events.Any(found => found.Kind is LogEventKind.Unavailable)
+            || (events.Any(found => found.Kind == LogEventKind.Joined)
+                && events.Any(found => found.Kind is LogEventKind.Available or LogEventKind.Following))
+            || facts.Authors.Any(member => IsLeftWithoutPrimary(facts, member)))
+        {
+            return "A node stopped, returned or was replaced, but these lines do not show that it was missed. Add the "
+                + "logs of the other nodes, from some minutes before and after.";
+        }
+
+        var connected = events.Where(found => found.Kind is LogEventKind.ReplicaConnected && found.Address >= 0)
+            .Concat(events.Where(found => found.Kind == LogEventKind.Following
+                && facts.Next(found.Author, LogEventKind.Synchronized, found.At)?.At - found.At < Together))
+            .Select(facts.AddressOf).ToHashSet();
+        return events.Where(found => found.Kind == LogEventKind.AddressChanged).Reverse()
+            .DistinctBy(found => found.Subject).Where(change => !connected.Contains(facts.AddressOf(change)))
+            .Select(change => $"{facts.NameOf(change.Subject)} announces a new address, {facts.AddressOf(change)}, and "
+                + "no line shows that it is reached there. Check that the other nodes can connect to it.")
+            .FirstOrDefault();
+    }
+
+    // The last second does not count: then all nodes may have ended together.
+    private static bool IsLeftWithoutPrimary(LogFacts facts, int member) => facts.By(member).Reverse()
+        .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Promoted))
+        .Where(found => found.Kind == LogEventKind.PrimaryRefused).ToList() is [var last, .., var first]
+        && last.At - first.At >= Together / 4;
+
+    private static string PrimaryOf(LogFacts facts, LogEvent attempt) => facts
+        .By(attempt.Author, attempt.At - MaxDetection, attempt.At).Where(found => found.Kind == LogEventKind.Following)
+        .Select(facts.AddressOf).LastOrDefault("the address of its primary");
+
+    private static Explanation Describe(LogFacts facts, LogEvent change)
+    {
+        var member = change.Subject;
+        var address = facts.AddressOf(change);
+        var runs = facts.Log.Members[member].Last is { } last && last > change.At ? " runs, but it" : "";
+        LogEvidence[] evidence =
+        [
+            facts.Cite($"It has announced this address since {LogTime.Write(change.At)}.", found => found == change),
+            facts.Cite("Its replica finds no way to it.", IsAttempt),
+            facts.Cite($"It was {facts.Log.Program.FailedWord}.", found => IsAfter(found) && found.IsFailure),
+            facts.Cite("It reaches the others itself.", found => IsAfter(found) && found.Author == member
+                && found.Kind is LogEventKind.Synchronized or LogEventKind.Available),
+        ];
+        return new Explanation(new LikelyCause(FaultKind.WrongAddress, [member])
+        {
+            Title = $"{facts.NameOf(member)}{runs} announces {address}, where the others do not reach it.",
+            Advice = "Check the address that it announces.",
+            IsStated = true,
+            Period = new IncidentPeriod(change.At, Until: null),
+            For = [.. evidence.Where(one => one.Lines.Count > 0)],
+        }, found => IsAttempt(found) || (IsAfter(found) && found.IsFailure && IsRunning()));
+
+        bool IsAfter(LogEvent found) => found.Subject == member && found.At >= change.At;
+
+        // A crash after the change is another incident.
+        bool IsRunning() => facts.AllOutages.Any(outage => outage.Member == member && outage.From > change.At
+            && outage.IsOpen && facts.Log.Members[member].Last > outage.From);
+
+        bool IsAttempt(LogEvent found) => found.Kind == LogEventKind.PrimaryUnreachable && found.At >= change.At
+            && PrimaryOf(facts, found) == address;
+    }
+}

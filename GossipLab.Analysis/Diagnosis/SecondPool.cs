@@ -1,0 +1,67 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Servers can be in a second, slower gossip pool between data centers. It repeats each fault of the first pool, and
+/// has faults of its own, because it has its own port.
+/// </summary>
+internal static class SecondPool
+{
+    private const int MinProblems = 3;
+    private const double Most = 0.9;
+    private static readonly TimeSpan Before = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan After = TimeSpan.FromSeconds(60);
+
+    /// <summary>Returns the log without the lines of the second pool that repeat a fault of the first.</summary>
+    public static ClusterLog WithoutEchoes(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.IsSecondPool))
+        {
+            return log;
+        }
+
+        var first = log with { Events = [.. log.Events.Where(found => !found.IsSecondPool)] };
+        var outages = LogOutage.Find(first).ToLookup(outage => outage.Member);
+        var signs = new EventIndex(first, found => found.Subject, found =>
+            found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing or LogEventKind.Left);
+        return log with { Events = [.. log.Events.Where(found => !found.IsSecondPool || !IsEcho(found))] };
+
+        bool IsEcho(LogEvent found) => found.Kind != LogEventKind.Joined
+            && (HasFault(found.Subject, found) || HasFault(found.Author, found));
+
+        bool HasFault(int member, LogEvent found) =>
+            outages[member].Any(outage => found.At >= outage.From - Before
+                && (outage.IsOpen || found.At <= outage.End + After))
+            || signs.Of(member, found.At - After, found.At + Before).Any(sign => sign.Kind == LogEventKind.Left
+                || (sign.Concerns(found.Author) && sign.Concerns(found.Subject)
+                    && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing));
+    }
+
+    /// <summary>Finds servers that fail only in the second pool.</summary>
+    public static Explanation? Find(LogFacts facts)
+    {
+        var problems = facts.Problems.Where(found => found.IsSecondPool).ToList();
+        var accusers = problems.Select(found => found.Author).ToHashSet();
+        var inFirst = facts.Log.Events.Where(found => !found.IsSecondPool && found.Subject != found.Author)
+            .Select(found => found.Subject).ToHashSet();
+
+        // Of a server in another data center, only its own accusations show that it runs.
+        problems.RemoveAll(found => !inFirst.Contains(found.Subject) && !accusers.Contains(found.Subject));
+        if (problems.Count < MinProblems)
+        {
+            return null;
+        }
+
+        var counts = problems.SelectMany(found => new[] { found.Author, found.Subject }).CountBy(one => one).ToList();
+        int[] central = [.. counts.Where(one => one.Value >= Most * problems.Count).Select(one => one.Key)];
+        int[] members = central is [_] ? central : [.. counts.Select(one => one.Key).Order()];
+        var between = central is [_] ? $"{facts.NamesOf(members)} and the other servers" : facts.NamesOf(members);
+        var explained = problems.ToHashSet();
+        return new Explanation(new LikelyCause(FaultKind.SecondPool, members)
+        {
+            Title = $"Only the WAN pool fails, between {between}. The LAN pool reports no such problem.",
+            Advice = "Open the port of the WAN pool between the servers, for TCP and UDP.",
+            IsStated = true,
+            For = [facts.Cite($"{LogFacts.Count(problems.Count, "problem")} in the WAN pool.", explained.Contains)],
+        }, explained.Contains) { IsRepeating = true };
+    }
+}

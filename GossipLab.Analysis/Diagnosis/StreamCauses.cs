@@ -1,0 +1,75 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Finds members that answer pings, while the exchange of member lists over TCP fails.</summary>
+internal static class StreamCauses
+{
+    private const int MinFailures = 2;
+    private const double Most = 0.8;
+    private static readonly TimeSpan Near = TimeSpan.FromSeconds(30);
+
+    /// <summary>Finds a member to which no TCP connection can be made.</summary>
+    public static Explanation? BlockedTcp(LogFacts facts)
+    {
+        if (FindMember(facts, LogEventKind.ConnectionTimeout) is not var (member, failures))
+        {
+            return null;
+        }
+
+        var direction = failures.TrueForAll(found => found.Author == member) ? "from" : "to";
+        return Describe(facts, failures, new LikelyCause(FaultKind.BlockedTcp, [member])
+        {
+            Title = $"TCP connections {direction} {facts.NameOf(member)} time out, while it answers pings.",
+            Advice = "Open the gossip port for TCP too, in both directions: in firewalls, security groups and network "
+                + "policies. Without it, members cannot join there and miss updates.",
+        });
+    }
+
+    /// <summary>Finds a member with which connections are made, and then stall.</summary>
+    public static Explanation? LargePackets(LogFacts facts)
+    {
+        if (FindMember(facts, LogEventKind.ConnectionSilent) is not var (member, failures))
+        {
+            return null;
+        }
+
+        return Describe(facts, failures, new LikelyCause(FaultKind.LargePackets, [member])
+        {
+            Title = $"Large packets from or to {facts.NameOf(member)} seem to be lost: it answers pings and makes "
+                + "connections, but the exchange of member lists stalls.",
+            Advice = "Compare the MTU of its interface with that of the path, which tunnels and overlay networks "
+                + "lower: ping -M do -s 1400. Allow the ICMP message \"fragmentation needed\".",
+            Against = [new LogEvidence("A proxy that accepts connections in its place causes the same lines.", [])],
+        });
+    }
+
+    private static (int Member, List<LogEvent> Failures)? FindMember(LogFacts facts, LogEventKind kind)
+    {
+        var failures = facts.Problems.Where(found => found.IsSync && found.Kind == kind && !IsSuspected(facts, found))
+            .ToList();
+        if (facts.Log.Program.SendsOverTcp || failures.Count < MinFailures)
+        {
+            return null;
+        }
+
+        // Of two members that are concerned equally often, the one that does not answer is named.
+        var member = failures.Select(found => found.Subject).Concat(failures.Select(found => found.Author))
+            .CountBy(one => one).MaxBy(one => one.Value).Key;
+        var own = failures.FindAll(found => found.Concerns(member));
+        return own.Count >= MinFailures && own.Count >= Most * failures.Count / 2 ? (member, own) : null;
+    }
+
+    private static bool IsSuspected(LogFacts facts, LogEvent failure) => facts
+        .About(failure.Subject, failure.At - Near, failure.At + Near)
+        .Any(found => found.Author == failure.Author && !found.IsSecondPool
+            && (found.IsFailure || found.Kind == LogEventKind.Suspicion));
+
+    private static Explanation Describe(LogFacts facts, List<LogEvent> failures, LikelyCause cause)
+    {
+        var lines = failures.ToHashSet();
+        var text = $"{LogFacts.Count(failures.Count, "exchange")} over TCP failed, and no suspicion came with them.";
+        return new Explanation(cause with { IsStated = true, For = [facts.Cite(text, lines.Contains)] }, lines.Contains)
+        {
+            IsRepeating = true,
+        };
+    }
+}

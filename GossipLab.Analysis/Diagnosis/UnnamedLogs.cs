@@ -1,0 +1,56 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds the log of a failed node that is known only by its id. Every node that runs reports the failure, except the
+/// failed one itself.
+/// </summary>
+internal static class UnnamedLogs
+{
+    private const int MinWitnesses = 2;
+    private const int MaxIds = 32;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+
+    /// <summary>Returns ids with their logs. An id that several logs could have, or none, is left out.</summary>
+    /// <param name="names">The names in the lines.</param>
+    /// <param name="events">The events as <see cref="ClusterLogBuilder"/> collects them.</param>
+    /// <param name="logs">The logs that do not tell their author.</param>
+    /// <param name="hasLog">Whether the log of an id is known.</param>
+    public static List<(string Id, LogSource Log)> Match(
+        IReadOnlyList<string> names, List<LogEvent> events, List<LogSource> logs, Func<string, bool> hasLog)
+    {
+        var isOpen = names.Select(name => LogName.IsNodeId(name) && !hasLog(name)).ToList();
+        var ids = events.Where(found => found.Subject >= 0 && isOpen[found.Subject]).GroupBy(found => found.Subject)
+            .Where(lines => lines.Where(found => found.IsFailure).DistinctBy(one => one.Author).Count() >= MinWitnesses)
+            .Take(MaxIds).Select(lines => new FailedNode(names[lines.Key], [.. lines], logs)).ToList();
+        var matches = new List<(string Id, LogSource Log)>();
+        while (ids.Select(id => ids.FindAll(other => other.Candidates.SetEquals(id.Candidates)))
+            .FirstOrDefault(alike => alike.Count == alike[0].Candidates.Count) is { } group)
+        {
+            // Nodes that failed together are told apart by the order in which they returned.
+            var from = group.Min(id => id.FailedAt) + Moment;
+            var taken = group[0].Candidates.OrderBy(log => FirstLineAfter(events, log, from)).ToList();
+            matches.AddRange(group.OrderBy(id => id.ReturnedAt).Select(id => id.Name).Zip(taken));
+            ids.RemoveAll(group.Contains);
+            ids.ForEach(id => id.Candidates.ExceptWith(taken));
+        }
+
+        return matches;
+    }
+
+    private static TimeSpan FirstLineAfter(List<LogEvent> events, LogSource log, TimeSpan from) => events
+        .Where(found => found.Author == log.Index && found.At > from).Select(found => found.At)
+        .FirstOrDefault(TimeSpan.MaxValue);
+
+    private sealed class FailedNode(string name, List<LogEvent> lines, List<LogSource> logs)
+    {
+        public string Name => name;
+
+        public HashSet<LogSource> Candidates { get; } =
+            [.. logs.ExceptBy(lines.Select(one => one.Author), log => log.Index)];
+
+        public TimeSpan FailedAt => lines.Where(found => found.IsFailure).Min(found => found.At);
+
+        public TimeSpan ReturnedAt => lines.Where(found => found.Kind == LogEventKind.Joined).Select(found => found.At)
+            .Append(TimeSpan.MaxValue).Min();
+    }
+}

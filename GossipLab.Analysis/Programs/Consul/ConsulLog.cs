@@ -1,0 +1,70 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Analysis.Diagnosis.LogPhrase;
+
+namespace GossipLab.Analysis.Programs.Consul;
+
+/// <summary>The lines of Consul, apart from those of Serf and memberlist.</summary>
+internal static class ConsulLog
+{
+    private const string Source = "Consul";
+    private const bool ActOnIt = false;
+
+    private const string BeforeName = "Member '";
+
+    private static readonly string[] WanMarks = ["memberlist.wan", "serf.wan"];
+
+    public static LogFormat Format { get; } = new()
+    {
+        SecondPoolMarks = [".wan: ", ".wan\""],
+        Programs =
+        [
+            new("Consul, LAN", LogProgram.DefaultsOf(GossipProgram.Consul),
+                ["memberlist.lan", "serf.lan", "Consul agent running"]) { Advice = Advice },
+            new("Consul, WAN", LogProgram.DefaultsOf(GossipProgram.Consul, GossipPool.Wan), WanMarks)
+            {
+                IsSecondPool = true,
+                Advice = Advice,
+            },
+        ],
+        Phrases =
+        [
+            new("' has conflicting node ID", LogEventKind.SameId) { Read = ReadRejected },
+            new("' part of wrong datacenter", LogEventKind.OtherDatacenter) { Read = ReadRejected },
+            OfAddress("unrecognized RPC byte: ", LogEventKind.HttpRequest),
+            OfAuthor("Join cluster completed", LogEventKind.JoinSucceeded),
+            OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
+
+            // The greeting has no time, or is missing. Servers, also those of Nomad, begin with Raft.
+            OfAuthor("raft: initial configuration: ", LogEventKind.Started),
+            OfAuthor("raft: Initial configuration (", LogEventKind.Started),
+            OfAuthor("\"initial configuration\"", LogEventKind.Started),
+            OfAuthor("started state syncer", LogEventKind.Started) with { IsLateStart = true },
+        ],
+        Messages = Messages,
+    };
+
+    private static Dictionary<FaultKind, string> Advice => new()
+    {
+        [FaultKind.SecondPool] = "Open port 8302 (ports.serf_wan) between the servers, for TCP and UDP. With a single "
+            + "data center you can turn the pool off: ports.serf_wan = -1.",
+    };
+
+    private static MessageNote[] Messages =>
+    [
+        new(Source, "Member <member> has conflicting node ID <id>", ActOnIt,
+            "Two agents have the same node id, often from a copied data folder or machine image. They reject each "
+            + "other. Delete the file node-id in the data folder of one, and restart it.") { HasPriority = true },
+        new(Source, "Member <member> part of wrong datacenter <name>", ActOnIt,
+            "Two agents have different values of \"datacenter\", and reject each other. Correct the setting, or the "
+            + "list of contacts.") { HasPriority = true },
+    ];
+
+    // Both sides write the line, and each names the other. A rejected join names a member of the cluster.
+    private static LogMessage ReadRejected(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with
+        {
+            Subject = before.LastIndexOf(BeforeName) is >= 0 and var at ? before[(at + BeforeName.Length)..] : default,
+            IsJoin = before.Contains("Failed to join", StringComparison.OrdinalIgnoreCase),
+        };
+}

@@ -1,0 +1,17 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Diagnosis;
+
+namespace GossipLab.Analysis.Programs.Nomad;
+
+/// <summary>The lines of Nomad, whose messages are those of Serf and of Raft.</summary>
+internal static class NomadLog
+{
+    public static LogFormat Format { get; } = new()
+    {
+        Programs =
+        [
+            new("Nomad", LogProgram.DefaultsOf(GossipProgram.Nomad),
+                ["nomad: memberlist", "nomad: serf", "\"@module\":\"nomad"]),
+        ],
+    };
+}

@@ -1,0 +1,191 @@
+using System.Buffers;
+using GossipLab.Analysis.Diagnosis;
+using GossipLab.Core.Membership;
+using static GossipLab.Analysis.Diagnosis.LogPhrase;
+
+namespace GossipLab.Analysis.Programs.Redis;
+
+/// <summary>The lines of Redis 7 and 8 and of Valkey, at the default log level.</summary>
+internal static class RedisLog
+{
+    private const string Source = "Redis and Valkey";
+    private const bool Harmless = true;
+    private const bool ActOnIt = false;
+
+    private const int IdLetters = 40;
+
+    private static readonly SearchValues<char> Hex = SearchValues.Create("0123456789abcdef");
+
+    // Valkey writes "primary" where Redis writes "master".
+    private static readonly string[] Primary = ["master", "primary"];
+
+    // Lines with the level "warning" that every cluster writes. Redis 7.0 gives that level to most lines.
+    private static readonly PhraseSearch Routine = new(
+    [
+        "WARNING", "just started", "Configuration loaded", "Server initialized", "configEpoch set to", "open files",
+        "IP address for this node", "Start of election", "Starting a failover", "replication ID", "Diskless rdb",
+        "manual failover", "ready to exit", "Failed to read response", "did not respond to command during SYNC",
+        "Failover auth denied", "Cluster is currently down", "replication handshake", "maxclients", "Needed quorum",
+        "Waiting for votes", "Waiting the delay", "Connection with replica", "Cluster state changed",
+    ]);
+
+    public static LogFormat Format { get; } = new()
+    {
+        IsWarning = IsWarning,
+        Programs =
+        [
+            new("Redis or Valkey", MembershipOptions.Lan,
+            [
+                "Cluster state changed", "as failing (quorum", "FAIL message received", "Clear FAIL state",
+                "configuration found, I'm", "configuration loaded, I'm", "Failover election won",
+            ])
+            {
+                ReportsProbes = false,
+                IsTunable = false,
+                FailedWord = "flagged as failed",
+                UnknownNode = "Redis writes its id only when it starts: add the logs of all nodes, or put the first 8 "
+                    + "letters of the id into the name of that node's file. "
+                    + "CLUSTER NODES lists the address of each id.",
+                Advice = Advice,
+            },
+            new("Redis or Valkey without a cluster", MembershipOptions.Lan, [" is starting oO0O", "REPLICA sync"])
+            {
+                HasCluster = false,
+                ReportsProbes = false,
+                IsTunable = false,
+                Advice = Advice,
+            },
+        ],
+        Phrases =
+        [
+            OfAuthor(" is starting oO0O", LogEventKind.Started),
+            OfAuthor("User requested shutdown", LogEventKind.Stopped),
+            OfAuthor("configuration found, I'm ", LogEventKind.Identified) with { Read = ReadOwnId },
+            OfAuthor("configuration loaded, I'm ", LogEventKind.Resumed) with { Read = ReadOwnId },
+            OfId(" as failing (quorum", LogEventKind.DeclaredFailed),
+            OfId("FAIL message received from", LogEventKind.Failed),
+            OfId("Clear FAIL state for node", LogEventKind.Joined),
+            OfId("Failover auth granted to", LogEventKind.Mentioned),
+            OfId("myself as a replica of", LogEventKind.Mentioned),
+            OfId(" possibly failing", LogEventKind.Mentioned),
+            new("Address updated for node", LogEventKind.AddressChanged) { Read = ReadNewAddress },
+            OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable),
+            OfAuthor("Cluster state changed: ok", LogEventKind.Available),
+            OfAuthor("failover user request accepted", LogEventKind.FailoverRequested),
+            OfAuthor("Failover election won", LogEventKind.Promoted),
+            OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),
+            OfAuthor("unable to failover: Failover attempt expired", LogEventKind.ElectionLost),
+            .. Primary.Select(word => OfAuthor($"Connection with {word} lost", LogEventKind.PrimaryLost)),
+            .. Primary.Select(word =>
+                OfAuthor($"connecting to {word} ", LogEventKind.Following) with { Read = ReadAddress }),
+            .. Primary.Select(word => OfAuthor($"Timeout connecting to the {word}", LogEventKind.PrimaryUnreachable)),
+            .. Primary.Select(word => OfAuthor($"Unable to AUTH to {word}", LogEventKind.ReplicationRefused)),
+            OfAuthor("aborted replication with an error: NOAUTH", LogEventKind.ReplicationRefused),
+            OfAuthor("for SYNC: Connection refused", LogEventKind.PrimaryRefused),
+            OfAuthor("for SYNC: No route to host", LogEventKind.PrimaryUnreachable),
+            OfAuthor("for SYNC: Connection timed out", LogEventKind.PrimaryUnreachable),
+            OfAuthor("Connection with replica ", LogEventKind.ReplicaLost) with { Read = ReadReplicaLost },
+            OfAuthor(" asks for synchronization", LogEventKind.ReplicaConnected) with { Read = ReadAddressBefore },
+            OfAuthor("sync: Finished with success", LogEventKind.Synchronized),
+            OfAuthor("accepted a Partial Resynchronization", LogEventKind.Synchronized),
+            OfAuthor("Done loading RDB, keys loaded: 0,", LogEventKind.LoadedNothing),
+        ],
+        Messages = Messages,
+    };
+
+    private static Dictionary<FaultKind, string> Advice => new()
+    {
+        [FaultKind.Partition] = "Check the network and the firewalls between the sides, also for the port of the "
+            + "cluster bus: by default the client port plus 10000. If a replica took over, the last writes to the old "
+            + "primary are lost.",
+        [FaultKind.FrozenProcess] = "Look for a slow command (SLOWLOG GET), a slow fork (latest_fork_usec), swapping "
+            + "or a paused machine. To survive such pauses, raise cluster-node-timeout; \"Tune\" finds the value for "
+            + "your redis.conf.",
+        [FaultKind.Shutdown] =
+            "Redis tells nobody of a shutdown. Before you stop a primary, run CLUSTER FAILOVER on its replica.",
+        [FaultKind.CrashLoop] = "Find out why the process ends, for example at a memory limit. A primary that returns "
+            + "without its data makes its replicas drop theirs: turn on appendonly, or let it wait for longer than "
+            + "cluster-node-timeout before it restarts.",
+        [FaultKind.WrongAddress] = "Check cluster-announce-ip, cluster-announce-port and cluster-announce-bus-port of "
+            + "that node. All nodes and clients must reach them.",
+        [FaultKind.OldAddresses] = "The addresses in nodes.conf are out of date. Run CLUSTER MEET on one node with the "
+            + "new address of each other one.",
+        [FaultKind.FailoverBlocked] = "Bring the primary back if you can. Otherwise run CLUSTER FAILOVER FORCE on the "
+            + "replica, or TAKEOVER without a majority; what it has not replicated is lost.",
+        [FaultKind.ReplicationBroken] = "Set masterauth (and masteruser) of the replica to what its primary requires. "
+            + "Until then it cannot take over.",
+        [FaultKind.PlannedFailover] =
+            "If nobody of you ran CLUSTER FAILOVER, look for an operator or a maintenance job that does.",
+    };
+
+    private static MessageNote[] Messages =>
+    [
+        new(Source, "Marking node <id> as failing (quorum reached)", ActOnIt,
+            "A majority of the primaries has not heard from that node for cluster-node-timeout. Only its own log tells "
+            + "whether it crashed, stood still or was cut off."),
+        new(Source, "FAIL message received from <id> about <id>", ActOnIt,
+            "Another node has found that majority, and tells all. The failed node is the second id."),
+        new(Source, "Clear FAIL state for node <id>", Harmless,
+            "The node answers again. A primary that was replaced returns as a replica."),
+        new(Source, "Cluster state changed: fail", ActOnIt,
+            "This node refuses commands with CLUSTERDOWN: some slots have no primary, or it cannot reach a majority of "
+            + "the primaries."),
+        new(Source, "Failover election won", Harmless,
+            "This replica is now a primary. Writes that the old primary had not yet sent to it are lost, unless the "
+            + "failover was requested."),
+        new(Source, "Currently unable to failover: Disconnected from <reason>", ActOnIt,
+            "This replica has had no connection to its primary for too long, or never had one, so it does not take "
+            + "over. See cluster-replica-validity-factor."),
+        new(Source, "Currently unable to failover: Failover attempt expired", ActOnIt,
+            "This replica got too few votes. It needs those of a majority of all primaries, and tries again."),
+        new(Source, "Unable to AUTH to <primary>", ActOnIt,
+            "The primary refuses the password of this replica, which therefore gets no data. Check masterauth."),
+        new(Source, "Address updated for node <id>", Harmless,
+            "That node announces a new address. If nobody can reach it there, it may still count as healthy, because "
+            + "its own connections to the others work."),
+    ];
+
+    private static LogPhrase OfId(string text, LogEventKind kind) => new(text, kind) { Read = ReadId };
+
+    // "12:00:00.000 # text"
+    private static bool IsWarning(ReadOnlySpan<char> line) => line.IndexOf(" # ") is >= 7 and var mark
+        && line[mark - 4] == '.' && line[mark - 7] == ':' && !Routine.IsIn(line[mark..]);
+
+    // "FAIL message received from ID about ID": the subject is the last id.
+    private static LogMessage ReadId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Subject = LastIdOf(after) is { Length: > 0 } id ? id : LastIdOf(before) };
+
+    private static LogMessage ReadOwnId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { OwnName = LastIdOf(after) };
+
+    private static LogMessage ReadNewAddress(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Subject = LastIdOf(after), Address = LogAddress.At(after[(after.LastIndexOf(' ') + 1)..]) };
+
+    private static LogMessage ReadAddress(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Address = LogAddress.At(after) };
+
+    private static LogMessage ReadAddressBefore(
+        LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        message with { Address = before[(before.LastIndexOf(' ') + 1)..] };
+
+    // The second connection of a full synchronization ends each time.
+    private static LogMessage ReadReplicaLost(
+        LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
+        after.StartsWith("(rdbchannel)") ? message with { Kind = LogEventKind.ReplicaConnected } : message;
+
+    private static ReadOnlySpan<char> LastIdOf(ReadOnlySpan<char> text)
+    {
+        for (var end = text.LastIndexOfAny(Hex) + 1; end >= IdLetters; end = text.LastIndexOfAny(Hex) + 1)
+        {
+            var start = text[..end].LastIndexOfAnyExcept(Hex) + 1;
+            if (end - start == IdLetters)
+            {
+                return text.Slice(start, LogName.NodeIdLength);
+            }
+
+            text = text[..start];
+        }
+
+        return default;
+    }
+}
