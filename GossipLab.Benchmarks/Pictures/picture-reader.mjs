@@ -36,6 +36,10 @@ async ([summaryId, count]) => {
     ["the color of a belief", token("--word-dead")], ["the color of a belief", token("--word-suspect")],
     ["the color of a belief", token("--health-dead")], ["the color of a belief", token("--health-suspect")],
   ];
+
+  // The zoom also widens the outline of a tiny disc, which then touches each pixel within it.
+  const hollows = [0.04, 0.08, 0.12, 0.16, 0.2, 0.24, 0.28].map((share) => ["plain",
+    token("--surface-sunken").map((part, channel) => part + (token("--data-none")[channel] - part) * share)]);
   const badges = [
     ["alive", token("--word-alive")], ["suspect", token("--word-suspect")], ["dead", token("--word-dead")],
   ];
@@ -79,7 +83,8 @@ async ([summaryId, count]) => {
     const ofCell = Math.max(1.5, place.r * 0.6);
     const ofDisc = Math.max(0.8, Math.min(place.r * 0.85, place.r - 1.6 * scale));
     const pixels = pixelsAround(place, mode === "grid" ? ofCell : ofDisc, (right, down) => right < 0 || down > 0);
-    return mostFrequent(pixels, fills, isSame, 1);
+    const fill = mostFrequent(pixels, fills, isSame, 1);
+    return fill === "nothing" && mode === "cloud" ? mostFrequent(pixels, hollows, isSame, 1) : fill;
   }
 
   // A badge covers the rim. The soft edges of texts, signs and discs can be as gray as a badge, so they are left out.
