@@ -9,19 +9,18 @@ namespace GossipLab.Cli;
 /// <param name="Configuration">The configuration in it.</param>
 internal sealed record ConfigurationFile(string Path, GossipConfiguration Configuration)
 {
-    /// <summary>Reads a file, and prints the warnings about it.</summary>
-    /// <exception cref="FormatException">The file is missing or has an error; the message names the line.</exception>
-    public static ConfigurationFile Read(string path, GossipPool pool, Terminal terminal)
+    /// <summary>Checks the configuration of a file, and prints the warnings about it.</summary>
+    /// <exception cref="FormatException">The file has an error; the message names the line.</exception>
+    public static ConfigurationFile Check(string path, GossipConfiguration configuration, Terminal terminal)
     {
-        var configuration = GossipConfiguration.Read(InputFile.Read(path, GossipConfiguration.MaxLength), pool);
         if (configuration.Notes.FirstOrDefault(note => note.Kind == ConfigurationNoteKind.Error) is { } error)
         {
             throw new FormatException(Describe(error));
         }
 
-        if (pool == GossipPool.Wan && configuration.Program != GossipProgram.Consul)
+        if (configuration is { Pool: GossipPool.Wan, Program.HasPools: false })
         {
-            throw new FormatException($"--wan: {path} is not a configuration of Consul");
+            throw new FormatException($"--wan: {path} is for {configuration.Program.Title}, which has only one pool");
         }
 
         foreach (var warning in configuration.Notes.Where(note => note.Kind == ConfigurationNoteKind.Warning))
@@ -37,14 +36,16 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
 
     /// <summary>Writes other settings into the file, and returns a message about that.</summary>
     /// <exception cref="FormatException">That would change more than the settings; nothing is written.</exception>
-    public string Write(ConfigurationChange change) => Replace(Path, Configuration.Text, change.Text);
+    public string Write(ConfigurationChange change) =>
+        $"{Replace(Path, Configuration.Text, change.Text)}; restart all members with it";
 
     /// <summary>Replaces the text of a file, and returns a message about that.</summary>
     /// <exception cref="FormatException">There is no new text, or the file no longer has the old one.</exception>
     public static string Replace(string path, string before, string? after)
     {
         var text = after ?? throw new FormatException(
-            $"{path}: the settings cannot be written without changing other parts; enter them by hand");
+            $"{path}: the settings cannot be written for every member without changing other parts. Nothing was "
+            + "written; enter them by hand");
 
         // A new file in its place would lose the owner, the rights and the links.
         using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
@@ -59,6 +60,6 @@ internal sealed record ConfigurationFile(string Path, GossipConfiguration Config
         }
 
         OutputFile.Overwrite(file, [.. mark.AsSpan(0, start), .. Encoding.UTF8.GetBytes(text)]);
-        return $"{path} was changed; restart all members with it";
+        return $"{path} was changed";
     }
 }

@@ -1,12 +1,14 @@
+using System.Diagnostics;
 using System.Text.Json;
+using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
 
 namespace GossipLab.Cli;
 
-/// <summary><c>tune</c> for Redis, Valkey, Akka and Cassandra: finds the timeout that survives a pause.</summary>
+/// <summary><c>tune</c> for programs with one timeout: finds the value that survives a pause.</summary>
 /// <param name="Path">Path of the file.</param>
 /// <param name="Configuration">The configuration in it.</param>
-internal sealed record PauseTuning(string Path, DetectorConfiguration Configuration)
+internal sealed record PauseTuning(string Path, GossipConfiguration Configuration)
 {
     public bool IsJson { get; init; }
 
@@ -18,38 +20,67 @@ internal sealed record PauseTuning(string Path, DetectorConfiguration Configurat
     /// <exception cref="FormatException">The file or a number is invalid.</exception>
     public int Run(int nodes, double pauseSeconds, Terminal terminal, CancellationToken interrupt)
     {
-        if (TimeoutSearch.FindError(Configuration, nodes, pauseSeconds) is { } error)
+        var reports = new List<GroupReport>();
+        var searches = new List<TimeoutSearch>();
+        foreach (var group in Configuration.Groups)
         {
-            throw new FormatException($"{Path}: {error}");
+            var search = Prepare(group.Detector ?? throw new UnreachableException(), nodes, pauseSeconds);
+            if (!search.Play(() => !interrupt.IsCancellationRequested) || search.Before is not { } before)
+            {
+                terminal.Notes.WriteLine("interrupted; nothing was changed");
+                return ExitCode.Interrupted;
+            }
+
+            var judged = IsCheck ? before : search.After ?? before;
+            reports.Add(new(group, Report(search, before), judged.Deaths == 0 ? ExitCode.Done : ExitCode.BreaksLimit));
+            searches.Add(search);
         }
 
-        var search = new TimeoutSearch(Configuration, nodes, pauseSeconds);
-        if (!search.Play(() => !interrupt.IsCancellationRequested) || search.Before is not { } before)
-        {
-            terminal.Notes.WriteLine("interrupted; nothing was changed");
-            return ExitCode.Interrupted;
-        }
-
-        terminal.Out.WriteLine(!IsJson ? search.Answer : JsonSerializer.Serialize(new
-        {
-            answer = search.Answer, key = Configuration.Key, runs = search.Runs, given = JsonOf(before),
-            recommended = JsonOf(search.After ?? before),
-        }));
-        terminal.Notes.WriteLine($"note: {string.Join(' ', Configuration.Notes)}");
+        var code = GroupReport.Print(reports, IsJson, terminal.Out);
+        var notes = searches.SelectMany(search => search.Configuration.Notes).Distinct();
+        terminal.Notes.WriteLine($"note: {string.Join(' ', notes)}");
         if (Writes)
         {
-            terminal.Notes.WriteLine(search.After is { Deaths: 0 } after
-                ? ConfigurationFile.Replace(Path, Configuration.Text, Configuration.Write(after.Node))
-                : $"{Path} was not changed");
+            terminal.Notes.WriteLine(Write(searches));
         }
 
-        var judged = IsCheck ? before : search.After ?? before;
-        return judged.Deaths == 0 ? ExitCode.Done : ExitCode.BreaksLimit;
+        return code;
     }
 
-    private object JsonOf(TimeoutFigures figures) => new
+    private TimeoutSearch Prepare(DetectorConfiguration detector, int nodes, double pauseSeconds) =>
+        TimeoutSearch.FindError(detector, nodes, pauseSeconds) is { } error
+            ? throw new FormatException($"{Path}: {error}") : new(detector, nodes, pauseSeconds);
+
+    private string Report(TimeoutSearch search, TimeoutFigures before)
     {
-        value = Configuration.ValueOf(figures.Node),
+        var detector = search.Configuration;
+        var best = search.After ?? before;
+        if (IsJson)
+        {
+            return JsonSerializer.Serialize(new
+            {
+                answer = search.Answer, key = detector.Key, runs = search.Runs, given = JsonOf(detector, before),
+                recommended = JsonOf(detector, best),
+            });
+        }
+
+        var rollOut = search.After is { Deaths: 0 } ? detector.RollOut(best.Node) : null;
+        return string.Join('\n', new[] { search.Answer, detector.FindAddition(best.Node), rollOut }.OfType<string>());
+    }
+
+    // The longest timeout that any member needs is written for all that have a shorter one.
+    private string Write(List<TimeoutSearch> searches)
+    {
+        var detector = searches[0].Configuration;
+        var needed = searches.Select(search => search.After).OfType<TimeoutFigures>()
+            .OrderBy(figures => detector.Timeout.Get(figures.Node)).ToList();
+        return needed.Count == 0 || needed.Exists(figures => figures.Deaths > 0) ? $"{Path} was not changed"
+            : ConfigurationFile.Replace(Path, detector.Text, detector.Write(needed[^1].Node));
+    }
+
+    private static object JsonOf(DetectorConfiguration detector, TimeoutFigures figures) => new
+    {
+        value = detector.ValueOf(figures.Node),
         falseDeaths = figures.Deaths,
         detectionSeconds = Math.Round(figures.Detection.TotalSeconds, 2),
         bytesPerNodeSecond = Math.Round(figures.BytesPerNodeSecond),

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Runtime.ExceptionServices;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
+using GossipLab.Analysis.Programs;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Visitors;
@@ -20,7 +21,7 @@ internal static class TuneCommand
     private static readonly Argument<string> File = new("file")
     {
         Description = "Configuration of Consul, Nomad, Serf, memberlist, Loki, Mimir, Tempo, Cortex or Alertmanager; "
-            + "with --pause, of Redis, Valkey, Akka or Cassandra",
+            + "with --pause, of Redis, Valkey, Akka, Pekko or Cassandra",
     };
 
     private static readonly Option<int?> Nodes = CommandOptions.WholeNumber(
@@ -57,7 +58,16 @@ internal static class TuneCommand
         CommandOptions.WholeNumber("--workers", "Number of parallel runs, 1 to 64. Default: one per core", 1, 64);
 
     private static readonly Option<double?> Pause = CommandOptions.Number("--pause", "SECONDS",
-        "For Redis, Valkey, Akka and Cassandra: the pause to survive", 0.1, TimeoutSearch.MaxPauseSeconds);
+        "For Redis, Valkey, Akka, Pekko and Cassandra: the pause to survive", 0.1, TimeoutSearch.MaxPauseSeconds);
+
+    private static readonly string[] ProgramKeys =
+        [.. ProgramCatalog.Configurable.SelectMany(program => program.OtherKeys.Prepend(program.Key))];
+
+    private static readonly Option<string?> Program = new("--program")
+    {
+        Description = $"The program that reads the file: {string.Join(", ", ProgramKeys)}. Default: recognized",
+        HelpName = "NAME",
+    };
 
     private static readonly Option<bool> Wan = new("--wan") { Description = "Uses Consul's gossip_wan" };
     private static readonly Option<bool> Json = new("--json") { Description = "Prints the result as JSON" };
@@ -73,7 +83,7 @@ internal static class TuneCommand
             + "recommended or checked settings break a limit, and with 4 if that is undecided.")
         {
             File, Nodes, Loss, Overloaded, Zones, ZoneLatency, FalseDeaths, SlowDeaths, DetectWithin, Bandwidth, Wan,
-            Check, Write, Json, Effort, Workers, Pause,
+            Check, Write, Json, Effort, Workers, Pause, Program,
         };
         FarmOptions.AddTo(command, isRequired: false);
         command.SetAction((given, interrupt) => RunAsync(given, terminal, interrupt));
@@ -82,7 +92,11 @@ internal static class TuneCommand
 
     private static async Task<int> RunAsync(ParseResult given, Terminal terminal, CancellationToken interrupt)
     {
-        if (FindPauseTuning(given) is { } tuning)
+        var path = given.GetRequiredValue(File);
+        var read = GossipConfiguration.Read(InputFile.Read(path, GossipConfiguration.MaxLength),
+            given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, FindProgram(given),
+            prefersTimeout: given.GetValue(Pause) is not null);
+        if (FindPauseTuning(given, path, read) is { } tuning)
         {
             return tuning.Run(
                 given.GetValue(Nodes) ?? throw new FormatException("--nodes is missing: 3 to 200, without replicas"),
@@ -90,54 +104,70 @@ internal static class TuneCommand
                 terminal, interrupt);
         }
 
-        var file = ConfigurationFile.Read(
-            given.GetRequiredValue(File), given.GetValue(Wan) ? GossipPool.Wan : GossipPool.Lan, terminal);
-        var runner = new LedgerRunner<TuningLedger, TuningRun>(
-            new TuningLedger(PlanOf(given, file.Configuration)), TimeProvider.System);
+        var file = ConfigurationFile.Check(path, read, terminal);
+        var plans = read.Groups.Select(group => PlanOf(given, group)).ToList();
         if (given.GetValue(Check) && (given.GetValue(DetectWithin) is null || given.GetValue(Bandwidth) is null))
         {
             await terminal.Notes.WriteLineAsync("warning: without --detect-within and --max-bandwidth, these limits "
                 + "follow the settings in the file, so slower or more expensive settings pass");
         }
 
-        await SearchAsync(runner, given, terminal, interrupt);
-        if (runner.Read(TuningPicture.Of) is not { IsComplete: true, Best: { } best } picture)
+        var reports = new List<GroupReport>();
+        ConfigurationChange? wanted = null;
+        foreach (var (group, plan) in read.Groups.Zip(plans))
         {
-            await terminal.Notes.WriteLineAsync("interrupted; nothing was changed");
-            return ExitCode.Interrupted;
+            var runner = new LedgerRunner<TuningLedger, TuningRun>(new TuningLedger(plan), TimeProvider.System);
+            await SearchAsync(runner, given, terminal, interrupt);
+            if (runner.Read(TuningPicture.Of) is not { IsComplete: true, Best: { } best } picture)
+            {
+                await terminal.Notes.WriteLineAsync("interrupted; nothing was changed");
+                return ExitCode.Interrupted;
+            }
+
+            var change = ConfigurationChange.Of(group, best.Candidate.Options);
+            var text = given.GetValue(Json) ? TuneReport.Json(picture, change) : TuneReport.Text(picture, change, path);
+            reports.Add(new GroupReport(group, text, CodeOf(best.Verdict)));
+            if (change.Settings.Count > 0 && best.Verdict == TuningVerdict.Holds)
+            {
+                wanted = change;
+            }
         }
 
-        var change = ConfigurationChange.Of(file.Configuration, best.Candidate.Options);
-        await terminal.Out.WriteAsync(
-            given.GetValue(Json) ? TuneReport.Json(picture, change) : TuneReport.Text(picture, change, file.Path));
+        var code = GroupReport.Print(reports, given.GetValue(Json), terminal.Out);
         if (given.GetValue(Write))
         {
-            var isWanted = change.Settings.Count > 0 && best.Verdict == TuningVerdict.Holds;
-            await terminal.Notes.WriteLineAsync(isWanted ? file.Write(change) : $"{file.Path} was not changed");
+            await terminal.Notes.WriteLineAsync(wanted is null ? $"{path} was not changed" : file.Write(wanted));
         }
 
-        return best.Verdict switch
-        {
-            TuningVerdict.Holds => ExitCode.Done,
-            TuningVerdict.Breaks => ExitCode.BreaksLimit,
-            _ => ExitCode.Undecided,
-        };
+        return code;
     }
 
-    private static PauseTuning? FindPauseTuning(ParseResult given)
+    private static int CodeOf(TuningVerdict verdict) => verdict switch
     {
-        var path = given.GetRequiredValue(File);
-        var text = InputFile.Read(path, GossipConfiguration.MaxLength);
-        var hasPause = given.GetValue(Pause) is not null;
-        if ((!hasPause && GossipConfiguration.Read(text).Program != GossipProgram.Unknown)
-            || DetectorConfiguration.Read(text) is not { } configuration)
+        TuningVerdict.Holds => ExitCode.Done,
+        TuningVerdict.Breaks => ExitCode.BreaksLimit,
+        _ => ExitCode.Undecided,
+    };
+
+    private static ProgramDefinition? FindProgram(ParseResult given)
+    {
+        var key = given.GetValue(Program);
+        return key is null || ProgramKeys.Contains(key, StringComparer.OrdinalIgnoreCase) ? ProgramCatalog.Find(key)
+            : throw new FormatException($"--program: must be one of {string.Join(", ", ProgramKeys)}");
+    }
+
+    private static PauseTuning? FindPauseTuning(ParseResult given, string path, GossipConfiguration configuration)
+    {
+        if (configuration.Detector is not { } detector)
         {
-            return hasPause ? throw new FormatException($"--pause: {path} is not for Redis, Akka or Cassandra") : null;
+            return given.GetValue(Pause) is not null && configuration.Program is { } program
+                ? throw new FormatException($"--pause cannot be used for {program.Title}, which {path} is read as")
+                : null;
         }
 
         Option[] others = [Loss, Overloaded, Zones, ZoneLatency, FalseDeaths, DetectWithin, Bandwidth, Wan, Effort];
         return Array.Find(others, option => given.GetResult(option) is { Implicit: false }) is { } unused
-            ? throw new FormatException($"{unused.Name} cannot be used for {configuration.Program}")
+            ? throw new FormatException($"{unused.Name} cannot be used for {detector.Program}")
             : new(path, configuration)
             {
                 IsJson = given.GetValue(Json), IsCheck = given.GetValue(Check), Writes = given.GetValue(Write),

@@ -1,5 +1,5 @@
 using System.Globalization;
-using GossipLab.Analysis.Configuration.Programs;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
 using GossipLab.Core.Membership;
@@ -9,13 +9,45 @@ namespace GossipLab.Analysis.Configuration;
 /// <summary>Writes new settings into a valid configuration and leaves everything else unchanged.</summary>
 internal static class ConfigurationWriter
 {
+    // The change of each member is checked on the whole text. This limits the characters that are read for it.
+    private const int MaxChecked = 4 * GossipConfiguration.MaxLength;
+
+    /// <summary>Returns the whole text with other settings for all members; null unless each can be written.</summary>
+    /// <param name="members">The configurations of all members in one text; at least one.</param>
+    /// <param name="options">The new settings.</param>
+    public static string? WriteAll(IReadOnlyList<SettingReading> members, MembershipOptions options)
+    {
+        if (members is [var only])
+        {
+            return Write(only, options);
+        }
+
+        var whole = members[0].Found.Text.Whole;
+        if (members.Count * whole.Length > MaxChecked)
+        {
+            return null;
+        }
+
+        var texts = members.Select(member => Write(member, options)).OfType<string>().ToList();
+        var edits = texts.Select(text => EditBetween(whole, text)).OrderBy(edit => edit.At).ToList();
+        if (texts.Count < members.Count
+            || edits.Zip(edits.Skip(1)).Any(pair => pair.First.At + pair.First.Length > pair.Second.At))
+        {
+            return null;
+        }
+
+        var written = EmbeddedText.Of(whole).With(edits);
+        var again = MembersIn(written, members[0]);
+        return again.Count == members.Count && again.TrueForAll(member => Has(member, options)) ? written : null;
+    }
+
     /// <summary>
     /// Returns the whole text with other settings; null if no result can be read back with these settings and without
     /// other differences.
     /// </summary>
     /// <param name="reading">The configuration.</param>
     /// <param name="options">The new settings. Settings that the program does not have are skipped.</param>
-    public static string? Write(SettingReading reading, MembershipOptions options)
+    private static string? Write(SettingReading reading, MembershipOptions options)
     {
         var changes = Changes(reading, options);
         if (changes.Count == 0)
@@ -23,18 +55,19 @@ internal static class ConfigurationWriter
             return reading.Found.Text.Whole;
         }
 
-        var ways = reading.Found.Program == GossipProgram.Serf
-            ? ProfileEdits(reading, options)
+        var ways = reading.Rules.FindProfileName(options) is { } profile
+            ? ProfileEdits(reading, profile)
             : SettingEdits(reading, options);
         return ways.Select(reading.Found.Text.With).FirstOrDefault(written => IsRight(reading, options, written));
     }
 
-    /// <summary>Returns the settings that <see cref="Write"/> changes.</summary>
+    /// <summary>Returns the settings that <see cref="WriteAll"/> changes.</summary>
     /// <param name="reading">The configuration.</param>
     /// <param name="options">The new settings.</param>
     public static IReadOnlyList<SettingChange> Changes(SettingReading reading, MembershipOptions options)
     {
-        if (reading.Found.Program != GossipProgram.Serf)
+        var old = reading.Rules.FindProfileName(reading.Options);
+        if (old is null || reading.Rules.FindProfileName(options) is not { } name)
         {
             return
             [
@@ -44,8 +77,6 @@ internal static class ConfigurationWriter
             ];
         }
 
-        var old = SerfReader.NameOf(reading.Options);
-        var name = SerfReader.NameOf(options);
         return old == name ? [] : [new SettingChange("profile", old, name)];
     }
 
@@ -54,12 +85,30 @@ internal static class ConfigurationWriter
     /// <param name="options">The new settings.</param>
     /// <param name="written">The text.</param>
     public static bool IsRight(SettingReading reading, MembershipOptions options, string written) =>
-        ConfigurationFinder.Find(written, reading.Found.Choice, out _) is [var found, ..]
-        && found.Program == reading.Found.Program
-        && ProgramReader.Read(found, reading.Pool) is var again
-        && again.Notes.All(note => note.Kind != ConfigurationNoteKind.Error)
-        && Changes(again, options).Count == 0
+        MembersIn(written, reading).Find(member => Has(member, options)) is { } again
         && new TextComparison(reading, [.. Changes(reading, options).Select(change => change.Key)]).IsSame(again);
+
+    private static List<SettingReading> MembersIn(string text, SettingReading before)
+    {
+        var all = ConfigurationFinder.Find(text, before.Found.Choice, out _);
+        var isSame = all is [var first, ..] && first.Format == before.Found.Format;
+        return isSame ? MemberSelection.Read(all, before.Pool, out _) : [];
+    }
+
+    private static bool Has(SettingReading reading, MembershipOptions options) =>
+        reading.Notes.All(note => note.Kind != ConfigurationNoteKind.Error) && Changes(reading, options).Count == 0;
+
+    private static TextEdit EditBetween(string before, string after)
+    {
+        var start = before.AsSpan().CommonPrefixLength(after);
+        var same = 0;
+        while (start + same < Math.Min(before.Length, after.Length) && before[^(same + 1)] == after[^(same + 1)])
+        {
+            same++;
+        }
+
+        return new TextEdit(start, before.Length - start - same, after[start..^same]);
+    }
 
     // A value that was measured as the nearest valid one changes only together with another setting.
     private static IEnumerable<GossipKey> ChangedKeys(SettingReading reading, MembershipOptions options) =>
@@ -91,13 +140,11 @@ internal static class ConfigurationWriter
 
         return reading.Syntax != ConfigurationSyntax.Flags
             ? [[.. edits, BlockInsertion.Of(reading, missing)]]
-            : FlagInsertion.Ways(reading, missing).Select(way => edits.Append(way).ToList());
+            : reading.Rules.AddToCommand(reading, missing).Select(way => edits.Append(way).ToList());
     }
 
-    // An agent of Serf can only name one of three profiles.
-    private static IEnumerable<List<TextEdit>> ProfileEdits(SettingReading reading, MembershipOptions options)
+    private static IEnumerable<List<TextEdit>> ProfileEdits(SettingReading reading, string name)
     {
-        var name = SerfReader.NameOf(options);
         var isFlag = reading.Syntax == ConfigurationSyntax.Flags;
         var value = isFlag ? name : $"\"{name}\"";
         if (reading.Profile is { } entry)
@@ -107,7 +154,7 @@ internal static class ConfigurationWriter
 
         return !isFlag
             ? [[BlockInsertion.Into(reading, reading.Root, [("profile", value)])]]
-            : FlagInsertion.Ways(reading, [("profile", value)]).Select(way => new List<TextEdit> { way });
+            : reading.Rules.AddToCommand(reading, [("profile", value)]).Select(way => new List<TextEdit> { way });
     }
 
     // A value keeps its form: in quotes, bare or as a number of nanoseconds.
@@ -137,13 +184,13 @@ internal static class ConfigurationWriter
     // Go writes durations as nanoseconds, and its JSON reader accepts nothing else.
     private static string Usual(GossipKey key, SettingReading reading)
     {
-        if (!key.IsDuration || reading.Found.Program == GossipProgram.Memberlist)
+        if (!key.IsDuration || reading.Rules.UsesNanoseconds)
         {
             return "1";
         }
 
         return reading.Syntax is ConfigurationSyntax.Yaml or ConfigurationSyntax.Ini
-            || (reading.Syntax == ConfigurationSyntax.Flags && reading.Found.Program != GossipProgram.Consul)
+            || (reading.Syntax == ConfigurationSyntax.Flags && !reading.Rules.QuotesFlags)
             ? "1s"
             : "\"1s\"";
     }

@@ -20,7 +20,7 @@ public enum DeploymentRiskKind
 public sealed partial record DeploymentRisk(DeploymentRiskKind Kind, ConfigurationNote Note)
 {
     /// <summary>Returns the first place of each mistake in a text of any language.</summary>
-    internal static IEnumerable<DeploymentRisk> Find(string text, GossipProgram program)
+    internal static IEnumerable<DeploymentRisk> Find(string text, bool sendsOverTcp)
     {
         var plain = CommentMask.Apply(text);
         if (Loopback().Match(plain) is { Success: true } address)
@@ -29,11 +29,9 @@ public sealed partial record DeploymentRisk(DeploymentRiskKind Kind, Configurati
                 "is a loopback address, at which members on other machines reach only themselves");
         }
 
-        // Programs on dskit send their packets over TCP.
         var hasUdpList = UdpProtocol().IsMatch(plain);
         var listed = hasUdpList ? [] : Listed().Matches(plain).AsEnumerable();
-        var isDskit = program is GossipProgram.Loki or GossipProgram.Tempo;
-        var ports = isDskit ? [] : Published().Matches(plain).Concat(listed);
+        var ports = sendsOverTcp ? [] : Published().Matches(plain).Concat(listed);
         if (ports.Select(found => found.Groups["port"]).DistinctBy(port => port.Value).FirstOrDefault(port =>
             !plain.Contains($"{port.Value}/udp", StringComparison.OrdinalIgnoreCase)) is { } tcpOnly)
         {

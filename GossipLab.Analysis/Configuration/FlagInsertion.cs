@@ -13,24 +13,10 @@ internal static class FlagInsertion
     /// <summary>Returns the ways to add flags, the one that looks most like the other flags first.</summary>
     /// <param name="reading">The command line.</param>
     /// <param name="missing">Names and values of the new flags.</param>
-    public static IEnumerable<TextEdit> Ways(SettingReading reading, IReadOnlyList<(string Name, string Value)> missing)
+    public static IEnumerable<TextEdit> BesideOthers(
+        SettingReading reading, IReadOnlyList<(string Name, string Value)> missing)
     {
         var text = CommentMask.Apply(reading.Found.Text.Text);
-        if (reading.Found.Program == GossipProgram.Consul)
-        {
-            // Consul has no flags for gossip, but one for a piece of configuration.
-            var settings = string.Join(", ", missing.Select(one => $"{one.Name} = {one.Value}"));
-            var piece = $"{reading.SectionName} {{ {settings} }}";
-            return AfterAgent(text, $"-hcl='{piece}'", $"-hcl={piece}");
-        }
-
-        if (reading.Found.Program == GossipProgram.Serf)
-        {
-            var flag = $"-{missing[0].Name}={missing[0].Value}"; // The profile.
-            return AfterAgent(text, flag, flag);
-        }
-
-        // A text can start several members. The new flags go to the one whose values are changed.
         var prefix = missing[0].Name.Split('.')[0] + ".";
         var model = reading.Format.Keys.Select(key => reading.Find(key)?.Entry).MaxBy(entry => entry?.KeyAt)
             ?? reading.Root.Entries.First(flag => flag.Key.StartsWith(prefix, StringComparison.Ordinal));
@@ -38,9 +24,16 @@ internal static class FlagInsertion
         return Before(text, model, [.. missing.Select(one => $"{dashes}{one.Name}={one.Value}")]);
     }
 
-    private static IEnumerable<TextEdit> AfterAgent(string text, string word, string item)
+    /// <summary>Returns the ways to add one flag after the command of an agent.</summary>
+    /// <param name="reading">The command line.</param>
+    /// <param name="agent">The command.</param>
+    /// <param name="word">The flag as a word of a shell.</param>
+    /// <param name="item">The flag as an item of a list.</param>
+    public static IEnumerable<TextEdit> AfterAgent(
+        SettingReading reading, AgentCommandLine agent, string word, string item)
     {
-        var end = AgentCommandLine.EndOfAgent(text);
+        var text = CommentMask.Apply(reading.Found.Text.Text);
+        var end = agent.EndIn(text);
         if (end < text.Length && text[end] is '"' or '\'')
         {
             var quote = text[end];

@@ -1,7 +1,9 @@
 using System.Globalization;
-using GossipLab.Analysis.Configuration.Programs;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Analysis.Detectors;
+using GossipLab.Analysis.Programs;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Settings;
@@ -18,29 +20,46 @@ public sealed class GossipConfiguration
     public const int MaxLength = 524_288;
 
     private const string Empty = "the text is empty: paste a configuration, or choose an example";
-    private const string Unrecognized =
-        "this is not a configuration that GossipLab knows. It reads those of Consul, Nomad, Serf, memberlist, Loki, "
-        + "Mimir, Tempo, Cortex, Alertmanager and Grafana, also within Helm values, manifests, compose files, scripts, "
-        + "Jsonnet, Terraform and Nix files; and those of Redis Cluster, Valkey, Akka and Cassandra";
 
-    private readonly SettingReading? _reading; // Null if the text is not recognized.
+    private readonly IReadOnlyList<SettingReading> _members; // Empty unless the program is on memberlist.
+    private readonly SettingReading? _reading; // The first member.
 
     private GossipConfiguration(
-        string text, GossipPool pool, SettingReading? reading, IReadOnlyList<ConfigurationNote> notes)
+        string text, GossipPool pool, IReadOnlyList<SettingReading> members, IReadOnlyList<ConfigurationNote> notes)
     {
         Text = text;
         Pool = pool;
-        _reading = reading;
+        _members = members;
+        _reading = members.Count > 0 ? members[0] : null;
         Notes = notes;
+        Groups = [this];
     }
 
-    /// <summary>Program that the configuration belongs to.</summary>
-    public GossipProgram Program => _reading?.Found.Program ?? GossipProgram.Unknown;
+    /// <summary>Program that the configuration belongs to; null if the text is not recognized.</summary>
+    public ProgramDefinition? Program { get; private init; }
+
+    /// <summary>
+    /// The settings of a program in which one timeout decides; null for programs on memberlist, whose settings are
+    /// <see cref="Options"/>.
+    /// </summary>
+    public DetectorConfiguration? Detector { get; private init; }
+
+    /// <summary>The line at which each member with these settings begins.</summary>
+    public IReadOnlyList<int> Lines { get; private init; } = [];
+
+    /// <summary>
+    /// One configuration for each group of members with equal settings, this one among them. Most texts have one.
+    /// </summary>
+    public IReadOnlyList<GossipConfiguration> Groups { get; private set; }
+
+    /// <summary>The members with these settings in words, for example "lines 4 and 7".</summary>
+    public string Place => Lines is [_, .., var last]
+        ? $"lines {string.Join(", ", Lines.SkipLast(1))} and {last}" : $"line {string.Concat(Lines)}";
 
     /// <summary>The text that was read.</summary>
     public string Text { get; }
 
-    /// <summary>The Consul pool whose settings are used.</summary>
+    /// <summary>The pool whose settings are used, if the program has two.</summary>
     public GossipPool Pool { get; }
 
     /// <summary>Usual ending of a file with this text, without the dot.</summary>
@@ -62,10 +81,10 @@ public sealed class GossipConfiguration
     /// <summary>Mistakes that make members unreachable. Their warnings are among the notes.</summary>
     public IReadOnlyList<DeploymentRisk> Risks { get; private init; } = [];
 
-    /// <summary>The program that the caller named; unknown if it was recognized.</summary>
-    public GossipProgram Chosen { get; private init; }
+    /// <summary>The program that the caller named; null if it was recognized.</summary>
+    public ProgramDefinition? Chosen { get; private init; }
 
-    /// <summary>Whether the text is a configuration without errors.</summary>
+    /// <summary>Whether the text is a configuration of a program on memberlist, without errors.</summary>
     public bool IsValid => _reading is not null && Notes.All(note => note.Kind != ConfigurationNoteKind.Error);
 
     /// <summary>The settings that this configuration can change; empty if it only names a profile.</summary>
@@ -76,23 +95,25 @@ public sealed class GossipConfiguration
     /// The only settings that this program can have: the three profiles of Serf, or the fixed settings of Nomad. Empty
     /// if the settings can be chosen freely.
     /// </summary>
-    public IReadOnlyList<MembershipOptions> Profiles => Program switch
-    {
-        GossipProgram.Serf => [.. SerfReader.Profiles.Select(profile => SerfReader.Use(profile.Options, Options))],
-        GossipProgram.Nomad => [Options],
-        _ => [],
-    };
+    public IReadOnlyList<MembershipOptions> Profiles => _reading?.Rules.ProfilesOf(Options) ?? [];
+
+    private static string Unrecognized => "this is not a configuration that GossipLab knows. It reads those of "
+        + $"{string.Join("; ", ProgramCatalog.Configurable.Select(program => program.Title))}; also within Helm "
+        + "values, manifests, compose files, scripts, Jsonnet, Terraform and Nix files";
 
     /// <summary>
     /// Finds and parses the configuration in a text from an untrusted source. Never throws for invalid text; errors
     /// become notes.
     /// </summary>
     /// <param name="text">The configuration, or a text that contains it.</param>
-    /// <param name="pool">The Consul pool to use; ignored for other programs.</param>
-    /// <param name="program">The program that reads the text; unknown (default) to recognize it.</param>
+    /// <param name="pool">The pool to use; ignored unless the program has two.</param>
+    /// <param name="program">The program that reads the text; null (default) to recognize it.</param>
+    /// <param name="prefersTimeout">Whether to choose one with a timeout if the text starts several programs.</param>
+    /// <returns>The first of <see cref="Groups"/>.</returns>
     public static GossipConfiguration Read(
-        string text, GossipPool pool = GossipPool.Lan, GossipProgram program = GossipProgram.Unknown) =>
-        Read(text, pool, new ProgramChoice(program));
+        string text, GossipPool pool = GossipPool.Lan, ProgramDefinition? program = null,
+        bool prefersTimeout = false) =>
+        Read(text, pool, new ProgramChoice(program?.Settings, PrefersTimeout: prefersTimeout));
 
     internal static GossipConfiguration Read(string text, GossipPool pool, ProgramChoice choice)
     {
@@ -124,15 +145,24 @@ public sealed class GossipConfiguration
     /// </summary>
     /// <param name="options">The new settings. Settings that this format does not have are skipped.</param>
     /// <returns>
-    /// The text; null if the settings cannot be written safely. Every result is parsed again in the language of each
+    /// The text; null unless every member can be written safely. Every result is parsed again in the language of each
     /// text around the configuration, and must differ only in <see cref="ChangesTo"/>.
     /// </returns>
     /// <exception cref="InvalidOperationException">The configuration has errors.</exception>
     public string? Write(MembershipOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        return _reading is not null && IsValid ? ConfigurationWriter.Write(_reading, options)
-            : throw new InvalidOperationException("the configuration has errors: correct them first");
+        if (!IsValid)
+        {
+            throw new InvalidOperationException("the configuration has errors: correct them first");
+        }
+
+        if (ChangesTo(options).Count == 0)
+        {
+            return Text;
+        }
+
+        return Groups.Count == 1 ? ConfigurationWriter.WriteAll(_members, options) : null;
     }
 
     private static GossipConfiguration Find(string text, GossipPool pool, ProgramChoice choice)
@@ -142,28 +172,65 @@ public sealed class GossipConfiguration
         {
             if (error is not null)
             {
-                return new GossipConfiguration(text, pool, null, [error]);
+                return new GossipConfiguration(text, pool, [], [error]);
             }
 
             return Unreadable(text, pool, text.AsSpan().Trim().Length == 0 ? Empty : Unrecognized);
         }
 
-        var reading = ProgramReader.Read(all[0], pool);
-        var count = all.Count(found => found.Program == all[0].Program && found.Syntax != ConfigurationSyntax.Flags);
-        if (count > 1)
+        var members = MemberSelection.Of(all);
+        if (members.Count > MemberSelection.MaxMembers)
         {
-            var line = all[0].Text.PlaceOf(all[0].Root.Start).Line;
-            reading.AddNote(ConfigurationNoteKind.Warning, $"the text has {count} configurations; the one at line "
-                + $"{line} is used. Change the others in the same way");
+            return Unreadable(text, pool, $"the text has more than {MemberSelection.MaxMembers} members; paste one");
         }
 
-        DeploymentRisk[] risks = [.. DeploymentRisk.Find(text, all[0].Program)];
-        var notes = reading.Notes.Concat(risks.Select(risk => risk.Note)).OrderBy(note => (note.Line, note.Column));
-        return new GossipConfiguration(text, pool, reading, [.. notes]) { Risks = risks, Chosen = choice.Program };
+        var groups = all[0].Format is TimeoutFormat ? ReadTimeouts(members, pool) : ReadGossip(all, pool);
+        groups.ForEach(group => group.Groups = groups);
+        return groups[0];
+    }
+
+    private static List<GossipConfiguration> ReadTimeouts(List<FoundConfiguration> members, GossipPool pool) =>
+        DetectorConfiguration.GroupsOf(members).ConvertAll(detector => new GossipConfiguration(
+            detector.Text, pool, [], [])
+        {
+            Program = ProgramCatalog.Of(members[0].Format),
+            Chosen = ProgramCatalog.Of(members[0].Choice.Format),
+            Detector = detector,
+            Lines = detector.Lines,
+        });
+
+    private static List<GossipConfiguration> ReadGossip(IReadOnlyList<FoundConfiguration> all, GossipPool pool)
+    {
+        var text = all[0].Text.Whole;
+        var members = MemberSelection.Read(all, pool, out var others);
+        var groups = members.GroupBy(member => member.Options).ToList();
+        DeploymentRisk[] risks = [.. DeploymentRisk.Find(text, members[0].Rules.SendsOverTcp)];
+        List<ConfigurationNote> notes =
+        [
+            .. members.SelectMany(member => member.Notes), .. risks.Select(risk => risk.Note),
+            .. others.Select(other => Warning($"the configuration at line {other.Found.Line} has no gossip settings "
+                + "and stays unchanged. If it is for other members, change it in the same way")),
+        ];
+        if (groups.Count > 1)
+        {
+            notes.Add(Warning($"the members have {groups.Count} different sets of settings. Each is judged on its "
+                + "own, and none is written: give all members the same ones"));
+        }
+
+        notes = [.. notes.Distinct().OrderBy(note => (note.Line, note.Column))];
+        return groups.ConvertAll(group => new GossipConfiguration(text, pool, [.. group], notes)
+        {
+            Program = ProgramCatalog.Of(all[0].Format),
+            Chosen = ProgramCatalog.Of(all[0].Choice.Format),
+            Lines = [.. group.Select(member => member.Found.Line)],
+            Risks = risks,
+        });
+
+        static ConfigurationNote Warning(string why) => new(0, 0, ConfigurationNoteKind.Warning, "", why);
     }
 
     private static GossipConfiguration Unreadable(string text, GossipPool pool, string why) =>
-        new(text, pool, null, [new ConfigurationNote(0, 0, ConfigurationNoteKind.Error, "", why)]);
+        new(text, pool, [], [new ConfigurationNote(0, 0, ConfigurationNoteKind.Error, "", why)]);
 }
 
 /// <summary>A setting with different values in a configuration and in other settings.</summary>
@@ -204,32 +271,4 @@ public enum GossipPool : byte
 
     /// <summary>The servers of all data centers: <c>gossip_wan</c>.</summary>
     Wan,
-}
-
-/// <summary>Program that a configuration belongs to.</summary>
-public enum GossipProgram : byte
-{
-    /// <summary>The text belongs to no program that GossipLab knows.</summary>
-    Unknown,
-
-    /// <summary>Consul agent: <c>gossip_lan</c> and <c>gossip_wan</c> in JSON or HCL.</summary>
-    Consul,
-
-    /// <summary>Nomad agent. Its servers use memberlist's WAN profile, and no setting changes that.</summary>
-    Nomad,
-
-    /// <summary>Serf agent. It can only choose one of memberlist's three profiles.</summary>
-    Serf,
-
-    /// <summary>memberlist's Config with Go's field names, as programs that embed memberlist store it.</summary>
-    Memberlist,
-
-    /// <summary>Loki, Mimir or Cortex: the <c>memberlist</c> block, or flags with that prefix.</summary>
-    Loki,
-
-    /// <summary>Tempo: the same block as Loki, with other defaults.</summary>
-    Tempo,
-
-    /// <summary>Alertmanager: flags that begin with <c>cluster</c>.</summary>
-    Alertmanager,
 }

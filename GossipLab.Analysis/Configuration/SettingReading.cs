@@ -1,4 +1,4 @@
-using GossipLab.Analysis.Configuration.Programs;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
 using GossipLab.Core.Membership;
@@ -14,7 +14,7 @@ internal sealed record FoundSetting(GossipKey Key, ConfigurationEntry Entry, obj
 
 /// <summary>The settings of one configuration with their places, and the notes about it.</summary>
 /// <param name="found">The configuration.</param>
-/// <param name="pool">The gossip pool of Consul.</param>
+/// <param name="pool">The gossip pool, if the program has two.</param>
 internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
 {
     private const int MaxNotes = 200;
@@ -30,10 +30,16 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
 
     public ConfigurationSyntax Syntax => found.Syntax;
 
-    public ProgramFormat Format { get; } = ProgramFormat.Of(found.Program, found.Names, pool);
+    /// <summary>The rules of the program.</summary>
+    public GossipFormat Rules => (GossipFormat)found.Format;
 
-    public MembershipOptions Options { get; private set; } =
-        ProgramFormat.Of(found.Program, found.Names, pool).Defaults;
+    public ProgramFormat Format => field ??= Rules.SettingsOf(found.Names, pool);
+
+    public MembershipOptions Options
+    {
+        get => field ??= Format.Defaults;
+        private set;
+    }
 
     /// <summary>The block that contains the gossip settings; null if there is none.</summary>
     public ConfigurationEntry? Section { get; private set; }
@@ -42,12 +48,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     public ConfigurationEntry? Profile { get; private set; }
 
     /// <summary>Name of the block with the gossip settings.</summary>
-    public string SectionName => found.Section ?? found.Program switch
-    {
-        GossipProgram.Consul => pool == GossipPool.Lan ? "gossip_lan" : "gossip_wan",
-        GossipProgram.Alertmanager => "spec", // Of the resource that the Prometheus operator reads.
-        _ => "memberlist",
-    };
+    public string SectionName => found.Section ?? Rules.SectionOf(pool);
 
     /// <summary>The notes, in the order of the text.</summary>
     public IReadOnlyList<ConfigurationNote> Notes =>
@@ -78,7 +79,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     public void UseProfile(ConfigurationEntry entry, MembershipOptions options)
     {
         Profile = entry;
-        Options = SerfReader.Use(options, Options);
+        Options = options;
     }
 
     /// <summary>Reads the entries of a block with gossip settings.</summary>
@@ -130,9 +131,8 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
         {
             AddNote(entry, ConfigurationNoteKind.Error, $"is filled in by a template: {RenderAdvice}");
         }
-        else if (entry is { Kind: ConfigurationKind.Text, Value: "" } && found.Program == GossipProgram.Alertmanager)
+        else if (entry is { Kind: ConfigurationKind.Text, Value: "" } && Rules.TakesEmptyText)
         {
-            // The operator, its chart and Grafana take an empty text for the default.
             _set[key.Setting.Name] = new FoundSetting(key, entry, key.Setting.Get(Options));
         }
         else if (ReadValue(key, entry) is { } value)
@@ -158,7 +158,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
                 "appears twice, in upper and lower case; an agent does not start with both");
         }
         else if (key is null
-            && (found.Names == ConfigurationSyntax.Flags || MemberlistKeys.IsWithoutEffect(entry.Key, found.Program)))
+            && (found.Names == ConfigurationSyntax.Flags || Rules.IsWithoutEffect(entry.Key)))
         {
             AddNote(entry, ConfigurationNoteKind.Ignored, "has no effect on the measured timings; it stays unchanged");
         }
@@ -173,7 +173,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
     // Returns a duration or a whole number; null with a note if the value is neither.
     private object? ReadValue(GossipKey key, ConfigurationEntry entry)
     {
-        var allowsNumbers = found.Program == GossipProgram.Memberlist || Syntax == ConfigurationSyntax.Yaml;
+        var allowsNumbers = Rules.UsesNanoseconds || Syntax == ConfigurationSyntax.Yaml;
         string? why;
         if (key.IsDuration)
         {
@@ -182,7 +182,7 @@ internal sealed class SettingReading(FoundConfiguration found, GossipPool pool)
                 return span;
             }
         }
-        else if (EntryValue.TryReadCount(entry, found.Names, found.Program, out var count, out why))
+        else if (EntryValue.TryReadCount(entry, found.Names, Rules.DropsFractions, out var count, out why))
         {
             return count;
         }

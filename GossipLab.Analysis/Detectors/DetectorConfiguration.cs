@@ -1,123 +1,66 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Analysis.Programs;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Settings;
-using GossipLab.Simulation.Protocols.Akka;
-using GossipLab.Simulation.Protocols.Cassandra;
-using GossipLab.Simulation.Protocols.Redis;
 
 namespace GossipLab.Analysis.Detectors;
 
 /// <summary>
-/// The settings of the failure detector in a <c>redis.conf</c>, a <c>valkey.conf</c>, Akka's HOCON or a
-/// <c>cassandra.yaml</c>. One of them, the timeout, decides which pauses a member survives.
+/// The settings of the failure detector that some members of a text share. One of them, the timeout, decides which
+/// pauses a member survives. <see cref="GossipConfiguration"/> finds them.
 /// </summary>
 public sealed partial class DetectorConfiguration
 {
-    private const string AkkaPrefix = "akka.cluster.";
+    private readonly TimeoutFormat _format;
+    private readonly List<Member> _all; // Of the whole text.
+    private readonly List<Member> _own;
+    private readonly int? _unreadLine;
 
-    private static readonly Format Redis = new("Redis or Valkey", ComparedDetector.Redis15.Node, " ", Step: 500,
-        [("cluster-node-timeout", RedisProtocol.NodeTimeout),
-            ("cluster-require-full-coverage", RedisProtocol.RequiresFullCoverage)],
-        "Simulated is the failure detection of Redis, without replicas; Valkey notices a kill up to a quarter later. "
-            + "Replication has limits of its own: check repl-timeout and min-replicas-max-lag too.");
-
-    private static readonly Format Akka = new("Akka", ComparedDetector.Akka.Node, " = ", Step: 500,
-    [
-        (AkkaPrefix + "failure-detector.acceptable-heartbeat-pause", AkkaProtocol.AcceptablePause),
-        (AkkaPrefix + "failure-detector.heartbeat-interval", AkkaProtocol.HeartbeatInterval),
-        (AkkaPrefix + "failure-detector.threshold", AkkaProtocol.Threshold),
-        (AkkaPrefix + "split-brain-resolver.stable-after", AkkaProtocol.StableAfter),
-    ], "Simulated is Akka.NET 1.5 after a long time of regular heartbeats. A false death here means \"unreachable\".");
-
-    private static readonly Format Cassandra = new("Cassandra", ComparedDetector.Cassandra.Node, ": ", Step: 1,
-        [("phi_convict_threshold", CassandraProtocol.Threshold)],
-        "Cassandra is simulated from its source, not checked against the program.");
-
-    private readonly Format _format;
-    private readonly WrittenSetting[] _written;
-    private readonly Edits _edits;
-
-    private DetectorConfiguration(string text, Format format, WrittenSetting[] written, Edits edits)
+    private DetectorConfiguration(List<Member> all, List<Member> own, int? unreadLine)
     {
-        Text = text;
-        Node = format.Defaults;
-        _format = format;
-        _written = written;
-        _edits = edits;
-        var notes = new List<string>();
-        foreach (var (key, setting) in format.Settings)
+        _format = (TimeoutFormat)own[0].Found.Format;
+        _all = all;
+        _own = own;
+        _unreadLine = unreadLine;
+        Error = all.Select(member => member.Error).FirstOrDefault(error => error is not null);
+        if (unreadLine is { } line && all.TrueForAll(member => member.Timeout is null))
         {
-            var values = Array.FindAll(written, one => one.Key == key);
-            notes.AddRange(values.Any(IsOptional) ? [$"A variable can replace {key}; it is not known here."] : []);
-            if (Array.FindLast(values, one => !IsOptional(one)).Value?.Trim('"', '\'') is { } value)
-            {
-                var node = With(Node, setting, value);
-                if (node is null)
-                {
-                    Error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be {Allowed(setting)}.";
-                }
-
-                Node = node ?? Node;
-            }
+            Error ??= $"Line {line} is not understood. Write it like this: {LineOf(Node)}";
         }
-
-        // In HOCON, other failure detectors have a setting of the same name.
-        if (!IsTimeoutSet && format != Akka && Array.FindIndex(text.Split('\n'),
-            line => line.Split('#')[0].Contains(Key, StringComparison.OrdinalIgnoreCase)) is >= 0 and var unread)
-        {
-            Error ??= $"Line {unread + 1} is not understood. Write it like this: {LineOf(Node)}";
-        }
-
-        notes.AddRange(Include().IsMatch(text) ? ["Included files are not read."] : []);
-        Notes = [.. notes, format.Limits];
-    }
-
-    // What can be changed in a text.
-    private enum Edits
-    {
-        None,
-        Replace,
-        ReplaceOrAppend,
     }
 
     /// <summary>The text of the file.</summary>
-    public string Text { get; }
+    public string Text => _own[0].Found.Text.Whole;
 
     /// <summary>The name of the program.</summary>
-    public string Program => _format.Program;
+    public string Program => ProgramCatalog.Of(_format).Title;
 
     /// <summary>The usual name of the file.</summary>
-    public string FileName
-    {
-        get
-        {
-            if (_format == Akka)
-            {
-                return "application.conf";
-            }
-
-            return _format == Redis ? "redis.conf" : "cassandra.yaml";
-        }
-    }
+    public string FileName => _own[0].Found is { Text.IsWhole: true, Syntax: not ConfigurationSyntax.Flags }
+        ? _format.FileName : "gossip.txt";
 
     /// <summary>The protocol with the settings of the file, and defaults for the others.</summary>
-    public GossipNodeOptions Node { get; }
+    public GossipNodeOptions Node => _own[0].Node;
 
     /// <summary>Names the first setting with an invalid value, and its range; null if there is none.</summary>
     public string? Error { get; }
 
     /// <summary>What can make the real cluster differ from a simulation with <see cref="Node"/>.</summary>
-    public IReadOnlyList<string> Notes { get; }
+    public IReadOnlyList<string> Notes => field ??= [.. FindNotes()];
 
     /// <summary>The name of the timeout in the file.</summary>
-    public string Key => _format.Settings[0].Key;
+    public string Key => _format.Key;
 
     /// <summary>Whether the text sets the timeout. Otherwise it has the default of the program.</summary>
-    public bool IsTimeoutSet => Array.Exists(_written, one => one.Key == Key && !IsOptional(one));
+    public bool IsTimeoutSet => _own.Exists(member => member.Timeout is not null);
 
-    /// <summary>The word for the nodes that count: for Redis only the primaries.</summary>
-    public string Members => _format == Redis ? "primaries" : "nodes";
+    /// <summary>The word for the nodes that count.</summary>
+    public string Members => _format.Members;
 
     /// <summary>The timeout as a setting of the simulator.</summary>
     public RunSetting<GossipNodeOptions> Timeout => _format.Settings[0].Setting;
@@ -125,45 +68,15 @@ public sealed partial class DetectorConfiguration
     /// <summary>The difference between two values of the timeout that are worth trying.</summary>
     public decimal Step => _format.Step;
 
-    /// <summary>Reads a file. Time is linear in its length.</summary>
-    /// <param name="text">The file; for Redis also a command line, or the reply to <c>CONFIG GET</c>.</param>
-    /// <returns>Null if the text is for none of the programs.</returns>
-    public static DetectorConfiguration? Read(string text)
-    {
-        ArgumentNullException.ThrowIfNull(text);
-        if (text.Contains("akka", StringComparison.Ordinal) && new HoconReader(text).Read().ToArray() is var settings
-            && Array.Exists(settings, one => one.Key.StartsWith("akka.", StringComparison.Ordinal)))
-        {
-            return new(text, Akka, settings, text.AsSpan().TrimStart() is ['{', ..] ? Edits.Replace
-                : Edits.ReplaceOrAppend);
-        }
-
-        if (CassandraMark().IsMatch(text))
-        {
-            return new(text, Cassandra, Find(CassandraSetting(), text), Edits.ReplaceOrAppend);
-        }
-
-        if (RedisReply().Matches(text) is { Count: > 0 } replies)
-        {
-            return new(text, Redis, [.. replies.Select(match => SettingOf(match, start: 0))], Edits.None);
-        }
-
-        var found = Find(RedisSetting(), text);
-        var isFile = RedisLine().IsMatch(text);
-        if (found.Length == 0 && !isFile && !text.Contains(Redis.Settings[0].Key, StringComparison.Ordinal))
-        {
-            return null;
-        }
-
-        return new(text, Redis, found, isFile ? Edits.ReplaceOrAppend : Edits.Replace);
-    }
+    /// <summary>The line of each member with these settings.</summary>
+    internal IReadOnlyList<int> Lines => _own.ConvertAll(member => member.Timeout is { } entry
+        ? member.Found.Text.PlaceOf(entry.KeyAt).Line : member.Found.Line);
 
     /// <summary>Returns the timeout of some settings as it is written in the file.</summary>
     /// <param name="node">The settings.</param>
     public string ValueOf(GossipNodeOptions node) => Timeout.Get(node) switch
     {
-        TimeSpan span when _format == Akka => string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds} s"),
-        TimeSpan span => span.TotalMilliseconds.ToString(CultureInfo.InvariantCulture),
+        TimeSpan span => _format.Write(span),
         var number => string.Create(CultureInfo.InvariantCulture, $"{number}"),
     };
 
@@ -171,20 +84,143 @@ public sealed partial class DetectorConfiguration
     /// <param name="node">The settings.</param>
     public string LineOf(GossipNodeOptions node) => $"{Key}{_format.Separator}{ValueOf(node)}";
 
-    /// <summary>Returns the file with another timeout. It is read again, and must differ in nothing else.</summary>
-    /// <param name="node">The settings of the file with the new timeout.</param>
-    /// <returns>Null if the timeout has no safe place in this text.</returns>
+    /// <summary>Says what to add where, to set the timeout; null if each of these members sets it already.</summary>
+    /// <param name="node">The settings with the timeout.</param>
+    public string? FindAddition(GossipNodeOptions node)
+    {
+        if (_own.Find(member => member.Timeout is null)?.Found is not { } found)
+        {
+            return null;
+        }
+
+        var unset = $"{Key} is not set, so it has its default, {ValueOf(Node)}. To set it, add";
+        return found.Syntax == ConfigurationSyntax.Flags ? $"{unset} this to the command line: --{LineOf(node)}"
+            : $"{unset} this line to {found.Section ?? _format.FileName}: {LineOf(node)}";
+    }
+
+    /// <summary>Returns how a running cluster gets the timeout of some settings.</summary>
+    /// <param name="node">The settings.</param>
+    public string RollOut(GossipNodeOptions node) => _format.RollOut(ValueOf(node));
+
+    /// <summary>
+    /// Returns the file in which every member with a shorter timeout has a new one. It is read again, and must differ
+    /// in nothing else.
+    /// </summary>
+    /// <param name="node">Settings with the new timeout.</param>
+    /// <returns>Null if the timeout of any of these members has no safe place in this text.</returns>
     public string? Write(GossipNodeOptions node)
     {
-        var old = Array.FindLast(_written, one => one.Key == Key && !IsOptional(one));
+        var wanted = _all.ConvertAll(member => NumberOf(member.Node) < NumberOf(node)
+            ? Timeout.With(member.Node, Timeout.Get(node)) : member.Node);
+        var edits = _all.Where((member, index) => member.Node != wanted[index])
+            .Select(member => FindEdit(member, node)).ToList();
+        if (_unreadLine is not null || edits.Contains(null))
+        {
+            return null;
+        }
+
+        var text = EmbeddedText.Of(Text).With(edits.OfType<TextEdit>());
+        var found = ConfigurationFinder.Find(text, _own[0].Found.Choice with { Format = _format }, out _);
+        var again = MemberSelection.Of(found).ConvertAll(Read);
+        var isRight = again.TrueForAll(member => member.Error is null)
+            && again.Select(member => member.Node).SequenceEqual(wanted);
+        return isRight ? text : null;
+    }
+
+    /// <summary>Returns the members with equal settings together, those with the shortest timeout first.</summary>
+    /// <param name="members">The configurations of one program in one text; at least one.</param>
+    internal static List<DetectorConfiguration> GroupsOf(List<FoundConfiguration> members)
+    {
+        var all = members.ConvertAll(Read);
+        var unread = FindUnreadLine(members);
+        return
+        [
+            .. all.GroupBy(member => member.Node).Select(group => new DetectorConfiguration(all, [.. group], unread))
+                .OrderBy(group => group.NumberOf(group.Node)),
+        ];
+    }
+
+    private decimal NumberOf(GossipNodeOptions node) => Timeout.GetNumber!(node); // A timeout is a number.
+
+    private IEnumerable<string> FindNotes()
+    {
+        foreach (var (key, _) in _format.Settings)
+        {
+            if (_own.Exists(member => member.Found.Root.Named(key).Any(IsOptional)))
+            {
+                yield return $"A variable can replace {key}; it is not known here.";
+            }
+        }
+
+        if (_unreadLine is { } line && Error is null)
+        {
+            yield return $"Line {line} names {Key} too, but is not read. So the text is not changed.";
+        }
+
+        if (Include().IsMatch(Text))
+        {
+            yield return "Included files are not read.";
+        }
+
+        yield return _format.Limits;
+    }
+
+    // The result counts positions in the whole text.
+    private TextEdit? FindEdit(Member member, GossipNodeOptions node)
+    {
+        var text = member.Found.Text;
+        if (member.Timeout is { } old && member.Found.Syntax != ConfigurationSyntax.Reply)
+        {
+            var quote = old.Value is ['"' or '\'', ..] ? old.Value[..1] : "";
+            return text.InWhole(new TextEdit(old.Start, old.Length, $"{quote}{ValueOf(node)}{quote}"));
+        }
+
+        if (member.Found.Syntax != ConfigurationSyntax.Lines)
+        {
+            return null;
+        }
+
+        var end = text.Text.AsSpan().TrimEnd().Length;
         var newline = Text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
-        var quote = old.Value is ['"' or '\'', ..] ? old.Value[..1] : "";
-        var separator = Text.EndsWith('\n') ? "" : newline;
-        var text = old.Value is not null
-            ? $"{Text[..old.Start]}{quote}{ValueOf(node)}{quote}{Text[(old.Start + old.Value.Length)..]}"
-            : $"{Text}{separator}{LineOf(node)}{newline}";
-        var needed = old.Value is null ? Edits.ReplaceOrAppend : Edits.Replace;
-        return _edits >= needed && Read(text) is { Error: null } again && again.Node == node ? text : null;
+        return text.InWhole(new TextEdit(end, 0, $"{(end > 0 ? newline : "")}{LineOf(node)}"));
+    }
+
+    private static Member Read(FoundConfiguration found)
+    {
+        var format = (TimeoutFormat)found.Format;
+        var node = format.Defaults;
+        string? error = null;
+        foreach (var (key, setting) in format.Settings)
+        {
+            if (Find(key)?.Value.Trim('"', '\'') is not { } value)
+            {
+                continue;
+            }
+
+            var changed = With(format, node, setting, value);
+            if (changed is null)
+            {
+                error ??= $"{key} is \"{value[..Math.Min(value.Length, 40)]}\". It must be {Allowed(setting)}.";
+            }
+
+            node = changed ?? node;
+        }
+
+        return new Member(found, node, Find(format.Key), error);
+
+        ConfigurationEntry? Find(string key) => found.Root.Named(key).LastOrDefault(entry => !IsOptional(entry));
+    }
+
+    // Returns the first line that names the timeout, but belongs to no member.
+    private static int? FindUnreadLine(List<FoundConfiguration> members)
+    {
+        var key = ((TimeoutFormat)members[0].Format).Key;
+        var read = members.SelectMany(found => found.Root.Named(key)
+            .Select(entry => found.Text.PlaceOf(entry.KeyAt).Line)).ToHashSet();
+        var lines = CommentMask.Apply(members[0].Text.Whole).Split('\n');
+        return Enumerable.Range(1, lines.Length)
+            .Where(line => lines[line - 1].Contains(key, StringComparison.OrdinalIgnoreCase) && !read.Contains(line))
+            .Select(line => (int?)line).FirstOrDefault();
     }
 
     private static string Allowed(RunSetting<GossipNodeOptions> setting)
@@ -198,29 +234,12 @@ public sealed partial class DetectorConfiguration
         return string.Create(CultureInfo.InvariantCulture, $"a whole number from {setting.Min} to {setting.Max}{unit}");
     }
 
-    private static bool IsOptional(WrittenSetting setting) => setting.Value.StartsWith("${?", StringComparison.Ordinal);
+    private static bool IsOptional(ConfigurationEntry entry) => entry.Value.StartsWith("${?", StringComparison.Ordinal);
 
     private static bool IsTime(RunSetting setting) => setting.Unit != SettingUnit.None;
 
-    // A line that begins as a comment sets nothing, even if it has a flag.
-    private static WrittenSetting[] Find(Regex pattern, string text)
-    {
-        var found = new List<WrittenSetting>();
-        var start = 0;
-        foreach (var line in text.Split('\n'))
-        {
-            found.AddRange(pattern.Matches(line.Split('#')[0]).Select(match => SettingOf(match, start)));
-            start += line.Length + 1;
-        }
-
-        return [.. found];
-    }
-
-    private static WrittenSetting SettingOf(Match match, int start) => new(
-        string.Concat(match.Groups["key"].Value.Select(char.ToLowerInvariant)),
-        start + match.Groups["value"].Index, match.Groups["value"].Value);
-
-    private static GossipNodeOptions? With(GossipNodeOptions node, RunSetting<GossipNodeOptions> setting, string value)
+    private static GossipNodeOptions? With(
+        TimeoutFormat format, GossipNodeOptions node, RunSetting<GossipNodeOptions> setting, string value)
     {
         if (setting.WithNumber is not { } with)
         {
@@ -228,13 +247,10 @@ public sealed partial class DetectorConfiguration
         }
 
         var digits = value.TakeWhile(letter => char.IsAsciiDigit(letter) || letter == '.').Count();
-        decimal? factor = value[digits..].Trim() switch
+        var factor = value[digits..].Trim() switch
         {
             "" => 1,
-            _ when node.MembershipKind != AkkaProtocol.Definition || !IsTime(setting) => null,
-            "ms" or "milli" or "millis" or "millisecond" or "milliseconds" => 1,
-            "s" or "second" or "seconds" => 1_000,
-            "m" or "minute" or "minutes" => 60_000,
+            var unit when IsTime(setting) => format.FactorOf(unit),
             _ => null,
         };
         return digits < 16 && decimal.TryParse(value[..digits], CultureInfo.InvariantCulture, out var written)
@@ -242,34 +258,10 @@ public sealed partial class DetectorConfiguration
             ? with(node, number) : null;
     }
 
-    [GeneratedRegex(@"(^[ \t]*|--)(?<key>cluster-(enabled|node-timeout|require-full-coverage))[""']?,?[ \t]+"
-        + @"(?<value>""[^""]*""|'[^']*'|[^\s""',\]]+)",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
-    private static partial Regex RedisSetting();
-
-    // As redis-cli 8.8 prints it: numbered on a terminal, plain in a pipe, and with an arrow in protocol 3.
-    [GeneratedRegex(@"^ *(\d+[)#] )?""?(?<key>cluster-(node-timeout|require-full-coverage))""?"
-        + @"(\r?\n *(\d+\) )?| => )""?(?<value>\d+|yes|no)""?\r?$",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
-    private static partial Regex RedisReply();
-
-    [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
-    private static partial Regex RedisLine();
-
-    [GeneratedRegex(@"^(?<key>phi_convict_threshold):[ \t]*(?<value>\S+)", RegexOptions.NonBacktracking)]
-    private static partial Regex CassandraSetting();
-
-    [GeneratedRegex(@"^(phi_convict_threshold|seed_provider|endpoint_snitch|num_tokens):",
-        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
-    private static partial Regex CassandraMark();
-
     [GeneratedRegex(@"^[ \t]*include[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Include();
 
-    // The first setting is the timeout.
-    private sealed record Format(
-        string Program, GossipNodeOptions Defaults, string Separator, decimal Step,
-        (string Key, RunSetting<GossipNodeOptions> Setting)[] Settings, string Limits);
+    private sealed record Member(
+        FoundConfiguration Found, GossipNodeOptions Node, ConfigurationEntry? Timeout, string? Error);
 }

@@ -146,7 +146,7 @@ public sealed class ClusterLogReader
         }
 
         if (_untimed is { Length: > 0 } && _configuration is null && ++_configurations <= MaxConfigurations
-            && GossipConfiguration.Read(_untimed.ToString()) is { Program: not GossipProgram.Unknown } read)
+            && GossipConfiguration.Read(_untimed.ToString()) is { Program: not null, Detector: null } read)
         {
             _configuration = read;
         }

@@ -1,6 +1,3 @@
-using GossipLab.Analysis.Configuration;
-using GossipLab.Analysis.Configuration.Programs;
-using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Programs;
 using GossipLab.Core.Membership;
 
@@ -59,9 +56,6 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
 
     /// <summary>Its own advice for some causes, with the names of its settings.</summary>
     internal IReadOnlyDictionary<FaultKind, string> Advice { get; init; } = new Dictionary<FaultKind, string>();
-
-    internal static MembershipOptions DefaultsOf(GossipProgram program, GossipPool pool = GossipPool.Lan) =>
-        ProgramFormat.Of(program, ConfigurationSyntax.Flags, pool).Defaults;
 }
 
 /// <summary>Recognizes the program of a log. Of several programs or pools, it chooses the one with problems.</summary>

@@ -1,4 +1,7 @@
+using System.Diagnostics.CodeAnalysis;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Diagnosis;
+using GossipLab.Analysis.Programs.Akka;
 using GossipLab.Analysis.Programs.Alertmanager;
 using GossipLab.Analysis.Programs.Cassandra;
 using GossipLab.Analysis.Programs.Consul;
@@ -17,18 +20,30 @@ public static class ProgramCatalog
     /// <summary>All programs. Of two that fit a text equally well, the first is chosen.</summary>
     public static IReadOnlyList<ProgramDefinition> All { get; } =
     [
-        new("memberlist", "memberlist") { Log = MemberlistLog.Format },
-        new("consul", "Consul") { Log = ConsulLog.Format },
-        new("nomad", "Nomad") { Log = NomadLog.Format },
-        new("serf", "Serf") { Log = SerfLog.Format },
-        new("loki", "Loki") { Log = DskitLog.Format },
-        new("alertmanager", "Alertmanager") { Log = AlertmanagerLog.Format },
-        new("docker", "Docker Swarm") { Log = DockerLog.Format },
-        new("redis", "Redis") { Log = RedisLog.Format },
-        new("cassandra", "Cassandra") { Log = CassandraLog.Format },
+        MemberlistProgram.Definition, ConsulProgram.Definition, NomadProgram.Definition, SerfProgram.Definition,
+        DskitProgram.Loki, DskitProgram.Tempo, AlertmanagerProgram.Definition, DockerProgram.Definition,
+        AkkaProgram.Akka, AkkaProgram.Pekko, RedisProgram.Definition, CassandraProgram.Definition,
     ];
+
+    /// <summary>The programs whose configuration can be read.</summary>
+    public static IReadOnlyList<ProgramDefinition> Configurable { get; } =
+        [.. All.Where(program => program.Settings is not null)];
+
+    /// <summary>The formats of all configurations.</summary>
+    internal static IReadOnlyList<ConfigurationFormat> Formats { get; } =
+        [.. All.Select(program => program.Settings).OfType<ConfigurationFormat>()];
 
     /// <summary>The formats of all logs, each once.</summary>
     internal static IReadOnlyList<LogFormat> Logs { get; } =
         [.. All.Select(program => program.Log).OfType<LogFormat>().Distinct()];
+
+    /// <summary>Returns the program with a key, in upper or lower case; null if there is none.</summary>
+    /// <param name="key">Its key, or one of its other keys.</param>
+    public static ProgramDefinition? Find(string? key) => All.FirstOrDefault(
+        program => program.OtherKeys.Prepend(program.Key).Contains(key, StringComparer.OrdinalIgnoreCase));
+
+    /// <summary>Returns the program with a format of configurations.</summary>
+    [return: NotNullIfNotNull(nameof(format))]
+    internal static ProgramDefinition? Of(ConfigurationFormat? format) =>
+        format is null ? null : All.First(program => program.Settings == format);
 }

@@ -36,6 +36,9 @@ public sealed record TuningPlan
     /// </summary>
     public IReadOnlyList<MembershipOptions> Profiles { get; init; } = [];
 
+    /// <summary>What the program sends beside membership, in sentences; null (default) if that is little.</summary>
+    public string? OtherTraffic { get; init; }
+
     /// <summary>Whether only the given settings are judged; default false.</summary>
     public bool IsCheck { get; init; }
 
@@ -65,6 +68,7 @@ public sealed record TuningPlan
             Options = configuration.Options,
             Changeable = configuration.Changeable,
             Profiles = configuration.Profiles,
+            OtherTraffic = configuration.Program?.OtherTraffic,
         };
     }
 

@@ -28,6 +28,11 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         }
 
         var advice = Of(picture.Plan, given, best, changes);
+        if (picture.Plan.OtherTraffic is { } other)
+        {
+            advice = advice with { Reason = $"{advice.Reason} {other}" };
+        }
+
         return best.SlowDeathsPerDay.Value < MinOverloadedRate ? advice : advice with
         {
             Reason = $"{advice.Reason} Overloaded nodes are still declared dead {About(best.SlowDeathsPerDay)} times "

@@ -44,7 +44,7 @@ public static class TuningFigures
             new("All nodes detect a crash (p95)", Limit(limits.DetectWithin?.TotalSeconds, Seconds),
                 Seconds(result.Detection.Percentile95), scaled, result.DetectionVerdict) { Kind = TrialKind.Crash },
             new("Bandwidth per node", Limit(limits.BytesPerNodeSecond, Bandwidth), Bandwidth(result.Bytes.Value),
-                scaled, result.TrafficVerdict),
+                Join(plan.OtherTraffic is null ? "" : "membership only", scaled), result.TrafficVerdict),
             new("False deaths of overloaded nodes per day", Limit(limits.SlowDeathsPerDay, Number), Rate(slow),
                 Bounds(slow, scaled), result.SlowDeathsVerdict),
         ];
@@ -108,6 +108,8 @@ public static class TuningFigures
             { Value: 0 } => "none seen",
             _ => $"{low} to {Rough(rate.High)}",
         };
-        return string.Join(", ", new[] { range, label }.Where(part => part.Length > 0));
+        return Join(range, label);
     }
+
+    private static string Join(params string[] parts) => string.Join(", ", parts.Where(part => part.Length > 0));
 }

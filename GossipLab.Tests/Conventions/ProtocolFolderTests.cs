@@ -11,7 +11,7 @@ public sealed class ProtocolFolderTests
     {
         string[] aboutDetector = ["05-why-swim.yaml", "ComparePair.cs", "CompareText.cs", "Glossary.cs"];
         string[] aboutAkkasHeartbeats =
-            ["15-who-may-declare.yaml", "16-the-accuser-who-slept.yaml", "DetectorConfiguration.cs", "TunePreset.cs"];
+            ["15-who-may-declare.yaml", "16-the-accuser-who-slept.yaml", "AkkaFormat.cs", "TunePreset.cs"];
         string[] allowed = ["ProtocolCatalog.cs", .. aboutDetector, .. aboutAkkasHeartbeats];
 
         var naming = ProductFiles().Where(
@@ -28,7 +28,9 @@ public sealed class ProtocolFolderTests
         [
             "ComparedDetector.cs: Akka, Cassandra, Redis",
             "ComparePair.cs: Heartbeat",
-            "DetectorConfiguration.cs: Akka, Cassandra, Redis",
+            "AkkaFormat.cs: Akka",
+            "CassandraFormat.cs: Cassandra",
+            "RedisFormat.cs: Redis",
             "DetectorGame.cs: Akka, Manual",
             "DetectorTrial.cs: Akka, Cassandra, Redis",
             "GameBoard.razor: Manual",

@@ -20,6 +20,12 @@ internal enum ConfigurationSyntax : byte
 
     /// <summary>Sections in brackets with <c>key = value</c>, as in grafana.ini.</summary>
     Ini,
+
+    /// <summary>A file in which a further line can set any key, as in redis.conf and HOCON.</summary>
+    Lines,
+
+    /// <summary>What a running program prints about its settings. It is no file that could be changed.</summary>
+    Reply,
 }
 
 /// <summary>Kind of a value in a configuration.</summary>

@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace GossipLab.Analysis.Configuration.Syntax;
 
 /// <summary>
@@ -62,6 +64,20 @@ internal sealed class ConfigurationParser
     /// <exception cref="ConfigurationError">The value has a syntax error.</exception>
     public static void ReadValueAt(string text, ConfigurationSyntax syntax, ConfigurationEntry entry) =>
         new ConfigurationParser(text, syntax, entry.Start).ReadValue(entry, 0);
+
+    /// <summary>Parses a block in a program.</summary>
+    /// <param name="text">The program.</param>
+    /// <param name="start">The beginning of the block up to its brace, with its name as the group "key".</param>
+    /// <exception cref="ConfigurationError">The block has a syntax error.</exception>
+    public static ConfigurationEntry ReadBlockAt(string text, Match start)
+    {
+        var entry = new ConfigurationEntry(start.Groups["key"].Value, start.Index)
+        {
+            Start = start.Index + start.Length - 1,
+        };
+        ReadValueAt(text, ConfigurationSyntax.Code, entry);
+        return entry;
+    }
 
     private void ReadObject(ConfigurationEntry entry, int depth)
     {

@@ -1,11 +1,13 @@
-using GossipLab.Analysis.Configuration.Programs;
+using System.Buffers;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Programs;
 
 namespace GossipLab.Analysis.Configuration.Wrappers;
 
 /// <summary>
-/// Finds the gossip configuration in a text: the text itself, or a part of a Helm chart, a manifest, a script, a
-/// program or a command line.
+/// Finds the configurations of all programs in a text: the text itself, or parts of a Helm chart, a manifest, a compose
+/// file, a script, a program or a command line.
 /// </summary>
 internal sealed class ConfigurationFinder
 {
@@ -15,16 +17,15 @@ internal sealed class ConfigurationFinder
     // with the length of some texts.
     private const int MaxSearchedFactor = 8;
 
-    // Blocks of gossip settings, wherever they stand.
-    private static readonly string[] Blocks = ["gossip_lan", "gossip_wan"];
+    private static readonly SearchValues<char> Letters =
+        SearchValues.Create("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_");
 
+    private readonly IReadOnlyList<ConfigurationFormat> _formats;
     private readonly List<FoundConfiguration> _found = [];
     private ConfigurationNote? _error;
     private int _searched;
 
-    private ConfigurationFinder()
-    {
-    }
+    private ConfigurationFinder(IEnumerable<ConfigurationFormat> formats) => _formats = [.. formats];
 
     /// <summary>Returns the configurations of a text in the order of preference; empty if it has none.</summary>
     /// <param name="text">The whole text.</param>
@@ -33,108 +34,129 @@ internal sealed class ConfigurationFinder
     public static IReadOnlyList<FoundConfiguration> Find(string text, ProgramChoice choice,
         out ConfigurationNote? error)
     {
-        var finder = new ConfigurationFinder();
-        if (!choice.IsOwnFile)
+        error = null;
+        foreach (var formats in PassesOf(choice))
         {
-            finder.Search(EmbeddedText.Of(text), GossipProgram.Unknown, 0);
+            var finder = new ConfigurationFinder(formats);
+            if (!choice.IsOwnFile)
+            {
+                finder.Search(EmbeddedText.Of(text), null, 0);
+            }
+
+            if (choice.Format is { } format)
+            {
+                finder.Restrict(EmbeddedText.Of(text), format);
+            }
+
+            error ??= finder._error;
+            if (finder._found.Count > 0)
+            {
+                return [.. Ordered(finder._found).Select(found => found with { Choice = choice })];
+            }
         }
 
-        if (choice.Program != GossipProgram.Unknown)
-        {
-            finder.Restrict(EmbeddedText.Of(text), choice.Program);
-        }
-
-        error = finder._error;
-        return
-        [
-            .. finder._found.DistinctBy(found => (found.Text.SourceOf(found.Root.Start), found.Section))
-                .OrderByDescending(HasSettings).ThenBy(found => found.Syntax == ConfigurationSyntax.Flags)
-                .Select(found => found with { Choice = choice }),
-        ];
+        return [];
     }
 
-    private static bool HasSettings(FoundConfiguration found) => found.Program switch
+    // A text can start programs of both kinds. Their searches differ, so the caller says which one comes first.
+    private static IEnumerable<ConfigurationFormat>[] PassesOf(ProgramChoice choice)
     {
-        GossipProgram.Consul => found.Root.Entries.Any(entry => Blocks.Contains(entry.Key)),
-        GossipProgram.Loki or GossipProgram.Tempo => found.Root.Named(found.Section ?? "memberlist").Any(),
-        _ => true,
-    };
+        var gossip = ProgramCatalog.Formats.OfType<GossipFormat>();
+        var timeouts = ProgramCatalog.Formats.OfType<TimeoutFormat>();
+        return choice switch
+        {
+            { Format: TimeoutFormat format } => [[format]],
+            { Format: not null } => [gossip],
+            { PrefersTimeout: true } => [timeouts, gossip],
+            _ => [gossip, timeouts],
+        };
+    }
 
-    private static bool IsOnDskit(GossipProgram program) => program is GossipProgram.Loki or GossipProgram.Tempo;
+    private static IEnumerable<FoundConfiguration> Ordered(IEnumerable<FoundConfiguration> all) => all
+        .DistinctBy(found => (found.Place, found.Section, found.Format))
+        .OrderByDescending(HasSettings).ThenBy(found => found.Syntax == ConfigurationSyntax.Flags);
+
+    private static bool HasSettings(FoundConfiguration found) => found.Format.HasSettings(found);
 
     // Keeps the configurations of one program. If there is none, the whole text is its file.
-    private void Restrict(EmbeddedText text, GossipProgram program)
+    private void Restrict(EmbeddedText text, ConfigurationFormat format)
     {
-        var own = _found.Where(found => found.Program == program || (IsOnDskit(found.Program) && IsOnDskit(program)))
-            .Select(found => found with { Program = program }).ToList();
+        var own = _found.Where(found => format.Reads(found.Format))
+            .Select(found => found with { Format = format }).ToList();
         _found.Clear();
         _found.AddRange(own);
-        if (own.Count > 0 || program == GossipProgram.Alertmanager) // Its own file has no gossip settings.
+        if (own.Count == 0)
         {
-            return;
-        }
-
-        try
-        {
-            var syntax = ConfigurationSyntax.Yaml;
-            var root = IsOnDskit(program)
-                ? YamlReader.Read(text.Text) : ConfigurationParser.Read(text.Text, out syntax);
-            _found.Add(new FoundConfiguration(text, syntax, root, program));
-        }
-        catch (ConfigurationError error)
-        {
-            AddError(text, error);
+            TryAdd(text, () => format.ReadWhole(text));
         }
     }
 
-    private void Search(EmbeddedText text, GossipProgram hint, int depth)
+    private void Search(EmbeddedText text, ConfigurationFormat? hint, int depth)
     {
         _searched += text.Text.Length;
         var masked = TemplateMask.Apply(text.Text);
         var before = _found.Count;
-        var error = ReadDocument(text, masked, root => root.Entries.Count == 0 ? hint
-            : ProgramKeys.Recognize(root, isYaml: false));
-        if (error is not null && (IsForAgent(masked) || hint != GossipProgram.Unknown))
+        var error = ReadDocument(text, masked, hint);
+        if (error is not null && (IsForAgent(masked) || hint is not null))
         {
             AddError(text, error);
         }
 
-        if (_found.Count > before || (error is not null && IsForAgent(masked)))
-        {
-            return;
-        }
-
-        if (ReadIni(text, masked))
+        if (_found.Count > before || (error is not null && IsForAgent(masked))
+            || TryAdd(text, () => First(format => format.FindOwnFile(text, masked))))
         {
             return;
         }
 
         // JSON with an error is not YAML, although most of it could be read as such.
-        var yaml = masked.AsSpan().TrimStart().StartsWith("{") ? null : ReadYaml(text, masked);
-        if (_found.Count == before && depth < MaxDepth)
+        var yaml = masked.AsSpan().TrimStart().StartsWith("{") ? null : ReadYaml(masked);
+        if (yaml is not null && (ReadValues(text, yaml) || (depth == 0 && ReadServices(text, yaml))))
+        {
+            return;
+        }
+
+        if (depth < MaxDepth)
         {
             var maxSearched = MaxSearchedFactor * text.Whole.Length;
-            foreach (var (part, program) in Wrapper.PartsOf(text).TakeWhile(_ => _searched < maxSearched))
+            foreach (var (part, format) in Wrapper.PartsOf(text, _formats).TakeWhile(_ => _searched < maxSearched))
             {
-                Search(part, program, depth + 1);
+                Search(part, format, depth + 1);
             }
         }
 
-        if (_found.Count == before && AgentCommandLine.Find(text, masked) is { } command)
+        ReadCommands(text, masked, _found[before..]);
+        if (_found.Count == before)
         {
-            _found.Add(command);
+            TryAdd(text, () => First(format => format.FindByKeys(text, yaml)));
         }
 
-        if (_found.Count == before && yaml is not null
-            && ProgramKeys.Recognize(yaml, isYaml: true) is var known and not GossipProgram.Unknown)
-        {
-            _found.Add(new FoundConfiguration(text, ConfigurationSyntax.Yaml, yaml, known));
-        }
-
+        // Blocks in braces within Terraform, Nix and other languages: the rest of the text is not parsed.
         if (_found.Count == before && error is not null && _error is null)
         {
-            ReadCode(text, masked);
+            var plain = CommentMask.Apply(masked);
+            TryAdd(text, () => First(format => format.FindInCode(text, plain)));
         }
+    }
+
+    private FoundConfiguration? First(Func<ConfigurationFormat, FoundConfiguration?> find) =>
+        _formats.Select(find).FirstOrDefault(found => found is not null);
+
+    private bool TryAdd(EmbeddedText text, Func<FoundConfiguration?> find)
+    {
+        try
+        {
+            if (find() is { } found)
+            {
+                _found.Add(found);
+                return true;
+            }
+        }
+        catch (ConfigurationError error)
+        {
+            AddError(text, error);
+        }
+
+        return false;
     }
 
     private void AddError(EmbeddedText text, ConfigurationError error)
@@ -147,18 +169,31 @@ internal sealed class ConfigurationFinder
     }
 
     // A file of an agent with a syntax error must not be mistaken for another language. Nix ends lines with semicolons.
-    private static bool IsForAgent(string text) =>
-        ProgramKeys.BeginsWithKnownKey(text) && !text.Contains(";\n", StringComparison.Ordinal);
+    private bool IsForAgent(string text) =>
+        BeginsWithKnownKey(text) && !text.Contains(";\n", StringComparison.Ordinal);
 
-    private ConfigurationError? ReadDocument(
-        EmbeddedText text, string masked, Func<ConfigurationEntry, GossipProgram> recognize)
+    private bool BeginsWithKnownKey(string text)
+    {
+        var rest = text.AsSpan().TrimStart(" \t\r\n{\"");
+        while (rest.StartsWith("#") || rest.StartsWith("//"))
+        {
+            rest = rest[(rest.IndexOf('\n') + 1 is var next and > 0 ? next : rest.Length)..].TrimStart(" \t\r\n{\"");
+        }
+
+        var end = rest.IndexOfAnyExcept(Letters);
+        var key = (end < 0 ? rest : rest[..end]).ToString();
+        return end > 0 && (rest[end] == '"' || rest[end..].TrimStart(" \t") is ['=' or '{', ..])
+            && _formats.Any(format => format.KnowsKey(key));
+    }
+
+    private ConfigurationError? ReadDocument(EmbeddedText text, string masked, ConfigurationFormat? hint)
     {
         try
         {
             var root = ConfigurationParser.Read(masked, out var syntax);
-            if (recognize(root) is var program and not GossipProgram.Unknown)
+            if ((root.Entries.Count == 0 ? hint : Recognize(root)) is { } format)
             {
-                _found.Add(new FoundConfiguration(text, syntax, root, program));
+                _found.Add(new FoundConfiguration(text, syntax, root, format));
             }
 
             return null;
@@ -169,80 +204,108 @@ internal sealed class ConfigurationFinder
         }
     }
 
-    // Returns the structure of the text, if it is YAML.
-    private ConfigurationEntry? ReadYaml(EmbeddedText text, string masked)
+    // Returns the program that knows most of the keys, if it knows at least half of them.
+    private ConfigurationFormat? Recognize(ConfigurationEntry root)
     {
-        ConfigurationEntry root;
+        var best = _formats.Select(format => (Format: format, Count: format.CountKeys(root))).MaxBy(one => one.Count);
+        return 2 * best.Count >= root.Entries.Count ? best.Format : null;
+    }
+
+    private static ConfigurationEntry? ReadYaml(string masked)
+    {
         try
         {
-            root = YamlReader.Read(masked);
+            return YamlReader.Read(masked);
         }
         catch (ConfigurationError)
         {
             return null;
         }
-
-        _found.AddRange(ChartValues.Find(text, root));
-        return root;
     }
 
-    // Returns whether the text is a grafana.ini with a section about alerting.
-    private bool ReadIni(EmbeddedText text, string masked)
+    private bool ReadValues(EmbeddedText text, ConfigurationEntry yaml)
     {
-        try
-        {
-            if (masked.Contains($"[{ChartValues.GrafanaSection}]", StringComparison.Ordinal)
-                && IniReader.Read(masked) is var root && root.Named(ChartValues.GrafanaSection).Any())
-            {
-                _found.Add(new FoundConfiguration(text, ConfigurationSyntax.Ini, root, GossipProgram.Alertmanager)
-                {
-                    Section = ChartValues.GrafanaSection,
-                });
-                return true;
-            }
+        var found = _formats.Select(format => format.FindInYaml(text, yaml).ToList())
+            .FirstOrDefault(list => list.Count > 0);
+        _found.AddRange(found ?? []);
+        return found is not null;
+    }
 
+    // Each service of a compose file is a member, unless settings stand outside of the services.
+    private bool ReadServices(EmbeddedText text, ConfigurationEntry yaml)
+    {
+        var services = MemberParts.Services(text, yaml, out var rest);
+        if (rest.Any(part => SearchAlone(part).Count > 0))
+        {
             return false;
         }
-        catch (ConfigurationError)
+
+        var members = new List<FoundConfiguration>();
+        foreach (var found in services.SelectMany(service => SearchAlone(service).GroupBy(one => one.Format)))
         {
-            return false; // It may be a part of the text.
+            var chosen = found.First().IsMember ? found.Where(one => one.IsMember) : found.Take(1);
+            members.AddRange(chosen.Select(one => one with { IsMember = true }));
         }
+
+        var hasSeveral = HasSeveral(members);
+        _found.AddRange(hasSeveral ? members : []);
+        return hasSeveral;
     }
 
-    // Blocks in braces within Terraform, Nix and other languages: the rest of the text is not parsed.
-    private void ReadCode(EmbeddedText text, string masked)
+    private List<FoundConfiguration> SearchAlone(EmbeddedText part)
     {
-        try
-        {
-            var plain = CommentMask.Apply(masked);
-            if (CodeBlock.Find(plain) is { } root)
-            {
-                _found.Add(new FoundConfiguration(text, ConfigurationSyntax.Code, root, GossipProgram.Consul));
-            }
-            else if (CodeBlock.FindInJsonnet(plain) is { } jsonnet)
-            {
-                var isTempo = plain.Contains("tempo.libsonnet", StringComparison.Ordinal)
-                    || plain.Contains("tempo_config", StringComparison.Ordinal);
-                _found.Add(new FoundConfiguration(
-                    text, ConfigurationSyntax.Code, jsonnet, isTempo ? GossipProgram.Tempo : GossipProgram.Loki));
-            }
-        }
-        catch (ConfigurationError error)
-        {
-            AddError(text, error);
-        }
+        var finder = new ConfigurationFinder(_formats) { _searched = _searched };
+        finder.Search(part, null, 1);
+        _searched = finder._searched;
+        return [.. Ordered(finder._found)];
     }
+
+    // A command line counts if the text has no file, or if it has the settings that the files lack.
+    private void ReadCommands(EmbeddedText text, string masked, List<FoundConfiguration> files)
+    {
+        if (files.Exists(HasSettings))
+        {
+            return;
+        }
+
+        var plain = CommentMask.Apply(masked);
+        var flags = FlagReader.Read(plain);
+        var found = FindInCommand(text, plain, flags);
+        if (found.Count > 0)
+        {
+            var members = MemberParts.Commands(text, plain, flags).SelectMany(FindInCommand).ToList();
+            if (HasSeveral(members))
+            {
+                found = members.ConvertAll(one => one with { IsMember = true });
+            }
+        }
+
+        _found.AddRange(found.Where(one =>
+            files.Count == 0 || (HasSettings(one) && files.Exists(file => file.Format == one.Format))));
+    }
+
+    private List<FoundConfiguration> FindInCommand(EmbeddedText text)
+    {
+        var plain = CommentMask.Apply(TemplateMask.Apply(text.Text));
+        return FindInCommand(text, plain, FlagReader.Read(plain));
+    }
+
+    private List<FoundConfiguration> FindInCommand(EmbeddedText text, string plain, ConfigurationEntry flags) =>
+        [.. _formats.SelectMany(format => format.FindInCommand(text, plain, flags))];
+
+    private static bool HasSeveral(List<FoundConfiguration> members) =>
+        Ordered(members).CountBy(member => member.Format).Any(count => count.Value > 1);
 }
 
 /// <summary>A configuration and its place in a text.</summary>
 /// <param name="Text">The text of the configuration.</param>
 /// <param name="Syntax">The language of the configuration.</param>
 /// <param name="Root">The block with the top-level keys of the program.</param>
-/// <param name="Program">The program that the configuration belongs to.</param>
+/// <param name="Format">The format of the program that the configuration belongs to.</param>
 internal sealed record FoundConfiguration(
-    EmbeddedText Text, ConfigurationSyntax Syntax, ConfigurationEntry Root, GossipProgram Program)
+    EmbeddedText Text, ConfigurationSyntax Syntax, ConfigurationEntry Root, ConfigurationFormat Format)
 {
-    /// <summary>Key of the block with the gossip settings; null for the usual one of the program.</summary>
+    /// <summary>Key of the block with the settings; null for the usual one of the program.</summary>
     public string? Section { get; init; }
 
     /// <summary>The language whose names the keys have: a chart can list flags as a map in YAML.</summary>
@@ -250,9 +313,20 @@ internal sealed record FoundConfiguration(
 
     /// <summary>What was known about the text before it was read.</summary>
     public ProgramChoice Choice { get; init; }
+
+    /// <summary>Whether it is known to be that of one member among several, and not one of its files.</summary>
+    public bool IsMember { get; init; } = Text.IsJsonOnly;
+
+    /// <summary>Position of its start in the whole text.</summary>
+    public int Place => Text.SourceOf(Root.Start);
+
+    /// <summary>Number of the line with its first key in the whole text.</summary>
+    public int Line => Text.PlaceOf(Root.Entries.Count > 0 ? Root.Entries[0].KeyAt : Root.Start).Line;
 }
 
 /// <summary>What is known about a text before it is read.</summary>
-/// <param name="Program">The program that it is for; unknown to recognize it.</param>
+/// <param name="Format">The format of the program that it is for; null to recognize it.</param>
 /// <param name="IsOwnFile">Whether the program reads the text as it is, so that it cannot be a wrapper.</param>
-internal readonly record struct ProgramChoice(GossipProgram Program, bool IsOwnFile = false);
+/// <param name="PrefersTimeout">Whether programs with one timeout are looked for before those on memberlist.</param>
+internal readonly record struct ProgramChoice(
+    ConfigurationFormat? Format, bool IsOwnFile = false, bool PrefersTimeout = false);

@@ -16,6 +16,7 @@ internal sealed class EmbeddedText
 {
     private readonly int[]? _places; // Null for the whole text.
     private readonly Func<string, string> _encode;
+    private EmbeddedText? _outermost; // Null for the whole text.
     private int[]? _lineStarts;
 
     private EmbeddedText(string whole, string text, int[]? places, Func<string, string> encode)
@@ -109,6 +110,11 @@ internal sealed class EmbeddedText
     /// <param name="at">Position of the character in this text.</param>
     public (int Line, int Column) PlaceOf(int at)
     {
+        if (_outermost is not null)
+        {
+            return _outermost.PlaceOf(SourceOf(at));
+        }
+
         _lineStarts ??= [0, .. Enumerable.Range(1, Whole.Length).Where(place => Whole[place - 1] == '\n')];
         var place = Math.Min(SourceOf(at), Whole.Length);
         var found = Array.BinarySearch(_lineStarts, place);
@@ -125,17 +131,26 @@ internal sealed class EmbeddedText
     public string With(IEnumerable<TextEdit> edits)
     {
         var text = new StringBuilder(Whole);
-        foreach (var edit in edits.OrderByDescending(edit => edit.At))
+        foreach (var edit in edits.OrderByDescending(edit => edit.At).Select(InWhole))
         {
-            var start = SourceOf(edit.At);
-            text.Remove(start, SourceOf(edit.At + edit.Length) - start).Insert(start, _encode(edit.Text));
+            text.Remove(edit.At, edit.Length).Insert(edit.At, edit.Text);
         }
 
         return text.ToString();
     }
 
+    /// <summary>Returns a change of this part as a change of the whole text.</summary>
+    public TextEdit InWhole(TextEdit edit)
+    {
+        var start = SourceOf(edit.At);
+        return new TextEdit(start, SourceOf(edit.At + edit.Length) - start, _encode(edit.Text));
+    }
+
     private EmbeddedText Part(StringBuilder text, List<int> places, int end, Func<string, string> encode) => new(
-        Whole, text.ToString(), [.. places.Append(end).Select(SourceOf)], inserted => _encode(encode(inserted)));
+        Whole, text.ToString(), [.. places.Append(end).Select(SourceOf)], inserted => _encode(encode(inserted)))
+    {
+        _outermost = _outermost ?? this,
+    };
 
     private int FirstLineWithText(int start, int end)
     {

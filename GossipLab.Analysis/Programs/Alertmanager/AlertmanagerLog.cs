@@ -1,4 +1,3 @@
-using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Analysis.Diagnosis.LogPhrase;
 
@@ -16,7 +15,7 @@ internal static class AlertmanagerLog
         Libraries = ["component=cluster"],
         Programs =
         [
-            new("Alertmanager", LogProgram.DefaultsOf(GossipProgram.Alertmanager),
+            new("Alertmanager", AlertmanagerFormat.Instance.DefaultsOf(),
                 ["Starting Alertmanager", "component=cluster", "\"component\":\"cluster\""])
             {
                 HidesJoinSuccess = true,

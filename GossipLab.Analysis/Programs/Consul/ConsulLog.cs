@@ -19,9 +19,9 @@ internal static class ConsulLog
         SecondPoolMarks = [".wan: ", ".wan\""],
         Programs =
         [
-            new("Consul, LAN", LogProgram.DefaultsOf(GossipProgram.Consul),
+            new("Consul, LAN", ConsulFormat.Instance.DefaultsOf(),
                 ["memberlist.lan", "serf.lan", "Consul agent running"]) { Advice = Advice },
-            new("Consul, WAN", LogProgram.DefaultsOf(GossipProgram.Consul, GossipPool.Wan), WanMarks)
+            new("Consul, WAN", ConsulFormat.Instance.DefaultsOf(GossipPool.Wan), WanMarks)
             {
                 IsSecondPool = true,
                 Advice = Advice,

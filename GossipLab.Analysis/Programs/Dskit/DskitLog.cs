@@ -1,4 +1,3 @@
-using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Diagnosis;
 using static GossipLab.Analysis.Diagnosis.LogPhrase;
 
@@ -11,7 +10,7 @@ internal static class DskitLog
     private const bool Harmless = true;
     private const bool ActOnIt = false;
 
-    private static readonly LogProgram Loki = new("Loki, Mimir or Cortex", LogProgram.DefaultsOf(GossipProgram.Loki),
+    private static readonly LogProgram Loki = new("Loki, Mimir or Cortex", DskitFormat.Loki.DefaultsOf(),
         ["memberlist_logger.go", "memberlist_client.go", "tcp_transport.go", "[pod/loki-", "[pod/mimir-"])
     {
         SendsOverTcp = true,
@@ -22,7 +21,7 @@ internal static class DskitLog
         Products = ["loki", "mimir", "tempo", "pyroscope"],
         Programs =
         [
-            new("Tempo", LogProgram.DefaultsOf(GossipProgram.Tempo), ["Starting Tempo", "[pod/tempo-"])
+            new("Tempo", DskitFormat.Tempo.DefaultsOf(), ["Starting Tempo", "[pod/tempo-"])
             {
                 SendsOverTcp = true,
                 WritesLike = Loki,

@@ -1,4 +1,3 @@
-using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Diagnosis;
 
 namespace GossipLab.Analysis.Programs.Nomad;
@@ -10,7 +9,7 @@ internal static class NomadLog
     {
         Programs =
         [
-            new("Nomad", LogProgram.DefaultsOf(GossipProgram.Nomad),
+            new("Nomad", NomadFormat.Instance.DefaultsOf(),
                 ["nomad: memberlist", "nomad: serf", "\"@module\":\"nomad"]),
         ],
     };

@@ -1,5 +1,6 @@
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Analysis.Programs.Consul;
 using GossipLab.Core.Membership;
 using GossipLab.Tests.TestKit;
 
@@ -116,7 +117,7 @@ public sealed class ConsulAgentTests
 
     // Newer agents have more keys, so an unknown one is only a warning.
     private static bool IsAccepted(string text) => !GossipConfiguration
-        .Read(text, GossipPool.Lan, new ProgramChoice(GossipProgram.Consul, IsOwnFile: true)).Notes
+        .Read(text, GossipPool.Lan, new ProgramChoice(ConsulFormat.Instance, IsOwnFile: true)).Notes
         .Any(note => note.Kind == ConfigurationNoteKind.Error
             || note.Text.Contains("does not start", StringComparison.Ordinal));
 }

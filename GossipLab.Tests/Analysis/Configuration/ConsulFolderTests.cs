@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs.Consul;
 
 namespace GossipLab.Tests.Analysis.Configuration;
 

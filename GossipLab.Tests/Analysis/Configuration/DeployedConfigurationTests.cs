@@ -1,4 +1,5 @@
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Analysis.Configuration;
@@ -7,19 +8,19 @@ namespace GossipLab.Tests.Analysis.Configuration;
 public sealed class DeployedConfigurationTests
 {
     [Theory]
-    [InlineData("l1-loki-chart-values.yaml", GossipProgram.Loki, 750, 5, 30)]
-    [InlineData("l2-operator-chart-values.yaml", GossipProgram.Alertmanager, 600, 3, 45)]
-    [InlineData("l3-extra-args-map.yaml", GossipProgram.Alertmanager, 600, 3, 60)]
-    [InlineData("l4-tempo-chart-values.yaml", GossipProgram.Tempo, 1_000, 2, 30)]
-    [InlineData("l5-loki.jsonnet", GossipProgram.Loki, 750, 5, 30)]
-    [InlineData("l6-grafana.ini", GossipProgram.Alertmanager, 600, 3, 45)]
-    [InlineData("l7-consul-compose.yml", GossipProgram.Consul, 200, 3, 30)]
-    public void The_settings_are_found(string file, GossipProgram program, int gossipMs, int nodes, int syncSeconds)
+    [InlineData("l1-loki-chart-values.yaml", "loki", 750, 5, 30)]
+    [InlineData("l2-operator-chart-values.yaml", "alertmanager", 600, 3, 45)]
+    [InlineData("l3-extra-args-map.yaml", "alertmanager", 600, 3, 60)]
+    [InlineData("l4-tempo-chart-values.yaml", "tempo", 1_000, 2, 30)]
+    [InlineData("l5-loki.jsonnet", "loki", 750, 5, 30)]
+    [InlineData("l6-grafana.ini", "alertmanager", 600, 3, 45)]
+    [InlineData("l7-consul-compose.yml", "consul", 200, 3, 30)]
+    public void The_settings_are_found(string file, string program, int gossipMs, int nodes, int syncSeconds)
     {
         var read = GossipConfiguration.Read(Repository.Read("GossipLab.Tests", "Assets", "configurations", file));
 
         Assert.True(read.IsValid, string.Join('\n', read.Notes));
-        Assert.Equal((program, gossipMs, nodes, syncSeconds), (read.Program,
+        Assert.Equal((program, gossipMs, nodes, syncSeconds), (read.Program?.Key,
             (int)read.Options.GossipInterval.TotalMilliseconds, read.Options.GossipNodes,
             (int)read.Options.SyncInterval.TotalSeconds));
     }
@@ -46,9 +47,9 @@ public sealed class DeployedConfigurationTests
     [InlineData("ingester:\n  replicas: 3\n")]
     public void The_caller_can_say_whose_file_it_is(string text)
     {
-        var read = GossipConfiguration.Read(text, program: GossipProgram.Tempo);
+        var read = GossipConfiguration.Read(text, program: ProgramCatalog.Find("tempo"));
 
-        Assert.Equal((GossipProgram.Tempo, 2), (read.Program, read.Options.GossipNodes));
+        Assert.Equal(("tempo", 2), (read.Program?.Key, read.Options.GossipNodes));
         Assert.Contains(
             "gossip_nodes: 3", read.Write(read.Options with { GossipNodes = 3 }), StringComparison.Ordinal);
     }

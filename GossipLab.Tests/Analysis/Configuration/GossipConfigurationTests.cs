@@ -26,7 +26,7 @@ public sealed class GossipConfigurationTests
         var read = GossipConfiguration.Read(Consul);
 
         Assert.True(read.IsValid);
-        Assert.Equal(GossipProgram.Consul, read.Program);
+        Assert.Equal("consul", read.Program?.Key);
         Assert.Equal(
             MembershipOptions.Lan with
             {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs;
 using GossipLab.Tests.TestKit;
 
 namespace GossipLab.Tests.Analysis.Configuration;
@@ -50,7 +51,7 @@ public sealed class NomadAgentTests
         Assert.Equal("", string.Join('\n', differences));
     }
 
-    private static bool IsAccepted(string text) => !GossipConfiguration.Read(text, program: GossipProgram.Nomad).Notes
+    private static bool IsAccepted(string text) => !GossipConfiguration.Read(text, program: ProgramCatalog.Find("nomad")).Notes
         .Any(note => note.Kind == ConfigurationNoteKind.Error
             || note.Text.Contains("does not start", StringComparison.Ordinal));
 }

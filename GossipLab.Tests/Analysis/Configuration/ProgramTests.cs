@@ -1,34 +1,35 @@
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs;
 using GossipLab.Core.Membership;
 
 namespace GossipLab.Tests.Analysis.Configuration;
 
 public sealed class ProgramTests
 {
-    public static TheoryData<string, GossipProgram> Texts => new()
+    public static TheoryData<string, string> Texts => new()
     {
-        { "server {\n  enabled = true\n}\nclient {\n}\nports {\n  serf = 4648\n}", GossipProgram.Nomad },
-        { "region = \"eu\"\nserver {\n  enabled = true\n}", GossipProgram.Nomad },
-        { "server = true\nports {\n  serf_lan = 8301\n}", GossipProgram.Consul },
-        { "gossip_wan {\n  probe_interval = \"2s\"\n}", GossipProgram.Consul },
-        { "{ \"node_name\": \"a\", \"profile\": \"wan\" }", GossipProgram.Serf },
-        { "{ \"ProbeInterval\": 2000000000, \"Name\": \"a\" }", GossipProgram.Memberlist },
-        { "memberlist:\n  gossip_interval: 1s", GossipProgram.Loki },
-        { "auth_enabled: false\nschema_config:\n  configs: []\nmemberlist:\n  join_members: [a]", GossipProgram.Loki },
-        { "storage:\n  trace:\n    backend: s3\nmemberlist:\n  join_members: [a]", GossipProgram.Tempo },
-        { "loki -memberlist.gossip-interval=1s", GossipProgram.Loki },
-        { "alertmanager --cluster.probe-interval=2s", GossipProgram.Alertmanager },
-        { "serf agent -node=a", GossipProgram.Serf },
-        { "consul agent -dev", GossipProgram.Consul },
+        { "server {\n  enabled = true\n}\nclient {\n}\nports {\n  serf = 4648\n}", "nomad" },
+        { "region = \"eu\"\nserver {\n  enabled = true\n}", "nomad" },
+        { "server = true\nports {\n  serf_lan = 8301\n}", "consul" },
+        { "gossip_wan {\n  probe_interval = \"2s\"\n}", "consul" },
+        { "{ \"node_name\": \"a\", \"profile\": \"wan\" }", "serf" },
+        { "{ \"ProbeInterval\": 2000000000, \"Name\": \"a\" }", "memberlist" },
+        { "memberlist:\n  gossip_interval: 1s", "loki" },
+        { "auth_enabled: false\nschema_config:\n  configs: []\nmemberlist:\n  join_members: [a]", "loki" },
+        { "storage:\n  trace:\n    backend: s3\nmemberlist:\n  join_members: [a]", "tempo" },
+        { "loki -memberlist.gossip-interval=1s", "loki" },
+        { "alertmanager --cluster.probe-interval=2s", "alertmanager" },
+        { "serf agent -node=a", "serf" },
+        { "consul agent -dev", "consul" },
     };
 
     [Theory]
     [MemberData(nameof(Texts))]
-    public void The_program_of_a_configuration_is_recognized(string text, GossipProgram program)
+    public void The_program_of_a_configuration_is_recognized(string text, string program)
     {
         var read = GossipConfiguration.Read(text);
 
-        Assert.Equal(program, read.Program);
+        Assert.Equal(program, read.Program?.Key);
         Assert.True(read.IsValid, string.Join('\n', read.Notes));
     }
 
@@ -44,7 +45,7 @@ public sealed class ProgramTests
     {
         var read = GossipConfiguration.Read(text);
 
-        Assert.Equal(GossipProgram.Unknown, read.Program);
+        Assert.Null(read.Program);
         Assert.False(read.IsValid);
         Assert.Equal(ConfigurationNoteKind.Error, Assert.Single(read.Notes).Kind);
     }
@@ -76,7 +77,7 @@ public sealed class ProgramTests
     public void Nomad_refuses_the_gossip_settings_of_Consul()
     {
         var read = GossipConfiguration.Read(
-            "name = \"a\"\nserver {\n  enabled = true\n}\ngossip_lan {\n}", program: GossipProgram.Nomad);
+            "name = \"a\"\nserver {\n  enabled = true\n}\ngossip_lan {\n}", program: ProgramCatalog.Find("nomad"));
 
         Assert.Contains("Nomad does not start", Assert.Single(
             read.Notes, note => note.Key == "gossip_lan").Text, StringComparison.Ordinal);
@@ -145,7 +146,7 @@ public sealed class ProgramTests
             SyncInterval = TimeSpan.FromSeconds(20), GossipInterval = TimeSpan.FromMilliseconds(100),
         });
 
-        Assert.Equal((GossipProgram.Alertmanager, 30), (read.Program, read.Options.SyncInterval.TotalSeconds));
+        Assert.Equal(("alertmanager", 30), (read.Program?.Key, read.Options.SyncInterval.TotalSeconds));
         Assert.Equal(text.Replace("Interval: 30s", "Interval: 20s", StringComparison.Ordinal).Replace(
             "spec:\n", "spec:\n  clusterGossipInterval: 100ms\n", StringComparison.Ordinal), written);
     }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs;
 using GossipLab.Core.Membership;
 using GossipLab.Tests.TestKit;
 
@@ -66,7 +67,7 @@ public sealed class SerfAgentTests
         foreach (var text in Configurations)
         {
             var isAccepted = await IsAcceptedAsync(serf, text);
-            if (isAccepted != GossipConfiguration.Read(text, program: GossipProgram.Serf).IsValid)
+            if (isAccepted != GossipConfiguration.Read(text, program: ProgramCatalog.Find("serf")).IsValid)
             {
                 differences.Add($"{(isAccepted ? "accepted" : "refused")} by the agent: {text}");
             }

@@ -192,7 +192,7 @@ public sealed class WrapperTests
     {
         var text = string.Concat(Enumerable.Repeat("CONSUL_LOCAL_CONFIG=a ", 23_000));
 
-        Assert.Equal(GossipProgram.Unknown, GossipConfiguration.Read(text).Program);
+        Assert.Null(GossipConfiguration.Read(text).Program);
     }
 
     [Theory]
@@ -202,7 +202,7 @@ public sealed class WrapperTests
         var read = GossipConfiguration.Read(text);
 
         Assert.True(read.IsValid, $"{wrapper}: {string.Join('\n', read.Notes)}");
-        Assert.Equal(GossipProgram.Consul, read.Program);
+        Assert.Equal("consul", read.Program?.Key);
         Assert.Equal(text, read.Write(read.Options));
         Assert.Equal(changed, read.Write(Wanted));
         Assert.Equal(6, GossipConfiguration.Read(changed).Options.SuspicionMultiplier);
@@ -224,13 +224,13 @@ public sealed class WrapperTests
         "loki -memberlist.gossip-nodes=5 -target=all")]
     [InlineData(
         "metrics_generator: {}\nmemberlist:\n  join_members: [a]\n",
-        "metrics_generator: {}\nmemberlist:\n  gossip_nodes: 5\n  join_members: [a]\n", GossipProgram.Tempo)]
+        "metrics_generator: {}\nmemberlist:\n  gossip_nodes: 5\n  join_members: [a]\n", "tempo")]
     public void Settings_of_dskit_are_changed_in_place(
-        string text, string changed, GossipProgram program = GossipProgram.Loki)
+        string text, string changed, string program = "loki")
     {
         var read = GossipConfiguration.Read(text);
 
-        Assert.Equal(program, read.Program);
+        Assert.Equal(program, read.Program?.Key);
         Assert.Equal(changed, read.Write(read.Options with { GossipNodes = 5 }));
     }
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using GossipLab.Analysis.Configuration;
-using GossipLab.Analysis.Configuration.Programs;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Wrappers;
 using GossipLab.Core.Membership;
 using GossipLab.Tests.TestKit;

@@ -1,4 +1,5 @@
 using Akka.Configuration;
+using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
 
 namespace GossipLab.Tests.Analysis.Detectors;
@@ -84,7 +85,7 @@ public sealed class TimeoutSearchTests
     [InlineData("gossip_lan { probe_interval = \"1s\" }")]
     [InlineData("alertmanager --cluster.probe-timeout=1s # akka")]
     public void Other_configurations_are_left_to_the_search_for_memberlist(string text) =>
-        Assert.Null(DetectorConfiguration.Read(text));
+        Assert.Null(GossipConfiguration.Read(text).Detector);
 
     [Theory]
     [InlineData("cluster-node-timeout 5000", 4, "Keep cluster-node-timeout at 5000")]
@@ -104,5 +105,5 @@ public sealed class TimeoutSearchTests
     }
 
     private static DetectorConfiguration Read(string text) =>
-        DetectorConfiguration.Read(text) ?? throw new InvalidOperationException("not recognized");
+        GossipConfiguration.Read(text).Detector ?? throw new InvalidOperationException("not recognized");
 }

@@ -25,12 +25,12 @@ public sealed class TuneTests : MudContext
     [Fact]
     public void Every_preset_is_valid_and_includes_the_defaults_of_memberlist()
     {
-        foreach (var preset in TunePreset.All.Where(preset => DetectorConfiguration.Read(preset.Text) is null))
+        foreach (var preset in TunePreset.All.Where(preset => GossipConfiguration.Read(preset.Text).Detector is null))
         {
             var read = GossipConfiguration.Read(preset.Text, preset.Pool);
 
             Assert.True(read.IsValid, preset.Name);
-            Assert.Equal(read.Program == GossipProgram.Nomad ? 1 : 0, // Its settings cannot be changed.
+            Assert.Equal(read.Program?.Key == "nomad" ? 1 : 0, // Its settings cannot be changed.
                 read.Notes.Count(note => note.Kind == ConfigurationNoteKind.Warning));
         }
 

@@ -33,8 +33,8 @@ internal static class PauseText
             return read;
         }
 
-        var unset = configuration.IsTimeoutSet ? "" : "not set, so it is ";
-        return $"{read} {configuration.Key} is {unset}{configuration.ValueOf(configuration.Node)}.";
+        return configuration.FindAddition(configuration.Node) is { } addition ? $"{read} {addition}."
+            : $"{read} {configuration.Key} is {configuration.ValueOf(configuration.Node)}.";
     }
 }
 

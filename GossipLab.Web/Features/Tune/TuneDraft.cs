@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Primitives;
 using GossipLab.Operations.Tuning;
@@ -14,6 +15,9 @@ public sealed class TuneDraft
 {
     /// <summary>Maximum size of the fields that a browser has kept, in bytes. JSON escapes some characters.</summary>
     public const int MaxSavedBytes = 4 * GossipConfiguration.MaxLength;
+
+    /// <summary>The value of <see cref="Program"/> with which the program is recognized.</summary>
+    public const string AnyProgram = "automatic";
 
     private const int MaxFields = 32;
 
@@ -31,8 +35,15 @@ public sealed class TuneDraft
     /// <summary>The gossip pool of a Consul configuration.</summary>
     public GossipPool Pool { get; set; }
 
-    /// <summary>The program that the configuration is for. Default unknown: it is recognized.</summary>
-    public GossipProgram Program { get; set; }
+    /// <summary>The key of the program that the configuration is for. Default <see cref="AnyProgram"/>.</summary>
+    public string Program
+    {
+        get;
+        set => field = ProgramCatalog.Find(value)?.Key ?? AnyProgram;
+    } = AnyProgram;
+
+    /// <summary>The index of the members that are judged, if their settings differ. Default 0.</summary>
+    public int Group { get; set; }
 
     /// <summary>The number of nodes. Default 150.</summary>
     public int Nodes { get; set; } = Usual.Nodes;
@@ -84,7 +95,14 @@ public sealed class TuneDraft
 
     /// <summary>The parsed configuration.</summary>
     [JsonIgnore]
-    public GossipConfiguration Configuration => GossipConfiguration.Read(Text, Pool, Program);
+    public GossipConfiguration Configuration
+    {
+        get
+        {
+            var first = GossipConfiguration.Read(Text, Pool, ProgramCatalog.Find(Program));
+            return first.Groups.ElementAtOrDefault(Group) ?? first;
+        }
+    }
 
     /// <summary>Reads the fields that a browser has kept; null if there are none.</summary>
     /// <param name="json">An object with the text of each field by the name of its property. It is not trusted.</param>
@@ -137,7 +155,8 @@ public sealed class TuneDraft
         Text = search.Configuration.Text;
         Pool = search.Configuration.Pool;
         Effort = plan.Effort;
-        Program = search.Configuration.Chosen;
+        Program = search.Configuration.Chosen?.Key ?? AnyProgram;
+        Group = search.Configuration.Groups.ToList().IndexOf(search.Configuration);
         Nodes = cluster.Nodes;
         LossPercent = (double)(100 * cluster.Loss.ToDecimal());
         Zones = cluster.Zones;

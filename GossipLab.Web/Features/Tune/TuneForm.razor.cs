@@ -1,8 +1,11 @@
 using System.Globalization;
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Detectors;
+using GossipLab.Analysis.Programs;
+using GossipLab.Analysis.Programs.Consul;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Operations.Tuning;
+using GossipLab.Web.Parts;
 using GossipLab.Web.Resources;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
@@ -20,6 +23,12 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     private const int MaxEdited = 65_536; // A key press sends the whole text, see Program.cs.
 
     private const string Module = "./js/lab/saved-form.mjs";
+
+    private static readonly SelectOption<string>[] Programs =
+    [
+        new(TuneDraft.AnyProgram, TuneText.Automatic),
+        .. ProgramCatalog.Configurable.Select(program => new SelectOption<string>(program.Key, program.Title)),
+    ];
 
     private readonly BrowserObject _saver = new(Module);
     private TuneDraft _draft = new();
@@ -66,6 +75,9 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     private string? PauseSeconds { get; set; }
 
     private string PresetName => (_preset ?? TunePreset.All[0]).Name;
+
+    private IEnumerable<SelectOption<int>> Groups =>
+        _configuration.Groups.Select((group, index) => new SelectOption<int>(index, group.Place));
 
     public ValueTask DisposeAsync() => _saver.DisposeAsync();
 
@@ -124,7 +136,7 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
             _preset = chosen;
             _draft.Text = chosen.Text;
             _draft.Pool = chosen.Pool;
-            _draft.Program = GossipProgram.Unknown;
+            _draft.Program = TuneDraft.AnyProgram;
             ParseConfiguration();
         }
     }
@@ -133,7 +145,8 @@ public sealed partial class TuneForm(IJSRuntime js) : IAsyncDisposable
     {
         _configuration = _draft.Configuration;
         _error = null;
-        _detector = _configuration.Program == GossipProgram.Unknown ? DetectorConfiguration.Read(_draft.Text) : null;
+        _detector = _configuration.Detector;
+        _draft.Group = _configuration.Groups.ToList().IndexOf(_configuration);
     }
 
     // A long text can be opened from a file, but not be edited here.

@@ -1,5 +1,6 @@
 using System.Globalization;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs;
 using GossipLab.Analysis.Tuning;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Settings;
@@ -27,6 +28,8 @@ internal static class TuneText
     public const string ReadOnly = "This text is too long to be edited here. Change the file, and open it again.";
     public const string Pool = "Pool";
     public const string Program = "Read as";
+    public const string Automatic = "Automatic";
+    public const string Group = "The members differ. Judge those at";
     public const string Cluster = "Cluster";
     public const string Nodes = "Nodes";
     public const string Loss = "Packet loss (%)";
@@ -63,7 +66,7 @@ internal static class TuneText
     public const string YoursColumn = "Your settings";
     public const string OpenRun = "Open one of its runs in the lab";
     public const string NotWritten =
-        "GossipLab cannot write these settings into your text without changing other parts of it. Enter them by hand.";
+        "GossipLab cannot write these settings for every member without changing other parts. Enter them by hand.";
 
     public const string RollOut = "Restart the members with it, one after the other. A reload is not enough.";
     public const string Diff = "Changes to your configuration";
@@ -119,28 +122,8 @@ internal static class TuneText
 
     public static string PoolName(GossipPool pool) => pool == GossipPool.Lan ? "Consul's LAN" : "Consul's WAN";
 
-    public static string ProgramName(GossipProgram program) => program switch
-    {
-        GossipProgram.Unknown => "Automatic",
-        GossipProgram.Memberlist => "memberlist",
-        GossipProgram.Loki => "Loki, Mimir, Cortex",
-        _ => $"{program}",
-    };
-
-    public static string Format(GossipProgram program) => program switch
-    {
-        GossipProgram.Unknown => "Not recognized.",
-        GossipProgram.Consul => "Read as a Consul agent's configuration.",
-        GossipProgram.Nomad => "Read as a Nomad agent's configuration.",
-        GossipProgram.Serf => "Read as a Serf agent's configuration. It can only choose between the profiles lan, "
-            + "wan and local: these three are measured.",
-        GossipProgram.Memberlist => "Read as memberlist's Config with Go's field names.",
-        GossipProgram.Loki => "Read as the gossip settings of Loki, Mimir or Cortex. These programs fix the "
-            + "probes: one every 5 s, with a timeout of 2 s and without a ping over TCP.",
-        GossipProgram.Tempo => "Read as the gossip settings of Tempo. It fixes the probes: one every 5 s, with a "
-            + "timeout of 2 s and without a ping over TCP.",
-        _ => "Read as the gossip settings of Alertmanager, on its own or within Grafana.",
-    };
+    public static string Format(ProgramDefinition? program) => program is null ? "Not recognized."
+        : $"Read as a configuration of {program.Title}. {program.SettingsNote}".TrimEnd();
 
     public static string NoteKind(ConfigurationNoteKind kind) => kind switch
     {
@@ -166,8 +149,8 @@ internal static class TuneText
     public static string Progress(TuningPicture picture, int runs) =>
         $"{TuningMethod.Stage(picture)}: run {TuningFigures.Number(runs + 1)}";
 
-    public static string SearchName(GossipProgram program, TuningPlan plan) =>
-        $"{program}, {TuningMethod.Cluster(plan.Cluster)}";
+    public static string SearchName(ProgramDefinition? program, TuningPlan plan) =>
+        $"{program?.Name}, {TuningMethod.Cluster(plan.Cluster)}";
 
     public static string Finished(TuningPicture picture, int runs) =>
         $"{TuningFigures.Number(runs)} runs measured: {TuningMethod.Cluster(picture.Plan.Cluster)}";
@@ -209,7 +192,7 @@ internal static class TuneText
         + $"{TuningFigures.Seconds(finding.Detection.Percentile95)}, {TuningFigures.Bandwidth(finding.Bytes.Value)}";
 
     // Null if the command has no option for something that was entered.
-    public static string? CheckCommand(TuningPlan plan, GossipPool pool)
+    public static string? CheckCommand(TuningPlan plan, GossipPool pool, ProgramDefinition? chosen = null)
     {
         var cluster = plan.Cluster;
         var limits = plan.Limits;
@@ -229,7 +212,8 @@ internal static class TuneText
             return null;
         }
 
-        return $"gossiplab tune FILE --check{(pool == GossipPool.Wan ? " --wan" : "")}" + string.Concat(
+        var program = chosen is null ? "" : $" --program {chosen.Key}";
+        return $"gossiplab tune FILE --check{program}{(pool == GossipPool.Wan ? " --wan" : "")}" + string.Concat(
             options.Where(option => option.Value is not null)
                 .Select(option => FormattableString.Invariant($" --{option.Name} {option.Value}")));
     }
@@ -288,6 +272,7 @@ internal static class TuneTestIds
     public const string Tune = "tune";
     public const string Preset = "tune-preset";
     public const string Program = "tune-program";
+    public const string Group = "tune-group";
     public const string Text = "tune-text";
     public const string File = "tune-file";
     public const string Notes = "tune-notes";

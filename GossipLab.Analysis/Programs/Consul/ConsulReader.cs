@@ -1,7 +1,9 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Core.Membership;
 
-namespace GossipLab.Analysis.Configuration.Programs;
+namespace GossipLab.Analysis.Programs.Consul;
 
 /// <summary>Reads the configuration of a Consul agent.</summary>
 internal static class ConsulReader
@@ -34,7 +36,7 @@ internal static class ConsulReader
     private static void ReadEntry(SettingReading reading, ConfigurationEntry entry, string key)
     {
         var isWhole = reading.Syntax is ConfigurationSyntax.Json or ConfigurationSyntax.Hcl;
-        if (entry.IsNull && ProgramKeys.IsConsuls(key))
+        if (entry.IsNull && ConsulFormat.Instance.KnowsKey(key))
         {
             reading.AddNote(entry, ConfigurationNoteKind.Ignored, "is null, so the default is used");
         }
@@ -50,7 +52,7 @@ internal static class ConsulReader
         {
             reading.AddNote(entry, ConfigurationNoteKind.Error, error);
         }
-        else if (isWhole && !ProgramKeys.IsConsuls(key))
+        else if (isWhole && !ConsulFormat.Instance.KnowsKey(key))
         {
             reading.AddNote(entry, ConfigurationNoteKind.Warning,
                 "is not a known key; Consul does not start with a key that it does not know");

@@ -2,11 +2,11 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using GossipLab.Analysis.Configuration.Syntax;
 
-namespace GossipLab.Analysis.Configuration.Programs;
+namespace GossipLab.Analysis.Configuration.Formats;
 
 /// <summary>
 /// Parses the value of an entry. A duration is a Go duration text or, where Go decodes numbers, a number of
-/// nanoseconds. A count is a whole number; Consul also accepts a fraction, and drops it.
+/// nanoseconds. A count is a whole number; some programs also accept a fraction, and drop it.
 /// </summary>
 internal static class EntryValue
 {
@@ -51,7 +51,7 @@ internal static class EntryValue
     }
 
     public static bool TryReadCount(
-        ConfigurationEntry entry, ConfigurationSyntax syntax, GossipProgram program, out int count,
+        ConfigurationEntry entry, ConfigurationSyntax syntax, bool dropsFractions, out int count,
         [NotNullWhen(false)] out string? why)
     {
         count = 0;
@@ -60,7 +60,7 @@ internal static class EntryValue
         {
             why = null;
         }
-        else if (isNumber && program == GossipProgram.Consul
+        else if (isNumber && dropsFractions
             && double.TryParse(entry.Value, CultureInfo.InvariantCulture, out var number))
         {
             count = (int)Math.Clamp(number, int.MinValue, int.MaxValue);

@@ -1,13 +1,13 @@
 using System.Text.RegularExpressions;
 using GossipLab.Analysis.Configuration.Syntax;
 
-namespace GossipLab.Analysis.Configuration.Wrappers;
+namespace GossipLab.Analysis.Programs.Consul;
 
 /// <summary>
 /// Finds Consul's settings as blocks in braces within a program or a template: Terraform's <c>jsonencode</c>, attribute
 /// sets of Nix and others. Only these blocks are parsed.
 /// </summary>
-internal static partial class CodeBlock
+internal static partial class ConsulCode
 {
     /// <summary>Returns a block that contains the gossip blocks; null if the text has none.</summary>
     /// <exception cref="ConfigurationError">A gossip block has a syntax error.</exception>
@@ -16,7 +16,7 @@ internal static partial class CodeBlock
         var root = new ConfigurationEntry("", 0) { Kind = ConfigurationKind.Block };
         for (var found = Gossip().Match(text); found.Success; found = Gossip().Match(text, root.Entries[^1].End))
         {
-            root.Add(Read(text, found));
+            root.Add(ConfigurationParser.ReadBlockAt(text, found));
         }
 
         foreach (var paths in ReadPaths(text).GroupBy(path => path.Block))
@@ -31,32 +31,8 @@ internal static partial class CodeBlock
 
         return Settings().Match(text) is { Success: true } settings
             && text.Contains("consul", StringComparison.OrdinalIgnoreCase)
-            ? Read(text, settings)
+            ? ConfigurationParser.ReadBlockAt(text, settings)
             : null;
-    }
-
-    /// <summary>Returns a block that contains the memberlist block of a text in Jsonnet; null if it has none.</summary>
-    /// <exception cref="ConfigurationError">The block has a syntax error.</exception>
-    public static ConfigurationEntry? FindInJsonnet(string text)
-    {
-        if (Memberlist().Match(text) is not { Success: true } found)
-        {
-            return null;
-        }
-
-        var root = new ConfigurationEntry("", 0) { Kind = ConfigurationKind.Block };
-        root.Add(Read(text, found));
-        return root;
-    }
-
-    private static ConfigurationEntry Read(string text, Match found)
-    {
-        var entry = new ConfigurationEntry(found.Groups["key"].Value, found.Index)
-        {
-            Start = found.Index + found.Length - 1,
-        };
-        ConfigurationParser.ReadValueAt(text, ConfigurationSyntax.Code, entry);
-        return entry;
     }
 
     // Nix names a value with its whole path: services.consul.extraConfig.gossip_lan.probe_interval = "1s".
@@ -99,7 +75,4 @@ internal static partial class CodeBlock
 
     [GeneratedRegex("""\b(?<key>extraConfig|consul_config)\s*=\s*\{""", RegexOptions.NonBacktracking)]
     private static partial Regex Settings();
-
-    [GeneratedRegex(@"\b(?<key>memberlist)\+?:{1,3}\s*\{", RegexOptions.NonBacktracking)]
-    private static partial Regex Memberlist();
 }

@@ -1,8 +1,9 @@
 using System.Text;
+using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Analysis.Configuration.Wrappers;
 
-namespace GossipLab.Analysis.Configuration;
+namespace GossipLab.Analysis.Programs.Consul;
 
 /// <summary>The files of a folder that a Consul agent reads with <c>-config-dir</c>.</summary>
 public static class ConsulFolder
@@ -48,7 +49,7 @@ public static class ConsulFolder
     private static string? FindError((string Name, string Text) file)
     {
         var note = GossipConfiguration.Read(file.Text, GossipPool.Lan,
-            new ProgramChoice(GossipProgram.Consul, IsOwnFile: true))
+            new ProgramChoice(ConsulFormat.Instance, IsOwnFile: true))
             .Notes.FirstOrDefault(note => note.Kind == ConfigurationNoteKind.Error);
         return note is null ? null : $"{file.Name}, line {note.Line}: {$"{note.Key} {note.Text}".Trim()}";
     }

@@ -1,6 +1,8 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Syntax;
 
-namespace GossipLab.Analysis.Configuration.Programs;
+namespace GossipLab.Analysis.Programs.Serf;
 
 /// <summary>Type of a value in a Serf configuration. Serf converts no value from one type to another.</summary>
 internal enum SerfType : byte

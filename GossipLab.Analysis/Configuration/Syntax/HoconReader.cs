@@ -1,10 +1,4 @@
-namespace GossipLab.Analysis.Detectors;
-
-/// <summary>A setting in a text.</summary>
-/// <param name="Key">Its name; in HOCON with the names of the blocks around it, joined by dots.</param>
-/// <param name="Start">The position of its value.</param>
-/// <param name="Value">The value as it is written.</param>
-internal readonly record struct WrittenSetting(string Key, int Start, string Value);
+namespace GossipLab.Analysis.Configuration.Syntax;
 
 /// <summary>Finds the settings of a HOCON file with their positions. It resolves no substitution.</summary>
 internal sealed class HoconReader(string text)
@@ -14,7 +8,7 @@ internal sealed class HoconReader(string text)
     private int _at;
 
     /// <summary>Returns the settings in the order of the text. The value of a block or a list is its bracket.</summary>
-    public IEnumerable<WrittenSetting> Read()
+    public IEnumerable<ConfigurationEntry> Read()
     {
         var blocks = new Stack<string>([""]);
         while (SkipBlanks())
@@ -40,17 +34,21 @@ internal sealed class HoconReader(string text)
 
             if (SkipBlanks() && text[_at] is '{' or '[')
             {
-                yield return new(key, _at, text[_at..(_at + 1)]);
+                yield return Entry(key, _at, text[_at..(_at + 1)]);
                 var prefix = name.Length == 0 ? key : $"{key}.";
                 blocks.Push(text[_at] == '[' ? "[]." : prefix);
                 _at++;
             }
             else if (isAssigned)
             {
-                yield return new(key, _at, ReadUntil("}],\n"));
+                yield return Entry(key, _at, ReadUntil("}],\n"));
             }
         }
     }
+
+    // The key has the names of the blocks around it, joined by dots. The value is as it is written.
+    private static ConfigurationEntry Entry(string key, int start, string value) =>
+        new(key, start) { Start = start, Length = value.Length, Value = value };
 
     private bool IsAt(string part) => text.AsSpan(_at).StartsWith(part, StringComparison.Ordinal);
 

@@ -1,7 +1,8 @@
+using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Configuration.Syntax;
 using GossipLab.Core.Membership;
 
-namespace GossipLab.Analysis.Configuration.Programs;
+namespace GossipLab.Analysis.Programs.Serf;
 
 /// <summary>
 /// Reads the configuration file of a Serf agent and refuses what the agent refuses. Its only choice of timings is the
@@ -55,7 +56,7 @@ internal static class SerfReader
             return;
         }
 
-        reading.UseProfile(entry, options);
+        reading.UseProfile(entry, Use(options, reading.Options));
         reading.AddNote(entry, ConfigurationNoteKind.Applied, $"{name} (the profile of memberlist)");
     }
 

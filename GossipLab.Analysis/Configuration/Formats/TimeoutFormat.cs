@@ -1,0 +1,80 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Settings;
+
+namespace GossipLab.Analysis.Configuration.Formats;
+
+/// <summary>The settings of a program in which one timeout decides which pauses a member survives.</summary>
+internal abstract class TimeoutFormat : ConfigurationFormat
+{
+    /// <summary>The protocol with the defaults of the program.</summary>
+    public abstract GossipNodeOptions Defaults { get; }
+
+    /// <summary>The settings with their keys. The first is the timeout.</summary>
+    public abstract IReadOnlyList<(string Key, RunSetting<GossipNodeOptions> Setting)> Settings { get; }
+
+    /// <summary>The usual name of the file.</summary>
+    public abstract string FileName { get; }
+
+    /// <summary>The text between a key and its value.</summary>
+    public abstract string Separator { get; }
+
+    /// <summary>What can make the real program differ from the simulation.</summary>
+    public abstract string Limits { get; }
+
+    /// <summary>The difference between two values of the timeout that are worth trying.</summary>
+    public virtual decimal Step => 500;
+
+    /// <summary>The word for the nodes that count.</summary>
+    public virtual string Members => "nodes";
+
+    /// <summary>The key of the timeout.</summary>
+    public string Key => Settings[0].Key;
+
+    /// <summary>Returns what a number with a unit is multiplied by; null if the unit is not allowed.</summary>
+    public virtual decimal? FactorOf(string unit) => null;
+
+    /// <summary>Returns a duration as it is written in the file.</summary>
+    public virtual string Write(TimeSpan span) => span.TotalMilliseconds.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Returns how a running cluster gets a new timeout.</summary>
+    /// <param name="value">The timeout as it is written in the file.</param>
+    public virtual string RollOut(string value) => "Restart the members with it, one after the other.";
+
+    /// <inheritdoc/>
+    public override bool HasSettings(FoundConfiguration found) => found.Root.Named(Key).Any();
+
+    /// <inheritdoc/>
+    public override FoundConfiguration? ReadWhole(EmbeddedText text) => Found(text, ConfigurationSyntax.Code, []);
+
+    /// <summary>Returns a configuration with some settings.</summary>
+    protected FoundConfiguration Found(
+        EmbeddedText text, ConfigurationSyntax syntax, IReadOnlyList<ConfigurationEntry> entries)
+    {
+        var start = entries.Count > 0 ? entries[0].KeyAt : 0;
+        var root = new ConfigurationEntry("", start) { Kind = ConfigurationKind.Block, Start = start };
+        foreach (var entry in entries)
+        {
+            root.Add(entry);
+        }
+
+        return new FoundConfiguration(text, syntax, root, this);
+    }
+
+    /// <summary>Returns the settings that a pattern with the groups "key" and "value" finds outside comments.</summary>
+    protected static List<ConfigurationEntry> Match(Regex pattern, string text) =>
+    [
+        .. from match in pattern.Matches(CommentMask.Apply(text))
+           let key = match.Groups["key"]
+           let value = match.Groups["value"]
+           select new ConfigurationEntry(key.Value.ToLowerInvariant(), key.Index)
+           {
+               Start = value.Index,
+               Length = value.Length,
+               Value = value.Value,
+           },
+    ];
+}

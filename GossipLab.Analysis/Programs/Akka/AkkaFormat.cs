@@ -1,0 +1,64 @@
+using System.Globalization;
+using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Analysis.Detectors;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Settings;
+using GossipLab.Simulation.Protocols.Akka;
+
+namespace GossipLab.Analysis.Programs.Akka;
+
+/// <summary>The settings of Akka's cluster in HOCON. Its fork Pekko has the same under another name.</summary>
+/// <param name="root">The name of the outermost block.</param>
+internal sealed class AkkaFormat(string root) : TimeoutFormat
+{
+    public static AkkaFormat Akka { get; } = new("akka");
+
+    public static AkkaFormat Pekko { get; } = new("pekko");
+
+    public override GossipNodeOptions Defaults => ComparedDetector.Akka.Node;
+
+    public override IReadOnlyList<(string Key, RunSetting<GossipNodeOptions> Setting)> Settings => field ??=
+    [
+        ($"{root}.cluster.failure-detector.acceptable-heartbeat-pause", AkkaProtocol.AcceptablePause),
+        ($"{root}.cluster.failure-detector.heartbeat-interval", AkkaProtocol.HeartbeatInterval),
+        ($"{root}.cluster.failure-detector.threshold", AkkaProtocol.Threshold),
+        ($"{root}.cluster.split-brain-resolver.stable-after", AkkaProtocol.StableAfter),
+    ];
+
+    public override string FileName => "application.conf";
+
+    public override string Separator => " = ";
+
+    public override string Limits =>
+        "Simulated is Akka.NET 1.5 after a long time of regular heartbeats. A false death here means \"unreachable\".";
+
+    public override decimal? FactorOf(string unit) => unit switch
+    {
+        "ms" or "milli" or "millis" or "millisecond" or "milliseconds" => 1,
+        "s" or "second" or "seconds" => 1_000,
+        "m" or "minute" or "minutes" => 60_000,
+        _ => null,
+    };
+
+    public override string Write(TimeSpan span) =>
+        string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds} s");
+
+    public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml)
+    {
+        if (!text.Text.Contains(root, StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var prefix = $"{root}.";
+        var entries = new HoconReader(text.Text).Read()
+            .Where(entry => entry.Key.StartsWith(prefix, StringComparison.Ordinal)).ToList();
+
+        // No line can follow the closing brace of a whole file.
+        var isInBraces = text.Text.AsSpan().TrimStart() is ['{', ..];
+        var syntax = isInBraces ? ConfigurationSyntax.Json : ConfigurationSyntax.Lines;
+        return entries.Count > 0 ? Found(text, syntax, entries) : null;
+    }
+}

@@ -1,0 +1,125 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Core.Membership;
+
+namespace GossipLab.Analysis.Programs.Alertmanager;
+
+/// <summary>The settings of Alertmanager: its flags, its resource in Kubernetes, and those within Grafana.</summary>
+internal sealed class AlertmanagerFormat : GossipFormat
+{
+    private const string GrafanaSection = "unified_alerting";
+    private const int MinGossipNodes = 3;
+
+    // Flags that only Alertmanager has. Other programs have flags that begin with "cluster." too.
+    private static readonly string[] Flags =
+    [
+        "cluster.peer", "cluster.listen-address", "cluster.advertise-address", "cluster.gossip-interval",
+        "cluster.pushpull-interval", "cluster.probe-interval", "cluster.probe-timeout", "cluster.reconnect-interval",
+        "cluster.reconnect-timeout",
+    ];
+
+    public static AlertmanagerFormat Instance { get; } = new();
+
+    // As the operator, its chart and Grafana do.
+    public override bool TakesEmptyText => true;
+
+    public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) => new()
+    {
+        Defaults = ProgramFormat.Library with
+        {
+            SyncInterval = TimeSpan.FromMinutes(1),
+            ReconnectInterval = TimeSpan.FromSeconds(10),
+            ReconnectTimeout = TimeSpan.FromHours(6),
+        },
+        Keys = names switch
+        {
+            ConfigurationSyntax.Ini =>
+            [
+                ProgramFormat.Key(nameof(MembershipOptions.GossipInterval), "ha_gossip_interval"),
+                ProgramFormat.Key(nameof(MembershipOptions.SyncInterval), "ha_push_pull_interval"),
+                ProgramFormat.Key(nameof(MembershipOptions.ReconnectTimeout), "ha_reconnect_timeout"),
+            ],
+            ConfigurationSyntax.Yaml =>
+            [
+                ProgramFormat.Key(nameof(MembershipOptions.GossipInterval), "clusterGossipInterval"),
+                ProgramFormat.Key(nameof(MembershipOptions.SyncInterval), "clusterPushpullInterval"),
+            ],
+            _ =>
+            [
+                ProgramFormat.Key(nameof(MembershipOptions.ProbeInterval), "cluster.probe-interval"),
+                ProgramFormat.Key(nameof(MembershipOptions.ProbeTimeout), "cluster.probe-timeout"),
+                ProgramFormat.Key(nameof(MembershipOptions.GossipInterval), "cluster.gossip-interval"),
+                ProgramFormat.Key(nameof(MembershipOptions.SyncInterval), "cluster.pushpull-interval"),
+                ProgramFormat.Key(nameof(MembershipOptions.ReconnectInterval), "cluster.reconnect-interval"),
+                ProgramFormat.Key(nameof(MembershipOptions.ReconnectTimeout), "cluster.reconnect-timeout"),
+            ],
+        },
+    };
+
+    // Of the resource that the Prometheus operator reads. All its other keys are without effect.
+    public override string SectionOf(GossipPool pool) => "spec";
+
+    public override bool IsWithoutEffect(string key) => true;
+
+    public override void Read(SettingReading reading)
+    {
+        ProgramReader.ReadFlagsOrBlock(reading);
+        if (reading.Syntax == ConfigurationSyntax.Flags)
+        {
+            // Alertmanager gossips to half of the peers of its command line, and to at least 3 (cluster.Create).
+            var peers = reading.Root.Entries.Count(flag => flag.Key == "cluster.peer");
+            reading.Imply(options => options with { GossipNodes = Math.Clamp(peers / 2, MinGossipNodes, 16) });
+        }
+    }
+
+    public override FoundConfiguration? FindOwnFile(EmbeddedText text, string masked)
+    {
+        try
+        {
+            var isGrafanas = masked.Contains($"[{GrafanaSection}]", StringComparison.Ordinal);
+            return isGrafanas && IniReader.Read(masked) is var root && root.Named(GrafanaSection).Any()
+                ? new(text, ConfigurationSyntax.Ini, root, this) { Section = GrafanaSection } : null;
+        }
+        catch (ConfigurationError)
+        {
+            return null; // It may be a part of the text.
+        }
+    }
+
+    public override IEnumerable<FoundConfiguration> FindInYaml(EmbeddedText text, ConfigurationEntry root)
+    {
+        if (root.Entries.Any(entry => entry is { Key: "kind", Value: "Alertmanager" }))
+        {
+            return Of(root, null, ConfigurationSyntax.Yaml);
+        }
+
+        if (root.FindParent("alertmanagerSpec") is { } chart)
+        {
+            return Of(chart, "alertmanagerSpec", ConfigurationSyntax.Yaml);
+        }
+
+        if (root.FindParent(GrafanaSection) is { } grafana)
+        {
+            return Of(grafana, GrafanaSection, ConfigurationSyntax.Ini);
+        }
+
+        return root.FindParent(HasFlags) is { } parent
+            ? Of(parent, parent.Entries.First(HasFlags).Key, ConfigurationSyntax.Flags) : [];
+
+        FoundConfiguration[] Of(ConfigurationEntry block, string? section, ConfigurationSyntax names) =>
+            [new(text, ConfigurationSyntax.Yaml, block, this) { Section = section, Names = names }];
+    }
+
+    public override IEnumerable<FoundConfiguration> FindInCommand(
+        EmbeddedText text, string plain, ConfigurationEntry flags) =>
+        flags.Entries.Any(flag => flag.Key.StartsWith("cluster.", StringComparison.Ordinal))
+            ? [new(text, ConfigurationSyntax.Flags, flags, this)] : [];
+
+    // Its own file has no gossip settings.
+    public override FoundConfiguration? ReadWhole(EmbeddedText text) => null;
+
+    private static bool HasFlags(ConfigurationEntry map) =>
+        map.Key.Length > 0 && map.Entries.Any(flag => Flags.Contains(flag.Key));
+}

@@ -1,0 +1,40 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Analysis.Detectors;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Settings;
+using GossipLab.Simulation.Protocols.Cassandra;
+
+namespace GossipLab.Analysis.Programs.Cassandra;
+
+/// <summary>The setting of the failure detector in a <c>cassandra.yaml</c>.</summary>
+internal sealed partial class CassandraFormat : TimeoutFormat
+{
+    public static CassandraFormat Instance { get; } = new();
+
+    public override GossipNodeOptions Defaults => ComparedDetector.Cassandra.Node;
+
+    public override IReadOnlyList<(string Key, RunSetting<GossipNodeOptions> Setting)> Settings { get; } =
+        [("phi_convict_threshold", CassandraProtocol.Threshold)];
+
+    public override string FileName => "cassandra.yaml";
+
+    public override string Separator => ": ";
+
+    public override decimal Step => 1;
+
+    public override string Limits => "Cassandra is simulated from its source, not checked against the program.";
+
+    public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml) =>
+        Mark().IsMatch(text.Text) ? Found(text, ConfigurationSyntax.Lines, Match(Setting(), text.Text)) : null;
+
+    [GeneratedRegex(@"^(?<key>phi_convict_threshold):[ \t]*(?<value>\S+)",
+        RegexOptions.NonBacktracking | RegexOptions.Multiline)]
+    private static partial Regex Setting();
+
+    [GeneratedRegex(@"^(phi_convict_threshold|seed_provider|endpoint_snitch|num_tokens):",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex Mark();
+}

@@ -1,0 +1,186 @@
+using System.Collections.Frozen;
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Core.Membership;
+
+namespace GossipLab.Analysis.Programs.Dskit;
+
+/// <summary>The block <c>memberlist</c> of the programs on dskit, or flags with that prefix.</summary>
+/// <param name="defaults">The settings of the program with an empty configuration.</param>
+internal sealed partial class DskitFormat(MembershipOptions defaults) : GossipFormat
+{
+    private const string ZoneRouting = "zone_aware_routing";
+
+    // dskit (kv/memberlist) fixes the probes and turns the stream ping off, because it sends packets over TCP.
+    private static readonly MembershipOptions Library = ProgramFormat.Library with
+    {
+        ProbeInterval = TimeSpan.FromSeconds(5),
+        ProbeTimeout = TimeSpan.FromSeconds(2),
+        UseStreamPing = false,
+    };
+
+    // Top-level blocks that only Loki, Mimir, Tempo and Cortex have.
+    private static readonly FrozenSet<string> Blocks = Words("""
+        activity_tracker alertmanager_storage auth_enabled blocks_storage bloom_build bloom_gateway chunk_store_config
+        compactor distributor frontend frontend_worker index_gateway ingester ingester_client limits_config memberlist
+        metrics_generator multitenancy_enabled pattern_ingester querier query_frontend query_range query_scheduler
+        ruler ruler_storage runtime_config schema_config storage_config store_gateway stream_over_http_enabled
+        table_manager
+        """);
+
+    private static readonly string[] OnlyTempos =
+    [
+        "metrics_generator", "stream_over_http_enabled",
+        "metricsGenerator", "traces", "tempo", // In the values of its Helm charts.
+    ];
+
+    // Keys of Cortex and Mimir, whose charts have a block query_frontend, as Tempo's own file has.
+    private static readonly string[] NeverTempos = ["auth_enabled", "blocks_storage", "config", "mimir"];
+
+    // Keys of dskit's memberlist block that do not concern gossip.
+    private static readonly string[] OtherKeys =
+    [
+        "node_name", "randomize_node_name", "stream_timeout", "compression_enabled", "notify_interval",
+        "received_messages_queue_size", "processed_messages_queue_size", "compression_algorithm", "advertise_addr",
+        "advertise_port", "cluster_label", "cluster_label_verification_disabled", "join_members", "min_join_backoff",
+        "max_join_backoff", "max_join_retries", "abort_if_cluster_fast_join_fails",
+        "abort_if_cluster_fast_join_fails_min_nodes", "abort_if_cluster_join_fails", "rejoin_interval",
+        "rejoin_seed_nodes", "left_ingesters_timeout", "obsolete_entries_timeout", "leave_timeout",
+        "broadcast_timeout_for_local_updates_on_shutdown", "message_history_buffer_bytes", "watch_prefix_buffer_size",
+        "bind_addr", "bind_port", "packet_dial_timeout", "packet_write_timeout", "max_concurrent_writes",
+        "acquire_writer_timeout", "tls_enabled", "tls_cert_path", "tls_key_path", "tls_ca_path", "tls_server_name",
+        "tls_insecure_skip_verify", "tls_cipher_suites", "tls_min_version", "zone_aware_routing",
+        "propagation_delay_tracker",
+    ];
+
+    /// <summary>The format of Loki, Mimir and Cortex.</summary>
+    public static DskitFormat Loki { get; } = new(Library);
+
+    /// <summary>The format of Tempo, which has other defaults.</summary>
+    public static DskitFormat Tempo { get; } =
+        new(Library with { GossipInterval = TimeSpan.FromSeconds(1), GossipNodes = 2, RetransmitMultiplier = 2 });
+
+    public override bool SendsOverTcp => true;
+
+    public override ProgramFormat SettingsOf(ConfigurationSyntax names, GossipPool pool) =>
+        new() { Defaults = defaults, Keys = KeysOf(names) };
+
+    public override bool IsWithoutEffect(string key) => OtherKeys.Contains(key);
+
+    public override void Read(SettingReading reading)
+    {
+        ProgramReader.ReadFlagsOrBlock(reading);
+        var entries = reading.Section?.Settings ?? reading.Root.Entries;
+        if (entries.FirstOrDefault(entry => entry.Key.Replace('-', '_').Contains(ZoneRouting, StringComparison.Ordinal))
+            is { } routing)
+        {
+            reading.AddNote(routing, ConfigurationNoteKind.Warning,
+                "is not simulated: in the runs, every member gossips with the members of all zones");
+        }
+    }
+
+    public override bool Reads(ConfigurationFormat other) => other is DskitFormat;
+
+    public override bool HasSettings(FoundConfiguration found) =>
+        found.Syntax == ConfigurationSyntax.Flags || found.Root.Named(found.Section ?? "memberlist").Any();
+
+    public override IEnumerable<FoundConfiguration> FindInYaml(EmbeddedText text, ConfigurationEntry root)
+    {
+        var parent = root.FindParent(IsMemberlist);
+        if (parent is not null)
+        {
+            yield return Of(parent, Which([.. parent.Entries, .. root.Entries]), null);
+        }
+
+        // In Loki's chart, memberlistConfig replaces the block, and extraMemberlistConfig adds to it.
+        var loki = root.Named("loki").LastOrDefault();
+        var block = loki?.Entries.FirstOrDefault(entry => entry is { Key: "memberlistConfig", Entries.Count: > 0 })
+            ?? loki?.Named("extraMemberlistConfig").FirstOrDefault(extra => parent is null || extra.Entries.Count > 0);
+        if (loki is not null && block is not null)
+        {
+            yield return Of(loki, Loki, block.Key);
+        }
+        else if (parent is null && root.FindParent(HasFlags) is { } component)
+        {
+            var found = Of(component, Which(root.Entries), component.Entries.First(HasFlags).Key);
+            yield return found with { Names = ConfigurationSyntax.Flags };
+        }
+        else if (parent is null && loki is { Entries.Count: > 0 } && root.Named("deploymentMode").Any())
+        {
+            yield return Of(loki, Loki, "extraMemberlistConfig");
+        }
+
+        FoundConfiguration Of(ConfigurationEntry entry, DskitFormat format, string? section) =>
+            new(text, ConfigurationSyntax.Yaml, entry, format) { Section = section };
+    }
+
+    public override IEnumerable<FoundConfiguration> FindInCommand(
+        EmbeddedText text, string plain, ConfigurationEntry flags) =>
+        flags.Entries.Any(IsFlag) ? [new(text, ConfigurationSyntax.Flags, flags, Loki)] : [];
+
+    public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml)
+    {
+        var count = yaml?.Entries.Count(entry => Blocks.Contains(entry.Key));
+        return yaml is not null && count >= 2 && 2 * count >= yaml.Entries.Count
+            ? new(text, ConfigurationSyntax.Yaml, yaml, Which(yaml.Entries)) : null;
+    }
+
+    public override FoundConfiguration? FindInCode(EmbeddedText text, string plain)
+    {
+        if (Jsonnet().Match(plain) is not { Success: true } found)
+        {
+            return null;
+        }
+
+        var root = new ConfigurationEntry("", 0) { Kind = ConfigurationKind.Block };
+        root.Add(ConfigurationParser.ReadBlockAt(plain, found));
+        var isTempo = plain.Contains("tempo.libsonnet", StringComparison.Ordinal)
+            || plain.Contains("tempo_config", StringComparison.Ordinal);
+        return new(text, ConfigurationSyntax.Code, root, isTempo ? Tempo : Loki);
+    }
+
+    public override FoundConfiguration? ReadWhole(EmbeddedText text) =>
+        new(text, ConfigurationSyntax.Yaml, YamlReader.Read(text.Text), this);
+
+    private static DskitFormat Which(IReadOnlyList<ConfigurationEntry> keys)
+    {
+        var isOfOther = keys.Any(entry => NeverTempos.Contains(entry.Key));
+        return keys.Any(entry => OnlyTempos.Contains(entry.Key)
+            || (entry.Key == "query_frontend" && !isOfOther && !entry.Named("replicas").Any())
+            || (entry.Key == "storage" && entry.Named("trace").Any())
+            || (entry.Key == "distributor" && entry.Named("receivers").Any())) ? Tempo : Loki;
+    }
+
+    private static List<GossipKey> KeysOf(ConfigurationSyntax syntax) => syntax == ConfigurationSyntax.Flags
+        ? [
+            ProgramFormat.Key(nameof(MembershipOptions.GossipInterval), "memberlist.gossip-interval"),
+            ProgramFormat.Key(nameof(MembershipOptions.GossipNodes), "memberlist.gossip-nodes"),
+            ProgramFormat.Key(nameof(MembershipOptions.SyncInterval), "memberlist.pullpush-interval"),
+            ProgramFormat.Key(nameof(MembershipOptions.RetransmitMultiplier), "memberlist.retransmit-factor"),
+            ProgramFormat.Key(nameof(MembershipOptions.GossipToTheDeadTime), "memberlist.gossip-to-dead-nodes-time"),
+            ProgramFormat.Key(nameof(MembershipOptions.DeadNodeReclaimTime), "memberlist.dead-node-reclaim-time"),
+        ]
+        : [
+            ProgramFormat.Key(nameof(MembershipOptions.GossipInterval), "gossip_interval"),
+            ProgramFormat.Key(nameof(MembershipOptions.GossipNodes), "gossip_nodes"),
+            ProgramFormat.Key(nameof(MembershipOptions.SyncInterval), "pull_push_interval"),
+            ProgramFormat.Key(nameof(MembershipOptions.RetransmitMultiplier), "retransmit_factor"),
+            ProgramFormat.Key(nameof(MembershipOptions.GossipToTheDeadTime), "gossip_to_dead_nodes_time"),
+            ProgramFormat.Key(nameof(MembershipOptions.DeadNodeReclaimTime), "dead_node_reclaim_time"),
+        ];
+
+    // Charts describe the Kubernetes service for gossip in a block of the same name.
+    private static bool IsMemberlist(ConfigurationEntry entry) =>
+        entry is { Key: "memberlist", Kind: ConfigurationKind.Block or ConfigurationKind.List }
+        && !entry.Entries.Any(inner => inner.Key is "service" or "appProtocol");
+
+    private static bool HasFlags(ConfigurationEntry map) => map.Key.Length > 0 && map.Entries.Any(IsFlag);
+
+    private static bool IsFlag(ConfigurationEntry flag) => flag.Key.StartsWith("memberlist.", StringComparison.Ordinal);
+
+    [GeneratedRegex(@"\b(?<key>memberlist)\+?:{1,3}\s*\{", RegexOptions.NonBacktracking)]
+    private static partial Regex Jsonnet();
+}

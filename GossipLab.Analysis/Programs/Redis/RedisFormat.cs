@@ -1,0 +1,140 @@
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Configuration.Formats;
+using GossipLab.Analysis.Configuration.Syntax;
+using GossipLab.Analysis.Configuration.Wrappers;
+using GossipLab.Analysis.Detectors;
+using GossipLab.Core.Nodes;
+using GossipLab.Core.Settings;
+using GossipLab.Simulation.Protocols.Redis;
+
+namespace GossipLab.Analysis.Programs.Redis;
+
+/// <summary>
+/// The settings of Redis Cluster and Valkey: a <c>redis.conf</c>, a command line, the values of Bitnami's charts, or
+/// the reply to <c>CONFIG GET</c>.
+/// </summary>
+internal sealed partial class RedisFormat : TimeoutFormat
+{
+    private const string Keys = "(?<key>cluster-(enabled|node-timeout|require-full-coverage))";
+    private const string Value = @"(?<value>""[^""\n]*""|'[^'\n]*'|[^\s""',\]]+)";
+
+    private static readonly string[] Charts = ["redis", "valkey"];
+
+    public static RedisFormat Instance { get; } = new();
+
+    public override GossipNodeOptions Defaults => ComparedDetector.Redis15.Node;
+
+    public override IReadOnlyList<(string Key, RunSetting<GossipNodeOptions> Setting)> Settings { get; } =
+    [
+        ("cluster-node-timeout", RedisProtocol.NodeTimeout),
+        ("cluster-require-full-coverage", RedisProtocol.RequiresFullCoverage),
+    ];
+
+    public override string FileName => "redis.conf";
+
+    public override string Separator => " ";
+
+    public override string Members => "primaries";
+
+    public override string Limits =>
+        "Simulated is the failure detection of Redis, without replicas; Valkey notices a kill up to a quarter later. "
+        + "Replication has limits of its own: check repl-timeout and min-replicas-max-lag too.";
+
+    public override string RollOut(string value) =>
+        $"No restart is needed: run CONFIG SET {Key} {value} on every node. The file keeps it for the next start.";
+
+    // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.
+    public override IEnumerable<FoundConfiguration> FindInYaml(EmbeddedText text, ConfigurationEntry root)
+    {
+        if (Array.Find(Charts, name => IsChart(root, name)) is not { } chart)
+        {
+            return [];
+        }
+
+        var entry = root.Named(chart).LastOrDefault()?.Named("configmap").LastOrDefault();
+        var found = FindContent(text, entry) is { } file
+            ? Found(file, ConfigurationSyntax.Lines, Match(Line(), file.Text))
+            : Found(text, ConfigurationSyntax.Yaml, []);
+        var isElsewhere = !HasSettings(found) && CommentMask.Apply(text.Text).Contains(Key, StringComparison.Ordinal);
+        return isElsewhere ? [] : [found with { Section = $"{chart}.configmap" }];
+    }
+
+    public override IEnumerable<FoundConfiguration> FindInCommand(
+        EmbeddedText text, string plain, ConfigurationEntry flags)
+    {
+        var entries = Match(Flag(), text.Text);
+        var timeouts = entries.FindAll(entry => entry.Key == Key);
+        if (timeouts.Count > 1)
+        {
+            // One line can start several nodes.
+            var others = entries.Where(entry => entry.Key != Key).Reverse().DistinctBy(entry => entry.Key).ToList();
+            return timeouts.Select(
+                timeout => Found(text, ConfigurationSyntax.Flags, [timeout, .. others]) with { IsMember = true });
+        }
+
+        var isCommand = timeouts.Count == 1 || (entries.Count > 0 && !Line().IsMatch(plain));
+        return isCommand ? [Found(text, ConfigurationSyntax.Flags, entries)] : [];
+    }
+
+    public override FoundConfiguration? FindByKeys(EmbeddedText text, ConfigurationEntry? yaml)
+    {
+        if (Match(Reply(), text.Text) is { Count: > 0 } replies)
+        {
+            return Found(text, ConfigurationSyntax.Reply, replies);
+        }
+
+        var entries = Match(Line(), text.Text);
+        if (entries.Count > 0 || CommentedLine().IsMatch(text.Text))
+        {
+            return Found(text, ConfigurationSyntax.Lines, entries);
+        }
+
+        return text.Text.Contains(Key, StringComparison.Ordinal) ? ReadWhole(text) : null;
+    }
+
+    private static bool IsChart(ConfigurationEntry root, string name)
+    {
+        var repository = root.Named("image").LastOrDefault()?.Named("repository").LastOrDefault()?.Value ?? "";
+        var hasNodes = root.Named("cluster").Any(cluster => cluster.Named("nodes").Any());
+        return repository.EndsWith($"/{name}-cluster", StringComparison.Ordinal)
+            || root.Named(name).Any(block => hasNodes || block.Named("configmap").Any(map => map.Entries.Count == 0));
+    }
+
+    // Returns the value of an entry that is a block text or a string in quotes.
+    private static EmbeddedText? FindContent(EmbeddedText text, ConfigurationEntry? entry)
+    {
+        if (entry is not { Kind: ConfigurationKind.Text or ConfigurationKind.Bare })
+        {
+            return null;
+        }
+
+        var first = text.Text[entry.Start];
+        var start = text.Text.IndexOf('\n', entry.Start) + 1;
+        return first switch
+        {
+            '"' or '\'' => text.Quoted(entry.Start + 1, first),
+            '|' when start > 0 && start < entry.End => text.Lines(start, entry.End),
+            '|' or '>' => null,
+            _ => text.Quoted(entry.Start, '\n'),
+        };
+    }
+
+    [GeneratedRegex(@"^[ \t]*" + Keys + @"[ \t]+" + Value,
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase | RegexOptions.Multiline)]
+    private static partial Regex Line();
+
+    // The value is the next word, or the next item of a list.
+    [GeneratedRegex("--" + Keys + @"[""']?,?\s+(\\\s+|-[ \t]+)?" + Value,
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex Flag();
+
+    // As redis-cli 8.8 prints it: numbered on a terminal, plain in a pipe, and with an arrow in protocol 3.
+    [GeneratedRegex(@"^ *(\d+[)#] )?""?(?<key>cluster-(node-timeout|require-full-coverage))""?"
+        + @"(\r?\n *(\d+\) )?| => )""?(?<value>\d+|yes|no)""?\r?$",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex Reply();
+
+    [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
+    private static partial Regex CommentedLine();
+}
