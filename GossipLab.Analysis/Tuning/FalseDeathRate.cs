@@ -31,4 +31,7 @@ public sealed record FalseDeathRate(Estimate PerDay, FalseDeathBasis Basis, int 
 
     /// <summary>Probability that a node receives none of the copies of a refutation (model).</summary>
     public double MissChance { get; init; }
+
+    /// <summary>Probability that a suspicion gets one more confirmation, which shortens it (model).</summary>
+    public double ConfirmedChance { get; init; }
 }

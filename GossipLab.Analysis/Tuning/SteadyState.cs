@@ -103,6 +103,7 @@ internal sealed class SteadyState
         {
             Copies = _formulas.Copies,
             MissChance = _formulas.Miss(),
+            ConfirmedChance = Confirmed(),
         };
     }
 

@@ -28,6 +28,11 @@ public sealed record TuningAdvice(string Sentence, string Reason)
         }
 
         var advice = Of(picture.Plan, given, best, changes);
+        if (best.Verdict == TuningVerdict.Holds)
+        {
+            advice = advice.For(new SizeRange(picture.Plan, best), picture.Plan.Cluster.Nodes);
+        }
+
         if (picture.Plan.OtherTraffic is { } other)
         {
             advice = advice with { Reason = $"{advice.Reason} {other}" };
@@ -65,6 +70,39 @@ public sealed record TuningAdvice(string Sentence, string Reason)
 
         return new($"Set {set}: {effect}.", given.Verdict == TuningVerdict.Holds ? "Both are within all limits."
             : $"Your settings {Failures(plan, given)}. The new ones are within all limits.");
+    }
+
+    // Clusters grow and shrink, and a round number of nodes is the best case.
+    private TuningAdvice For(SizeRange range, int nodes)
+    {
+        if (range.Smallest == range.Largest)
+        {
+            return this;
+        }
+
+        if (range.Edges.Count == 0)
+        {
+            var sizes = $"{Number(range.Smallest)} to {Number(range.Largest)}";
+            return this with { Reason = $"{Reason} This holds for {sizes} nodes (model)." };
+        }
+
+        var bounds = range.Edges.Select(edge => edge.Nodes < nodes
+            ? $"at least {Number(edge.Nodes + 1)}" : $"at most {Number(edge.Nodes - 1)}");
+        return new($"{Sentence} This holds only for {List(bounds)} nodes.",
+            $"{Reason} {string.Join(' ', range.Edges.Select(Beyond))} If your cluster can have such a size, search "
+            + "with that number of nodes.");
+    }
+
+    private static string Beyond(SizeEdge edge)
+    {
+        var (expected, limit) = edge.Figure switch
+        {
+            SizeFigure.FalseDeaths => (Deaths(edge.Expected), Number(edge.Limit)),
+            SizeFigure.Detection => ($"detection within {Seconds(edge.Expected.Value)}", Seconds(edge.Limit)),
+            _ => ($"{Bandwidth(edge.Expected.Value)} per node", Bandwidth(edge.Limit)),
+        };
+        var verb = edge.Expected.Low > edge.Limit ? "breaks" : "may break";
+        return $"With {Number(edge.Nodes)} nodes, expect {expected} (model), which {verb} the limit of {limit}.";
     }
 
     private static string WayOut(TuningPlan plan, CandidateResult given) => plan switch

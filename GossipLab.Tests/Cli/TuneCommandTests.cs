@@ -57,6 +57,37 @@ public sealed class TuneCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Each_timeout_of_a_file_is_judged_and_all_that_are_too_short_are_written()
+    {
+        const string Nodes = "redis-server --cluster-node-timeout 5000\nredis-server --cluster-node-timeout 5000\n"
+            + "redis-server --cluster-node-timeout 20000\n";
+        await File.WriteAllTextAsync(_file, Nodes, TestContext.Current.CancellationToken);
+
+        var check = await RunAsync("--nodes", "3", "--pause", "9", "--check", "--json");
+        var json = JsonDocument.Parse($"{_out}").RootElement;
+        await RunAsync("--nodes", "3", "--pause", "9", "--write");
+
+        Assert.Equal((ExitCode.BreaksLimit, 2), (check, json.GetProperty("groups").GetArrayLength()));
+        Assert.Contains("line 3:\nKeep cluster-node-timeout at 20000", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("CONFIG SET cluster-node-timeout", $"{_out}", StringComparison.Ordinal);
+        var written = await File.ReadAllTextAsync(_file, TestContext.Current.CancellationToken);
+        Assert.DoesNotContain("5000", written, StringComparison.Ordinal);
+        Assert.EndsWith(" 20000\n", written, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("cortex", ExitCode.Done, "Loki, Mimir or Cortex")]
+    [InlineData("tempo", ExitCode.BreaksLimit, "Tempo")]
+    public async Task The_named_program_decides_and_is_printed(string program, int code, string title)
+    {
+        await File.WriteAllTextAsync(_file, "memberlist:\n  bind_port: 7946\n", TestContext.Current.CancellationToken);
+
+        Assert.Equal(code, await RunAsync("--nodes", "6", "--check", "--program", program));
+        Assert.Contains($"Read as a configuration of {title}.", $"{_out}", StringComparison.Ordinal);
+        Assert.Contains("B/s (membership only)", $"{_out}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Settings_that_fail_the_check_pass_it_after_they_were_written()
     {
         string[] cluster = ["--nodes", "64", "--loss", "6", "--overloaded", "0"];
@@ -116,6 +147,8 @@ public sealed class TuneCommandTests : IDisposable
 
     [Theory]
     [InlineData("", "--nodes is missing")]
+    [InlineData("--nodes 9 --program docker", "--program: must be one of")]
+    [InlineData("--nodes 9 --pause 5", "--pause cannot be used for Consul")]
     [InlineData("--nodes 2", "--nodes: must be a whole number from 3 to 10000")]
     [InlineData("--nodes 9 --loss NaN", "--loss: must be a number from 0 to 100")]
     [InlineData("--nodes 9 --overloaded 4", "overloaded nodes: 4 is not within 0 to 3")]

@@ -4,15 +4,19 @@ namespace GossipLab.Analysis.Configuration.Wrappers;
 
 /// <summary>The command line of a program that is started with its name and the word "agent".</summary>
 /// <param name="name">The name of the executable and of its image.</param>
-internal sealed class AgentCommandLine(string name)
+internal sealed partial class AgentCommandLine(string name)
 {
+    private const string CommandPattern = """\b(?:command|args):[\s"'\[>|-]*agent\b""";
+
+    private string ImagePattern => $"""\bimage: *["']?(?:[\w.-]+/)*{name}(?:[:"'\s]|$)""";
+
     private Regex Command =>
         field ??= new($"""\b{name}(?::[\w.-]+)?["',\s]+agent\b""", RegexOptions.NonBacktracking);
 
     // In a compose file or a manifest, only the image names the program.
-    private Regex Image => field ??= new(
-        $"""\bimage: *["']?(?:[\w.-]+/)*{name}[:"'\s][\s\S]*?\b(?:command|args):[\s"'\[>|-]*agent\b""",
-        RegexOptions.NonBacktracking);
+    private Regex Image => field ??= new($@"{ImagePattern}[\s\S]*?{CommandPattern}", RegexOptions.NonBacktracking);
+
+    private Regex ImageAlone => field ??= new(ImagePattern, RegexOptions.NonBacktracking);
 
     /// <summary>Returns the position after the name and the command; 0 if a text does not have them.</summary>
     /// <param name="text">A text without comments.</param>
@@ -24,6 +28,14 @@ internal sealed class AgentCommandLine(string name)
         }
 
         var found = Command.Match(text) is { Success: true } command ? command : Image.Match(text);
+        if (!found.Success && ImageAlone.IsMatch(text))
+        {
+            found = CommandAlone().Match(text); // It can stand before the image.
+        }
+
         return found.Success ? found.Index + found.Length : 0;
     }
+
+    [GeneratedRegex(CommandPattern, RegexOptions.NonBacktracking)]
+    private static partial Regex CommandAlone();
 }

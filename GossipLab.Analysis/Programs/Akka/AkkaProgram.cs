@@ -3,7 +3,7 @@ namespace GossipLab.Analysis.Programs.Akka;
 /// <summary>The cluster of Akka, and of its fork Pekko.</summary>
 internal static class AkkaProgram
 {
-    /// <summary>Akka and Akka.NET.</summary>
+    /// <summary>Akka on the JVM, and Akka.NET.</summary>
     public static ProgramDefinition Akka { get; } = new("akka", "Akka")
     {
         Settings = AkkaFormat.Akka,

@@ -21,7 +21,7 @@ internal static class DskitProgram
         Log = DskitLog.Format,
     };
 
-    /// <summary>Tempo.</summary>
+    /// <summary>Tempo, which has defaults of its own.</summary>
     public static ProgramDefinition Tempo { get; } = new("tempo", "Tempo")
     {
         Settings = DskitFormat.Tempo,

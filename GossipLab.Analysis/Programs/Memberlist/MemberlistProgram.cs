@@ -7,7 +7,7 @@ internal static class MemberlistProgram
     public static ProgramDefinition Definition { get; } = new("memberlist", "memberlist")
     {
         Log = MemberlistLog.Format,
-        Settings = MemberlistFormat.Instance,
+        Settings = GoConfigFormat.Instance,
         SettingsNote = "It has the names of the fields of Config in Go.",
     };
 }

@@ -51,7 +51,8 @@ public sealed class NomadAgentTests
         Assert.Equal("", string.Join('\n', differences));
     }
 
-    private static bool IsAccepted(string text) => !GossipConfiguration.Read(text, program: ProgramCatalog.Find("nomad")).Notes
+    private static bool IsAccepted(string text) =>
+        !GossipConfiguration.Read(text, program: ProgramCatalog.Find("nomad")).Notes
         .Any(note => note.Kind == ConfigurationNoteKind.Error
             || note.Text.Contains("does not start", StringComparison.Ordinal));
 }

@@ -73,7 +73,7 @@ public sealed class WrittenTextTests
         """
         services:
           first:
-            command: ["--cluster.probe-interval=1s"]
+            args: ["§--cluster.probe-timeout=200ms", "--cluster.gossip-interval=100ms", "§--cluster.probe-interval=1s"]
           second:
             command: §--cluster.probe-timeout=200ms --cluster.gossip-interval=100ms §--cluster.probe-interval=1s
         """,

@@ -5,7 +5,7 @@ using GossipLab.Analysis.Configuration.Syntax;
 namespace GossipLab.Analysis.Programs.Memberlist;
 
 /// <summary>memberlist's Config with Go's field names, as programs that embed memberlist store it.</summary>
-internal sealed class MemberlistFormat : GossipFormat
+internal sealed class GoConfigFormat : GossipFormat
 {
     // Fields of memberlist's Config that have no effect on a simulated run.
     private static readonly string[] Fields =
@@ -17,7 +17,7 @@ internal sealed class MemberlistFormat : GossipFormat
         "QueueCheckInterval", "DisableTcpPings", "MsgpackUseNewTimeFormat", "MetricLabels", "LogOutput", "Logger",
     ];
 
-    public static MemberlistFormat Instance { get; } = new();
+    public static GoConfigFormat Instance { get; } = new();
 
     public override bool UsesNanoseconds => true;
 

@@ -1,0 +1,118 @@
+using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Programs;
+
+namespace GossipLab.Tests.Analysis.Configuration;
+
+/// <summary>A text can start several members. All of them are changed, or none.</summary>
+public sealed class SeveralMembersTests
+{
+    private const string Redis = "redis-server --cluster-enabled yes --cluster-node-timeout 5000";
+
+    [Theory]
+    [InlineData($"services:\n  a:\n    command: {Redis}\n  b:\n    command: {Redis}\n")]
+    [InlineData($"x: &a\n  b: c\nservices:\n  a:\n    <<: *a\n    command: {Redis}\n  b:\n    command: {Redis}")]
+    [InlineData($"{Redis} --port 1 &\r\n{Redis} --port 2 &\r\n")]
+    [InlineData($"{Redis} --port 1 & {Redis} --port 2")]
+    [InlineData("data:\n  a.conf: |\n    cluster-node-timeout 5000\n  b.conf: |\n    cluster-node-timeout 5000\n")]
+    [InlineData("args:\n- --cluster-node-timeout\n- \"5000\"\n---\nargs:\n- --cluster-node-timeout\n- \"5000\"\n")]
+    public void Every_Redis_node_gets_the_new_timeout(string text)
+    {
+        Assert.Equal(2, Assert.Single(GossipConfiguration.Read(text).Groups).Lines.Count);
+        Assert.Equal(text.Replace("5000", "7500", StringComparison.Ordinal), WithTimeout(text, 7_500));
+    }
+
+    [Theory]
+    [InlineData($"services:\n  a:\n    command: {Redis}\n  b:\n    command: redis-server --cluster-enabled yes\n")]
+    [InlineData($"{Redis}\nredis-server --cluster-enabled yes\n")]
+    [InlineData($"data:\n  a.conf: |\n    cluster-node-timeout 9000\ncommand: {Redis}\n")]
+    public void Nothing_is_written_if_one_node_cannot_be_changed(string text) => Assert.Null(WithTimeout(text, 20_000));
+
+    [Fact]
+    public void Nodes_with_different_timeouts_are_told_apart_and_a_longer_one_stays()
+    {
+        var text = $"redis-server --cluster-node-timeout 9000\n{Redis}\n{Redis}\n";
+
+        var groups = GossipConfiguration.Read(text).Groups;
+
+        Assert.Equal(["lines 2 and 3", "line 1"], groups.Select(group => group.Place));
+        Assert.Equal(text.Replace("5000", "7500", StringComparison.Ordinal), WithTimeout(text, 7_500));
+    }
+
+    [Theory]
+    [InlineData("services:\n  a:\n    command: alertmanager --cluster.peer=b\n"
+        + "  b:\n    command:\n      - --cluster.peer=a\n      - --log.level=info\n")]
+    [InlineData("loki -memberlist.join=a \\\n  -target=read\nloki -memberlist.join=a \\\n  -target=write\n")]
+    [InlineData("services:\n  a:\n    image: consul\n    command: agent -server\n"
+        + "  b:\n    command: agent\n    image: consul\n")]
+    [InlineData("services:\n  a:\n    environment:\n      CONSUL_LOCAL_CONFIG: '{\"gossip_lan\": {}}'\n"
+        + "  b:\n    image: consul\n    command: agent\n")]
+    [InlineData("server:\n  extraConfig: |\n    {\"gossip_lan\": {}}\n"
+        + "client:\n  extraConfig: |\n    {\"gossip_lan\": {}}")]
+    public void Every_member_on_memberlist_gets_the_new_settings(string text)
+    {
+        var read = GossipConfiguration.Read(text);
+
+        var written = read.Write(read.Options with { GossipInterval = TimeSpan.FromMilliseconds(300) });
+
+        Assert.Equal(3, written?.Split("300ms").Length);
+    }
+
+    [Fact]
+    public void Members_on_memberlist_with_different_settings_are_judged_but_not_written()
+    {
+        var read = GossipConfiguration.Read(
+            "alertmanager --cluster.probe-interval=1s\nalertmanager --cluster.probe-interval=2s\n");
+
+        Assert.Equal([1, 2], read.Groups.Select(group => group.Options.ProbeInterval.TotalSeconds));
+        Assert.Null(read.Write(read.Options with { ProbeInterval = TimeSpan.FromSeconds(3) }));
+        Assert.Contains(read.Notes, note => note.Text.Contains("2 different sets", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(100, "redis")]
+    [InlineData(101, null)]
+    public void The_number_of_members_has_a_limit(int count, string? program) => Assert.Equal(
+        program, GossipConfiguration.Read(string.Join('\n', Enumerable.Repeat(Redis, count))).Program?.Key);
+
+    [Theory]
+    [InlineData("kind: ConfigMap\ndata:\n  cassandra.yaml: |\n    num_tokens: 16\n  other: a\n", 12,
+        "    num_tokens: 16\n    phi_convict_threshold: 12\n  other: a\n")]
+    [InlineData("cat > cassandra.yaml <<EOF\nphi_convict_threshold: 9\nEOF\n", 12, "threshold: 12\nEOF\n")]
+    [InlineData("data:\n  app.conf: |\n    akka.actor.provider = cluster\nkind: ConfigMap\n", 7_000,
+        "\n    akka.cluster.failure-detector.acceptable-heartbeat-pause = 7 s\nkind")]
+    [InlineData("pekko {\n  actor.provider = cluster\n}\n", 7_000,
+        "}\npekko.cluster.failure-detector.acceptable-heartbeat-pause = 7 s\n")]
+    [InlineData("cluster:\n  nodes: 6\nredis:\n  configmap: \"\"\n", 20_000, "\"cluster-node-timeout 20000\"\n")]
+    [InlineData("valkey:\n  configmap: |-\n    maxmemory 1gb\n  port: 1\n", 20_000,
+        "    maxmemory 1gb\n    cluster-node-timeout 20000\n  port: 1\n")]
+    [InlineData("data:\n  redis.conf: |\n    cluster-enabled yes\nargs: [--cluster-node-timeout, 5000]\n", 7_500,
+        "yes\nargs: [--cluster-node-timeout, 7500]\n")]
+    public void A_timeout_is_written_within_its_wrapper(string text, int value, string written) =>
+        Assert.Contains(written, WithTimeout(text, value), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("config:\n  memberlist:\n    bind_port: 7946\nquery_frontend:\n  replicas: 2\n", "loki")]
+    [InlineData("mimir:\n  structuredConfig:\n    memberlist:\n      bind_port: 1\nquery_frontend:\n  a: 2\n", "loki")]
+    [InlineData("memberlist:\n  bind_port: 7946\nquery_frontend:\n  max_retries: 2\n", "tempo")]
+    public void The_charts_of_Cortex_and_Mimir_are_not_taken_for_Tempo(string text, string program) =>
+        Assert.Equal(program, GossipConfiguration.Read(text).Program?.Key);
+
+    [Fact]
+    public void Routing_by_zones_is_named_as_not_simulated() => Assert.Contains(
+        GossipConfiguration.Read("memberlist:\n  zone_aware_routing:\n    enabled: true\n").Notes,
+        note => note is { Kind: ConfigurationNoteKind.Warning, Key: "zone_aware_routing" });
+
+    [Fact]
+    public void A_foreign_text_that_is_called_a_file_of_Redis_gets_no_line()
+    {
+        var read = GossipConfiguration.Read("image: nginx\n", program: ProgramCatalog.Find("valkey")).Detector!;
+
+        Assert.Null(read.Write(read.Timeout.WithNumber!(read.Node, 20_000)));
+    }
+
+    private static string? WithTimeout(string text, int value)
+    {
+        var read = GossipConfiguration.Read(text).Detector!;
+        return read.Write(read.Timeout.WithNumber!(read.Node, value));
+    }
+}
