@@ -16,6 +16,8 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
     /// <summary>Time of the fault.</summary>
     public static readonly Instant FaultAt = Instant.FromMilliseconds(10_000);
 
+    private const int EndsOfLink = 2;
+
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxDuration = TimeSpan.FromMinutes(10);
 
@@ -23,7 +25,7 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
     /// <param name="diagnosis">The diagnosis.</param>
     /// <param name="cause">One of its causes.</param>
     /// <param name="delay">Time that an overloaded member needs for a message.</param>
-    /// <param name="maxNodes">Maximum number of nodes. A larger cluster is scaled down.</param>
+    /// <param name="maxNodes">Maximum number of nodes. Of a larger cluster, members with a log come first.</param>
     /// <returns>The run; null if the simulator does not know this fault.</returns>
     public static LogReplay? Build(
         ClusterDiagnosis diagnosis, LikelyCause cause, TimeSpan delay, int maxNodes = MaxNodes)
@@ -32,11 +34,9 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
         ArgumentNullException.ThrowIfNull(cause);
         var count = diagnosis.Log.MemberCount;
         var share = (int)Math.Ceiling((double)maxNodes * cause.Members.Count / Math.Max(maxNodes, count));
-        int[] members =
-        [
-            .. cause.Members.Where(member => member < count).Take(share)
-                .Concat(Enumerable.Range(0, count).Except(cause.Members)).Take(maxNodes).Order(),
-        ];
+        var named = AuthorsFirst(cause.Members.Where(member => member < count)).Take(Math.Max(share, EndsOfLink));
+        var others = AuthorsFirst(Enumerable.Range(0, count).Except(cause.Members));
+        int[] members = [.. named.Concat(others).Take(maxNodes).Order()];
         var nodes = new NodeId?[diagnosis.Log.Members.Count];
         foreach (var (node, member) in members.Index())
         {
@@ -60,6 +60,9 @@ public sealed record LogReplay(Scenario Scenario, IReadOnlyList<NodeId?> Nodes)
         };
         return commands.Count > 0 && ScenarioValidator.Validate(scenario).Count == 0
             ? new LogReplay(scenario, nodes) : null;
+
+        IEnumerable<int> AuthorsFirst(IEnumerable<int> all) =>
+            all.OrderByDescending(member => diagnosis.Log.Members[member].HasLog);
     }
 
     private static IEnumerable<TimedCommand> Ends(LikelyCause cause, NodeId?[] nodes)

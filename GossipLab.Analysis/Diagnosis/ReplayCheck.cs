@@ -1,7 +1,4 @@
-using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
-using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -34,6 +31,9 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     // A short fault causes few problems, so a single run can differ by chance.
     private const int SeedCount = 3;
 
+    // A larger cluster is simulated as a sample whose timers are those of the whole.
+    private const int SampleSize = 100;
+
     private static readonly TimeSpan MaxDuration = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan MinDuration = TimeSpan.FromSeconds(10);
 
@@ -56,7 +56,7 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
 
     /// <summary>The result in a few sentences.</summary>
     public string Summary =>
-        $"{LogFacts.Count(MemberCount, "member")} were simulated with this fault ({Program.Name}). "
+        $"{Simulated} simulated with this fault ({Program.Name}). "
             + $"The mean of {SeedCount} runs " + (IsMatch
                 ? "fits the logs." : $"differs from the logs in {string.Join(" and in ", Differences)}. {Result}")
             + Sentence(" The figures cannot tell it from ", isMatch: true)
@@ -65,6 +65,10 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
     private bool IsStated { get; init; }
 
     private int MemberCount { get; init; }
+
+    private string Simulated => MemberCount > SampleSize
+        ? $"A sample of {SampleSize} of the {LogFacts.Count(MemberCount, "member")} was"
+        : $"{LogFacts.Count(MemberCount, "member")} were";
 
     private string Result
     {
@@ -147,23 +151,9 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         public Trial(ClusterDiagnosis diagnosis)
         {
             var cause = diagnosis.Causes[0];
-            var duration = cause.To - cause.From;
             _diagnosis = diagnosis;
-
-            // A large cluster is simulated at its full size, for a shorter time.
-            var longest = MaxDuration * Math.Min(1, (double)LogReplay.MaxNodes / diagnosis.Log.MemberCount);
-            if (duration < MinDuration)
-            {
-                _duration = MinDuration;
-            }
-            else if (duration > longest)
-            {
-                _duration = longest;
-            }
-            else
-            {
-                _duration = duration;
-            }
+            _duration = TimeSpan.FromTicks(
+                Math.Clamp((cause.To - cause.From).Ticks, MinDuration.Ticks, MaxDuration.Ticks));
 
             // What another cause explains says nothing about this one.
             var others = diagnosis.Causes.Skip(1).SelectMany(other => other.Problems).ToHashSet();
@@ -179,58 +169,30 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         public ReplayCheck? Run(LikelyCause cause, int delayMs, int seeds)
         {
             var delay = TimeSpan.FromMilliseconds(delayMs);
-            if (LogReplay.Build(_diagnosis, cause, delay, ClusterLogReader.MaxMembers) is not { } replay)
+            if (LogReplay.Build(_diagnosis, cause, delay, SampleSize) is not { } replay)
             {
                 return null;
             }
 
-            var runs = Enumerable.Range(1, seeds).Select(seed =>
-            {
-                var simulated = new ProblemRecorder(replay, _diagnosis.Log);
-                new SimulatedCluster(replay.Scenario with { Seed = (ulong)seed }, simulated)
-                    .RunUntil(LogReplay.FaultAt + _duration);
-                return simulated.Events;
-            }).ToList();
+            var runs = Enumerable.Range(1, seeds).Select(seed => Simulate(replay, cause, seed)).ToList();
             ReplayFigure[] figures = [.. ReplayFigure.Compare(_diagnosis.Log, cause, _logged, runs, _duration)];
             return figures.Length == 0
                 ? null : new ReplayCheck(replay, _diagnosis.Log.Program, figures) { Delay = delay };
         }
-    }
 
-    // Only what the logs that were read can show counts, in the run as well.
-    private sealed class ProblemRecorder(LogReplay replay, ClusterLog log) : IClusterObserver
-    {
-        private readonly int[] _members =
-            [.. replay.Nodes.Index().Where(one => one.Item is not null).Select(one => one.Index)];
-
-        public bool UsesEventNumbers => false;
-
-        public List<LogEvent> Events { get; } = [];
-
-        public void OnCommand(in TraceStamp stamp, ClusterCommand command)
+        private List<LogEvent> Simulate(LogReplay replay, LikelyCause cause, int seed)
         {
-        }
-
-        public void OnReported(in TraceStamp stamp, in NodeEvent what)
-        {
-            if (what.Kind != NodeEventKind.Probe
-                || log.Members[_members[stamp.Node.Index]] is not { HasLog: true } author)
+            var scenario = replay.Scenario with { Seed = (ulong)seed };
+            var log = _diagnosis.Log;
+            if (scenario.Nodes < log.MemberCount)
             {
-                return;
+                var membership = log.Program.Options with { AssumedMembers = log.MemberCount };
+                scenario = scenario with { Node = scenario.Node with { Membership = membership } };
             }
 
-            LogEventKind? kind = what.Rule switch
-            {
-                Rule.ProbeFailed => LogEventKind.Suspicion,
-                Rule.ProbeStreamAcked => LogEventKind.OnlyTcpAnswered,
-                Rule.ProbeIndirect when author.IsVerbose => LogEventKind.FailedPing,
-                _ => null,
-            };
-            if (kind is { } known)
-            {
-                Events.Add(new LogEvent(
-                    stamp.At - LogReplay.FaultAt, known, _members[stamp.Node.Index], _members[what.Subject.Index], -1));
-            }
+            var problems = new ProblemRecorder(replay, log, cause);
+            new SimulatedCluster(scenario, problems).RunUntil(LogReplay.FaultAt + _duration);
+            return problems.Events;
         }
     }
 }

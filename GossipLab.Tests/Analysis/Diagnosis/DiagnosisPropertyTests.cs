@@ -58,9 +58,9 @@ public sealed class DiagnosisPropertyTests
     }
 
     [Theory]
-    [InlineData(24)]
-    [InlineData(600)]
-    public void A_simulation_of_any_size_confirms_the_true_cause_and_withdraws_another(int members)
+    [InlineData(24, "24 members were simulated")]
+    [InlineData(600, "A sample of 100 of the 600 members was simulated")]
+    public void A_simulation_of_any_size_confirms_the_true_cause_and_withdraws_another(int members, string summary)
     {
         // Each second, m0 pings another member and is pinged by one.
         var diagnosis = Diagnose(
@@ -75,8 +75,19 @@ public sealed class DiagnosisPropertyTests
         var check = diagnosis.WithSimulation().Check;
 
         Assert.Equal((true, Math.Min(members, LogReplay.MaxNodes)), (check?.IsMatch, check?.Replay.Scenario.Nodes));
-        Assert.StartsWith($"{members} members were simulated", check?.Summary, StringComparison.Ordinal);
+        Assert.StartsWith(summary, check?.Summary, StringComparison.Ordinal);
         Assert.Empty(another.WithSimulation().Causes);
+    }
+
+    [Fact]
+    public void The_replay_of_a_large_cluster_has_both_ends_of_a_faulty_link()
+    {
+        var diagnosis = Diagnose(Enumerable.Range(0, 600).Select(member => Partitioned(member, 600, 1)));
+        var link = diagnosis.Causes[0] with { Kind = FaultKind.FaultyLink, Members = [3, 500], Downtimes = [] };
+
+        var replay = LogReplay.Build(diagnosis, link, TimeSpan.Zero);
+
+        Assert.All(link.Members, member => Assert.NotNull(replay?.Nodes[member]));
     }
 
     // Each member suspects a few of the other side, and learns of the failure of up to 30.

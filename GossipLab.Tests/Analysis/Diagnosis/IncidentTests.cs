@@ -1,0 +1,88 @@
+using GossipLab.Analysis.Diagnosis;
+using GossipLab.Benchmarks;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>
+/// Logs with several faults, without their start, or of a Redis with replicas. Those of Cassandra, Loki and
+/// Alertmanager are written by hand; the others are recordings of Consul 1.7.3, Redis 8.8.0 and dskit.
+/// </summary>
+public sealed class IncidentTests
+{
+    private static readonly string Situations = Path.Combine(RecordedLog.Folder, "situations");
+
+    public static TheoryData<string> SituationNames =>
+        [.. RecordedSituation.In(Situations).Select(situation => Path.GetFileName(situation.Path))];
+
+    [Theory]
+    [MemberData(nameof(SituationNames))]
+    public void Each_fault_of_a_recorded_situation_is_named_and_nothing_else(string name)
+    {
+        var score = new RecordedSituation(Path.Combine(Situations, name)).Judge();
+
+        Assert.Empty(score.Missed);
+        Assert.Empty(score.Wrong);
+    }
+
+    [Theory]
+    [InlineData("udp-and-crash", "BlockedUdp lime, StoppedProcess fir")]
+    [InlineData("redis-no-failover", "StoppedProcess r6, ReplicationBroken r6, StoppedProcess r2, FailoverBlocked r6")]
+    public void One_fault_does_not_hide_another(string log, string expected)
+    {
+        var diagnosis = Of(log);
+
+        var incidents = diagnosis.Incidents.Select(one => $"{one.Kind} {diagnosis.Log.Members[one.Members[0]].Name}");
+
+        Assert.Equal(expected, string.Join(", ", incidents));
+    }
+
+    [Fact]
+    public void An_incident_that_is_over_has_an_end_and_the_answer_begins_with_who_is_down_now()
+    {
+        var diagnosis = Of("old-udp-then-crash");
+
+        Assert.Equal("At the end of the logs, 16:26:46, fir is down (since 16:25:57).", diagnosis.State?.Text);
+        Assert.Equal(
+            ["16:23:45 to 16:24:24", "since 16:25:57, still going on"],
+            diagnosis.Incidents.Select(incident => $"{incident.Period}"));
+    }
+
+    [Theory]
+    [InlineData("redis-crash-loop", "r2 started 3 times without a shutdown, too fast for a failover. The replica r6")]
+    [InlineData("redis-wrong-address", "r2 runs, but it announces 10.61.0.99:6379")]
+    [InlineData("redis-all-new-addresses", "r6 still dials 10.61.0.12:6379")]
+    [InlineData("redis-replication-broken", "r6 has lost its primary, which refuses its password.")]
+    [InlineData("redis-orderly-restart", "6 planned restarts and 3 requested failovers. That is no fault.")]
+    [InlineData("same-node-id", "lime is rejected: it has the node id of fir.")]
+    [InlineData("tcp-blocked", "TCP connections to lime time out, while it answers pings.")]
+    [InlineData("wan-port-closed", "Only the WAN pool fails")]
+    [InlineData("loki-ring", "10.61.0.15 is unhealthy in the ring")]
+    [InlineData("single-alertmanager", "This is a single instance without peers")]
+    [InlineData("dskit-frozen", "lime stopped or hung; these logs cannot tell which.")]
+    public void A_single_fault_is_one_incident(string log, string expected) =>
+        Assert.Contains(expected, Assert.Single(Of(log).Incidents).Title, StringComparison.Ordinal);
+
+    [Fact]
+    public void Logs_of_Redis_without_their_start_are_told_apart_by_the_ids_in_their_names()
+    {
+        var reader = new ClusterLogReader();
+        foreach (var file in Directory.GetFiles(Path.Combine(RecordedLog.Folder, "incidents", "redis-rotated")))
+        {
+            reader.BeginFile(file);
+            reader.Append(File.ReadAllText(file));
+        }
+
+        Assert.Equal("r2-fb180bde stood still, and continued.", ClusterDiagnosis.Of(reader.Finish()).Summary);
+    }
+
+    [Fact]
+    public void A_log_of_Cassandra_tells_who_was_down_when_however_late_its_gossip_begins() => Assert.Equal(
+        [
+            "10.61.0.13 was marked DOWN for 5 s. The logs do not tell why.",
+            "10.61.0.14 was marked DOWN for 0.2 s. The logs do not tell why.",
+        ],
+        Of("cassandra").Incidents.Select(incident => incident.Title));
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"incidents/{log}")).WithSimulation();
+}
