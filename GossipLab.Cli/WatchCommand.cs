@@ -5,6 +5,7 @@ using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Node.Settings;
 using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Programs.Redis;
 using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Cli;

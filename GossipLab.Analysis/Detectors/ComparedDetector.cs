@@ -65,7 +65,8 @@ public sealed record ComparedDetector(string Key, string Name, GossipNodeOptions
     public IReadOnlyList<MeasuredPause> Pauses { get; init; } = [];
 
     /// <summary>What the six nodes are, where operators may expect something else; otherwise null.</summary>
-    public string? Cluster => Node.MembershipKind == RedisProtocol.Definition ? "6 primaries, no replicas" : null;
+    public string? Cluster => Node.MembershipKind is ProtocolDefinition { Outage: not null }
+        ? "6 primaries, no replicas" : null;
 
     /// <summary>The words of the program for the states of members.</summary>
     public MemberWords Words => (Node.MembershipKind as ProtocolDefinition)?.Words ?? MemberWords.Default;

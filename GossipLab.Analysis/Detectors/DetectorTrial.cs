@@ -4,9 +4,7 @@ using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
-using GossipLab.Simulation.Protocols.Akka;
-using GossipLab.Simulation.Protocols.Cassandra;
-using GossipLab.Simulation.Protocols.Redis;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Analysis.Detectors;
@@ -33,7 +31,7 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
 
     /// <summary>The age of the cluster at the fault. Default 20 s; 120 s for Cassandra, which learns first.</summary>
     public TimeSpan WarmUp { get; init; } =
-        TimeSpan.FromSeconds(Node.MembershipKind == CassandraProtocol.Definition ? 120 : 20);
+        (Node.MembershipKind as ProtocolDefinition)?.WarmUp ?? ProtocolDefinition.UsualWarmUp;
 
     /// <summary>The node that is paused or killed.</summary>
     public NodeId Victim => new(Math.Min(3, Nodes - 1));
@@ -80,8 +78,8 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
     {
         if (Pause is not { } pause)
         {
-            var isAkka = Node.MembershipKind == AkkaProtocol.Definition;
-            return watch.IsUnanimous(isAkka ? MemberState.Left : MemberState.Dead);
+            var removes = Node.MembershipKind is ProtocolDefinition { Downs: not null };
+            return watch.IsUnanimous(removes ? MemberState.Left : MemberState.Dead);
         }
 
         return now > FaultAt + pause + Aftermath && !watch.IsRefusingWrites
@@ -161,16 +159,17 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
             {
                 Outcome = isVictim ? Outcome with { HasAccused = true } : Outcome with { IsAccusationBelieved = true };
             }
-            else if (rule == AkkaProtocol.Downed && what.Subject == trial.Victim)
+            else if (rule is not null && rule == stamp.Protocol?.Downs && what.Subject == trial.Victim)
             {
                 Outcome = Outcome with { Downed = Outcome.Downed ?? stamp.At - trial.FaultAt };
             }
-            else if (rule == RedisProtocol.ClusterDown && !isVictim)
+            else if (rule is not null && rule == stamp.Protocol?.Outage?.Begins && !isVictim)
             {
                 _refusesSince[node] = stamp.At;
                 Outcome = Outcome with { RefusesWrites = true };
             }
-            else if (rule == RedisProtocol.ClusterOk && stamp.At - _refusesSince[node] is { } length)
+            else if (rule is not null && rule == stamp.Protocol?.Outage?.Ends
+                && stamp.At - _refusesSince[node] is { } length)
             {
                 _refusesSince[node] = null;
                 Outcome = Outcome with { WritesRefusedFor = Outcome.WritesRefusedFor ?? length };

@@ -25,6 +25,9 @@ public static class ProgramCatalog
         AkkaProgram.Akka, AkkaProgram.Pekko, RedisProgram.Definition, CassandraProgram.Definition,
     ];
 
+    /// <summary>The entry for programs on memberlist that have none of their own.</summary>
+    public static ProgramDefinition Library => MemberlistProgram.Definition;
+
     /// <summary>The programs whose configuration can be read.</summary>
     public static IReadOnlyList<ProgramDefinition> Configurable { get; } =
         [.. All.Where(program => program.Settings is not null)];

@@ -20,6 +20,12 @@ public sealed record ProgramDefinition(string Key, string Name)
     /// <summary>What it gossips beside membership, which is not simulated; null (default) if that is little.</summary>
     public string? OtherTraffic { get; init; }
 
+    /// <summary>How a running cluster is asked; null (default) if that is not known.</summary>
+    public ProgramQuery? Query { get; init; }
+
+    /// <summary>What a visiting member changes in its cluster, in sentences; null (default) if unknown.</summary>
+    public string? JoinEffect { get; init; }
+
     /// <summary>Whether it has a second pool between data centers, with settings of its own.</summary>
     public bool HasPools => Settings is GossipFormat { HasPools: true };
 

@@ -131,6 +131,10 @@ public abstract record RunSetting(string Name)
     public string ConfigurationKey => JsonNamingPolicy.SnakeCaseLower.ConvertName(Memberlist ?? Name)
         .Replace("multiplier", "mult", StringComparison.Ordinal);
 
+    /// <summary>Returns whether a key of a configuration, or a field in Go, names this setting.</summary>
+    /// <param name="key">The key or the field.</param>
+    public bool HasName(string key) => key == ConfigurationKey || key == Memberlist;
+
     /// <summary>Whether Consul's <c>gossip_lan</c> and <c>gossip_wan</c> have the setting. Default false.</summary>
     public bool IsInConsul { get; init; }
 

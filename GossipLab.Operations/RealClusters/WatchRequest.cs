@@ -2,19 +2,6 @@ using GossipLab.Node.Settings;
 
 namespace GossipLab.Operations.RealClusters;
 
-/// <summary>The programs whose clusters can be watched.</summary>
-public enum WatchedProgram
-{
-    /// <summary>Serf, Consul and other programs that use memberlist.</summary>
-    Memberlist,
-
-    /// <summary>Redis Cluster and Valkey.</summary>
-    Redis,
-
-    /// <summary>Nodes of GossipLab.</summary>
-    GossipLab,
-}
-
 /// <summary>
 /// A cluster that a visitor wants to watch. It is a class, because the text of a record would contain the secrets.
 /// </summary>

@@ -41,11 +41,11 @@ public abstract record WatchedCluster(IReadOnlyList<WatchedMember> Members)
     /// <summary>Whether the failure detection of the cluster can be simulated.</summary>
     public bool IsSimulated => UsesSwim || Protocol is not null;
 
-    /// <summary>
-    /// Whether a real death can be compared with simulated ones. Valkey 9.1 notices a kill seconds later than the
-    /// simulated rules of Redis do.
-    /// </summary>
-    public bool HasExpectation => IsSimulated && !Program.StartsWith("Valkey", StringComparison.Ordinal);
+    /// <summary>Whether the program is known to notice a death later than its simulation. Default false.</summary>
+    public bool IsSlowerThanSimulated { get; init; }
+
+    /// <summary>Whether a real death can be compared with simulated ones.</summary>
+    public bool HasExpectation => IsSimulated && !IsSlowerThanSimulated;
 
     /// <summary>
     /// Returns the settings with which GossipLab can join the cluster as a member now, or the reason why it cannot.

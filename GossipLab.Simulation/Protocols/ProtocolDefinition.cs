@@ -15,8 +15,20 @@ namespace GossipLab.Simulation.Protocols;
 public class ProtocolDefinition(string name, string label, Func<NodeContext, INode> create)
     : MembershipKind(name, label)
 {
+    /// <summary>The default of <see cref="WarmUp"/>, which holds for SWIM too.</summary>
+    public static TimeSpan UsualWarmUp { get; } = TimeSpan.FromSeconds(20);
+
     /// <summary>Maximum number of nodes of a run. Default 1,000.</summary>
     public int MaxNodes { get; init; } = 1_000;
+
+    /// <summary>The age at which a cluster detects failures as an old one does. Default 20 s.</summary>
+    public TimeSpan WarmUp { get; init; } = UsualWarmUp;
+
+    /// <summary>The rule by which a dead member is removed for good; null (default) if it stays listed.</summary>
+    public ProtocolRule? Downs { get; init; }
+
+    /// <summary>The rules by which a node begins and ends to refuse writes; null (default) for none.</summary>
+    public (ProtocolRule Begins, ProtocolRule Ends)? Outage { get; init; }
 
     /// <summary>
     /// Whether <see cref="INode.SyncState"/> copies a node. Default true. If false, runs have no checkpoints: going

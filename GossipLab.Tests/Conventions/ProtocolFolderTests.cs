@@ -32,7 +32,6 @@ public sealed class ProtocolFolderTests
             "CassandraFormat.cs: Cassandra",
             "RedisFormat.cs: Redis",
             "DetectorGame.cs: Akka, Manual",
-            "DetectorTrial.cs: Akka, Cassandra, Redis",
             "GameBoard.razor: Manual",
             "GameScreen.razor.cs: Manual",
             "GameText.cs: Manual",

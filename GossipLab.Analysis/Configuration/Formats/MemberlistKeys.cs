@@ -1,5 +1,3 @@
-using GossipLab.Core.Membership;
-
 namespace GossipLab.Analysis.Configuration.Formats;
 
 /// <summary>Keys of gossip blocks, and what to say about the others.</summary>
@@ -8,9 +6,7 @@ internal static class MemberlistKeys
     /// <summary>Returns the message for a key that a gossip block does not have.</summary>
     public static string WhyNot(string key, ProgramFormat format)
     {
-        if (MembershipSettings.All.FirstOrDefault(
-            setting => setting.Memberlist is not null && (setting.ConfigurationKey == key || setting.Memberlist == key))
-            is { } known)
+        if (ProgramFormat.Known.FirstOrDefault(setting => setting.HasName(key)) is { } known)
         {
             return format.Keys.FirstOrDefault(other => other.Setting == known) is { } own
                 ? $"has the name {own.Name} in this format"

@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs.Memberlist;
+
 namespace GossipLab.Analysis.Programs.Alertmanager;
 
 /// <summary>Alertmanager, on its own or within Grafana.</summary>
@@ -6,9 +8,12 @@ internal static class AlertmanagerProgram
     /// <summary>The entry of the catalog.</summary>
     public static ProgramDefinition Definition { get; } = new("alertmanager", "Alertmanager")
     {
+        Query = MemberlistProgram.Query with { DefaultPort = 9094 },
         Log = AlertmanagerLog.Format,
         Settings = AlertmanagerFormat.Instance,
         OtherKeys = ["grafana"],
         SettingsNote = "It runs on its own or within Grafana.",
+        JoinEffect = "A peer whose name sorts before the others delays all notifications by 15 s; GossipLab's "
+            + "default name sorts after the generated ones. Alertmanager counts it as a failed peer after it has left.",
     };
 }

@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Programs.Memberlist;
+
 namespace GossipLab.Analysis.Programs.Nomad;
 
 /// <summary>The servers of Nomad.</summary>
@@ -6,7 +8,9 @@ internal static class NomadProgram
     /// <summary>The entry of the catalog.</summary>
     public static ProgramDefinition Definition { get; } = new("nomad", "Nomad")
     {
+        Query = MemberlistProgram.Query with { DefaultPort = 4648, ServerGroupTag = "region" },
         Log = NomadLog.Format,
         Settings = NomadFormat.Instance,
+        JoinEffect = "Nomad admits only its own servers: it logs an error and refuses the join.",
     };
 }

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using GossipLab.Analysis.Programs;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
@@ -58,8 +59,8 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     /// <summary>The default intervals and timeouts of the program; LAN if they are unknown.</summary>
     public MembershipPreset Preset { get; private set; } = MembershipPreset.Lan;
 
-    /// <summary>Whether the members are nodes of a Redis Cluster.</summary>
-    public bool IsRedis => query is RedisQuery;
+    /// <summary>What the answers of the members mean.</summary>
+    public ProgramQuery Rules => query.Rules;
 
     /// <summary>The time since the start.</summary>
     public Instant Now => Instant.Zero + time.GetElapsedTime(_startedAt);

@@ -1,3 +1,6 @@
+using GossipLab.Analysis.Programs;
+using GossipLab.Analysis.Programs.Memberlist;
+using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Node.Settings;
 using GossipLab.Operations.RealClusters.Nodes;
@@ -14,6 +17,17 @@ internal interface IMemberQuery
     /// <param name="address">The host and port of the member.</param>
     /// <param name="cancel">Cancels the question.</param>
     Task<PollAnswer> AskAsync(string address, CancellationToken cancel);
+
+    /// <summary>What the answers mean. Default: what they do in memberlist.</summary>
+    ProgramQuery Rules => MemberlistProgram.Query;
+
+    /// <summary>Returns the protocol with the settings of the cluster, if it is simulated and is not SWIM.</summary>
+    /// <param name="members">The members, after the first answer.</param>
+    GossipNodeOptions? FindProtocol(IReadOnlyList<PolledMember> members) => null;
+
+    /// <summary>Returns whether a program is known to notice a death later than its simulation.</summary>
+    /// <param name="program">The program, as an answer names it.</param>
+    bool IsSlowerThanSimulated(string program) => false;
 }
 
 /// <summary>The answer of a member.</summary>
@@ -34,8 +48,8 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>Size of the answer in bytes, uncompressed as far as that is known.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>Whether the members are nodes of a Redis Cluster, or of a program with its commands.</summary>
-    public bool IsRedis { get; init; }
+    /// <summary>Whether a member leaves the list only by a command, and never because it has failed.</summary>
+    public bool RemovesOnlyByCommand { get; init; }
 
     /// <summary>Whether the program declares members dead. Default true.</summary>
     public bool DetectsFailures { get; init; } = true;

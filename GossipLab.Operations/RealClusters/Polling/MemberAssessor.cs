@@ -59,7 +59,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
 
     // After CLUSTER FORGET and CLUSTER RESET, a node continues to answer as a cluster of its own.
     private bool WasRemovedFromRedis(int member, int[] observers) => observers.Length > 2
-        && cluster.AnswerOf(member) is { IsRedis: true } && !cluster.Member(member).HasSlots
+        && cluster.AnswerOf(member) is { RemovesOnlyByCommand: true } && !cluster.Member(member).HasSlots
         && Array.TrueForAll(
             observers, other => other == member || cluster.BeliefOf(member, other).Belief == ObservedBelief.Absent)
         && Array.TrueForAll(
@@ -140,7 +140,7 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             { Removed: > 0 } => memory.Fate == Fate.Present ? Fate.Left : Fate.Unseen,
 
             // Redis removes a node only by command, memberlist also after a failure.
-            _ => memory.Fate == Fate.Unseen || answers[0].IsRedis
+            _ => memory.Fate == Fate.Unseen || answers[0].RemovesOnlyByCommand
                 || answers.Exists(answer => answer.LeftNames.Contains(memory.Name)) ? Fate.Left : Fate.Failed,
         };
         if (fate == Fate.Failed && memory.Fate != Fate.Failed)

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Security.Cryptography;
+using GossipLab.Analysis.Programs;
 using GossipLab.Core.Hosting.Memberlist;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Protocol;
@@ -150,13 +151,13 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
     private static ServerGroup? ServersOf(ListedMember member)
     {
         var tags = SerfTags.Read(member.Meta).DistinctBy(tag => tag.Name).ToDictionary();
-        var role = tags.GetValueOrDefault("role");
-        if (role is not ("consul" or "nomad") || !tags.ContainsKey("build"))
+        var program = ProgramCatalog.Find(tags.GetValueOrDefault("role"));
+        if (program?.Query?.ServerGroupTag is not { } group || !tags.ContainsKey("build"))
         {
             return null;
         }
 
-        return new ServerGroup(tags.GetValueOrDefault(role == "nomad" ? "region" : "dc", ""),
+        return new ServerGroup(tags.GetValueOrDefault(group, ""),
             byte.TryParse(tags.GetValueOrDefault("expect"), out var expected) ? expected : 0);
     }
 

@@ -1,10 +1,7 @@
 using System.Net;
 using System.Threading.Channels;
-using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Hosting;
-using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
-using GossipLab.Core.Wire.Memberlist;
 using GossipLab.Membership;
 using GossipLab.Node.Settings;
 using GossipLab.Operations.RealClusters.Nodes;
@@ -20,16 +17,13 @@ namespace GossipLab.Operations.RealClusters.Polling;
 internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
     : WatchedCluster([.. MembersOf(Poller.Cluster)])
 {
-    // The traffic of Redis grows with the square of this number, and so does the time for 200 simulated deaths.
-    private const int MaxSimulatedRedisNodes = 100;
-
     /// <inheritdoc/>
     public override string Program => Poller.Program;
 
     /// <inheritdoc/>
-    public override bool UsesSwim => !Poller.IsRedis;
+    public override bool UsesSwim => Poller.Rules.UsesSwim;
 
-    internal override MemberWords Words => Poller.IsRedis ? ComparedDetector.Redis15.Words : MemberWords.Default;
+    internal override MemberWords Words => Poller.Rules.Words;
 
     internal override WatchReport Report => Poller.Report;
 
@@ -43,28 +37,18 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
         WatchRequest request, RealClusterLimits limits, TimeProvider time, CancellationToken cancel)
     {
         var connections = new GuardedConnections(new AllowedNetworks(limits.Networks));
-        var access = new RedisAccess(request.User, request.Secret);
+        IMemberQuery query;
         try
         {
-            if (request.UsesTls)
-            {
-                access = access.OverTls(request.Certificates);
-            }
+            query = request.Program.Connect?.Invoke(request, connections)
+                ?? throw new ArgumentException("the members of this program are not polled", nameof(request));
         }
         catch (FormatException invalid)
         {
             return (null, invalid.Message);
         }
 
-        if (TryReadKeys(request) is not { } keys)
-        {
-            return (null, "Key: must be 16, 24 or 32 bytes in Base64, as \"serf keygen\" prints it.");
-        }
-
-        IMemberQuery query = request.Program == WatchedProgram.Redis
-            ? new RedisQuery(connections, access)
-            : new MemberlistQuery(connections, new MemberlistAccess { Label = request.Label, Keys = keys });
-        var port = query is RedisQuery ? RedisQuery.DefaultPort : MemberlistQuery.DefaultPort;
+        var port = query.Rules.DefaultPort;
         var contacts = request.Address.Split(',', StringSplitOptions.TrimEntries)
             .Select(entry => OwnAddress.TryComplete(entry, port)).ToArray();
         if (contacts.Contains(null) || contacts.Length > limits.MaxInProcess)
@@ -99,19 +83,13 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
             Membership = request.Settings ?? poller.Preset,
             Watched = new PolledSource(poller, logs)
             {
-                Protocol = FindProtocol(query, poller.Listed),
-                NonVoters = poller.IsRedis ? poller.Listed.Count(member => !member.HasSlots) : 0,
-                Joining = poller.IsRedis ? null : () => FindMembership(request, poller.Listed, limits),
+                Protocol = query.FindProtocol(poller.Listed),
+                IsSlowerThanSimulated = query.IsSlowerThanSimulated(poller.Program),
+                NonVoters = query.Rules.VotesBySlots ? poller.Listed.Count(member => !member.HasSlots) : 0,
+                Joining = query.Rules.UsesSwim ? () => FindMembership(request, poller.Listed, limits) : null,
             },
         }, null);
     }
-
-    // The simulator has no failover, so with replicas it shows the flags, but no refused writes.
-    private static GossipNodeOptions? FindProtocol(IMemberQuery query, IReadOnlyList<PolledMember> members) =>
-        query is RedisQuery { NodeTimeout: { TotalSeconds: >= 0.5 and <= 600 } timeout }
-            && members.Count <= MaxSimulatedRedisNodes
-        ? ComparedDetector.RedisWith(timeout.TotalSeconds, requiresFullCoverage: members.All(one => one.HasSlots))
-        : null;
 
     internal override IClusterReader Open(ChannelWriter<NodeObservation> observations, NodeReach reach)
     {
@@ -156,16 +134,6 @@ internal sealed record PolledSource(ClusterPoller Poller, AgentLogs? Logs)
         }
 
         return (options, null);
-    }
-
-    private static EncryptionKey[]? TryReadKeys(WatchRequest request)
-    {
-        if (request.Program == WatchedProgram.Redis || string.IsNullOrWhiteSpace(request.Secret))
-        {
-            return [];
-        }
-
-        return EncryptionKey.TryParse(request.Secret, out var key) ? [key!] : null; // Parsed.
     }
 
     private static IEnumerable<WatchedMember> MembersOf(PolledCluster cluster) =>

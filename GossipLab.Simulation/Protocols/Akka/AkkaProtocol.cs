@@ -141,6 +141,7 @@ public static class AkkaProtocol
     public static ProtocolDefinition Definition { get; } = new("akka", "Akka.Cluster", context => new AkkaNode(context))
     {
         MaxNodes = 500,
+        Downs = Downed,
         Settings = [AcceptablePause, HeartbeatInterval, Threshold, StableAfter],
         Messages =
         [

@@ -73,6 +73,7 @@ public static class CassandraProtocol
         new("cassandra", "Cassandra", context => new CassandraNode(context))
         {
             MaxNodes = 500,
+            WarmUp = TimeSpan.FromSeconds(120),
             Settings = [Threshold],
             Messages =
             [

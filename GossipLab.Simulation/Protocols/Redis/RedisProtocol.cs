@@ -108,6 +108,7 @@ public static class RedisProtocol
     public static ProtocolDefinition Definition { get; } =
         new("redis", "Redis Cluster", context => new RedisNode(context))
         {
+            Outage = (ClusterDown, ClusterOk),
             MaxNodes = 500,
             Settings = [NodeTimeout, RequiresFullCoverage],
             Messages = [RedisMessages.Ping, RedisMessages.Pong, RedisMessages.Meet, RedisMessages.Fail],

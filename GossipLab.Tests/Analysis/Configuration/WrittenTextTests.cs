@@ -176,7 +176,7 @@ public sealed class WrittenTextTests
     {
         var parts = marked.Split('§');
 
-        Assert.Equal(string.Concat(parts), Write(parts[0] + parts[2]));
+        Assert.Equal(string.Concat(parts), Write(string.Concat(parts.Where((_, index) => index % 2 == 0))));
     }
 
     [Theory]

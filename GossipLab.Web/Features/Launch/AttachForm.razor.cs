@@ -21,7 +21,7 @@ public sealed partial class AttachForm
         new(MembershipPreset.Local, LaunchText.Local), new(MembershipPreset.Wan, LaunchText.Wan),
     ];
 
-    private WatchedProgram _program;
+    private WatchedProgram _program = WatchedProgram.Memberlist;
     private string _address = "";
     private string _secret = "";
     private string _label = "";
@@ -45,27 +45,21 @@ public sealed partial class AttachForm
     [Parameter]
     public EventCallback Cancelled { get; set; }
 
-    private string Example => _program switch
-    {
-        WatchedProgram.Memberlist => "127.0.0.1:7946",
-        WatchedProgram.Redis => "127.0.0.1:6379",
-        _ => "127.0.0.1:8080",
-    };
+    private string Example => $"127.0.0.1:{_program.Query.DefaultPort}";
 
-    private string AddressHint =>
-        _program == WatchedProgram.Redis ? AttachText.RedisAddressHint : AttachText.AddressHint;
+    private string AddressHint => _program.Query.UsesPassword ? AttachText.RedisAddressHint : AttachText.AddressHint;
 
-    private string AccessText => _program switch
+    private string AccessText => _program.Query switch
     {
-        WatchedProgram.Memberlist => AttachText.EncryptedOrLabelled,
-        WatchedProgram.Redis => AttachText.WithPassword,
+        { UsesSwim: true } => AttachText.EncryptedOrLabelled,
+        { UsesPassword: true } => AttachText.WithPassword,
         _ => AttachText.WithSecret,
     };
 
-    private string SecretText => _program switch
+    private string SecretText => _program.Query switch
     {
-        WatchedProgram.Memberlist => AttachText.Key,
-        WatchedProgram.Redis => AttachText.Password,
+        { UsesSwim: true } => AttachText.Key,
+        { UsesPassword: true } => AttachText.Password,
         _ => AttachText.Secret,
     };
 

@@ -45,13 +45,15 @@ public sealed class PolledSourceTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData(WatchedProgram.Memberlist, "a b", "", "Address: \"a b\" is not a host or host:port")]
-    [InlineData(WatchedProgram.Memberlist, "127.0.0.1", "my key", "Key: must be 16, 24 or 32 bytes in Base64")]
-    [InlineData(WatchedProgram.Memberlist, "10.1.2.3", "", "10.1.2.3:7946: this server may not connect")]
-    [InlineData(WatchedProgram.Redis, "10.1.2.3", "", "10.1.2.3:6379: this server may not connect")]
+    [InlineData(false, "a b", "", "Address: \"a b\" is not a host or host:port")]
+    [InlineData(false, "127.0.0.1", "my key", "Key: must be 16, 24 or 32 bytes in Base64")]
+    [InlineData(false, "10.1.2.3", "", "10.1.2.3:7946: this server may not connect")]
+    [InlineData(true, "10.1.2.3", "", "10.1.2.3:6379: this server may not connect")]
     public async Task A_cluster_that_cannot_be_watched_has_a_reason(
-        WatchedProgram program, string address, string secret, string reason)
+        bool isRedis, string address, string secret, string reason)
     {
+        var program = isRedis ? WatchedProgram.Redis : WatchedProgram.Memberlist;
+
         var refusal = await Assert.ThrowsAsync<LabLimitException>(
             () => _rig.AttachAsync(new WatchRequest(program, address) { Secret = secret }));
 

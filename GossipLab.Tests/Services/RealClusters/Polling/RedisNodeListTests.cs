@@ -1,5 +1,6 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Programs.Redis;
 
 namespace GossipLab.Tests.Services.RealClusters.Polling;
 

@@ -4,6 +4,7 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters;
 using GossipLab.Operations.RealClusters.Nodes;
 using GossipLab.Operations.RealClusters.Polling;
+using GossipLab.Operations.RealClusters.Programs.Redis;
 using GossipLab.Operations.RealClusters.Verdicts;
 using GossipLab.Simulation.Protocols.Redis;
 using GossipLab.Tests.TestKit;

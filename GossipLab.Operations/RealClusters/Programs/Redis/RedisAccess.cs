@@ -3,7 +3,7 @@ using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace GossipLab.Operations.RealClusters.Polling;
+namespace GossipLab.Operations.RealClusters.Programs.Redis;
 
 /// <summary>
 /// How to sign in at the nodes of a Redis Cluster. It is a class, because the text of a record would contain the

@@ -1,8 +1,9 @@
 using System.Globalization;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
+using GossipLab.Operations.RealClusters.Polling;
 
-namespace GossipLab.Operations.RealClusters.Polling;
+namespace GossipLab.Operations.RealClusters.Programs.Redis;
 
 /// <summary>
 /// Reads the reply to CLUSTER NODES. Each line describes a node: id, address, flags, primary, two times, epoch, link
@@ -55,7 +56,7 @@ internal sealed class RedisNodeList(string address)
         return new PollAnswer(self.Id[..NameLetters], [.. members.OrderBy(one => one.Address, StringComparer.Ordinal)])
         {
             Program = $"{program} Cluster",
-            IsRedis = true,
+            RemovesOnlyByCommand = true,
             DetectsFailures = !isGarnet,
             RemembersFailures = true,
             FailingIds = [.. nodes.Where(node => StateOf(node.Flags) != MemberState.Alive).Select(node => node.Id)],

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace GossipLab.Operations.RealClusters.Polling;
+namespace GossipLab.Operations.RealClusters.Programs.Redis;
 
 /// <summary>A reply of a Redis server.</summary>
 /// <param name="Text">The text, the number, or the elements of an array in lines.</param>

@@ -1,9 +1,14 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text;
+using GossipLab.Analysis.Detectors;
+using GossipLab.Analysis.Programs;
+using GossipLab.Analysis.Programs.Redis;
+using GossipLab.Core.Nodes;
 using GossipLab.Operations.RealClusters.Nodes;
+using GossipLab.Operations.RealClusters.Polling;
 
-namespace GossipLab.Operations.RealClusters.Polling;
+namespace GossipLab.Operations.RealClusters.Programs.Redis;
 
 /// <summary>
 /// Asks the nodes of a Redis, Valkey or Garnet cluster with CLUSTER NODES. An own client opens no connections
@@ -23,6 +28,9 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
 
+    // The traffic of Redis grows with the square of this number, and so does the time for 200 simulated deaths.
+    private const int MaxSimulatedNodes = 100;
+
     // Votes are asked for a few nodes only: each costs the server a command.
     private const int MaxVotes = 8;
 
@@ -30,6 +38,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
     // A refused command is an entry in the security log of the node, so it is not sent again.
     private readonly ConcurrentDictionary<string, bool> _skipped = new(StringComparer.Ordinal);
+
+    public ProgramQuery Rules => RedisProgram.Query;
 
     /// <summary>The setting <c>cluster-node-timeout</c> of the first node; null if it did not tell.</summary>
     public TimeSpan? NodeTimeout { get; private set; }
@@ -114,6 +124,23 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         };
         return list.Read(nodes.Text);
     }
+
+    /// <summary>Returns the query with the user, the password and the certificates of a request.</summary>
+    /// <exception cref="FormatException">The certificates are invalid.</exception>
+    public static RedisQuery For(WatchRequest request, GuardedConnections connections)
+    {
+        var access = new RedisAccess(request.User, request.Secret);
+        return new(connections, request.UsesTls ? access.OverTls(request.Certificates) : access);
+    }
+
+    // All nodes are simulated as primaries, so with replicas the runs show the flags, but no refused writes.
+    public GossipNodeOptions? FindProtocol(IReadOnlyList<PolledMember> members) =>
+        NodeTimeout is { TotalSeconds: >= 0.5 and <= 600 } timeout && members.Count <= MaxSimulatedNodes
+        ? ComparedDetector.RedisWith(timeout.TotalSeconds, requiresFullCoverage: members.All(one => one.HasSlots))
+        : null;
+
+    // Valkey 9.1 notices a kill seconds later than the simulated rules of Redis do.
+    public bool IsSlowerThanSimulated(string program) => program.StartsWith("Valkey", StringComparison.Ordinal);
 
     private static string KindOf(string command) =>
         command.StartsWith(VotesCommand, StringComparison.Ordinal) ? VotesCommand : command;

@@ -1,0 +1,23 @@
+using GossipLab.Simulation.Protocols;
+
+namespace GossipLab.Analysis.Programs;
+
+/// <summary>How the members of a running cluster are asked for their lists, and what their answers mean.</summary>
+/// <param name="DefaultPort">The port of a member whose address has none.</param>
+public sealed record ProgramQuery(int DefaultPort)
+{
+    /// <summary>Whether it speaks memberlist's protocol: with a key and a label, and open to a visitor.</summary>
+    public bool UsesSwim { get; init; }
+
+    /// <summary>Whether it is asked as a client, with a user and a password, and possibly over TLS.</summary>
+    public bool UsesPassword { get; init; }
+
+    /// <summary>Whether only the members that serve slots vote on failures.</summary>
+    public bool VotesBySlots { get; init; }
+
+    /// <summary>The words of the program for the states of members. Default: those of SWIM.</summary>
+    public MemberWords Words { get; init; } = MemberWords.Default;
+
+    /// <summary>The tag by which its servers name their datacenter or region; null (default) without servers.</summary>
+    public string? ServerGroupTag { get; init; }
+}
