@@ -36,7 +36,8 @@ internal static class FrozenProcesses
         }
 
         LogOutage[] longest = [.. freezes.OrderByDescending(outage => outage.End - outage.From).Take(MaxFreezes)];
-        return new Explanation(Describe(facts, longest), found => Array.Exists(longest, one => IsOf(facts, found, one)));
+        return new Explanation(
+            Describe(facts, longest), found => Array.Exists(longest, one => IsOf(facts, found, one)));
     }
 
     // A member that fails again and again within minutes is slow, and silent by chance.

@@ -158,7 +158,7 @@ public enum LogEventKind
     /// <summary>The author and the subject are of different data centers, so they reject each other.</summary>
     OtherDatacenter,
 
-    /// <summary>The subject is in the ring of the application, but no longer writes its heartbeat.</summary>
+    /// <summary>The subject is in the ring of the application, but no longer renews its entry.</summary>
     UnhealthyInRing,
 
     /// <summary>The author dropped updates, because too many waited to be spread.</summary>

@@ -112,7 +112,7 @@ internal sealed class LogFacts
     public bool IsOfLeave(LogEvent found) => (found.IsConnectionError || found.Kind is LogEventKind.FailedPing
             or LogEventKind.Suspicion or LogEventKind.UnexpectedPing or LogEventKind.Refutation)
         && _leaves.Has(found.Subject)
-        && _leaves.Of(found.Subject, found.At - LeaveDuration, found.At + LeaveDuration).Any();
+        && _leaves.Of(found.Subject, found.At - LeaveDuration, found.At + LeaveDuration).Take(1).Any(IsOnPurpose);
 
     /// <summary>Returns the first event of a kind that a member wrote from a time on; null if there is none.</summary>
     public LogEvent? Next(int member, LogEventKind kind, TimeSpan from) => By(member, from, TimeSpan.MaxValue)
@@ -208,6 +208,10 @@ internal sealed class LogFacts
     /// <summary>Returns a number and a noun in singular or plural.</summary>
     public static string Count(int count, string noun) =>
         string.Create(CultureInfo.InvariantCulture, $"{count:N0} {noun}{(count == 1 ? "" : "s")}");
+
+    // Consul removes a failed server within seconds, and writes that it has left.
+    private bool IsOnPurpose(LogEvent leave) => leave.Kind == LogEventKind.Stopped
+        || !About(leave.Subject, leave.At - LeaveDuration, leave.At).Any(found => found.IsFailure);
 
     // A ping for an earlier name of the same member is a normal result of its restart.
     private bool IsProblem(LogEvent found) => found.Kind switch

@@ -24,12 +24,13 @@ internal static class MajorityLosses
         return classified with { Events = LogClocks.InOrder([.. classified.Events, .. FindUnheard(classified)]) };
     }
 
-    /// <summary>Returns whether a node refused requests at a time, so that it would not report a further loss.</summary>
+    /// <summary>Returns whether a node refused requests at a time. It then reports no further loss.</summary>
     public static bool WasUnavailable(IEnumerable<LogEvent> written, TimeSpan at) => written
         .Where(found => found.At < at && (found.Kind == LogEventKind.Available || IsRefusal(found)))
         .Select(IsRefusal).LastOrDefault();
 
-    private static bool IsRefusal(LogEvent found) => found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority;
+    private static bool IsRefusal(LogEvent found) =>
+        found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority;
 
     // A node that refuses requests without having just learned of a failure has lost the majority.
     private static LogEvent[] Classify(ClusterLog log)
@@ -72,7 +73,8 @@ internal static class MajorityLosses
             foreach (var member in Enumerable.Range(0, log.MemberCount).Where(member => IsSilent(member, loss.At)))
             {
                 yield return loss with { Kind = LogEventKind.Unheard, Subject = member };
-                if (end is { } back && !outages[member].Any(outage => outage.From > loss.At && outage.Contains(back.At)))
+                if (end is { } back
+                    && !outages[member].Any(outage => outage.From > loss.At && outage.Contains(back.At)))
                 {
                     yield return back with { Kind = LogEventKind.Joined, Subject = member };
                 }

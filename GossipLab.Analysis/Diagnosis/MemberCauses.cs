@@ -111,7 +111,7 @@ internal static class MemberCauses
             .GroupBy(found => found.Subject).FirstOrDefault(own => own.Last().At - own.First().At >= 2 * Aftermath);
         return lines is null ? null : new Explanation(new LikelyCause(FaultKind.LeftInRing, [lines.Key])
         {
-            Title = $"{facts.NameOf(lines.Key)} is unhealthy in the ring: it is still listed, but writes no heartbeat.",
+            Title = $"{facts.NameOf(lines.Key)} is unhealthy in the ring: it is still listed, but no longer reports.",
             Advice = "If the instance is gone, forget it on the page /ring, or set autoforget_unhealthy. Gossip does "
                 + "not remove it from the ring. If it runs, check that it is in the same gossip cluster.",
             IsStated = true,

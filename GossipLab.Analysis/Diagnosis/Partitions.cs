@@ -107,7 +107,24 @@ internal static class Partitions
         var isSplit = pairs.Any(pair => side.Contains(pair.Author) == side.Contains(pair.Subject));
         return !isSplit ? null : suspicions.Select(found => found.Subject).Distinct().Cast<int?>()
             .FirstOrDefault(member => pairs.Count(pair => pair.Author == member) > facts.MemberCount / 2
-                && pairs.Count(pair => pair.Subject == member) >= facts.MemberCount / 2);
+                && pairs.Count(pair => pair.Subject == member) >= facts.MemberCount / 2
+                && IsMissedAtOnce(member!.Value, suspicions) && IsMissedByAll(facts, member.Value, suspicions));
+    }
+
+    // One that begins to miss a member much later than the others has reached it in between: two partitions overlap.
+    private static bool IsMissedAtOnce(int member, List<LogEvent> suspicions)
+    {
+        var firsts = suspicions.Where(found => found.Subject == member && !found.IsSecondPool)
+            .DistinctBy(found => found.Author).ToList();
+        return firsts.Count == 0 || firsts[^1].At - firsts[0].At <= Detection;
+    }
+
+    // One that is active in that time and never misses a member is on its side.
+    private static bool IsMissedByAll(LogFacts facts, int member, List<LogEvent> suspicions)
+    {
+        var missing = facts.About(member, suspicions[0].At, suspicions[^1].At + Detection)
+            .Where(found => found.IsFailure || found.Kind == LogEventKind.Suspicion).Select(found => found.Author);
+        return !suspicions.Select(found => found.Author).Except(missing).Any(other => other != member);
     }
 
     // If only one side cannot connect, both suspect each other all the same, because each answer is a connection.

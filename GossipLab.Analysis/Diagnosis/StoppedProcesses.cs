@@ -195,10 +195,14 @@ internal static class StoppedProcesses
         }
     }
 
-    private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage) => facts
-        .By(outage.Member, outage.From - MaxDetection, outage.IsOpen ? TimeSpan.MaxValue : outage.End)
-        .Where(found => found.Kind is LogEventKind.Stopped or LogEventKind.Started).Cast<LogEvent?>().LastOrDefault()
-        is { Kind: LogEventKind.Stopped } stop && stop.At <= outage.From + Ending && outage.IsFailed ? stop : null;
+    private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage)
+    {
+        var until = outage.IsOpen ? TimeSpan.MaxValue : outage.End;
+        var last = facts.By(outage.Member, outage.From - MaxDetection, until)
+            .Where(found => found.Kind is LogEventKind.Stopped or LogEventKind.Started).Cast<LogEvent?>()
+            .LastOrDefault();
+        return outage.IsFailed && last?.Kind == LogEventKind.Stopped && last?.At <= outage.From + Ending ? last : null;
+    }
 
     // A member whose log goes on has not stopped, and one that returns again and again may refuse at a wrong port. A
     // process that hangs accepts connections.
@@ -221,9 +225,16 @@ internal static class StoppedProcesses
         return outage is { IsOpen: true, IsListening: false } && member.HasFile && last < outage.From + Ending
             && IsListedByMost(facts, outage)
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue).Any(found => IsOfOwnFault(facts, found))
+            && !SuspectsItsAccusers(facts, outage)
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
             && !LogClocks.AreApart(member, facts.Log.Members[outage.First.Author]);
     }
+
+    // Logs that were copied soon after a partition began all end there.
+    private static bool SuspectsItsAccusers(LogFacts facts, LogOutage outage) =>
+        facts.By(outage.Member, outage.From - Ending, TimeSpan.MaxValue)
+            .Any(found => found.Kind == LogEventKind.Suspicion && outage.Listers.Contains(found.Subject)
+                && facts.AllOutages.Any(other => other.Member == found.Subject && other.IsOpen));
 
     // A member that is cut off lists all others as failed, and these need not write anything.
     private static bool IsListedByMost(LogFacts facts, LogOutage outage) => outage.Listers.Count > ManyMembers

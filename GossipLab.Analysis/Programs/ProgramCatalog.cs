@@ -29,6 +29,6 @@ public static class ProgramCatalog
     ];
 
     /// <summary>The formats of all logs, each once.</summary>
-    internal static IReadOnlyList<LogFormat> Logs { get; } =
-        [.. All.Select(program => program.Log).OfType<LogFormat>().Distinct()];
+    internal static IReadOnlyList<LogVocabulary> Logs { get; } =
+        [.. All.Select(program => program.Log).OfType<LogVocabulary>().Distinct()];
 }

@@ -8,5 +8,5 @@ namespace GossipLab.Analysis.Programs;
 public sealed record ProgramDefinition(string Key, string Name)
 {
     /// <summary>The lines that it writes; null if they are not read. Programs with one library share them.</summary>
-    internal LogFormat? Log { get; init; }
+    internal LogVocabulary? Log { get; init; }
 }

@@ -62,11 +62,11 @@ internal static class SerfComparison
         return ((double)run.FailedProbes / SimulatedHours, (double)run.FalseDeaths / SimulatedHours);
     }
 
-    private static async Task<SerfLog> ObserveAsync(
+    private static async Task<SerfObservations> ObserveAsync(
         (string Profile, int Nodes, uint LossPercent) point, TimeSpan duration)
     {
         var network = await ProgramNetwork.CreateAsync(point.Nodes);
-        var log = new SerfLog();
+        var log = new SerfObservations();
         var agents = new List<ChildProgram>();
         try
         {

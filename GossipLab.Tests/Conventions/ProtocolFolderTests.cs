@@ -12,7 +12,8 @@ public sealed class ProtocolFolderTests
         string[] aboutDetector = ["05-why-swim.yaml", "ComparePair.cs", "CompareText.cs", "Glossary.cs"];
         string[] aboutAkkasHeartbeats =
             ["15-who-may-declare.yaml", "16-the-accuser-who-slept.yaml", "DetectorConfiguration.cs", "TunePreset.cs"];
-        string[] allowed = ["ProtocolCatalog.cs", .. aboutDetector, .. aboutAkkasHeartbeats];
+        string[] quotingTheRingOfDskit = ["DskitLog.cs"];
+        string[] allowed = ["ProtocolCatalog.cs", .. aboutDetector, .. aboutAkkasHeartbeats, .. quotingTheRingOfDskit];
 
         var naming = ProductFiles().Where(
             path => Repository.Read(path).Contains("heartbeat", StringComparison.OrdinalIgnoreCase));

@@ -12,7 +12,7 @@ internal static class CassandraLog
     private const bool Harmless = true;
     private const bool ActOnIt = false;
 
-    public static LogFormat Format { get; } = new()
+    public static LogVocabulary Format { get; } = new()
     {
         Programs =
         [

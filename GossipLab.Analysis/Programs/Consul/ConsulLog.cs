@@ -14,7 +14,7 @@ internal static class ConsulLog
 
     private static readonly string[] WanMarks = ["memberlist.wan", "serf.wan"];
 
-    public static LogFormat Format { get; } = new()
+    public static LogVocabulary Format { get; } = new()
     {
         SecondPoolMarks = [".wan: ", ".wan\""],
         Programs =

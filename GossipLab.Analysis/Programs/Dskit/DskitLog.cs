@@ -17,7 +17,7 @@ internal static class DskitLog
         SendsOverTcp = true,
     };
 
-    public static LogFormat Format { get; } = new()
+    public static LogVocabulary Format { get; } = new()
     {
         Products = ["loki", "mimir", "tempo", "pyroscope"],
         Programs =

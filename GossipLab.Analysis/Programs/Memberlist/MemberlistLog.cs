@@ -10,7 +10,7 @@ internal static class MemberlistLog
     private const bool Harmless = true;
     private const bool ActOnIt = false;
 
-    public static LogFormat Format { get; } = new()
+    public static LogVocabulary Format { get; } = new()
     {
         Libraries = ["memberlist"],
         Phrases =

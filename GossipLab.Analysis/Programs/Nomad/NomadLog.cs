@@ -6,7 +6,7 @@ namespace GossipLab.Analysis.Programs.Nomad;
 /// <summary>The lines of Nomad, whose messages are those of Serf and of Raft.</summary>
 internal static class NomadLog
 {
-    public static LogFormat Format { get; } = new()
+    public static LogVocabulary Format { get; } = new()
     {
         Programs =
         [

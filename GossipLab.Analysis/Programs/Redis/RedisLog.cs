@@ -29,7 +29,7 @@ internal static class RedisLog
         "Waiting for votes", "Waiting the delay", "Connection with replica", "Cluster state changed",
     ]);
 
-    public static LogFormat Format { get; } = new()
+    public static LogVocabulary Format { get; } = new()
     {
         IsWarning = IsWarning,
         Programs =

@@ -11,7 +11,7 @@ internal static class SerfLog
     private const bool Harmless = true;
     private const bool ActOnIt = false;
 
-    public static LogFormat Format { get; } = new()
+    public static LogVocabulary Format { get; } = new()
     {
         Libraries = ["serf: "],
         Programs =

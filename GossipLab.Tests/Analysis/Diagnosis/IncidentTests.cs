@@ -38,6 +38,10 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Partitions_that_overlap_in_time_are_not_mistaken_for_others() =>
+        Assert.DoesNotContain(Of("overlapping-partitions").Causes, cause => cause.Members.Count == 1);
+
+    [Fact]
     public void An_incident_that_is_over_has_an_end_and_the_answer_begins_with_who_is_down_now()
     {
         var diagnosis = Of("old-udp-then-crash");

@@ -1,7 +1,7 @@
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>The lines that a program or a library writes, and the events that they stand for.</summary>
-internal sealed record LogFormat
+internal sealed record LogVocabulary
 {
     /// <summary>The programs or profiles that can be told apart by their lines.</summary>
     public IReadOnlyList<LogProgram> Programs { get; init; } = [];

@@ -1,7 +1,7 @@
 namespace GossipLab.Benchmarks.Tuning;
 
 /// <summary>Counts failed probes and false deaths in the logs of running Serf agents, as a search does.</summary>
-internal sealed class SerfLog
+internal sealed class SerfObservations
 {
     private readonly Lock _turn = new(); // Each agent's lines arrive on another thread.
     private readonly HashSet<(int Observer, string Subject)> _believedDead = [];
