@@ -288,6 +288,7 @@ public sealed class CaptionJudge
             _ => Cluster.Network.Partitions.Count > 0 && Dissenters.Any() && Dissenters.All(IsOutdated));
         Add("The others do not list it",
             _ => Dissenters.Any() && Dissenters.All(node => Belief(node, _member) is null));
+        Add("Some do not list it", _ => Dissenters.Any(node => Belief(node, _member) is null));
         Add($"No other node (?:is known to list|lists) {Node}",
             n => Up.All(node => node == n[0] || Belief(node, n[0]) is null));
     }

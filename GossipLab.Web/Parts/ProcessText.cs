@@ -37,7 +37,7 @@ internal static class ProcessText
             yield return UiText.Nodes.BelievedDeadBy(node.BelievingDead);
         }
 
-        if (node.NotListing > 0 && node.IsUp)
+        if (node.NotListing > 0)
         {
             yield return UiText.Nodes.ForgottenBy(node.NotListing);
         }

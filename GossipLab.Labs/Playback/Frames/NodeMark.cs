@@ -167,14 +167,20 @@ public readonly record struct NodeMark(
         run.Cluster.Node(observer).Detector is null
             ? ((byte)0, (byte)0) : (RingOf(ObservedBeliefs.Of(Believed(run, observer, subject))), (byte)0);
 
-    private static (byte Ring, byte Aux) RingOfMost(LabRun run, NodeId subject)
+    /// <summary>Returns the ring that sums up what all running nodes believe of a member.</summary>
+    internal static (byte Ring, byte Aux) RingOfMost(LabRun run, NodeId subject)
     {
-        if (RingOfMost(run.Beliefs.Suspecting(subject), run.Beliefs.BelievingDead(subject)) is { } ring)
+        var condition = run.Cluster.Condition(subject);
+        var suspecting = run.Beliefs.Suspecting(subject);
+        var dead = run.Beliefs.BelievingDead(subject);
+
+        // Without those that have removed a dead member, its ring would shrink as if it had recovered.
+        var removed = suspecting + dead > 0 && !condition.HasLeft ? run.Beliefs.Forgetting(subject) : 0;
+        if (RingOfMost(suspecting, dead + removed) is { } ring)
         {
             return ring;
         }
 
-        var condition = run.Cluster.Condition(subject);
         if (condition.HasLeft)
         {
             return (Left, (byte)0);

@@ -30,6 +30,9 @@ internal sealed class Dissent
     /// <summary>Whether there are such nodes, and none of them lists the member.</summary>
     public bool IsUnlisted => _others.Count > 0 && _others.TrueForAll(other => other.Belief == ObservedBelief.Absent);
 
+    /// <summary>Whether one of these nodes does not list the member.</summary>
+    public bool IsPartlyUnlisted => _others.Exists(other => other.Belief == ObservedBelief.Absent);
+
     /// <summary>Whether there are such nodes, and the belief would be new to each of them.</summary>
     public bool IsBehind
     {

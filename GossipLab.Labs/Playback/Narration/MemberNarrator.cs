@@ -121,9 +121,11 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             return new StateSentence(nobody, nobody.Text);
         }
 
+        // An accusation whose count falls because nodes remove the member must not read as a recovery.
+        var unlisted = state != MemberState.Alive && dissent.IsPartlyUnlisted ? "Some do not list it." : "";
         var detail = (state, facts.ProcessOf(member)) switch
         {
-            (MemberState.Dead, ProcessState.Running) => $"But {member} is running.",
+            (MemberState.Dead, ProcessState.Running) => $"{unlisted} But {member} is running.".TrimStart(),
 
             _ when dissent is { IsBehind: true, IsCutOff: true } => "A partition keeps that from some nodes.",
 
@@ -137,7 +139,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
                 words.Of(state).Undecided ?? words.Undecided,
             _ when dissent.IsUnlisted => "The others do not list it.",
             (MemberState.Suspect, _) when count == others => words.SuspicionEnd,
-            _ => "",
+            _ => unlisted,
         };
         var lead = $"{Share(count, others)} {words.Of(state).Verb(count, member.ToString())}.";
         return new(new(lead, ToneOf(state), detail) { Node = member }, $"{member} {state} {detail}");

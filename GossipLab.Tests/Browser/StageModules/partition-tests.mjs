@@ -100,6 +100,18 @@ export function Of_overlapping_partitions_each_group_that_reaches_itself_has_a_l
   equal(shapes.map(shape => [shape.name, nodesWithin(layout, shape)]), [['A', [1, 12]], ['B', [5]], ['C', [9]]]);
 }
 
+export function The_letter_of_a_group_never_stands_between_it_and_a_neighbor_of_another_group() {
+  const side = [2, 3, 10];
+  const { layout, shapes } = drawn(16, [side], Phone);
+  const distance = (nodes, { x, y }) => Math.min(...nodes.map(i => Math.hypot(layout.x[i] - x, layout.y[i] - y)));
+  const others = range(0, 16).filter(node => !side.includes(node));
+
+  equal(shapes[0].letterPlaces.map(places => places.length > 0), [true, true]);
+  for (const place of shapes[0].letterPlaces.flat()) {
+    isTrue(distance(others, place) >= 1.5 * distance(side, place), `at ${place.x}, ${place.y}`);
+  }
+}
+
 export function A_message_to_a_hatched_node_ends_at_the_border_of_its_area() {
   const { layout } = drawn(16, [[1, 9]]);
   const link = linkBetween(layout, 2, 9, 5);

@@ -126,7 +126,7 @@ public sealed class ReadingTests : MudContext
         var entries = LegendEntries.Of(view).Select(entry => entry.Text).ToArray();
         var seen = LegendEntries.Of(view with { Lens = new NodeId(1) }).Select(entry => entry.Text);
 
-        Assert.Contains("share of nodes that believe it dead", entries);
+        Assert.Contains("share that believes it dead or forgot it", entries);
         Assert.DoesNotContain("believed dead", entries);
         Assert.Contains("believed dead", seen);
     }

@@ -2,6 +2,7 @@ using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
@@ -50,7 +51,27 @@ public sealed class StatusNoteTests
 
         var view = await ViewAfter(script, rounds: 60);
 
-        Assert.StartsWith("12 nodes are behind the partition", StatusNote.Of(view), StringComparison.Ordinal);
+        Assert.Equal("12 nodes are behind a partition and cannot receive 7.", StatusNote.Of(view));
+    }
+
+    [Fact]
+    public async Task Two_partitions_that_block_the_value_are_named_too()
+    {
+        var script = LabRig.Rumour() with
+        {
+            Commands =
+            [
+                new(Instant.Zero, new CreatePartition("w1", [new(4), new(5)])),
+                new(Instant.Zero, new CreatePartition("w2", [new(10), new(11), new(12)])),
+                new(Set, new SetValue(new NodeId(0), 7)),
+            ],
+        };
+
+        var view = await ViewAfter(script, rounds: 60);
+        var suspected = view with { Sentence = new StageSentence("1 of 15 suspects n3.", Tone.Suspect) };
+
+        Assert.Equal("5 nodes are behind a partition and cannot receive 7.", StatusNote.Of(view));
+        Assert.Null(StatusNote.Of(suspected));
     }
 
     [Fact]
@@ -66,7 +87,7 @@ public sealed class StatusNoteTests
 
         var view = await ViewAfter(script, rounds: 40);
 
-        Assert.Contains("All have stopped sending it", StatusNote.Of(view), StringComparison.Ordinal);
+        Assert.Contains("All have stopped sending 7", StatusNote.Of(view), StringComparison.Ordinal);
     }
 
     [Fact]

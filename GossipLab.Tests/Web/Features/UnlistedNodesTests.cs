@@ -2,8 +2,10 @@ using Bunit;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Frames;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Causes;
+using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
 using GossipLab.Web.Features.Nodes;
 
@@ -29,5 +31,18 @@ public sealed class UnlistedNodesTests : MudContext
         Assert.Equal("forgotten", Find(inspector, "view-n2").GetAttribute("data-state"));
         Assert.Equal(CauseQuestion.OfBelief(new NodeId(0), new NodeId(2)), asked);
         Assert.Equal(2, view.NodeRows[2].NotListing);
+    }
+
+    [Fact]
+    public void A_member_that_nodes_remove_one_after_the_other_never_seems_to_recover()
+    {
+        var crash = ScenarioLibrary.Find("crash-detection")!.Scenario; // It exists.
+        var run = new LabRun(crash);
+        var member = new NodeId(3);
+
+        run.RunWhile(Instant.FromMilliseconds(61_000), () => true);
+
+        Assert.Equal(14, run.Beliefs.BelievingDead(member));
+        Assert.Equal(31, NodeMark.RingOfMost(run, member).Aux);
     }
 }

@@ -28,6 +28,7 @@ internal static class FaultText
     public const string AddNode = "Add node";
     public const string RemoveLater = "Remove";
     public const string Partition = "Partition…";
+    public const string PartitionEmpty = "choose at least one node, on the stage or in this field";
     public const string Heal = "Heal network";
     public const string HealHint =
         "Removes all partitions, cut links, and delays and losses of single links and nodes (u)";

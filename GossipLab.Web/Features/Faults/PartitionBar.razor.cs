@@ -6,6 +6,7 @@ namespace GossipLab.Web.Features.Faults;
 /// <summary>The form for a new partition: select the nodes of one side on the stage, or enter them here.</summary>
 public sealed partial class PartitionBar
 {
+    private ElementReference _form;
     private string? _typed;
     private string? _error;
 
@@ -24,6 +25,15 @@ public sealed partial class PartitionBar
     /// <summary>Raised when the partition was created or the form was canceled.</summary>
     [Parameter]
     public EventCallback Closed { get; set; }
+
+    // The button that opens the form can be far from it, as on a phone.
+    protected override async Task OnAfterRenderAsync(bool firstRender)
+    {
+        if (firstRender)
+        {
+            await _form.FocusAsync();
+        }
+    }
 
     private async Task TypedAsync(string text)
     {
@@ -45,7 +55,11 @@ public sealed partial class PartitionBar
     private async Task CreateAsync()
     {
         // The button stays enabled, because a side that is being typed arrives only when its field loses the focus.
-        if (Draft.Side.Count > 0 && _error is null && await Commands.PostAsync(Draft.ToCommand(View.Partitions)))
+        if (Draft.Side.Count == 0)
+        {
+            _error ??= FaultText.PartitionEmpty;
+        }
+        else if (_error is null && await Commands.PostAsync(Draft.ToCommand(View.Partitions)))
         {
             await Closed.InvokeAsync();
         }

@@ -25,11 +25,11 @@ internal static class CaptionText
     public static string ValueLost(string node) =>
         $"No running node has the value that was set at {node}. Restart {node}, or set it elsewhere.";
 
-    public static string Partitioned(int missing) =>
-        $"{Quantity.Of(missing, "node is", "nodes are")} behind the partition and cannot receive it.";
+    public static string Partitioned(int missing, long value) => FormattableString.Invariant(
+        $"{Quantity.Of(missing, "node is", "nodes are")} behind a partition and cannot receive {value}.");
 
-    public static string Stopped(int missing) =>
-        $"All have stopped sending it, so {Quantity.Of(missing, "node")} will never receive it.";
+    public static string Stopped(int missing, long value) => FormattableString.Invariant(
+        $"All have stopped sending {value}, so {Quantity.Of(missing, "node")} will never receive it.");
 
     public static string Missed(MissedGoal missed)
     {

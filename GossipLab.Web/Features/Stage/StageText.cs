@@ -33,7 +33,7 @@ internal static class StageText
     public const string Alive = "believed alive";
     public const string Suspect = "suspected";
     public const string Dead = "believed dead";
-    public const string DeadToSome = "share of nodes that believe it dead";
+    public const string DeadToSome = "share that believes it dead or forgot it";
     public const string Forgotten = "forgotten by others";
     public const string Push = "value";
     public const string Pull = "request or feedback";

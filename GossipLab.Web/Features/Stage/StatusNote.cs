@@ -38,30 +38,24 @@ internal static class StatusNote
 
     private static string? OfHidden(LabView view)
     {
-        foreach (var partition in view.Partitions)
+        if (view.Sentence.Lead.Any(phrase => phrase.Tone is Tone.Alive or Tone.Suspect or Tone.Dead))
         {
-            var missing = MissingBehind(partition, view);
-            if (missing > 0)
-            {
-                return CaptionText.Partitioned(missing);
-            }
+            return null; // The caption is about a belief now.
         }
 
-        return view.HasSpreadEnded ? CaptionText.Stopped(view.Running - view.Informed) : null;
-    }
-
-    // Returns the number of uninformed nodes on one side if all nodes on the other side are informed; otherwise 0.
-    private static int MissingBehind(PartitionView partition, LabView view)
-    {
-        var inside = view.NodeRows.Where(row => row.IsUp && partition.Side.Contains(row.Id)).ToList();
-        var outside = view.NodeRows.Where(row => row.IsUp && !partition.Side.Contains(row.Id)).ToList();
-        var informedInside = inside.Count(row => row.IsInformed);
-        var informedOutside = outside.Count(row => row.IsInformed);
-        if (informedInside == inside.Count && informedOutside == 0)
+        var value = view.Values[0].Value;
+        var missing = view.Running - view.Informed;
+        if (IsStoppedByPartitions(view))
         {
-            return outside.Count;
+            return CaptionText.Partitioned(missing, value);
         }
 
-        return informedOutside == outside.Count && informedInside == 0 ? inside.Count : 0;
+        return view.HasSpreadEnded ? CaptionText.Stopped(missing, value) : null;
     }
+
+    // The nodes that reach each other either all have the value, or none of them has it.
+    private static bool IsStoppedByPartitions(LabView view) => view.Informed > 0 && view.NodeRows
+        .Where(row => row.IsUp)
+        .GroupBy(row => string.Concat(view.Partitions.Select(partition => partition.Side.Contains(row.Id))))
+        .All(group => group.DistinctBy(row => row.IsInformed).Count() == 1);
 }

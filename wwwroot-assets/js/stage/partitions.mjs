@@ -18,6 +18,8 @@ const Directions = Array.from({ length: 32 }, (_, index) => (index * Math.PI) / 
 const HatchGap = 9;
 /** The number of letters, and of the areas of one group that have theirs. */
 const MaxLettered = 26;
+/** A letter is this many times as far from all other nodes as from one of its group. */
+const MinClearness = 1.5;
 
 /**
  * @typedef {object} Outline  The geometry of a partition or of a group in one layout.
@@ -25,6 +27,7 @@ const MaxLettered = 26;
  * @property {'partition' | 'cut-off' | 'groups'} look  a line, the area of a side, or that of a group
  * @property {import('./partition-field.mjs').Field} field
  * @property {import('./partition-field.mjs').Polyline[]} lines  its lines, or the outlines of its area
+ * @property {{ x: number, y: number }[][]} [letterPlaces]  for each area of a group, the best place first
  *
  * @typedef {object} Appearance
  * @property {string} key  equal for the same partitions in the same layout
@@ -82,8 +85,22 @@ function outlinesOf(layout, partitions) {
   if (isOneInCloud || groups.length > MaxLettered) {
     return [outline('', 'cut-off', areaOf(layout, sideOf(groups.flat())))];
   }
-  return groups.map((members, index) =>
-    outline(String.fromCharCode(65 + index), 'groups', areaOf(layout, sideOf(members))));
+  return groups.map((members, index) => {
+    const group = outline(String.fromCharCode(65 + index), 'groups', areaOf(layout, sideOf(members)));
+    const areas = group.lines.slice(0, MaxLettered);
+    return { ...group, letterPlaces: areas.map(line => letterPlacesOn(line, layout, group.field.side)) };
+  });
+}
+
+/** Returns the points of an outline that are clearly nearest to a node of its group, from the center outward. */
+function letterPlacesOn(outline, layout, side) {
+  const nearest = ({ x, y }, isOwn) => layout.x.reduce((least, _, node) =>
+    (side[node] === isOwn ? Math.min(least, Math.hypot(layout.x[node] - x, layout.y[node] - y)) : least), Infinity);
+  const rated = outline.map(point => ({ point, clearness: nearest(point, 0) / nearest(point, 1) }));
+  const enough = Math.min(MinClearness, Math.max(...rated.map(({ clearness }) => clearness)));
+  const fromCenter = ({ x, y }) => Math.hypot(x - layout.width / 2, y - layout.height / 2);
+  return rated.filter(({ clearness }) => clearness >= enough).map(({ point }) => point)
+    .sort((one, other) => fromCenter(one) - fromCenter(other));
 }
 
 /** Returns the groups of nodes that reach each other, except for the nodes that no partition names. */
@@ -146,8 +163,8 @@ export function drawPartitions(ctx, picture) {
  */
 export function drawGroupLetters(ctx, picture) {
   const groups = picture.partitions.filter(({ look, endedAt }) => look === 'groups' && endedAt === null);
-  for (const { name, lines } of groups) {
-    for (const outline of lines.slice(0, MaxLettered)) drawLetter(ctx, picture, name, outline);
+  for (const { name, letterPlaces } of groups) {
+    for (const places of letterPlaces ?? []) drawLetter(ctx, picture, name, places);
   }
 }
 
@@ -172,12 +189,10 @@ function drawLine(ctx, palette, line, shown) {
   ctx.setLineDash([]);
 }
 
-/** Writes the letter of a group on the outline of one of its areas, toward the center of the stage. */
-function drawLetter(ctx, picture, text, outline) {
-  const { layout, board, palette } = picture;
+function drawLetter(ctx, picture, text, places) {
+  const { board, palette } = picture;
   const size = measurePill(ctx, picture, text);
-  const fromCenter = ({ x, y }) => Math.hypot(x - layout.width / 2, y - layout.height / 2);
-  const boxes = outline.toSorted((one, other) => fromCenter(one) - fromCenter(other)).map(at => ({ ...at, ...size }));
+  const boxes = places.map(at => ({ ...at, ...size }));
   drawPill(ctx, palette, board?.place(boxes) ?? boxes[0], { text, color: 'text' });
 }
 
