@@ -51,7 +51,7 @@ public sealed class StatusNoteTests
 
         var view = await ViewAfter(script, rounds: 60);
 
-        Assert.Equal("12 nodes are behind a partition and cannot receive 7.", StatusNote.Of(view));
+        Assert.Equal("A partition separates 12 nodes from all that have 7.", StatusNote.Of(view));
     }
 
     [Fact]
@@ -70,7 +70,7 @@ public sealed class StatusNoteTests
         var view = await ViewAfter(script, rounds: 60);
         var suspected = view with { Sentence = new StageSentence("1 of 15 suspects n3.", Tone.Suspect) };
 
-        Assert.Equal("5 nodes are behind a partition and cannot receive 7.", StatusNote.Of(view));
+        Assert.Equal("A partition separates 5 nodes from all that have 7.", StatusNote.Of(view));
         Assert.Null(StatusNote.Of(suspected));
     }
 

@@ -26,7 +26,7 @@ internal static class CaptionText
         $"No running node has the value that was set at {node}. Restart {node}, or set it elsewhere.";
 
     public static string Partitioned(int missing, long value) => FormattableString.Invariant(
-        $"{Quantity.Of(missing, "node is", "nodes are")} behind a partition and cannot receive {value}.");
+        $"A partition separates {Quantity.Of(missing, "node")} from all that have {value}.");
 
     public static string Stopped(int missing, long value) => FormattableString.Invariant(
         $"All have stopped sending {value}, so {Quantity.Of(missing, "node")} will never receive it.");
