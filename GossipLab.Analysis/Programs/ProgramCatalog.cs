@@ -37,8 +37,8 @@ public static class ProgramCatalog
         [.. All.Select(program => program.Settings).OfType<ConfigurationFormat>()];
 
     /// <summary>The formats of all logs, each once.</summary>
-    internal static IReadOnlyList<LogFormat> Logs { get; } =
-        [.. All.Select(program => program.Log).OfType<LogFormat>().Distinct()];
+    internal static IReadOnlyList<LogVocabulary> Logs { get; } =
+        [.. All.Select(program => program.Log).OfType<LogVocabulary>().Distinct()];
 
     /// <summary>Returns the program with a key, in upper or lower case; null if there is none.</summary>
     /// <param name="key">Its key, or one of its other keys.</param>

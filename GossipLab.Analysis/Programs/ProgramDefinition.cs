@@ -33,5 +33,5 @@ public sealed record ProgramDefinition(string Key, string Name)
     internal ConfigurationFormat? Settings { get; init; }
 
     /// <summary>The lines that it writes; null if they are not read. Programs with one library share them.</summary>
-    internal LogFormat? Log { get; init; }
+    internal LogVocabulary? Log { get; init; }
 }
