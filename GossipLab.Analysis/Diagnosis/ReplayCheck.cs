@@ -152,8 +152,10 @@ public sealed record ReplayCheck(LogReplay Replay, LogProgram Program, IReadOnly
         {
             var cause = diagnosis.Causes[0];
             _diagnosis = diagnosis;
-            _duration = TimeSpan.FromTicks(
-                Math.Clamp((cause.To - cause.From).Ticks, MinDuration.Ticks, MaxDuration.Ticks));
+
+            // Updates about hundreds of members wait in queues, which a sample lacks. So only the start is compared.
+            var longest = cause.Members.Count > SampleSize ? MinDuration : MaxDuration;
+            _duration = TimeSpan.FromTicks(Math.Clamp((cause.To - cause.From).Ticks, MinDuration.Ticks, longest.Ticks));
 
             // What another cause explains says nothing about this one.
             var others = diagnosis.Causes.Skip(1).SelectMany(other => other.Problems).ToHashSet();
