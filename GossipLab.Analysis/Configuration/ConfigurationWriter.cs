@@ -19,7 +19,7 @@ internal static class ConfigurationWriter
     {
         if (members is [var only])
         {
-            return Write(only, options);
+            return Write(only, options, isAlone: true);
         }
 
         var whole = members[0].Found.Text.Whole;
@@ -28,7 +28,7 @@ internal static class ConfigurationWriter
             return null;
         }
 
-        var texts = members.Select(member => Write(member, options)).OfType<string>().ToList();
+        var texts = members.Select(member => Write(member, options, isAlone: false)).OfType<string>().ToList();
         var edits = texts.Select(text => EditBetween(whole, text)).OrderBy(edit => edit.At).ToList();
         if (texts.Count < members.Count
             || edits.Zip(edits.Skip(1)).Any(pair => pair.First.At + pair.First.Length > pair.Second.At))
@@ -47,7 +47,8 @@ internal static class ConfigurationWriter
     /// </summary>
     /// <param name="reading">The configuration.</param>
     /// <param name="options">The new settings. Settings that the program does not have are skipped.</param>
-    private static string? Write(SettingReading reading, MembershipOptions options)
+    /// <param name="isAlone">Whether it is the only member of the text.</param>
+    private static string? Write(SettingReading reading, MembershipOptions options, bool isAlone)
     {
         var changes = Changes(reading, options);
         if (changes.Count == 0)
@@ -58,7 +59,8 @@ internal static class ConfigurationWriter
         var ways = reading.Rules.FindProfileName(options) is { } profile
             ? ProfileEdits(reading, profile)
             : SettingEdits(reading, options);
-        return ways.Select(reading.Found.Text.With).FirstOrDefault(written => IsRight(reading, options, written));
+        return ways.Select(reading.Found.Text.With)
+            .FirstOrDefault(written => IsRight(reading, options, written, isAlone));
     }
 
     /// <summary>Returns the settings that <see cref="WriteAll"/> changes.</summary>
@@ -84,8 +86,11 @@ internal static class ConfigurationWriter
     /// <param name="reading">The configuration.</param>
     /// <param name="options">The new settings.</param>
     /// <param name="written">The text.</param>
-    public static bool IsRight(SettingReading reading, MembershipOptions options, string written) =>
-        MembersIn(written, reading).Find(member => Has(member, options)) is { } again
+    /// <param name="isAlone">Whether it is the only member, and must stay so. Default true.</param>
+    public static bool IsRight(
+        SettingReading reading, MembershipOptions options, string written, bool isAlone = true) =>
+        MembersIn(written, reading) is var members && (!isAlone || members.Count == 1)
+        && members.Find(member => Has(member, options)) is { } again
         && new TextComparison(reading, [.. Changes(reading, options).Select(change => change.Key)]).IsSame(again);
 
     private static List<SettingReading> MembersIn(string text, SettingReading before)

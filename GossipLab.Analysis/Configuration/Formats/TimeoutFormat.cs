@@ -16,6 +16,9 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <summary>The settings with their keys. The first is the timeout.</summary>
     public abstract IReadOnlyList<(string Key, RunSetting<GossipNodeOptions> Setting)> Settings { get; }
 
+    /// <summary>Words of which each of its configurations has one. Other texts need not be searched.</summary>
+    public abstract IReadOnlyList<string> Marks { get; }
+
     /// <summary>The usual name of the file.</summary>
     public abstract string FileName { get; }
 

@@ -35,7 +35,7 @@ internal sealed class ConfigurationFinder
         out ConfigurationNote? error)
     {
         error = null;
-        foreach (var formats in PassesOf(choice))
+        foreach (var formats in PassesOf(text, choice).Where(formats => formats.Any()))
         {
             var finder = new ConfigurationFinder(formats);
             if (!choice.IsOwnFile)
@@ -59,10 +59,11 @@ internal sealed class ConfigurationFinder
     }
 
     // A text can start programs of both kinds. Their searches differ, so the caller says which one comes first.
-    private static IEnumerable<ConfigurationFormat>[] PassesOf(ProgramChoice choice)
+    private static IEnumerable<ConfigurationFormat>[] PassesOf(string text, ProgramChoice choice)
     {
         var gossip = ProgramCatalog.Formats.OfType<GossipFormat>();
-        var timeouts = ProgramCatalog.Formats.OfType<TimeoutFormat>();
+        var timeouts = ProgramCatalog.Formats.OfType<TimeoutFormat>()
+            .Where(format => format.Marks.Any(mark => text.Contains(mark, StringComparison.OrdinalIgnoreCase)));
         return choice switch
         {
             { Format: TimeoutFormat format } => [[format]],

@@ -27,6 +27,8 @@ internal sealed class AkkaFormat(string root) : TimeoutFormat
         ($"{root}.cluster.split-brain-resolver.stable-after", AkkaProtocol.StableAfter),
     ];
 
+    public override IReadOnlyList<string> Marks => [root];
+
     public override string FileName => "application.conf";
 
     public override string Separator => " = ";

@@ -19,6 +19,8 @@ internal sealed partial class CassandraFormat : TimeoutFormat
     public override IReadOnlyList<(string Key, RunSetting<GossipNodeOptions> Setting)> Settings { get; } =
         [("phi_convict_threshold", CassandraProtocol.Threshold)];
 
+    public override IReadOnlyList<string> Marks => ["phi_convict", "seed_provider", "endpoint_snitch", "num_tokens"];
+
     public override string FileName => "cassandra.yaml";
 
     public override string Separator => ": ";

@@ -30,6 +30,8 @@ internal sealed partial class RedisFormat : TimeoutFormat
         ("cluster-require-full-coverage", RedisProtocol.RequiresFullCoverage),
     ];
 
+    public override IReadOnlyList<string> Marks => ["cluster-", .. Charts];
+
     public override string FileName => "redis.conf";
 
     public override string Separator => " ";

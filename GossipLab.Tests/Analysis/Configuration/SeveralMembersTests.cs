@@ -1,5 +1,6 @@
 using GossipLab.Analysis.Configuration;
 using GossipLab.Analysis.Programs;
+using GossipLab.Core.Membership;
 
 namespace GossipLab.Tests.Analysis.Configuration;
 
@@ -66,6 +67,17 @@ public sealed class SeveralMembersTests
         Assert.Equal([1, 2], read.Groups.Select(group => group.Options.ProbeInterval.TotalSeconds));
         Assert.Null(read.Write(read.Options with { ProbeInterval = TimeSpan.FromSeconds(3) }));
         Assert.Contains(read.Notes, note => note.Text.Contains("2 different sets", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_change_that_turns_one_member_into_two_is_not_written()
+    {
+        var read = GossipConfiguration.Read(
+            """docker run -e CONSUL_LOCAL_CONFIG='{"goss\p_lan": {}}' consul agent -hcl=" {}" -gossip_lan {}" -dev""");
+
+        var written = read.IsValid ? read.Write(MembershipOptions.Wan) : null;
+
+        Assert.Empty(written is null ? [] : GossipConfiguration.Read(written).ChangesTo(MembershipOptions.Wan));
     }
 
     [Theory]
