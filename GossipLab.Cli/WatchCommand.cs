@@ -94,29 +94,40 @@ internal static class WatchCommand
             var addresses = given.GetRequiredValue(Address).Split(',', StringSplitOptions.TrimEntries)
                 .Select(entry => OwnAddress.TryComplete(entry, port)
                     ?? throw new FormatException($"{entry}: must be HOST or HOST:PORT")).ToArray();
-            var query = QueryOf(given, await NetworksOfAsync(given.GetValue(Networks), addresses));
+            var networks = await NetworksOfAsync(given.GetValue(Networks), addresses);
             IWatchWriter writer = given.GetValue(Json)
                 ? new WatchJsonWriter(terminal.Out, TimeProvider.System)
                 : new WatchTextWriter(terminal.Out, TimeProvider.System);
-            var poller = new ClusterPoller(query, TimeProvider.System, given.GetValue(Expect) ?? 0);
+            var poller = PollerOf(given.GetValue(Redis));
             await using var server = given.GetValue(Metrics) is { } metrics
                 ? await WatchMetrics.StartAsync(
                     WatchMetrics.Parse(metrics), given.GetValue(AllowedHosts) ?? [], () => poller.Report)
                 : null;
-            return await RunAsync(poller, writer, addresses, given.GetValue(Once), interrupt);
+            var refusal = await poller.FindMembersAsync(addresses, interrupt);
+            if (poller.ContactProblem?.Kind == ReachProblemKind.OtherProgram)
+            {
+                await terminal.Notes.WriteLineAsync($"{addresses[0]} is a port of Redis. --redis saves this search.");
+                poller = PollerOf(isRedis: true);
+                refusal = await poller.FindMembersAsync(addresses, interrupt);
+            }
+
+            if (refusal is not null)
+            {
+                return interrupt.IsCancellationRequested
+                    ? ExitCode.Interrupted : throw new FormatException(refusal.Text);
+            }
+
+            return await RunAsync(poller, writer, given.GetValue(Once), interrupt);
+
+            ClusterPoller PollerOf(bool isRedis) =>
+                new(QueryOf(given, networks, isRedis), TimeProvider.System, given.GetValue(Expect) ?? 0);
         });
         return command;
     }
 
     private static async Task<int> RunAsync(
-        ClusterPoller poller, IWatchWriter writer, string[] addresses, bool isOnce, CancellationToken interrupt)
+        ClusterPoller poller, IWatchWriter writer, bool isOnce, CancellationToken interrupt)
     {
-        if (await poller.FindMembersAsync(addresses, interrupt) is { } refusal)
-        {
-            return interrupt.IsCancellationRequested
-                ? ExitCode.Interrupted : throw new FormatException(refusal.Text);
-        }
-
         ClusterVerdict? shown = null;
         await foreach (var update in poller.WatchAsync(interrupt))
         {
@@ -187,10 +198,10 @@ internal static class WatchCommand
         }
     }
 
-    private static IMemberQuery QueryOf(ParseResult given, AllowedNetworks networks)
+    private static IMemberQuery QueryOf(ParseResult given, AllowedNetworks networks, bool isRedis)
     {
         var connections = new GuardedConnections(networks);
-        if (given.GetValue(Redis))
+        if (isRedis)
         {
             var access = new RedisAccess(given.GetValue(User) ?? "", given.GetValue(PasswordFile) is { } passwordFile
                 ? InputFile.Read(passwordFile, MaxFileBytes).TrimEnd('\r', '\n') : "");

@@ -76,6 +76,18 @@ public sealed class WatchCommandTests : IDisposable
         Assert.True(stranger.Pending());
     }
 
+    [Fact]
+    public async Task A_port_of_Redis_is_recognized_without_the_option()
+    {
+        using var nodes = await RedisNodes.StartListingAsync("127.0.0.1:1", password: "");
+
+        var code = await RunAsync("watch", nodes.AddressOf(0), "--once");
+
+        Assert.Equal(ExitCode.NotWhole, code);
+        Assert.Contains("is a port of Redis", $"{_notes}", StringComparison.Ordinal);
+        Assert.Contains("primary without slots", $"{_out}", StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("--networks must be networks such as 10.0.0.0/8", "127.0.0.1", "--networks", "10.0.0.1")]
     [InlineData("--metrics must be PORT or IP:PORT", "127.0.0.1", "--metrics", "70000")]

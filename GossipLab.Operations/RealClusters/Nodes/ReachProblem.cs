@@ -6,6 +6,9 @@ public enum ReachProblemKind
     /// <summary>The time for the answer has passed, as it does for a paused process.</summary>
     TimedOut,
 
+    /// <summary>The port belongs to another program that can be watched.</summary>
+    OtherProgram,
+
     /// <summary>Any other reason, such as a refused connection or an answer that cannot be read.</summary>
     Other,
 }

@@ -26,6 +26,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
     private readonly HashSet<int> _moved = []; // Members that have not answered at their new address yet.
     private readonly HashSet<string> _asking = []; // A member that has failed can have the address of a new one.
     private MemberAssessor? _assessor;
+    private string? _contact;
     private int _scheduled;
     private volatile IReadOnlyList<PolledMember> _listed = [];
     private volatile Tuple<WatchReport, Instant>? _report;
@@ -60,6 +61,9 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
 
     /// <summary>Whether the members are nodes of a Redis Cluster.</summary>
     public bool IsRedis => query is RedisQuery;
+
+    /// <summary>Why the first contact did not answer; null if it did, or was not asked yet.</summary>
+    public ReachProblem? ContactProblem { get; private set; }
 
     /// <summary>The time since the start.</summary>
     public Instant Now => Instant.Zero + time.GetElapsedTime(_startedAt);
@@ -103,6 +107,8 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
         var answer = await AskPatientlyAsync(contact, cancel);
         Program = answer.Program;
         Preset = answer.Preset;
+        ContactProblem = answer.Problem;
+        _contact = answer.Self;
         if (answer.Problem is { } problem)
         {
             return new Refusal(RefusalKind.Failed, problem.Text);
@@ -195,7 +201,7 @@ internal sealed class ClusterPoller(IMemberQuery query, TimeProvider time, int e
             return;
         }
 
-        _assessor ??= new MemberAssessor(Cluster) { Expected = expected };
+        _assessor ??= new MemberAssessor(Cluster) { Expected = expected, Contact = _contact };
         var (members, facts) = _assessor.Read(now);
         _report = Tuple.Create(_recorder.Record(members, facts, time.GetLocalNow()), now);
 

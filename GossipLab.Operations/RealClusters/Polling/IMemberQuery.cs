@@ -52,6 +52,9 @@ internal sealed record PollAnswer(string? Self, IReadOnlyList<PolledMember> Memb
     /// <summary>The sentence in which this member says that the cluster does not work; null if it works.</summary>
     public string? Outage { get; init; }
 
+    /// <summary>Whether it is a replica without a link to its primary.</summary>
+    public bool IsLinkDown { get; init; }
+
     /// <summary>Creates an answer for a question that failed.</summary>
     public static PollAnswer Failed(ReachProblem problem) => new(null, [], problem);
 

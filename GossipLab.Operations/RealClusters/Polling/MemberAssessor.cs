@@ -17,6 +17,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     /// <summary>Number of members that the operator expects; 0 if it was not given.</summary>
     public int Expected { get; init; }
 
+    /// <summary>The name of the member whose address was entered; null if it is unknown.</summary>
+    public string? Contact { get; init; }
+
     /// <summary>Returns the members in the order of their numbers, and the facts about the whole cluster.</summary>
     public (IReadOnlyList<MemberReading> Members, ClusterFacts Facts) Read(Instant now)
     {
@@ -40,6 +43,12 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Failed = [.. failed.Where(name => cluster.Find(name) is null).Order(StringComparer.Ordinal)],
             Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
             Doubt = FindDoubt(answers, tallies),
+            Outsider = IsContactForgotten(observers) ? Contact : null,
+            Unlinked =
+            [
+                .. observers.Where(member => cluster.AnswerOf(member) is { IsLinkDown: true })
+                    .Select(member => cluster.Member(member).Name),
+            ],
         });
     }
 
@@ -56,6 +65,14 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             _memories[member] = new Memory(cluster.Member(member).Name, _failures);
         }
     }
+
+    // Where failed members are kept, one that nobody lists was removed on purpose.
+    private bool IsContactForgotten(int[] observers) => cluster.Find(Contact) is { } contact
+        && observers.Length > 2 && observers.Contains(contact)
+        && cluster.AnswerOf(contact) is { RemembersFailures: true }
+        && Array.TrueForAll(observers, other => other == contact
+            || (cluster.BeliefOf(other, contact).Belief == ObservedBelief.Absent
+                && cluster.AnswerOf(other)?.FailedNames.Contains(Contact) is false));
 
     // After CLUSTER FORGET and CLUSTER RESET, a node continues to answer as a cluster of its own.
     private bool WasRemovedFromRedis(int member, int[] observers) => observers.Length > 2
@@ -186,7 +203,11 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     private MemberReading ReadingOf(int member, Tally tally, Instant now)
     {
         var fate = _memories[member].Fate;
-        var condition = ConditionOf(tally, fate);
+
+        // The contact has told the members, so it runs, even if none of them lists it.
+        var isAwaited = _memories[member].Name == Contact && cluster.AnsweredAt(member) is null
+            && cluster.ProblemOf(member) is null;
+        var condition = isAwaited ? MemberCondition.Silent : ConditionOf(tally, fate);
         cluster.SetVacancy(member, VacancyOf(member, tally, condition));
         return new MemberReading(_memories[member].Name, condition)
         {

@@ -21,10 +21,17 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
     /// <summary>The port that memberlist uses by default.</summary>
     public const int DefaultPort = 7946;
 
+    // The transport of dskit wants this byte before a stream of memberlist (kv/memberlist/tcp_transport.go).
+    private const byte StreamMark = 2;
+
     private static readonly PushPullMessage Question = new(IsJoin: false, [], default);
 
-    // The test for TLS is an error line in the log of a member, so it is made once.
-    private volatile bool _isTlsExcluded;
+    // Programs that wait for the rest of a question that they do not understand.
+    private static readonly Func<GuardedConnections, string, CancellationToken, Task<ReachProblem?>>[] Waiting =
+        [RedisQuery.RecognizeAsync];
+
+    // Each test for another protocol is an error line in the log of a member, so they are made once.
+    private volatile bool _isPortKnown;
 
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
@@ -36,13 +43,12 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
         // Alertmanager with TLS leaves the connection open until its garbage collector closes it.
         var isUnanswered = reply.Problem is null ? reply.Bytes is [] or [0x15, 0x03, ..]
             : reply.Problem.Kind == ReachProblemKind.TimedOut;
-        if (isUnanswered && !_isTlsExcluded && await SpeaksTlsAsync(address, cancel))
+        if (isUnanswered && !_isPortKnown && await ExplainSilenceAsync(address, question, reply, cancel) is { } other)
         {
-            return PollAnswer.Failed("the member uses TLS, as Alertmanager does with --cluster.tls-config; GossipLab "
-                + "cannot watch such a cluster");
+            return PollAnswer.Failed(other);
         }
 
-        _isTlsExcluded = true;
+        _isPortKnown = true;
         if (reply.Problem is { } problem)
         {
             return PollAnswer.Failed(problem);
@@ -50,6 +56,35 @@ internal sealed class MemberlistQuery(GuardedConnections connections, Memberlist
 
         var answer = Read(reply.Bytes, reply.Endpoint);
         return answer with { Bytes = Math.Max(answer.Bytes, reply.Length) };
+    }
+
+    private async Task<ReachProblem?> ExplainSilenceAsync(
+        string address, byte[] question, PollReply reply, CancellationToken cancel)
+    {
+        foreach (var recognize in reply.Problem is null ? [] : Waiting)
+        {
+            if (await recognize(connections, address, cancel) is { } program)
+            {
+                return program;
+            }
+        }
+
+        if (await SpeaksTlsAsync(address, cancel))
+        {
+            return ReachProblem.Other("the member uses TLS, as Alertmanager does with --cluster.tls-config; GossipLab "
+                + "cannot watch such a cluster");
+        }
+
+        if (reply.Problem is not null)
+        {
+            return null;
+        }
+
+        var marked = new PollQuestion([StreamMark, .. question], MemberlistCodec.MaxBytes);
+        var second = await PollConnection.AskAsync(connections, address, marked, cancel);
+        return MemberlistCodec.TryReadListStart(second.Bytes, MemberlistCodec.MaxBytes) is null ? null
+            : ReachProblem.Other("the member uses the transport of dskit, as Loki, Mimir, Tempo and Cortex do; "
+                + "GossipLab cannot watch such a cluster. Its page /memberlist lists the members");
     }
 
     private async Task<bool> SpeaksTlsAsync(string address, CancellationToken cancel)

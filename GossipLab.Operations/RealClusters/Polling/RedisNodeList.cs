@@ -1,6 +1,7 @@
 using System.Globalization;
 using GossipLab.Core.Hosting;
 using GossipLab.Core.Protocol;
+using GossipLab.Operations.RealClusters.Verdicts;
 
 namespace GossipLab.Operations.RealClusters.Polling;
 
@@ -60,6 +61,7 @@ internal sealed class RedisNodeList(string address)
             RemembersFailures = true,
             FailingIds = [.. nodes.Where(node => StateOf(node.Flags) != MemberState.Alive).Select(node => node.Id)],
             Outage = OutageOf(nodes, self),
+            IsLinkDown = IsLinkDown(self),
         };
     }
 
@@ -72,10 +74,14 @@ internal sealed class RedisNodeList(string address)
         _ => 0,
     });
 
-    private static string RoleOf(NodeLine node)
+    private bool IsLinkDown(NodeLine node) =>
+        node is { IsSelf: true, IsPrimary: false } && Fact("master_link_status") == "down";
+
+    private string RoleOf(NodeLine node)
     {
         var role = node switch
         {
+            _ when IsLinkDown(node) => $"replica of {node.Primary} (link down)",
             { IsPrimary: false } => $"replica of {node.Primary}",
             { Slots: 0 } => "primary without slots",
             _ => $"primary of {node.Slots:N0} slots in epoch {node.Epoch}",
@@ -129,18 +135,23 @@ internal sealed class RedisNodeList(string address)
         };
     }
 
-    // CLUSTER NODES alone shows the two lasting causes of CLUSTERDOWN. Garnet reports "ok" in any case.
+    // CLUSTER NODES alone shows the lasting causes of CLUSTERDOWN. Garnet reports "ok" in any case.
     private string? OutageOf(List<NodeLine> nodes, NodeLine self) =>
         FindCauseOfOutage(nodes) is { } cause ? $"{self.Id[..NameLetters]} cannot serve all requests: {cause}." : null;
 
     private string? FindCauseOfOutage(List<NodeLine> nodes)
     {
         var primaries = nodes.FindAll(node => node.Slots > 0);
-        var served = primaries.Where(node => !node.Flags.Contains("fail")).Sum(node => (long)node.Slots);
+        var unflagged = primaries.FindAll(node => !node.Flags.Contains("fail"));
+        var lost = unflagged.FindAll(node => node.Flags.Contains("noaddr"));
+        var served = unflagged.Except(lost).Sum(node => (long)node.Slots);
         var reached = primaries.Count(node => StateOf(node.Flags) == MemberState.Alive);
         if (served < Slots)
         {
-            return $"{Slots - served:N0} of {Slots:N0} slots have no working primary";
+            // Redis 8.8 never flags a node without an address, so no replica takes over, and its state stays "ok".
+            var names = ClusterVerdict.Join([.. lost.Select(node => node.Id[..NameLetters])]);
+            var reason = lost.Count == 0 ? "" : $", because a node with another id has the address of {names} (noaddr)";
+            return $"{Slots - served:N0} of {Slots:N0} slots have no working primary{reason}";
         }
 
         if (2 * reached <= primaries.Count)

@@ -9,8 +9,8 @@ namespace GossipLab.Operations.RealClusters.Polling;
 /// Asks the nodes of a Redis, Valkey or Garnet cluster with CLUSTER NODES. An own client opens no connections
 /// by itself, and keeps to the allowed networks; the user needs only the permission +cluster|nodes. With +time and
 /// +cluster|count-failure-reports it also learns the age of the last pong and the votes for a failure, with
-/// +cluster|info the state of the cluster, and with +info the program and its version. The first question asks
-/// for the node timeout, which needs +config|get.
+/// +cluster|info the state of the cluster, and with +info the program, its version and the link of a replica.
+/// The first question asks for the node timeout, which needs +config|get.
 /// </summary>
 /// <param name="connections">Opens the connections.</param>
 /// <param name="access">The user and the encryption.</param>
@@ -21,6 +21,7 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
 
     private const int MaxBytes = 1 << 20;
     private const string VotesCommand = "CLUSTER COUNT-FAILURE-REPORTS";
+    private const string ReplicationCommand = "INFO replication";
     private const string TimeoutCommand = "CONFIG GET cluster-node-timeout";
 
     // Votes are asked for a few nodes only: each costs the server a command.
@@ -37,7 +38,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
     public async Task<PollAnswer> AskAsync(string address, CancellationToken cancel)
     {
         var votes = (_failing.GetValueOrDefault(address) ?? []).Select(id => $"{VotesCommand} {id}");
-        string[] extras = [.. votes.Concat(["TIME", "CLUSTER INFO", "INFO server", TimeoutCommand])
+        string[] extras = [.. votes
+            .Concat(["TIME", "CLUSTER INFO", "INFO server", ReplicationCommand, TimeoutCommand])
             .Where(one => !_skipped.ContainsKey(KindOf(one)))];
         var question = new PollQuestion(Encoding.UTF8.GetBytes(CommandsFor(extras)), MaxBytes)
         {
@@ -75,6 +77,21 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
         return answer;
     }
 
+    /// <summary>Asks a port that has left another question unanswered whether it is one of these programs.</summary>
+    /// <param name="connections">Opens the connection.</param>
+    /// <param name="address">The host and port.</param>
+    /// <param name="cancel">Cancels the question.</param>
+    /// <returns>The problem to report; null if it is another program.</returns>
+    public static async Task<ReachProblem?> RecognizeAsync(
+        GuardedConnections connections, string address, CancellationToken cancel)
+    {
+        var question = new PollQuestion(Encoding.UTF8.GetBytes(Command("PING") + Command("QUIT")), MaxBytes);
+        var reply = await PollConnection.AskAsync(connections, address, question, cancel);
+        return RedisReply.ReadAll(Encoding.Latin1.GetString(reply.Bytes)) is [_, { Text: "OK" }]
+            ? new ReachProblem(ReachProblemKind.OtherProgram, "this is a port of Redis or Valkey: choose that program")
+            : null;
+    }
+
     /// <summary>Reads the replies of a node.</summary>
     /// <param name="replies">
     /// The replies to AUTH, if it was sent, CLUSTER NODES and the further commands.
@@ -110,7 +127,8 @@ internal sealed class RedisQuery(GuardedConnections connections, RedisAccess acc
             Now = RedisNodeList.TimeOf(results.GetValueOrDefault("TIME", "")),
             Votes = results.Where(result => KindOf(result.Key) == VotesCommand)
                 .ToDictionary(result => result.Key.Split(' ')[^1], result => result.Value),
-            Facts = $"{results.GetValueOrDefault("CLUSTER INFO")}\n{results.GetValueOrDefault("INFO server")}",
+            Facts = string.Join('\n', results.GetValueOrDefault("CLUSTER INFO"),
+                results.GetValueOrDefault("INFO server"), results.GetValueOrDefault(ReplicationCommand)),
         };
         return list.Read(nodes.Text);
     }

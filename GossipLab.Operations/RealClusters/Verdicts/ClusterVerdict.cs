@@ -68,7 +68,15 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
             Down = [.. NamesOf(MemberCondition.Down), .. facts.Failed],
             Disputed = NamesOf(MemberCondition.Disputed),
             Silent = NamesOf(MemberCondition.Silent),
-            Notes = [.. new[] { MissingNote(facts, missing), facts.Outage, facts.Doubt }.OfType<string>()],
+            Notes =
+            [
+                .. new[]
+                {
+                    MissingNote(facts, missing), facts.Outage, facts.Doubt,
+                    facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
+                    Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
+                }.OfType<string>(),
+            ],
         };
         var down = verdict.Down.Count + missing;
         var all = verdict.Expected;
@@ -76,6 +84,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
         {
             _ when !members.Any(member => member.Answers) => (VerdictKind.Unknown, "No member answers."),
             _ when down > 0 => (VerdictKind.Down, $"{Share(down, all, "is", "are")} down."),
+            _ when facts.Outsider is not null =>
+                (VerdictKind.Disagree, "The node at the given address is no member of the cluster."),
             { Disputed.Count: > 0 and var disputed } =>
                 (VerdictKind.Disagree, $"The members disagree about {disputed:N0} of {all:N0} members."),
             _ when facts.Outage is not null => (VerdictKind.Down, "The cluster is down."),

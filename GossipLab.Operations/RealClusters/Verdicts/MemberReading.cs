@@ -64,6 +64,12 @@ public sealed record ClusterFacts
     /// <summary>A sentence with which a member says that the cluster does not work; null if none does.</summary>
     public string? Outage { get; init; }
 
+    /// <summary>The names of the replicas that have no link to their primary.</summary>
+    public IReadOnlyList<string> Unlinked { get; init; } = [];
+
+    /// <summary>The name of the member that was entered, if the others have forgotten it; otherwise null.</summary>
+    public string? Outsider { get; init; }
+
     /// <summary>A sentence that says why the evidence is incomplete; null if it is complete.</summary>
     public string? Doubt { get; init; }
 }

@@ -106,6 +106,31 @@ public sealed class ClusterVerdictTests
         Assert.Equal("Down: The cluster is down. No slots.", TextOf(Round([])));
     }
 
+    [Fact]
+    public void A_contact_that_the_others_have_forgotten_is_awaited_and_is_no_member()
+    {
+        _assessor = new MemberAssessor(_cluster) { Contact = "n2" };
+        _answer = _answer with { IsRedis = true, RemembersFailures = true };
+        PolledMember[] both = [Alive(0), Alive(1)];
+        _cluster.Add([.. both, Third]);
+        _cluster.OnAnswered(0, _answer with { Members = both }, _now);
+        _cluster.OnAnswered(1, _answer with { Members = both }, _now);
+
+        Assert.True(Read().Members[2].IsPending);
+        Assert.Equal(
+            "Disagree: The node at the given address is no member of the cluster. Disputed: n2. "
+                + "No other member lists n2.",
+            TextOf(Round([], answering: Third)));
+    }
+
+    [Fact]
+    public void Replicas_without_a_link_are_named()
+    {
+        _answer = _answer with { IsLinkDown = true };
+
+        Assert.EndsWith("Replicas whose link to their primary is down: n0, n1.", TextOf(Round([])));
+    }
+
     [Theory]
     [InlineData(MemberState.Left)]
     [InlineData(MemberState.Dead)]

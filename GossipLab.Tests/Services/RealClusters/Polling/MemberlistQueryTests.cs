@@ -46,6 +46,31 @@ public sealed class MemberlistQueryTests : IDisposable
     }
 
     [Fact]
+    public async Task A_member_with_the_transport_of_dskit_is_not_said_to_need_a_label()
+    {
+        ListedMember[] members = [new("ingester-0", new byte[] { 127, 0, 0, 1 }, 7946, 1, MemberState.Alive)];
+        var list = MemberlistCodec.WriteStream(
+            new PushPullMessage(false, members, default), new(), new() { IsCompressed = true }, isAnswer: true);
+        var question = new byte[30];
+
+        var asking = PollRig.Memberlist().AskAsync($"{_listener.LocalEndpoint}", Cancel);
+        for (var refused = 0; refused < 2; refused++)
+        {
+            using var unmarked = await _listener.AcceptTcpClientAsync(Cancel);
+            await unmarked.GetStream().ReadExactlyAsync(new byte[1], Cancel);
+        }
+
+        using (var client = await _listener.AcceptTcpClientAsync(Cancel))
+        {
+            await client.GetStream().ReadExactlyAsync(question, Cancel);
+            await client.GetStream().WriteAsync(list, Cancel);
+        }
+
+        Assert.StartsWith("the member uses the transport of dskit", (await asking).Problem?.Text);
+        Assert.Equal([2, 6], question[..2]);
+    }
+
+    [Fact]
     public async Task A_member_that_wants_TLS_is_not_said_to_need_a_label()
     {
         using var key = ECDsa.Create();

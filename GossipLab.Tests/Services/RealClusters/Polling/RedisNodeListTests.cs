@@ -37,6 +37,8 @@ public sealed class RedisNodeListTests
     [InlineData("master", "cluster_state:fail\r", "cluster_state is fail.")]
     [InlineData("master,fail?", "", "it reaches only 1 of 2 primaries.")]
     [InlineData("master,fail", "", "16,284 of 16,384 slots have no working primary.")]
+    [InlineData("master,noaddr", "cluster_state:ok", "16,284 of 16,384 slots have no working primary, because a node "
+        + "with another id has the address of 22222222 (noaddr).")]
     public void A_node_that_cannot_serve_all_slots_reports_an_outage(string flags, string facts, string? cause) =>
         Assert.Equal(cause, ReadTwo($"{flags} - 0 0 2 connected", facts).Outage?.Split(": ")[1]);
 
@@ -49,6 +51,17 @@ public sealed class RedisNodeListTests
         var answer = ReadTwo($"master - 0 {rest}", "");
 
         Assert.Equal(("Garnet Cluster", state), (answer.Program, answer.Members[1].State));
+    }
+
+    [Theory]
+    [InlineData("up", "replica of 22222222", false)]
+    [InlineData("down", "replica of 22222222 (link down)", true)]
+    public void A_replica_tells_whether_its_link_is_down(string status, string role, bool isDown)
+    {
+        var answer = new RedisNodeList("10.0.0.1:6379") { Facts = $"master_link_status:{status}\r\n" }
+            .Read($"{new string('1', 40)} 10.0.0.1:6379@1 myself,slave {new string('2', 40)} 0 0 1 connected");
+
+        Assert.Equal((role, isDown), (answer.Members[0].Role, answer.IsLinkDown));
     }
 
     [Fact]
