@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.IO.Compression;
 using System.Text.Json;
 using GossipLab.Analysis.Diagnosis;
 using GossipLab.Services.Files;
@@ -17,7 +16,8 @@ internal static class DiagnoseCommand
         var files = new Argument<string[]>("files")
         {
             Description = "Logs of Serf, Consul, Nomad or a program with memberlist, best one per member, at level "
-                + "DEBUG. Plain text or *.gz; - reads standard input. One of the files can be the configuration",
+                + "DEBUG. Text, JSON or CSV, also as *.gz, *.zip, *.tgz or a folder; - reads standard input. One of "
+                + "the files can be the configuration",
             Arity = ArgumentArity.OneOrMore,
         };
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON" };
@@ -31,9 +31,7 @@ internal static class DiagnoseCommand
             var reader = new LogFileReader();
             foreach (var file in given.GetRequiredValue(files))
             {
-                await using var stream = file == "-" ? Console.OpenStandardInput() : Open(file);
-                reader.Log.BeginFile(file == "-" ? "log" : file);
-                await reader.ReadAsync(stream, advanced: null, interrupt);
+                await ReadAsync(reader, file, interrupt);
             }
 
             var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish()).WithSimulation();
@@ -43,16 +41,28 @@ internal static class DiagnoseCommand
         return command;
     }
 
-    private static Stream Open(string file)
+    private static async Task ReadAsync(LogFileReader reader, string file, CancellationToken interrupt)
     {
-        if (!File.Exists(file))
+        if (file == "-")
+        {
+            await using var input = Console.OpenStandardInput();
+            await reader.ReadFileAsync("log", input, advanced: null, interrupt);
+            return;
+        }
+
+        if (!Path.Exists(file))
         {
             throw new FormatException($"{file}: file not found");
         }
 
-        return file.EndsWith(".gz", StringComparison.OrdinalIgnoreCase)
-            ? new GZipStream(File.OpenRead(file), CompressionMode.Decompress)
-            : File.OpenRead(file);
+        try
+        {
+            await reader.ReadPathAsync(file, interrupt);
+        }
+        catch (InvalidDataException damaged)
+        {
+            throw new FormatException(damaged.Message, damaged);
+        }
     }
 
     private static string NameOf(Enum value) => JsonNamingPolicy.KebabCaseLower.ConvertName($"{value}");

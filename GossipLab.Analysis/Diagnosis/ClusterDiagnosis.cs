@@ -1,3 +1,5 @@
+using GossipLab.Analysis.Diagnosis.Collectors;
+
 namespace GossipLab.Analysis.Diagnosis;
 
 /// <summary>The result of a diagnosis.</summary>
@@ -65,6 +67,17 @@ public sealed record ClusterDiagnosis
         if (log.Events.Count == 0)
         {
             return WithoutEvents(log);
+        }
+
+        if (MixedAuthors.Describe(log) is { } mixed)
+        {
+            return new ClusterDiagnosis
+            {
+                Log = log with { Events = [] }, // Their authors are wrong.
+                Verdict = DiagnosisVerdict.Unclear,
+                Summary = mixed,
+                Notes = log.Omissions,
+            };
         }
 
         var facts = new LogFacts(log);

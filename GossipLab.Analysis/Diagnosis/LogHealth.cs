@@ -83,7 +83,7 @@ internal static class LogHealth
                     : "Use logs that begin with the start, at level INFO or DEBUG, and check the list of contacts.");
         }
 
-        if (log.SkippedEvents + log.UntimedEvents > 0)
+        if (log.SkippedEvents + log.UntimedEvents + log.Omissions.Count > 0)
         {
             return "No problem was found, but not all lines were used.";
         }

@@ -48,6 +48,9 @@ internal static class LogTime
         }
     }
 
+    /// <summary>Returns whether a text has a time with a full date.</summary>
+    public static bool HasFullDate(ReadOnlySpan<char> text) => TryFind(text, out _, out var end) && end > 0;
+
     /// <summary>Returns whether a time comes from a line with a year.</summary>
     public static bool HasYear(TimeSpan time) => time.Days >= FirstDayWithYear;
 

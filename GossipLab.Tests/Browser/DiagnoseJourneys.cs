@@ -1,4 +1,6 @@
+using GossipLab.Tests.Services.Files;
 using GossipLab.Tests.TestKit;
+using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace GossipLab.Tests.Browser;
@@ -74,6 +76,25 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
         await visit.Find("diagnose-replay").ClickAsync();
         await Expect(visit.Find("lab")).ToHaveAttributeAsync("data-t", "9000");
         Faults.AssertNone(visit.Errors);
+    }
+
+    [Fact]
+    public async Task A_visitor_opens_archives_of_logs()
+    {
+        await using var visit = await browser.VisitAsync();
+        await visit.GoAsync("/diagnose");
+
+        await visit.Find("diagnose-files").SetInputFilesAsync(
+        [
+            Pack("first.zip", LogArchives.Frozen[..2]), Pack("second.tgz", LogArchives.Frozen[2..4]),
+            Pack("third.tar.gz", LogArchives.Frozen[4..]),
+        ]);
+
+        await Expect(visit.Find("diagnose-answer")).ToContainTextAsync("lime was frozen");
+        Faults.AssertNone(visit.Errors);
+
+        static FilePayload Pack(string name, (string, byte[])[] files) =>
+            new() { Name = name, MimeType = "application/octet-stream", Buffer = LogArchives.Pack(name, files) };
     }
 
     private static string PathOf(string log) =>

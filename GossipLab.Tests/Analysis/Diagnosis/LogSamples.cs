@@ -13,6 +13,15 @@ internal static class LogSamples
     public static string[] PartsOf(string log) =>
         [.. Regex.Split(Read(log), @"(?m)^(?===> n\d+ <==)").Where(part => part.Length > 0)];
 
+    /// <summary>Returns the lines of a recording with the members that wrote them.</summary>
+    public static (string Author, string Text)[] LinesOf(string log) =>
+    [
+        .. from part in Read(log).Split("==> ", StringSplitOptions.RemoveEmptyEntries)
+           let lines = part.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+           from line in lines.Skip(1)
+           select (lines[0].Split(' ')[0], line),
+    ];
+
     public static ClusterDiagnosis Diagnose(params IEnumerable<string> texts)
     {
         var reader = new ClusterLogReader();

@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using System.Runtime.CompilerServices;
+using GossipLab.Services.Files;
 using Microsoft.AspNetCore.Components;
 using Microsoft.JSInterop;
 
@@ -38,7 +39,7 @@ internal static class BrowserLogs
         ChosenFile file, [EnumeratorCancellation] CancellationToken cancel)
     {
         await using var module = await js.InvokeAsync<IJSObjectReference>("import", cancel, Module);
-        var size = IsCompressed(file) ? file.Size : PartSize;
+        var size = IsCompressed(file) || LogFileReader.IsArchive(file.Name) ? file.Size : PartSize;
         for (var start = 0L; start < file.Size; start += size)
         {
             var part = await module.InvokeAsync<IJSStreamReference>(

@@ -13,7 +13,7 @@ internal static class DiagnoseText
         "Healthy members are marked as failed? Open the logs of your Serf, Consul, Nomad, Loki, Redis, Valkey "
             + "or Cassandra cluster. GossipLab says who is down, and names each incident with its likely cause.";
 
-    public const string Files = "Log files, best one per member, and the configuration if you have it";
+    public const string Files = "Log files or archives, best one per member, and the configuration if you have it";
     public const string Text = "Or paste log lines";
     public const string Placeholder =
         "2026/12/24 12:05:06 [INFO] memberlist: Suspect n3 has failed, no acks received";

@@ -50,15 +50,7 @@ public sealed record LogUpload(
             Advance();
             foreach (var log in logs)
             {
-                reader.Log.BeginFile(log.Name);
-                await foreach (var part in log.OpenAsync(stalled.Token))
-                {
-                    await reader.ReadAsync(part, Advance, stalled.Token);
-                    if (reader.IsTruncated)
-                    {
-                        break;
-                    }
-                }
+                await log.ReadIntoAsync(reader, Advance, stalled.Token);
             }
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -72,6 +64,33 @@ public sealed record LogUpload(
         {
             stalled.CancelAfter(MaxStall);
             report(Math.Min(1, (double)reader.Length / total), reader.Log.KnownLines);
+        }
+    }
+
+    // An archive has one part.
+    private async Task ReadIntoAsync(LogFileReader reader, Action advanced, CancellationToken cancel)
+    {
+        var isArchive = LogFileReader.IsArchive(Name);
+        if (!isArchive)
+        {
+            reader.Log.BeginFile(Name);
+        }
+
+        await foreach (var part in OpenAsync(cancel))
+        {
+            if (isArchive)
+            {
+                await reader.ReadFileAsync(Name, part, advanced, cancel);
+            }
+            else
+            {
+                await reader.ReadAsync(part, advanced, cancel);
+            }
+
+            if (reader.IsTruncated)
+            {
+                break;
+            }
         }
     }
 

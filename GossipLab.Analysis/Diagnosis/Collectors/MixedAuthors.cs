@@ -1,0 +1,94 @@
+namespace GossipLab.Analysis.Diagnosis.Collectors;
+
+/// <summary>
+/// Notices a log that has the lines of several members. One member reports each change once, and has one address.
+/// </summary>
+internal static class MixedAuthors
+{
+    // Old versions of Consul report a change for each of two pools, and do not name the pool.
+    private const int MinReports = 3;
+
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns the answer for logs of which one has several authors; null if none has.</summary>
+    public static string? Describe(ClusterLog log)
+    {
+        if ((FindRepeatedChange(log) ?? FindSeveralAddresses(log)) is not var (author, sign))
+        {
+            return null;
+        }
+
+        return $"The text that was read as the log of {log.Members[author].Name} has lines of several members: {sign}. "
+            + "They cannot be separated, because the lines do not tell who wrote them. Give one file per member, or "
+            + "let the collector write the name of the pod or host before each line.";
+    }
+
+    private static (int Author, string Sign)? FindRepeatedChange(ClusterLog log)
+    {
+        var runs = new Dictionary<(int Author, int Subject, bool IsSecondPool), (LogEvent First, int Count)>();
+        var starts = new TimeSpan[log.Members.Count];
+        foreach (var found in log.Events)
+        {
+            if (found.Kind == LogEventKind.Started)
+            {
+                starts[found.Author] = found.At;
+            }
+
+            if (found.Kind is not (LogEventKind.Failed or LogEventKind.Joined or LogEventKind.Left
+                or LogEventKind.Removed or LogEventKind.Available or LogEventKind.Unavailable))
+            {
+                continue;
+            }
+
+            var key = (found.Author, found.Subject, found.IsSecondPool);
+            var (first, count) = runs.GetValueOrDefault(key);
+            var isSame = count > 0 && first.Kind == found.Kind && found.At - first.At <= Moment
+                && starts[found.Author] <= first.At;
+            runs[key] = isSame ? (first, count + 1) : (found, 1);
+            if (isSame && count + 1 >= MinReports && found.Kind != LogEventKind.Left)
+            {
+                var name = log.Members[found.Subject].Name;
+                var change = found.Kind switch
+                {
+                    LogEventKind.Joined => $"{name} has joined",
+                    LogEventKind.Available => "it serves requests",
+                    LogEventKind.Unavailable => "it refuses requests",
+                    _ => $"{name} is gone",
+                };
+                return (found.Author, $"at {LogTime.Write(first.At)} it reports again and again that {change}");
+            }
+        }
+
+        return null;
+    }
+
+    // A member reaches another one from the same address, until it restarts.
+    private static (int Author, string Sign)? FindSeveralAddresses(ClusterLog log)
+    {
+        var latest = new Dictionary<(int Author, int Subject, bool IsSecondPool), (string Host, TimeSpan At)>();
+        foreach (var found in log.Events)
+        {
+            if (found.Kind == LogEventKind.Started)
+            {
+                latest.Clear();
+            }
+
+            if (found is not { IsConnectionError: true, IsJoin: false, Line: >= 0 }
+                || LogAddress.FindOwnEnd(log.Texts[found.Line]) is not { IsEmpty: false } own)
+            {
+                continue;
+            }
+
+            var key = (found.Author, found.Subject, found.IsSecondPool);
+            var host = own.ToString();
+            if (latest.TryGetValue(key, out var before) && before.Host != host && found.At - before.At <= Moment)
+            {
+                return (found.Author, $"at {LogTime.Write(found.At)} it connects from {before.Host} and from {host}");
+            }
+
+            latest[key] = (host, found.At);
+        }
+
+        return null;
+    }
+}
