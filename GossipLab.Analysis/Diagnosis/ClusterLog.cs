@@ -46,6 +46,9 @@ public sealed record ClusterLog
     /// <summary>Number of known messages that were skipped because a limit was reached.</summary>
     public long SkippedEvents { get; init; }
 
+    /// <summary>The rows of the lists of members among the files.</summary>
+    public IReadOnlyList<MemberListRow> Listed { get; init; } = [];
+
     /// <summary>Sentences about files and lines that were not read.</summary>
     public IReadOnlyList<string> Omissions { get; init; } = [];
 

@@ -31,6 +31,9 @@ internal sealed class ClusterLogBuilder
     private long _skipped;
     private long _untimed;
 
+    /// <summary>The rows of the lists of members among the files.</summary>
+    public List<MemberListRow> Listed { get; } = [];
+
     /// <summary>
     /// Adds a message. Until all lines are read, its author is the number of the source, and its subject the number of
     /// a name, the complement of the number of an address, or <see cref="Itself"/>.
@@ -90,8 +93,9 @@ internal sealed class ClusterLogBuilder
     /// <summary>Returns the collected events with the members that wrote them.</summary>
     public ClusterLog Build(IReadOnlyList<LogSource> sources)
     {
-        var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources).Build() with
+        var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources, Listed).Build() with
         {
+            Listed = Listed,
             Texts = _texts,
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,

@@ -120,6 +120,10 @@ public sealed class ClusterLogReader
         };
     }
 
+    /// <summary>Adds the rows of a list of members.</summary>
+    internal void AddList(IEnumerable<MemberListRow> rows) =>
+        _found.Listed.AddRange([.. rows.Except(_found.Listed).Take(MaxMembers - _found.Listed.Count)]);
+
     private void Store(ReadOnlySpan<char> text)
     {
         text = text[..Math.Min(text.Length, MaxLine - _length)];

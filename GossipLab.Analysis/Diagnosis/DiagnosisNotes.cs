@@ -29,6 +29,11 @@ internal static class DiagnosisNotes
 
     private static IEnumerable<string> Find(ClusterLog log)
     {
+        if (MemberLists.Describe(log) is { } listed)
+        {
+            yield return listed;
+        }
+
         if (log.SkippedEvents > 0)
         {
             yield return string.Create(CultureInfo.InvariantCulture,

@@ -47,6 +47,11 @@ internal static class LogHealth
             return "No member was suspected, but the logs have warnings that need attention.";
         }
 
+        if (log.Listed.Any(row => row.Trouble is not null))
+        {
+            return "The logs report no problem, but the list of members does. Use logs from the time of the failure.";
+        }
+
         if (plain.Length > 0)
         {
             return OpenQuestions.Unencrypted(facts, plain);

@@ -18,6 +18,9 @@ internal sealed record LogVocabulary
     /// <summary>Recognizes a warning that is no routine, if the program has levels of its own; default none.</summary>
     public Func<ReadOnlySpan<char>, bool>? IsWarning { get; init; }
 
+    /// <summary>Reads the words of a row in the program's list of members; default none.</summary>
+    public Func<string[], MemberListRow?>? ReadMember { get; init; }
+
     /// <summary>Texts in the lines of a second gossip pool, whose names end with the data center.</summary>
     public IReadOnlyList<string> SecondPoolMarks { get; init; } = [];
 

@@ -8,9 +8,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <param name="addresses">The addresses in the lines.</param>
 /// <param name="events">The events as <see cref="ClusterLogBuilder"/> collects them.</param>
 /// <param name="sources">The logs.</param>
+/// <param name="listed">The rows of lists of members.</param>
 internal sealed partial class MemberLinks(
     IReadOnlyList<string> names, IReadOnlyList<string> addresses, List<LogEvent> events,
-    IReadOnlyList<LogSource> sources)
+    IReadOnlyList<LogSource> sources, IReadOnlyList<MemberListRow> listed)
 {
     private const int MaxSiblings = 16;
 
@@ -108,7 +109,7 @@ internal sealed partial class MemberLinks(
         foreach (var log in logs.Where(log => log.OwnNames.Count == 0))
         {
             bool CanBe(string name) => !accused.Contains((log.Index, name)); // No member accuses itself.
-            authors[log.Index] = FromFileName(log, CanBe)
+            authors[log.Index] = FromFileName(log, CanBe) ?? FromList(log, CanBe)
                 ?? (byHost[log.OwnHost ?? log.Name].Select(MemberOf).Distinct().Take(2).ToList() is [var only]
                     && CanBe(only) ? only : null);
         }
@@ -182,6 +183,24 @@ internal sealed partial class MemberLinks(
             return found is [_] || (found is [var longest, var next] && longest.Contains(next))
                 ? MemberOf(found[0]) : null;
         }
+    }
+
+    // A log that is named after a machine, or connects from it, is that of the only member that a list has there.
+    private string? FromList(LogSource log, Func<string, bool> canBe)
+    {
+        var there = listed.Where(row => row.HostName == log.Name || row.HostName.Split('.')[0] == log.Name
+            || (row.Address.Length > 0 && LogAddress.Host(row.Address) == (log.OwnHost ?? log.Name)));
+        if (there.Select(row => row.Name).Distinct().Take(2).ToList() is not [var name] || !canBe(name))
+        {
+            return null;
+        }
+
+        if (LogName.IsNodeId(name))
+        {
+            _aliases.TryAdd(name, log.Name);
+        }
+
+        return MemberOf(name);
     }
 
     // Returns for each address its only member. Otherwise its host, or the address if members share the host.

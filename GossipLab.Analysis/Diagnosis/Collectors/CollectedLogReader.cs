@@ -137,6 +137,13 @@ public sealed class CollectedLogReader
         var lines = LinesOf(start);
         _pending.Clear();
         _isDecided = true;
+        if (start.Length < StartLength && MemberLists.Read(lines) is [_, ..] rows)
+        {
+            _layout = null;
+            _reader.AddList(rows);
+            return;
+        }
+
         _layout = LogLayout.Find(lines);
         _isNewestFirst = IsNewestFirst(_layout is null ? lines : lines.Select(_layout.Unwrap));
 

@@ -16,6 +16,7 @@ internal static class ConsulLog
 
     public static LogVocabulary Format { get; } = new()
     {
+        ReadMember = ReadMember,
         SecondPoolMarks = [".wan: ", ".wan\""],
         Programs =
         [
@@ -67,4 +68,16 @@ internal static class ConsulLog
             Subject = before.LastIndexOf(BeforeName) is >= 0 and var at ? before[(at + BeforeName.Length)..] : default,
             IsJoin = before.Contains("Failed to join", StringComparison.OrdinalIgnoreCase),
         };
+
+    // A line of "consul members". That of "serf members" begins in the same way.
+    private static MemberListRow? ReadMember(string[] words)
+    {
+        if (words is not [var name, var address, ("alive" or "leaving" or "left" or "failed") and var status, ..]
+            || LogAddress.Port(address).Length == 0)
+        {
+            return null;
+        }
+
+        return new MemberListRow(name, address, status is "failed" ? status : null);
+    }
 }

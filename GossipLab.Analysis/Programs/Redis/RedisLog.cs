@@ -32,6 +32,7 @@ internal static class RedisLog
     public static LogVocabulary Format { get; } = new()
     {
         IsWarning = IsWarning,
+        ReadMember = ReadMember,
         Programs =
         [
             new("Redis or Valkey", MembershipOptions.Lan,
@@ -187,5 +188,22 @@ internal static class RedisLog
         }
 
         return default;
+    }
+
+    // A line of CLUSTER NODES: id, ip:port@bus,host, flags, and at least five more words.
+    private static MemberListRow? ReadMember(string[] words)
+    {
+        if (words is not [{ Length: IdLetters } id, var place, var flags, _, _, _, _, _, ..]
+            || id.AsSpan().ContainsAnyExcept(Hex))
+        {
+            return null;
+        }
+
+        var address = place.StartsWith(":0", StringComparison.Ordinal) ? "" : place.Split('@')[0];
+        var trouble = flags.Split(',').FirstOrDefault(flag => flag is "fail" or "fail?" or "noaddr");
+        return new MemberListRow(id[..LogName.NodeIdLength], address, trouble)
+        {
+            HostName = place.Split(',').ElementAtOrDefault(1) ?? "",
+        };
     }
 }
