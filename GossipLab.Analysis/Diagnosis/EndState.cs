@@ -85,7 +85,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
-        return kind is { } absence ? new AbsentMember(outage.Member, absence, outage.From) : null;
+        var isOnlyEnd = cause is { Kind: FaultKind.StoppedProcess or FaultKind.Shutdown, Outages.Count: 1 };
+        var since = isOnlyEnd && cause?.Members.Count == 1 ? cause.Period.From : outage.From;
+        return kind is { } absence ? new AbsentMember(outage.Member, absence, since) : null;
     }
 
     private static AbsentMember? FindLeave(LogFacts facts, int member)

@@ -155,13 +155,14 @@ public readonly record struct IncidentPeriod(TimeSpan From, TimeSpan? Until)
         ? FormattableString.Invariant($"{DateOnly.FromDayNumber(time.Days):yyyy-MM-dd}T{LogTime.Write(time)}")
         : LogTime.Write(time);
 
-    /// <summary>Returns the times of day, such as "16:23:45 to 16:24:24".</summary>
+    /// <summary>Returns the times of day, such as "16:23:45 to 16:24:24, now over".</summary>
     public override string ToString() => Until switch
     {
         null => $"since {LogTime.Write(From)}, still going on",
         { } end when LogTime.Write(end) == LogTime.Write(From) => $"at {LogTime.Write(From)}",
-        { } end when end.Days != From.Days => $"{Write(From).Replace('T', ' ')} to {Write(end).Replace('T', ' ')}",
-        { } end => $"{LogTime.Write(From)} to {LogTime.Write(end)}",
+        { } end when end.Days != From.Days =>
+            $"{Write(From).Replace('T', ' ')} to {Write(end).Replace('T', ' ')}, now over",
+        { } end => $"{LogTime.Write(From)} to {LogTime.Write(end)}, now over",
     };
 }
 

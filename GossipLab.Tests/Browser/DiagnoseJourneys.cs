@@ -16,6 +16,8 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
         await visit.GoAsync("/");
         await visit.Find("home-diagnose").ClickAsync();
 
+        // Blazor listens to a file field one round trip after it appears, sooner than anybody can choose a file.
+        await Expect(visit.Find("diagnose-files")).ToHaveJSPropertyAsync("_blazorInputFileNextFileId", 0);
         await visit.Find("diagnose-files").SetInputFilesAsync(PathOf("starved-member"));
 
         await Expect(visit.Find("diagnose-answer")).ToContainTextAsync("n4 is overloaded");

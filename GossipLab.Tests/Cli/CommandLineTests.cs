@@ -160,7 +160,8 @@ public sealed class CommandLineTests : IDisposable
     }
 
     [Theory]
-    [InlineData("Likely cause: n4 is overloaded")]
+    [InlineData("At the end of the logs, ")]
+    [InlineData("n4 is overloaded: it answers too late")]
     [InlineData("lines, act on it)")]
     [InlineData("\"withdrawn\": false", "--json")]
     [InlineData("max refutations/min  longest gap (s)")]

@@ -38,6 +38,10 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void A_member_is_down_since_its_connections_closed_and_not_since_it_was_flagged() => Assert.Contains(
+        "r2 is down (since 16:11:06)", Of("redis-no-failover").State?.Text, StringComparison.Ordinal);
+
+    [Fact]
     public void Partitions_that_overlap_in_time_are_not_mistaken_for_others() =>
         Assert.DoesNotContain(Of("overlapping-partitions").Causes, cause => cause.Members.Count == 1);
 
@@ -48,7 +52,7 @@ public sealed class IncidentTests
 
         Assert.Equal("At the end of the logs, 16:26:46, fir is down (since 16:25:57).", diagnosis.State?.Text);
         Assert.Equal(
-            ["16:23:45 to 16:24:24", "since 16:25:57, still going on"],
+            ["16:23:45 to 16:24:24, now over", "since 16:25:57, still going on"],
             diagnosis.Incidents.Select(incident => $"{incident.Period}"));
     }
 
