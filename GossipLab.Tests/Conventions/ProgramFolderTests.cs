@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using GossipLab.Operations.RealClusters.Programs.Redis;
 using GossipLab.Tests.TestKit;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
