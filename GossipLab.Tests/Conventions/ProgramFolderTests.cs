@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using GossipLab.Operations.RealClusters.Programs.Redis;
 using GossipLab.Tests.TestKit;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;

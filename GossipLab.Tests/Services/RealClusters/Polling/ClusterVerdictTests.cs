@@ -110,7 +110,7 @@ public sealed class ClusterVerdictTests
     public void A_contact_that_the_others_have_forgotten_is_awaited_and_is_no_member()
     {
         _assessor = new MemberAssessor(_cluster) { Contact = "n2" };
-        _answer = _answer with { IsRedis = true, RemembersFailures = true };
+        _answer = _answer with { RemovesOnlyByCommand = true, RemembersFailures = true };
         PolledMember[] both = [Alive(0), Alive(1)];
         _cluster.Add([.. both, Third]);
         _cluster.OnAnswered(0, _answer with { Members = both }, _now);
