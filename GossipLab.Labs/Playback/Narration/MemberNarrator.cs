@@ -9,18 +9,9 @@ using static System.FormattableString;
 
 namespace GossipLab.Labs.Playback.Narration;
 
-/// <summary>A message that stays on the stage as an arrow, because it explains the state of the subject.</summary>
-/// <param name="From">The index of the sender.</param>
-/// <param name="To">The index of the receiver.</param>
-/// <param name="Text">The label; may be empty.</param>
-/// <param name="IsDirect">Whether it is the message itself, not one of a helper.</param>
-public readonly record struct PastMessage(int From, int To, string Text, bool IsDirect);
-
 /// <summary>Tells how the cluster learns that one member failed, left, joined or is alive after all.</summary>
 internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, NodeId member)
 {
-    private const int MaxHelpers = 3;
-
     // Time no longer slows for a member that has answered late this often.
     private const int MaxLateAnswers = 3;
 
@@ -31,8 +22,11 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     private static readonly TimeSpan AnsweredProbeStays = TimeSpan.FromSeconds(10);
 
     private readonly string _name = member.ToString();
-    private ImmutableList<NodeId> _helpers = [];
-    private (NodeId Node, Instant At)? _probe;
+
+    // The flight of each node's latest own ping to the member; null if it was lost on its way.
+    private ImmutableDictionary<NodeId, long?> _ownPings = ImmutableDictionary<NodeId, long?>.Empty;
+    private ProbeArrows? _probe;
+    private Instant _probedAt;
     private NodeId? _contact;
     private NodeId? _accuser;
     private ImmutableHashSet<NodeId> _cutShort = [];
@@ -78,14 +72,9 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     {
         get
         {
-            if (_probe is var (prober, at) && !(Has(Milestones.Answered) && facts.Now - at > AnsweredProbeStays))
+            if (_probe is { } probe && !(Has(Milestones.Answered) && facts.Now - _probedAt > AnsweredProbeStays))
             {
-                var outcome = Has(Milestones.Answered) ? "ping: no answer in time" : "ping: no answer";
-                return _helpers.SelectMany(helper => new PastMessage[]
-                {
-                    new(prober.Index, helper.Index, $"ping {member} for me", IsDirect: false),
-                    new(helper.Index, member.Index, "", IsDirect: false),
-                }).Prepend(new(prober.Index, member.Index, outcome, IsDirect: true));
+                return probe.ToMessages(Has(Milestones.Answered) ? "ping: no answer in time" : "ping: no answer");
             }
 
             return _contact is { } contact ? [new(member.Index, contact.Index, "join", IsDirect: true)] : [];
@@ -164,10 +153,39 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         }
     }
 
-    public void OnHelperAsked(NodeId prober, NodeId helper, Instant at)
+    /// <summary>Takes a request that a helper should ping the member.</summary>
+    public void OnHelperAsked(in Flight request)
     {
         ForgetAnsweredProbe();
-        AddHelper(prober, helper, at);
+        NoteProbe(request.From, request.SentAt);
+        if (_probe?.Prober == request.From)
+        {
+            _probe = _probe.WithRequest(request.To, request.Id);
+        }
+    }
+
+    /// <summary>Takes a ping to the member, and the node that asked for it, if one did.</summary>
+    public void OnPinged(in Flight ping, NodeId askedBy)
+    {
+        if (!askedBy.IsValid)
+        {
+            _ownPings = _ownPings.SetItem(ping.From, ping.Id);
+        }
+        else if (_probe?.Prober == askedBy)
+        {
+            _probe = _probe.WithPingOf(ping.From, ping.Id);
+        }
+    }
+
+    /// <summary>Takes the loss of a ping or a request on its way.</summary>
+    public void OnLost(in Flight flight)
+    {
+        if (_ownPings.GetValueOrDefault(flight.From) == flight.Id)
+        {
+            _ownPings = _ownPings.SetItem(flight.From, null);
+        }
+
+        _probe = _probe?.WithLoss(flight.Id);
     }
 
     /// <summary>Takes an event about the member, and returns whether it is a step worth showing as a rule.</summary>
@@ -192,10 +210,10 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             case Rule.ProbeIndirect when AwaitsSuspicion:
                 NoteProbe(stamp.Node, stamp.At);
                 return SayOnce(Milestones.Unanswered, (stamp, what), Tone.Plain, "ping lost", log);
-            case Rule.ProbeNacked when _probe?.Node == stamp.Node && what.From.IsValid:
-                AddHelper(stamp.Node, what.From, stamp.At);
+            case Rule.ProbeNacked when _probe?.Prober == stamp.Node && what.From.IsValid:
+                _probe = _probe.WithRequest(what.From, flight: null).WithPingOf(what.From, flight: null);
                 return false;
-            case Rule.ProbeAcked or Rule.ProbeStreamAcked when _probe?.Node == stamp.Node && AwaitsSuspicion:
+            case Rule.ProbeAcked or Rule.ProbeStreamAcked when _probe?.Prober == stamp.Node && AwaitsSuspicion:
                 return SayOnce(Milestones.Answered, (stamp, what), Tone.Alive, "answered", log);
             case Rule.SuspectConfirmed when HasTimer && what.From != _accuser:
                 return SayOnce(Milestones.Confirmed, (stamp, what), Tone.Suspect, "confirmed", log);
@@ -323,21 +341,13 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         }
     }
 
-    private void AddHelper(NodeId prober, NodeId helper, Instant at)
-    {
-        NoteProbe(prober, at);
-        if (_probe?.Node == prober && _helpers.Count < MaxHelpers && !_helpers.Contains(helper))
-        {
-            _helpers = _helpers.Add(helper);
-        }
-    }
-
     private void NoteProbe(NodeId prober, Instant at)
     {
         if (_probe is null && AwaitsSuspicion)
         {
-            _probe = (prober, at);
-            _helpers = [];
+            var isLost = _ownPings.TryGetValue(prober, out var flight) && flight is null;
+            _probe = new ProbeArrows(prober, member, isLost);
+            _probedAt = at;
         }
     }
 

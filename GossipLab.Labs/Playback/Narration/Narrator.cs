@@ -240,12 +240,26 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         }
     }
 
-    /// <summary>Takes the request of a node that a helper should ping a member.</summary>
-    public void OnHelperAsked(in Flight flight, NodeId member)
+    /// <summary>Takes a message that is sent, with the sender of the message that led to it, or none.</summary>
+    public void OnSent(in Flight flight, in Message message, NodeId causedBy)
     {
-        if (_member?.Member == member)
+        switch (message.Kind)
         {
-            _member.OnHelperAsked(flight.From, flight.To, flight.SentAt);
+            case MessageKind.PingRequest when _member?.Member == message.Subject:
+                _member.OnHelperAsked(flight);
+                break;
+            case MessageKind.Ping when _member?.Member == flight.To:
+                _member.OnPinged(flight, causedBy);
+                break;
+        }
+    }
+
+    /// <summary>Takes a message that ends on its way.</summary>
+    public void OnLost(in Flight flight, in Message message)
+    {
+        if (message.Kind is MessageKind.Ping or MessageKind.PingRequest && _member?.Member == message.Subject)
+        {
+            _member.OnLost(flight);
         }
     }
 

@@ -144,13 +144,8 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     }
 
     /// <inheritdoc/>
-    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message)
-    {
-        if (message.Kind == MessageKind.PingRequest)
-        {
-            Narrator.OnHelperAsked(flight, message.Subject);
-        }
-    }
+    public void OnSent(in TraceStamp stamp, in Flight flight, in Message message) =>
+        Narrator.OnSent(flight, message, stamp.Cause == _arrival.Event ? _arrival.Sender : NodeId.None);
 
     /// <inheritdoc/>
     public void OnArrived(in TraceStamp stamp, in Flight flight, in Message message) =>
@@ -159,6 +154,10 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     /// <inheritdoc/>
     public void OnLost(in TraceStamp stamp, in Flight flight, in Message message, LossReason reason, Instant lostAt)
     {
+        if (reason is LossReason.Network or LossReason.Partition or LossReason.Cut or LossReason.Dropped)
+        {
+            Narrator.OnLost(flight, message);
+        }
     }
 
     /// <inheritdoc/>

@@ -2,6 +2,7 @@ import { Fate } from '/js/stage/frame-format.mjs';
 import { layOut } from '/js/stage/layouts.mjs';
 import { linkBetween, pointOn, shareBeforePartition } from '/js/stage/links.mjs';
 import { buildPartitions, withPartitions } from '/js/stage/partitions.mjs';
+import { endOf } from '/js/stage/tree-painter.mjs';
 import { equal, isTrue } from './check.mjs';
 
 const Laptop = { width: 816, height: 588 };
@@ -79,6 +80,16 @@ export function A_message_that_was_sent_before_the_partition_does_not_cross_its_
   const share = shareBeforePartition(layout, { from: 12, to: 3, fate: Fate.Arrives, fateAt: 1 }, link, 0.99);
 
   equal(crossings(pathOf(link, share), linesOf(shapes)), 0);
+}
+
+export function The_arrow_of_a_ping_that_a_partition_stopped_ends_before_its_line() {
+  const { layout, shapes } = drawn(16, [range(0, 8)]);
+  const link = linkBetween(layout, 9, 7, 5);
+
+  const until = endOf(layout, { from: 9, to: 7, isLost: true }, link);
+
+  isTrue(until > 0 && crossings(pathOf(link, until), linesOf(shapes)) === 0, `it ends at ${until}`);
+  equal(endOf(layout, { from: 9, to: 7, isLost: false }, link), 1);
 }
 
 function nodesWithin(layout, { lines }) {

@@ -80,7 +80,7 @@ function drawLoss(ctx, picture, { type, flight, at, age, size }) {
   if (type === 'dropped') drawDropMark(ctx, palette, place, size);
 }
 
-function drawCross(ctx, palette, { x, y }, size) {
+export function drawCross(ctx, palette, { x, y }, size) {
   const reach = size * 0.78;
   ctx.beginPath();
   ctx.moveTo(x - reach, y - reach);

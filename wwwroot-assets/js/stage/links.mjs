@@ -68,7 +68,7 @@ export function isPartitioned({ partitionLines = [], partitionAreas = [] }, from
  * the border of the hatched area of one of its ends. One that was sent before the partition waits there: it is lost
  * unless the partition ends in time.
  * @param {import('./layouts.mjs').Layout} layout
- * @param {import('./frame-decoder.mjs').FlightRecord} flight
+ * @param {Pick<import('./frame-decoder.mjs').FlightRecord, 'from' | 'to' | 'fate' | 'fateAt'>} flight
  * @param {Link} link
  * @param {number} share how far it has come according to the run, 0..1
  * @returns {number} 0..1

@@ -23,7 +23,8 @@
  * @property {boolean} hasInitialValue false if the nodes hold no value until one reaches them
  * @property {number | null} member  the member that is the subject
  * @property {string[]} words        the protocol's words for alive, suspect, dead and left
- * @property {{ from: number, to: number, text: string, isDirect: boolean }[]} pastMessages  stay as arrows
+ * @property {{ from: number, to: number, text: string, isDirect: boolean, isLost: boolean }[]} pastMessages
+ *   stay as arrows
  * @property {string[]} types        the labels of the messages of user nodes
  * @property {string[]} states       the line that each user node shows; empty for none
  * @property {number | null} cue
@@ -80,7 +81,8 @@ export function toScene(raw) {
     member: isNode(raw.member) ? raw.member : null,
     words: list(raw.words).length === Words.length ? raw.words.map(String) : Words,
     pastMessages: list(raw.pastMessages).filter(message => isNode(message?.from) && isNode(message.to))
-      .map(({ from, to, text, isDirect }) => ({ from, to, text: String(text ?? ''), isDirect: isDirect === true })),
+      .map(({ from, to, text, isDirect, isLost }) =>
+        ({ from, to, text: String(text ?? ''), isDirect: isDirect === true, isLost: isLost === true })),
     types: list(raw.types).map(String),
     states: list(raw.states).map(String),
     cue: isNode(raw.cue) ? raw.cue : null,

@@ -2,19 +2,22 @@
  * Draws the past of the subject as arrows: the message that first told each node the value or its belief, and the probe
  * that got no answer.
  */
-import { Badge, Fill, Ring } from './frame-format.mjs';
+import { drawCross } from './ending-painter.mjs';
+import { Badge, Fate, Fill, Ring } from './frame-format.mjs';
 import { drawPill, measurePill } from './labels.mjs';
-import { drawLink, isPartitioned, linkBetween, pointOn } from './links.mjs';
+import { drawLink, isPartitioned, linkBetween, pointOn, shareBeforePartition } from './links.mjs';
 
 /** With more arrows than this, only those of the latest round have labels, and with more of these none has. */
 const MaxLabeled = 8;
 const MaxWithHelpers = 3;
+/** Half the width of the cross at the end of a lost message, CSS px. */
+const CrossSize = 6;
 /** Positions of a label on its arrow, in order of preference. */
 export const LabelShares = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 
 /**
  * @typedef {{ from: number, to: number, color: string, alpha: number, text: string, isThin?: boolean,
- *   isDashed?: boolean }} Arrow
+ *   isDashed?: boolean, isLost?: boolean }} Arrow
  * @param {import('./cluster-state.mjs').ClusterState} cluster
  * @returns {Arrow[]} the infection tree of the subject
  */
@@ -46,6 +49,16 @@ export function treeOf(cluster) {
 }
 
 /**
+ * Returns the share of its link at which an arrow ends: a lost one at the partition, or else halfway.
+ * @param {import('./layouts.mjs').Layout} layout
+ * @param {{ from: number, to: number, isLost?: boolean }} arrow
+ * @param {import('./links.mjs').Link} link
+ */
+export function endOf(layout, { from, to, isLost }, link) {
+  return isLost ? shareBeforePartition(layout, { from, to, fate: Fate.Stopped, fateAt: 0.5 }, link, 0.5) : 1;
+}
+
+/**
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./picture.mjs').Picture} picture
  * @param {import('./labels.mjs').LabelBoard} board
@@ -57,34 +70,44 @@ export function drawTree(ctx, picture, board) {
   // When the suspicion has spread, the helpers of the first probe would only add to the lines.
   const shown = cluster.scene.pastMessages.filter(message => message.isDirect || tree.length <= MaxWithHelpers);
   /** @type {Arrow[]} */
-  const past = shown.map(({ from, to, text, isDirect }) =>
-    ({ from, to, text, color: 'text2', alpha: isDirect ? 1 : 0.6, isDashed: !isDirect }));
+  const past = shown.map(({ from, to, text, isDirect, isLost }) =>
+    ({ from, to, text, isLost, color: 'text2', alpha: isDirect ? 1 : 0.6, isDashed: !isDirect }));
   const arrows = [...past, ...tree].filter(({ from, to }) => Math.max(from, to) < layout.x.length)
-    .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, Math.min(13, layout.r * 0.28)) }));
+    .map(arrow => ({ ...arrow, link: linkBetween(layout, arrow.from, arrow.to, Math.min(13, layout.r * 0.28)) }))
+    .map(arrow => ({ ...arrow, until: endOf(layout, arrow, arrow.link) }));
   const width = Math.max(1.2, Math.min(2.8, layout.r * 0.068));
   const head = Math.max(6, Math.min(14, layout.r * 0.36));
 
-  // An arrow across a partition is from before it.
-  const brightnessOf = (from, to) => (picture.isBright(to) && !isPartitioned(layout, from, to) ? 1 : 0.16);
-  for (const { link, color, alpha, isDashed, isThin, from, to } of arrows.toReversed()) {
+  // An arrow that crosses a partition is from before it.
+  const brightnessOf = ({ from, to, isLost }) =>
+    (picture.isBright(to) && (isLost || !isPartitioned(layout, from, to)) ? 1 : 0.16);
+  for (const arrow of arrows.toReversed()) {
+    const { link, color, alpha, isDashed, isThin, isLost, until } = arrow;
+
     // An opaque blend, because a translucent line would show through its arrowhead.
-    ctx.globalAlpha = brightnessOf(from, to);
+    ctx.globalAlpha = brightnessOf(arrow);
     const blend = `rgb(${palette.over(color, alpha)})`;
     ctx.strokeStyle = blend;
     ctx.fillStyle = blend;
     const light = { width: Math.max(1, width * 0.65), head: head * 0.8, dash: isDashed ? [7, 6] : [] };
-    drawLink(ctx, link, isDashed || isThin ? light : { width, head });
+    const style = isDashed || isThin ? light : { width, head };
+    drawLink(ctx, link, { ...style, until, head: isLost ? 0 : style.head });
+    if (isLost) {
+      drawCross(ctx, palette, pointOn(link, until), CrossSize);
+      board.reserve([{ ...pointOn(link, until), width: 2 * CrossSize, height: 2 * CrossSize }]);
+    }
   }
   const isTight = layout.r < 19 || layout.height < 400; // A label is then not repeated.
   const said = new Set();
-  for (const { link, color, text, from, to } of arrows) {
+  for (const arrow of arrows) {
+    const { link, color, text, until } = arrow;
     if (text === '' || (isTight && said.has(text))) continue;
     const size = measurePill(ctx, picture, text);
     const box = link.length > size.width * 0.6 + 2 * head
-      && board.place(LabelShares.map(share => ({ ...pointOn(link, share), ...size })));
+      && board.place(LabelShares.map(share => ({ ...pointOn(link, share * until), ...size })));
     if (!box) continue;
     said.add(text);
-    ctx.globalAlpha = brightnessOf(from, to);
+    ctx.globalAlpha = brightnessOf(arrow);
     drawPill(ctx, palette, box, { text, color });
   }
   ctx.globalAlpha = 1;

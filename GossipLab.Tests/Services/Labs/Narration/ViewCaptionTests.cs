@@ -2,6 +2,7 @@ using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
 
@@ -58,6 +59,32 @@ public sealed class ViewCaptionTests
 
         Assert.Equal((7, 0), (first.Count, between.Count));
         Assert.Equal(3, run.Narration.Moments.Count(moment => moment.Label == "ping lost"));
+    }
+
+    [Fact]
+    public void The_arrows_of_a_probe_end_at_a_partition_and_a_helper_behind_it_sends_no_ping()
+    {
+        NodeId[] half = [.. Enumerable.Range(0, 8).Select(index => new NodeId(index))];
+        var seen = new List<PastMessage[]>();
+        foreach (var member in half)
+        {
+            var run = new LabRun(ScenarioLibrary.Find("hello")!.Scenario with // It exists.
+            {
+                Commands = [new(At(12), new CreatePartition("p1", half)), new(At(12), new KillNode(member))],
+            });
+            for (var ms = 12_100; ms < 16_000; ms += 100)
+            {
+                run.RunWhile(Instant.FromMilliseconds(ms), static () => true);
+                seen.Add([.. run.Narrator.PastMessages]);
+            }
+        }
+
+        Assert.Contains(seen, arrows => arrows is [{ IsLost: true }, _, ..]);
+        Assert.Contains(seen, arrows => arrows.Any(arrow => arrow.Text == ""));
+        Assert.All(seen.SelectMany(arrows => arrows),
+            arrow => Assert.Equal(arrow.From < half.Length != arrow.To < half.Length, arrow.IsLost));
+        Assert.All(seen, arrows => Assert.DoesNotContain(
+            arrows, ping => ping.Text == "" && arrows.Any(request => request.IsLost && request.To == ping.From)));
     }
 
     private static string CaptionOf(Scenario scenario, int seconds)
