@@ -34,11 +34,29 @@ internal static class RedisMessages
     public static TimerType Tick { get; } = new(0, "cluster tick");
 }
 
-/// <summary>What the sender believes about one member.</summary>
-/// <param name="Member">The member.</param>
-/// <param name="IsFailing">Whether the sender flags it as <c>fail?</c> or <c>fail</c>.</param>
-/// <param name="LastPong">Time of its last pong, cut to whole seconds as on the wire.</param>
-internal readonly record struct GossipSection(NodeId Member, bool IsFailing, Instant LastPong);
+/// <summary>What the sender believes about one member, in 8 bytes.</summary>
+/// <param name="member">The member.</param>
+/// <param name="isFailing">Whether the sender flags it as <c>fail?</c> or <c>fail</c>.</param>
+/// <param name="lastPong">Time of its last pong.</param>
+internal readonly struct GossipSection(NodeId member, bool isFailing, Instant lastPong)
+{
+    private const long MicrosecondsPerSecond = 1_000_000;
+
+    // The pongs of a formed cluster lie before the run. Counted from this far back, a division rounds them down too.
+    private const long SecondsBeforeRun = 1_000;
+
+    private readonly uint _secondAndFlag = (SecondOf(lastPong) << 1) | (isFailing ? 1u : 0u);
+
+    public NodeId Member { get; } = member;
+
+    public bool IsFailing => (_secondAndFlag & 1) != 0;
+
+    /// <summary>Time of the last pong, cut to whole seconds as on the wire.</summary>
+    public Instant LastPong => new(((_secondAndFlag >> 1) - SecondsBeforeRun) * MicrosecondsPerSecond);
+
+    private static uint SecondOf(Instant at) =>
+        (uint)((ulong)(at.Microseconds + SecondsBeforeRun * MicrosecondsPerSecond) / MicrosecondsPerSecond);
+}
 
 /// <summary>The content of a ping, a pong or a meet.</summary>
 /// <param name="Sections">The gossip sections.</param>

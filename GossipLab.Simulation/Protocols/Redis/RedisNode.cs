@@ -21,8 +21,8 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
     private readonly TimeSpan _timeout = RedisProtocol.TimeoutOf(context.Options);
     private readonly bool _requiresFullCoverage = (bool)RedisProtocol.RequiresFullCoverage.Get(context.Options);
     private readonly NodeId[] _savedMembers = context.Disk.Stored as NodeId[] ?? [];
-    private readonly List<GossipSection> _sections = [];
-    private Link[] _links = [];
+    private LinkState[] _links = [];
+    private LinkTimes[] _times = [];
     private FailureReports?[] _reports = [];
     private NodeId[] _contacts = [];
     private int _ticks;
@@ -40,11 +40,15 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         var rng = turn.Draw(DrawPurpose.Protocol);
         foreach (var member in Members.AllMembers())
         {
-            // A formed cluster has old connections, and its pings are spread over time.
-            AddLink(member.Id, known.IsEmpty ? Link.New(turn.Now) : Link.Open(turn.Now - _timeout) with
+            AddLink(member.Id, turn.Now);
+            if (!known.IsEmpty)
             {
-                PongReceived = turn.Now - TimeSpan.FromTicks(rng.Below(_timeout.Ticks / 2)),
-            });
+                // A formed cluster has old connections, and its pings are spread over time.
+                ref var link = ref _links[member.Id.Index];
+                link.Set(LinkFlags.Closed, isOn: false);
+                link.PongReceived = turn.Now - TimeSpan.FromTicks(rng.Below(_timeout.Ticks / 2));
+                _times[member.Id.Index].Opened = turn.Now - _timeout;
+            }
         }
 
         _ticks = rng.Below(TicksPerRandomPing);
@@ -80,16 +84,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             }
         }
 
-        var pingDueBefore = turn.Now - _timeout / 2;
-        for (var place = 0; place < _links.Length; place++)
-        {
-            ref readonly var link = ref _links[place];
-            if (link.Exists && (link.IsWaiting || link.IsClosed || link.PongReceived < pingDueBefore))
-            {
-                CheckLink(turn, new NodeId(place));
-            }
-        }
-
+        CheckLinks(turn);
         UpdateClusterState(turn);
     }
 
@@ -120,11 +115,12 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         if (message.Body is RedisGossip gossip)
         {
             // The sender accepts connections again, so the next attempt to reconnect succeeds.
-            _links[from.Index].IsClosed |= gossip.IsNewLink && _links[from.Index].IsWaiting;
-            foreach (var section in gossip.Sections)
+            if (gossip.IsNewLink && _links[from.Index].HasAny(LinkFlags.Waiting))
             {
-                HandleSection(turn, from, section);
+                _links[from.Index].Set(LinkFlags.Closed);
             }
+
+            HandleSections(turn, from, gossip.Sections);
         }
         else if (message.Body is RedisFail fail && fail.Member != Self)
         {
@@ -136,6 +132,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
     {
         base.SyncState(state);
         _links = state.SyncArray(_links);
+        _times = state.SyncArray(_times);
         _reports = state.Sync(_reports, static all => Array.ConvertAll(all, reports => reports?.Copy())) ?? [];
         _contacts = state.SyncArray(_contacts);
         _ticks = state.Sync(_ticks);
@@ -156,14 +153,14 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             return null;
         }
 
-        var isWaiting = _links[member.Index].IsWaiting;
+        var isWaiting = _links[member.Index].HasAny(LinkFlags.Waiting);
         return known.State switch
         {
             MemberState.Alive when isWaiting => RedisProtocol.Silence.Read(UnansweredFor(member, now), _timeout),
             MemberState.Suspect => RedisProtocol.Votes.Read(1 + (_reports[member.Index]?.CountValid(now) ?? 0), Quorum),
 
             // The age of the flag decides nothing until the member answers again.
-            MemberState.Dead when _links[member.Index].HasAnsweredSinceFail =>
+            MemberState.Dead when _links[member.Index].HasAny(LinkFlags.AnsweredSinceFail) =>
                 RedisProtocol.FlagAge.Read(now - known.Since, 2 * _timeout),
             _ => null,
         };
@@ -171,7 +168,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
 
     private TimeSpan UnansweredFor(NodeId member, Instant now)
     {
-        var sincePing = now - _links[member.Index].PingSent;
+        var sincePing = now - _times[member.Index].PingSent;
         return sincePing < SilenceOf(member, now) ? sincePing : SilenceOf(member, now);
     }
 
@@ -182,7 +179,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         for (var draw = 0; draw < RandomPingCandidates; draw++)
         {
             var place = rng.Below(Members.PlaceCount);
-            if (_links[place] is { Exists: true, IsClosed: false, IsWaiting: false }
+            if (_links[place].ExistsWithout(LinkFlags.Closed | LinkFlags.Waiting)
                 && (!oldest.IsValid || _links[place].PongReceived < _links[oldest.Index].PongReceived))
             {
                 oldest = new NodeId(place);
@@ -195,19 +192,34 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         }
     }
 
+    private void CheckLinks(in Turn<DriverEffects> turn)
+    {
+        var pingDueBefore = turn.Now - _timeout / 2;
+        var links = _links;
+        for (var place = 0; place < links.Length; place++)
+        {
+            var link = links[place];
+            if ((link.PongReceived < pingDueBefore || link.HasAny(LinkFlags.Waiting | LinkFlags.Closed))
+                && link.HasAny(LinkFlags.Exists))
+            {
+                CheckLink(turn, new NodeId(place));
+            }
+        }
+    }
+
     private void CheckLink(in Turn<DriverEffects> turn, NodeId member)
     {
         ref var link = ref _links[member.Index];
-        if (link.IsClosed || !link.IsWaiting)
+        if (link.HasAny(LinkFlags.Closed) || !link.HasAny(LinkFlags.Waiting))
         {
             Ping(turn, member);
         }
 
         var silence = UnansweredFor(member, turn.Now);
-        link.IsClosed = silence > _timeout / 2 && turn.Now - link.Opened > _timeout;
+        link.Set(LinkFlags.Closed, silence > _timeout / 2 && turn.Now - _times[member.Index].Opened > _timeout);
         if (silence > _timeout && StateOf(member) == MemberState.Alive)
         {
-            Believe(turn, member, MemberState.Suspect, RedisProtocol.TimedOut.Id, Self);
+            Flag(turn, member, MemberState.Suspect, RedisProtocol.TimedOut, Self);
         }
     }
 
@@ -215,71 +227,65 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
     private void Ping(in Turn<DriverEffects> turn, NodeId member)
     {
         ref var link = ref _links[member.Index];
-        Send(turn, member, RedisMessages.Ping, isNewLink: link.IsClosed);
-        if (link.IsClosed)
+        Send(turn, member, RedisMessages.Ping, isNewLink: link.HasAny(LinkFlags.Closed));
+        if (link.HasAny(LinkFlags.Closed))
         {
-            link.Opened = turn.Now;
+            _times[member.Index].Opened = turn.Now;
         }
 
-        if (!link.IsWaiting)
+        if (!link.HasAny(LinkFlags.Waiting))
         {
-            link.PingSent = turn.Now;
+            _times[member.Index].PingSent = turn.Now;
         }
 
-        link.IsWaiting = true;
-        link.IsClosed = false;
+        link.Set(LinkFlags.Waiting);
+        link.Set(LinkFlags.Closed, isOn: false);
     }
 
     private void Send(in Turn<DriverEffects> turn, NodeId to, MessageType type, bool isNewLink)
     {
-        var rng = turn.Draw(DrawPurpose.GossipTargets, (ulong)to.Index);
-        var wanted = Math.Min(Math.Max(MinSections, Members.Count / 10), Members.Count - 2);
-        _sections.Clear();
-        for (var draw = 0; draw < 3 * wanted && _sections.Count < wanted; draw++)
-        {
-            var member = new NodeId(rng.Below(Members.PlaceCount));
-            if (_links[member.Index].Exists && StateOf(member) != MemberState.Suspect && !HasSection(member))
-            {
-                AddSection(member);
-            }
-        }
-
-        for (var place = 0; Members.CountOf(MemberState.Suspect) > 0 && place < Members.PlaceCount; place++)
-        {
-            if (StateOf(new NodeId(place)) == MemberState.Suspect)
-            {
-                AddSection(new NodeId(place));
-            }
-        }
-
-        turn.Send(to, type.Create(new RedisGossip([.. _sections], isNewLink)));
+        var sections = ChooseSections(turn.Draw(DrawPurpose.GossipTargets, (ulong)to.Index));
+        turn.Send(to, type.Create(new RedisGossip(sections, isNewLink)));
     }
 
-    private bool HasSection(NodeId member)
+    // Random members without "fail?", and then all with it.
+    private GossipSection[] ChooseSections(Rng rng)
     {
-        foreach (var section in _sections)
+        var wanted = Math.Max(0, Math.Min(Math.Max(MinSections, Members.Count / 10), Members.Count - 2));
+        var suspects = Members.CountOf(MemberState.Suspect);
+        var sections = new GossipSection[wanted + suspects];
+        var links = _links;
+        var places = Members.PlaceCount;
+        var count = 0;
+        Span<bool> isChosen = stackalloc bool[places];
+        for (var draw = 0; draw < 3 * wanted && count < wanted; draw++)
         {
-            if (section.Member == member)
+            var place = rng.Below(places);
+            if (links[place].ExistsWithout(LinkFlags.Suspected) && !isChosen[place])
             {
-                return true;
+                isChosen[place] = true;
+                sections[count++] = links[place].ToSection(new NodeId(place));
             }
         }
 
-        return false;
-    }
+        var total = count + suspects;
+        for (var place = 0; count < total; place++)
+        {
+            if (links[place].HasAny(LinkFlags.Suspected))
+            {
+                sections[count++] = links[place].ToSection(new NodeId(place));
+            }
+        }
 
-    private void AddSection(NodeId member)
-    {
-        var second = (long)Math.Floor(_links[member.Index].PongReceived.Seconds);
-        _sections.Add(new(member, StateOf(member) != MemberState.Alive, new Instant(second * 1_000_000)));
+        return total == sections.Length ? sections : sections[..total];
     }
 
     private void HandlePong(in Turn<DriverEffects> turn, NodeId from)
     {
         ref var link = ref _links[from.Index];
         link.PongReceived = turn.Now;
-        link.IsWaiting = false;
-        if (!TryFind(from, out var member) || member.State == MemberState.Alive)
+        link.Set(LinkFlags.Waiting, isOn: false);
+        if (!link.HasAny(LinkFlags.Suspected | LinkFlags.Failed) || !TryFind(from, out var member))
         {
             return;
         }
@@ -287,17 +293,36 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         if (member.State == MemberState.Suspect || turn.Now - member.Since > 2 * _timeout)
         {
             var rule = member.State == MemberState.Suspect ? RedisProtocol.Answered : RedisProtocol.Cleared;
-            Believe(turn, from, MemberState.Alive, rule.Id, from);
+            Flag(turn, from, MemberState.Alive, rule, from);
             UpdateClusterState(turn);
         }
-        else if (!link.HasAnsweredSinceFail)
+        else if (!link.HasAny(LinkFlags.AnsweredSinceFail))
         {
-            link.HasAnsweredSinceFail = true;
+            link.Set(LinkFlags.AnsweredSinceFail);
             turn.Report(RedisProtocol.FailKept.Create(from, from: from));
         }
     }
 
-    private void HandleSection(in Turn<DriverEffects> turn, NodeId from, in GossipSection section)
+    private void HandleSections(in Turn<DriverEffects> turn, NodeId from, GossipSection[] sections)
+    {
+        foreach (var section in sections)
+        {
+            // Nearly all sections are about a known member that nobody doubts.
+            var links = _links;
+            var place = section.Member.Index;
+            if (!section.IsFailing && (uint)place < (uint)links.Length
+                && links[place].ExistsWithout(LinkFlags.Reported | LinkFlags.Waiting))
+            {
+                links[place].RaisePong(section.LastPong);
+            }
+            else
+            {
+                HandleSection(turn, from, section);
+            }
+        }
+    }
+
+    private void HandleSection(in Turn<DriverEffects> turn, NodeId from, GossipSection section)
     {
         var member = section.Member;
         if (member == Self || AddMember(turn, member) || !Members.Contains(member))
@@ -306,17 +331,13 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         }
 
         ref var reports = ref _reports[member.Index];
+        ref var link = ref _links[member.Index];
         if (section.IsFailing)
         {
             reports ??= new();
             reports.Add(from, turn.Now + 2 * _timeout);
-            if (StateOf(member) == MemberState.Suspect && reports.Count + 1 >= Quorum
-                && reports.CountValid(turn.Now) + 1 >= Quorum)
-            {
-                FlagAsFailed(turn, member, RedisProtocol.Majority, Self);
-                Broadcast(turn, RedisMessages.Fail.Create(new RedisFail(member)));
-            }
-
+            link.Set(LinkFlags.Reported);
+            CountReports(turn, member);
             return;
         }
 
@@ -325,29 +346,52 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         if (reports?.IsEmpty(turn.Now) != false)
         {
             reports = null;
+            link.Set(LinkFlags.Reported, isOn: false);
         }
 
-        ref var link = ref _links[member.Index];
-        if (reports is null && !link.IsWaiting && section.LastPong > link.PongReceived)
+        if (!link.HasAny(LinkFlags.Reported | LinkFlags.Waiting))
         {
-            link.PongReceived = section.LastPong;
+            link.RaisePong(section.LastPong);
+        }
+    }
+
+    private void CountReports(in Turn<DriverEffects> turn, NodeId member)
+    {
+        if (_links[member.Index].HasAny(LinkFlags.Suspected) && _reports[member.Index] is { } reports
+            && reports.Count + 1 >= Quorum && reports.CountValid(turn.Now) + 1 >= Quorum)
+        {
+            FlagAsFailed(turn, member, RedisProtocol.Majority, Self);
+            Broadcast(turn, RedisMessages.Fail.Create(new RedisFail(member)));
         }
     }
 
     private void FlagAsFailed(in Turn<DriverEffects> turn, NodeId member, ProtocolRule rule, NodeId from)
     {
-        if (Believe(turn, member, MemberState.Dead, rule.Id, from))
+        if (Flag(turn, member, MemberState.Dead, rule, from))
         {
-            _links[member.Index].HasAnsweredSinceFail = false;
+            _links[member.Index].Set(LinkFlags.AnsweredSinceFail, isOn: false);
             UpdateClusterState(turn);
         }
+    }
+
+    // Every change of a belief goes through here, so that the link has the same flag as the member table.
+    private bool Flag(in Turn<DriverEffects> turn, NodeId member, MemberState state, ProtocolRule rule, NodeId from)
+    {
+        if (!Believe(turn, member, state, rule.Id, from))
+        {
+            return false;
+        }
+
+        _links[member.Index].Set(LinkFlags.Suspected, state == MemberState.Suspect);
+        _links[member.Index].Set(LinkFlags.Failed, state == MemberState.Dead);
+        return true;
     }
 
     private void Broadcast(in Turn<DriverEffects> turn, in Message message)
     {
         for (var place = 0; place < _links.Length; place++)
         {
-            if (_links[place].Exists)
+            if (_links[place].HasAny(LinkFlags.Exists))
             {
                 turn.Send(new NodeId(place), message);
             }
@@ -375,36 +419,25 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         var isNew = Meet(turn, member);
         if (isNew)
         {
-            AddLink(member, Link.New(turn.Now));
+            AddLink(member, turn.Now);
         }
 
         return isNew;
     }
 
-    private void AddLink(NodeId member, in Link link)
+    private void AddLink(NodeId member, Instant now)
     {
         if (_links.Length < Members.PlaceCount)
         {
             Array.Resize(ref _links, Members.PlaceCount);
+            Array.Resize(ref _times, Members.PlaceCount);
             Array.Resize(ref _reports, Members.PlaceCount);
         }
 
-        _links[member.Index] = member == Self ? default : link;
+        _links[member.Index].Set(LinkFlags.Exists | LinkFlags.Closed, member != Self);
+        _times[member.Index].Opened = now;
     }
 
-    // The connection to one other member.
-    private record struct Link(bool Exists, bool IsClosed, Instant Opened)
-    {
-        public bool IsWaiting { get; set; }
-
-        public Instant PingSent { get; set; }
-
-        public Instant PongReceived { get; set; }
-
-        public bool HasAnsweredSinceFail { get; set; }
-
-        public static Link New(Instant now) => new(Exists: true, IsClosed: true, now);
-
-        public static Link Open(Instant since) => new(Exists: true, IsClosed: false, since);
-    }
+    // When the connection to a member was opened, and when its oldest unanswered ping was sent.
+    private record struct LinkTimes(Instant Opened, Instant PingSent);
 }

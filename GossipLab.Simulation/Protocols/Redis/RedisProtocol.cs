@@ -108,7 +108,7 @@ public static class RedisProtocol
     public static ProtocolDefinition Definition { get; } =
         new("redis", "Redis Cluster", context => new RedisNode(context))
         {
-            MaxNodes = 500,
+            MaxNodes = 2_000,
             Settings = [NodeTimeout, RequiresFullCoverage],
             Messages = [RedisMessages.Ping, RedisMessages.Pong, RedisMessages.Meet, RedisMessages.Fail],
             Timers = [RedisMessages.Tick],

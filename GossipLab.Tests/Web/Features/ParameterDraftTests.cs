@@ -61,7 +61,7 @@ public sealed class ParameterDraftTests
 
     [Theory]
     [InlineData("swim", "at most 4,000 nodes with a failure detector")]
-    [InlineData("redis", "at most 500 nodes with this membership")]
+    [InlineData("redis", "at most 2,000 nodes with this membership")]
     [InlineData("akka", "at most 500 nodes with this membership")]
     [InlineData("cassandra", "at most 500 nodes with this membership")]
     [InlineData("list", null)]
