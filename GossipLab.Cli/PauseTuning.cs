@@ -14,16 +14,25 @@ internal sealed record PauseTuning(string Path, DetectorConfiguration Configurat
 
     public bool Writes { get; init; }
 
+    /// <summary>Number of replicas of each primary; null for the usual one.</summary>
+    public int? Replicas { get; init; }
+
     /// <summary>Searches, prints the answer and returns the exit code.</summary>
     /// <exception cref="FormatException">The file or a number is invalid.</exception>
     public int Run(int nodes, double pauseSeconds, Terminal terminal, CancellationToken interrupt)
     {
-        if (TimeoutSearch.FindError(Configuration, nodes, pauseSeconds) is { } error)
+        if (Replicas is not null && !TimeoutSearch.HasReplicas(Configuration))
+        {
+            throw new FormatException($"--replicas: {Configuration.Program} is simulated without replicas");
+        }
+
+        var replicas = Replicas ?? TimeoutSearch.UsualReplicas(nodes);
+        if (TimeoutSearch.FindError(Configuration, nodes, pauseSeconds, replicas) is { } error)
         {
             throw new FormatException($"{Path}: {error}");
         }
 
-        var search = new TimeoutSearch(Configuration, nodes, pauseSeconds);
+        var search = new TimeoutSearch(Configuration, nodes, pauseSeconds, replicas);
         if (!search.Play(() => !interrupt.IsCancellationRequested) || search.Before is not { } before)
         {
             terminal.Notes.WriteLine("interrupted; nothing was changed");
@@ -52,6 +61,7 @@ internal sealed record PauseTuning(string Path, DetectorConfiguration Configurat
         value = Configuration.ValueOf(figures.Node),
         falseDeaths = figures.Deaths,
         detectionSeconds = Math.Round(figures.Detection.TotalSeconds, 2),
+        failoverSeconds = figures.Failover is { } failover ? Math.Round(failover.TotalSeconds, 2) : (double?)null,
         bytesPerNodeSecond = Math.Round(figures.BytesPerNodeSecond),
     };
 }

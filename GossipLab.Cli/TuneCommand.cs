@@ -24,7 +24,8 @@ internal static class TuneCommand
     };
 
     private static readonly Option<int?> Nodes = CommandOptions.WholeNumber(
-        "--nodes", "Number of members, 3 to 10,000. Required", TuningCluster.MinNodes, TuningCluster.MaxNodes);
+        "--nodes", "Number of members, 3 to 10,000. Required; only a number of primaries has a default, 3",
+        TuningCluster.MinNodes, TuningCluster.MaxNodes);
 
     private static readonly Option<double?> Loss =
         CommandOptions.Number("--loss", "PERCENT", "Share of lost packets. Default: 2", 0, 100);
@@ -59,6 +60,10 @@ internal static class TuneCommand
     private static readonly Option<double?> Pause = CommandOptions.Number("--pause", "SECONDS",
         "For Redis, Valkey, Akka and Cassandra: the pause to survive", 0.1, TimeoutSearch.MaxPauseSeconds);
 
+    private static readonly Option<int?> Replicas = CommandOptions.WholeNumber("--replicas",
+        "With --pause: replicas of each primary, 0 to 5. Default: 1, and 0 above 100 primaries", 0,
+        TimeoutSearch.MaxReplicas);
+
     private static readonly Option<bool> Wan = new("--wan") { Description = "Uses Consul's gossip_wan" };
     private static readonly Option<bool> Json = new("--json") { Description = "Prints the result as JSON" };
     private static readonly Option<bool> Check = new("--check") { Description = "Judges only the given settings" };
@@ -73,7 +78,7 @@ internal static class TuneCommand
             + "recommended or checked settings break a limit, and with 4 if that is undecided.")
         {
             File, Nodes, Loss, Overloaded, Zones, ZoneLatency, FalseDeaths, SlowDeaths, DetectWithin, Bandwidth, Wan,
-            Check, Write, Json, Effort, Workers, Pause,
+            Check, Write, Json, Effort, Workers, Pause, Replicas,
         };
         FarmOptions.AddTo(command, isRequired: false);
         command.SetAction((given, interrupt) => RunAsync(given, terminal, interrupt));
@@ -84,10 +89,16 @@ internal static class TuneCommand
     {
         if (FindPauseTuning(given) is { } tuning)
         {
-            return tuning.Run(
-                given.GetValue(Nodes) ?? throw new FormatException("--nodes is missing: 3 to 200, without replicas"),
+            int? usualNodes = TimeoutSearch.HasReplicas(tuning.Configuration) ? TimeoutSearch.MinNodes : null;
+            return (tuning with { Replicas = given.GetValue(Replicas) }).Run(
+                given.GetValue(Nodes) ?? usualNodes ?? throw new FormatException("--nodes is missing: 3 to 200"),
                 given.GetValue(Pause) ?? throw new FormatException("--pause is missing: 0.1 to 300 seconds"),
                 terminal, interrupt);
+        }
+
+        if (given.GetValue(Replicas) is not null)
+        {
+            throw new FormatException("--replicas: can be used only with --pause");
         }
 
         var file = ConfigurationFile.Read(

@@ -16,8 +16,8 @@ public readonly record struct MeasuredPause(double Seconds, int Runs, int Deaths
 /// <param name="Key">The name in links.</param>
 /// <param name="Name">The name on the screen.</param>
 /// <param name="Node">The protocol and its settings.</param>
-/// <param name="Program">The real program that it was compared with; null if there is none.</param>
-public sealed record ComparedDetector(string Key, string Name, GossipNodeOptions Node, string? Program)
+/// <param name="Program">The real program that it was compared with.</param>
+public sealed record ComparedDetector(string Key, string Name, GossipNodeOptions Node, string Program)
 {
     /// <summary>SWIM with the settings of Serf and Consul for a local network.</summary>
     public static ComparedDetector Swim { get; } = new("swim", "SWIM", GossipNodeOptions.Swim, "Serf 0.9.4")
@@ -43,6 +43,14 @@ public sealed record ComparedDetector(string Key, string Name, GossipNodeOptions
     public static ComparedDetector Redis15 { get; } =
         new("redis15", "Redis, timeout 15 s", RedisWith(15), "Redis 7.0.15");
 
+    /// <summary>Redis Cluster as it is usually deployed: its defaults, and a replica for each primary.</summary>
+    public static ComparedDetector Redis33 { get; } =
+        new("redis33", "Redis 3 + 3", ReplicaModel.With(RedisWith(15), perPrimary: 1), "Redis 8.8.0");
+
+    /// <summary>Valkey with its defaults, and a replica for each primary.</summary>
+    public static ComparedDetector Valkey33 { get; } =
+        new("valkey33", "Valkey 3 + 3", RedisProtocol.IsValkey.With(Redis33.Node, true), "Valkey 9.1.0");
+
     /// <summary>Akka.Cluster with its defaults.</summary>
     public static ComparedDetector Akka { get; } =
         new("akka", "Akka", new() { MembershipKind = AkkaProtocol.Definition }, "Akka.NET 1.5.75")
@@ -54,18 +62,24 @@ public sealed record ComparedDetector(string Key, string Name, GossipNodeOptions
             ],
         };
 
-    /// <summary>Cassandra with its defaults, from its source.</summary>
+    /// <summary>Cassandra with its defaults.</summary>
     public static ComparedDetector Cassandra { get; } =
-        new("cassandra", "Cassandra", new() { MembershipKind = CassandraProtocol.Definition }, Program: null);
+        new("cassandra", "Cassandra", new() { MembershipKind = CassandraProtocol.Definition }, "Cassandra 3.11");
 
     /// <summary>All of them, in the order of the screen.</summary>
-    public static IReadOnlyList<ComparedDetector> All { get; } = [Swim, Redis5, Redis15, Akka, Cassandra];
+    public static IReadOnlyList<ComparedDetector> All { get; } =
+        [Swim, Redis33, Valkey33, Redis5, Redis15, Akka, Cassandra];
 
     /// <summary>The pauses of the real program: SIGSTOP, on the loopback network. Default none.</summary>
     public IReadOnlyList<MeasuredPause> Pauses { get; init; } = [];
 
     /// <summary>What the six nodes are, where operators may expect something else; otherwise null.</summary>
-    public string? Cluster => Node.MembershipKind == RedisProtocol.Definition ? "6 primaries, no replicas" : null;
+    public string? Cluster => (ReplicaModel.Of(Node), ReplicaModel.CountOf(Node)) switch
+    {
+        (null, _) => null,
+        (_, 0) => "6 primaries, no replicas",
+        _ => "3 primaries, 3 replicas, timeout 15 s",
+    };
 
     /// <summary>The words of the program for the states of members.</summary>
     public MemberWords Words => (Node.MembershipKind as ProtocolDefinition)?.Words ?? MemberWords.Default;

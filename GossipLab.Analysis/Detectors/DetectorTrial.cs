@@ -1,9 +1,11 @@
+using GossipLab.Analysis.Runs;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Simulation.Engine;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Observers;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Protocols.Akka;
 using GossipLab.Simulation.Protocols.Cassandra;
 using GossipLab.Simulation.Protocols.Redis;
@@ -35,8 +37,9 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
     public TimeSpan WarmUp { get; init; } =
         TimeSpan.FromSeconds(Node.MembershipKind == CassandraProtocol.Definition ? 120 : 20);
 
-    /// <summary>The node that is paused or killed.</summary>
-    public NodeId Victim => new(Math.Min(3, Nodes - 1));
+    /// <summary>The node that is paused or killed; in a cluster with replicas, the second primary.</summary>
+    public NodeId Victim =>
+        Replicas > 0 ? ReplicaModel.FirstPrimaryOf(shard: 1, Replicas) : new(Math.Min(3, Nodes - 1));
 
     /// <summary>Time of the fault: at a random place in the second after the warm-up, which matters to Redis.</summary>
     public Instant FaultAt => Instant.Zero + WarmUp + TimeSpan.FromMilliseconds((long)(KeyedRandom.Mix(Seed) % 1_000));
@@ -52,10 +55,16 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
         Commands = [new TimedCommand(FaultAt, Fault)],
     };
 
+    private int Replicas => ReplicaModel.CountOf(Node);
+
     private ClusterCommand Fault => Pause is null ? new KillNode(Victim) : new PauseNode(Victim, Pause);
 
     /// <summary>Returns <see cref="DetectorOutcome.FirstDeath"/>, and plays the run only that far.</summary>
     public TimeSpan? FindFirstDeath() => Play(IsDecided).FirstDeath;
+
+    /// <summary>Kills the node in place of the pause, and plays until it is believed dead and replaced.</summary>
+    public DetectorOutcome Kill() => (this with { Pause = null }).Play(
+        (watch, _) => watch.Outcome.FirstDeath is not null && IsReplaced(watch));
 
     /// <summary>Plays the warm-up once, for many runs that differ only in their pause.</summary>
     /// <returns>A function that returns <see cref="FindFirstDeath"/> for a pause; null is a kill.</returns>
@@ -81,7 +90,7 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
         if (Pause is not { } pause)
         {
             var isAkka = Node.MembershipKind == AkkaProtocol.Definition;
-            return watch.IsUnanimous(isAkka ? MemberState.Left : MemberState.Dead);
+            return watch.IsUnanimous(isAkka ? MemberState.Left : MemberState.Dead) && IsReplaced(watch);
         }
 
         return now > FaultAt + pause + Aftermath && !watch.IsRefusingWrites
@@ -98,6 +107,8 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
         cluster.RunUntil(FaultAt + period);
         return (cluster.Counters.Bytes - before) / period.TotalSeconds / Nodes;
     }
+
+    private bool IsReplaced(Watch watch) => Replicas == 0 || watch.Outcome.Failover is not null;
 
     private bool IsDecided(Watch watch, Instant now) =>
         watch.Outcome.FirstDeath is not null || now > FaultAt + Pause + Aftermath;
@@ -161,6 +172,10 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
             {
                 Outcome = isVictim ? Outcome with { HasAccused = true } : Outcome with { IsAccusationBelieved = true };
             }
+            else if (rule is not null && rule == stamp.Protocol?.Replicas?.Promoted)
+            {
+                Outcome = Outcome with { Failover = Outcome.Failover ?? stamp.At - trial.FaultAt };
+            }
             else if (rule == AkkaProtocol.Downed && what.Subject == trial.Victim)
             {
                 Outcome = Outcome with { Downed = Outcome.Downed ?? stamp.At - trial.FaultAt };
@@ -208,6 +223,9 @@ public sealed record DetectorOutcome
     /// <summary>All other nodes believe it dead.</summary>
     public TimeSpan? LastDeath { get; init; }
 
+    /// <summary>A replica has taken its place, so that writes work again.</summary>
+    public TimeSpan? Failover { get; init; }
+
     /// <summary>The split-brain resolver has downed it for good.</summary>
     public TimeSpan? Downed { get; init; }
 
@@ -231,4 +249,12 @@ public sealed record DetectorOutcome
 
     /// <summary>The time in the run at which the cluster had settled.</summary>
     public Instant End { get; init; }
+
+    /// <summary>Returns the median of the times that are known; null if none is.</summary>
+    /// <param name="times">One time of each run.</param>
+    public static TimeSpan? MedianOf(IEnumerable<TimeSpan?> times)
+    {
+        List<double> seconds = [.. times.OfType<TimeSpan>().Select(time => time.TotalSeconds)];
+        return seconds.Count == 0 ? null : TimeSpan.FromSeconds(Band.Of(seconds).Median);
+    }
 }

@@ -1,11 +1,16 @@
 using GossipLab.Analysis.Runs;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Analysis.Detectors;
 
 /// <summary>The runs of one failure detector with one seed.</summary>
 /// <param name="Deaths">For each of <see cref="PauseCurve.Lengths"/>, whether that pause ended in a death.</param>
 /// <param name="Detection">Time from a kill until the first node believes the killed one dead.</param>
-public sealed record PauseRuns(IReadOnlyList<bool> Deaths, TimeSpan Detection);
+public sealed record PauseRuns(IReadOnlyList<bool> Deaths, TimeSpan Detection)
+{
+    /// <summary>Time from a kill until a replica has taken over; null without replicas.</summary>
+    public TimeSpan? Failover { get; init; }
+}
 
 /// <summary>The chance of a false death over the length of a pause.</summary>
 /// <param name="BySeed">The runs with the seeds 1, 2, 3 and so on; at least one.</param>
@@ -21,17 +26,24 @@ public sealed record PauseCurve(IReadOnlyList<PauseRuns> BySeed)
     public TimeSpan Detection =>
         TimeSpan.FromSeconds(Band.Of([.. BySeed.Select(runs => runs.Detection.TotalSeconds)]).Median);
 
+    /// <summary>The median time from a kill until writes work again; null without replicas.</summary>
+    public TimeSpan? Failover => DetectorOutcome.MedianOf(BySeed.Select(runs => runs.Failover));
+
     /// <summary>Plays the pauses of all lengths, and a kill.</summary>
     /// <param name="detector">The failure detector.</param>
     /// <param name="seed">The seed of the runs.</param>
     public static PauseRuns Measure(ComparedDetector detector, ulong seed)
     {
-        var findDeath = new DetectorTrial(detector.Node, Pause: null) { Seed = seed }.Prepare();
+        var trial = new DetectorTrial(detector.Node, Pause: null) { Seed = seed };
+        var findDeath = trial.Prepare();
 
         // Runs with the same seed are identical until the node resumes, so the longest pause tells of all long ones.
         var death = findDeath(TimeSpan.FromSeconds(Lengths[^1]));
         return new([.. Lengths.Select(TimeSpan.FromSeconds).Select(pause => pause > death || findDeath(pause) is { })],
-            findDeath(null) ?? TimeSpan.MaxValue);
+            findDeath(null) ?? TimeSpan.MaxValue)
+        {
+            Failover = ReplicaModel.CountOf(detector.Node) > 0 ? trial.Kill().Failover : null,
+        };
     }
 
     /// <summary>Returns the number of runs that ended in a death.</summary>

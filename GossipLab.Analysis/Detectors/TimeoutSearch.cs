@@ -1,6 +1,6 @@
 using System.Globalization;
-using GossipLab.Analysis.Runs;
 using GossipLab.Core.Nodes;
+using GossipLab.Simulation.Protocols;
 
 namespace GossipLab.Analysis.Detectors;
 
@@ -11,7 +11,11 @@ namespace GossipLab.Analysis.Detectors;
 /// <param name="BytesPerNodeSecond">Bytes that a node sends per second without a fault.</param>
 /// <param name="Example">A run with the pause; one with a false death if there is any.</param>
 public sealed record TimeoutFigures(
-    GossipNodeOptions Node, int Deaths, TimeSpan Detection, double BytesPerNodeSecond, DetectorTrial Example);
+    GossipNodeOptions Node, int Deaths, TimeSpan Detection, double BytesPerNodeSecond, DetectorTrial Example)
+{
+    /// <summary>Median time from a kill until a replica has taken over; null without replicas.</summary>
+    public TimeSpan? Failover { get; init; }
+}
 
 /// <summary>Finds the shortest timeout with which no simulated pause of some length ends in a false death.</summary>
 public sealed class TimeoutSearch
@@ -19,30 +23,37 @@ public sealed class TimeoutSearch
     /// <summary>Minimum number of nodes.</summary>
     public const int MinNodes = 3;
 
-    /// <summary>Maximum number of nodes. The work for Redis grows with its third power.</summary>
+    /// <summary>Maximum number of nodes, replicas included. The work for Redis grows with its third power.</summary>
     public const int MaxNodes = 200;
 
     /// <summary>Maximum length of the pause, in seconds.</summary>
     public const int MaxPauseSeconds = 300;
 
+    /// <summary>Maximum number of replicas of each primary.</summary>
+    public const int MaxReplicas = 5;
+
     private readonly DetectorTrial _trial;
+    private readonly int _replicas;
     private readonly IEnumerator<int> _steps;
 
     /// <summary>Prepares a search. <see cref="Play"/> carries it out.</summary>
     /// <param name="configuration">The present settings.</param>
     /// <param name="nodes">Number of nodes; for Redis, of primaries.</param>
     /// <param name="pauseSeconds">The length of the pause.</param>
+    /// <param name="replicas">Number of replicas of each primary; ignored if the protocol has none.</param>
     /// <exception cref="ArgumentException"><see cref="FindError"/> finds an error.</exception>
-    public TimeoutSearch(DetectorConfiguration configuration, int nodes, double pauseSeconds)
+    public TimeoutSearch(DetectorConfiguration configuration, int nodes, double pauseSeconds, int replicas = 0)
     {
-        if (FindError(configuration, nodes, pauseSeconds) is { } error)
+        if (FindError(configuration, nodes, pauseSeconds, replicas) is { } error)
         {
             throw new ArgumentException(error);
         }
 
         Configuration = configuration;
-        Runs = Math.Clamp(2_000 / nodes, 10, 100);
-        _trial = new DetectorTrial(configuration.Node, TimeSpan.FromSeconds(pauseSeconds)) { Nodes = nodes };
+        _replicas = HasReplicas(configuration) ? replicas : 0;
+        var all = nodes * (1 + _replicas);
+        Runs = Math.Clamp(2_000 / all, 10, 100);
+        _trial = new DetectorTrial(configuration.Node, TimeSpan.FromSeconds(pauseSeconds)) { Nodes = all };
         _steps = Search().GetEnumerator();
     }
 
@@ -64,11 +75,22 @@ public sealed class TimeoutSearch
     /// <summary>The result in a few sentences; null until the search is complete.</summary>
     public string? Answer { get; private set; }
 
+    /// <summary>Returns whether the protocol of a configuration can have replicas.</summary>
+    /// <param name="configuration">The present settings.</param>
+    public static bool HasReplicas(DetectorConfiguration configuration) =>
+        ReplicaModel.Of(configuration.Node) is not null;
+
+    /// <summary>Returns the usual number of replicas of each primary: 1, or 0 if that makes too many nodes.</summary>
+    /// <param name="primaries">Number of primaries.</param>
+    public static int UsualReplicas(int primaries) => 2 * primaries <= MaxNodes ? 1 : 0;
+
     /// <summary>Returns a message that names an invalid input and its range; null if all are valid.</summary>
     /// <param name="configuration">The present settings.</param>
     /// <param name="nodes">Number of nodes.</param>
     /// <param name="pauseSeconds">The length of the pause.</param>
-    public static string? FindError(DetectorConfiguration configuration, int nodes, double pauseSeconds)
+    /// <param name="replicas">Number of replicas of each primary.</param>
+    public static string? FindError(
+        DetectorConfiguration configuration, int nodes, double pauseSeconds, int replicas = 0)
     {
         if (configuration.Error is { } error)
         {
@@ -78,6 +100,12 @@ public sealed class TimeoutSearch
         if (nodes is < MinNodes or > MaxNodes)
         {
             return $"The number of nodes must be {MinNodes} to {MaxNodes}.";
+        }
+
+        var mostReplicas = Math.Min(MaxReplicas, MaxNodes / nodes - 1);
+        if (HasReplicas(configuration) && (replicas < 0 || replicas > mostReplicas))
+        {
+            return $"With {nodes} primaries, the number of replicas of each must be 0 to {mostReplicas}.";
         }
 
         return pauseSeconds is >= 0.1 and <= MaxPauseSeconds ? null : $"The pause must be 0.1 to {MaxPauseSeconds} s.";
@@ -103,7 +131,7 @@ public sealed class TimeoutSearch
     // Each element stands for one run. A longer timeout is never less patient, so halving the range finds the first.
     private IEnumerable<int> Search()
     {
-        foreach (var run in Measure(Configuration.Node, figures => Before = figures))
+        foreach (var run in Measure(Configuration.Node, isSurvived: false, figures => Before = figures))
         {
             yield return run;
         }
@@ -115,20 +143,23 @@ public sealed class TimeoutSearch
         var low = (int)(setting.GetNumber!(Configuration.Node) / step);
         var high = (int)(enough / step); // The same.
         high = Math.Max(high, Math.Min(low + 1, (int)(setting.Max / step)));
+        var isSurvived = false;
         while (Before?.Deaths > 0 && high - low > 1)
         {
             var middle = (low + high) / 2;
             var hasDeath = false;
             for (var seed = 1; seed <= Runs && !hasDeath; seed++)
             {
-                hasDeath = (_trial with { Node = At(middle), Seed = (ulong)seed }).FindFirstDeath() is not null;
+                hasDeath = TrialOf(At(middle), seed).FindFirstDeath() is not null;
                 yield return seed;
             }
 
             (low, high) = hasDeath ? (middle, high) : (low, middle);
+            isSurvived |= !hasDeath;
         }
 
-        foreach (var run in Before?.Deaths > 0 && high > low ? Measure(At(high), figures => After = figures) : [])
+        var isNeeded = Before?.Deaths > 0 && high > low;
+        foreach (var run in isNeeded ? Measure(At(high), isSurvived, figures => After = figures) : [])
         {
             yield return run;
         }
@@ -136,25 +167,36 @@ public sealed class TimeoutSearch
         Answer = Before is { } before ? Describe(before) : null;
     }
 
-    private IEnumerable<int> Measure(GossipNodeOptions node, Action<TimeoutFigures> take)
+    private DetectorTrial TrialOf(GossipNodeOptions node, int seed) =>
+        _trial with { Node = ReplicaModel.With(node, _replicas), Seed = (ulong)seed };
+
+    // If the search has seen these settings survive all pauses, the same runs need not be played again.
+    private IEnumerable<int> Measure(GossipNodeOptions node, bool isSurvived, Action<TimeoutFigures> take)
     {
         var deaths = new List<DetectorTrial>();
-        var detections = new List<double>();
+        var kills = new List<DetectorOutcome>();
         for (var seed = 1; seed <= Runs; seed++)
         {
-            var trial = _trial with { Node = node, Seed = (ulong)seed };
-            deaths.AddRange(trial.FindFirstDeath() is null ? [] : [trial]);
-            yield return seed;
-            if (seed % 2 == 1 && (trial with { Pause = null }).FindFirstDeath() is { } detection)
+            var trial = TrialOf(node, seed);
+            if (!isSurvived)
             {
-                detections.Add(detection.TotalSeconds);
+                deaths.AddRange(trial.FindFirstDeath() is null ? [] : [trial]);
+                yield return seed;
+            }
+
+            if (seed % 2 == 1)
+            {
+                kills.Add(trial.Kill());
                 yield return seed;
             }
         }
 
-        var first = _trial with { Node = node };
-        take(new(node, deaths.Count, TimeSpan.FromSeconds(Band.Of(detections).Median), first.MeasureIdleBytes(),
-            deaths.FirstOrDefault() ?? first));
+        var first = TrialOf(node, seed: 1);
+        var detection = DetectorOutcome.MedianOf(kills.Select(kill => kill.FirstDeath)) ?? TimeSpan.MaxValue;
+        take(new(node, deaths.Count, detection, first.MeasureIdleBytes(), deaths.FirstOrDefault() ?? first)
+        {
+            Failover = DetectorOutcome.MedianOf(kills.Select(kill => kill.Failover)),
+        });
     }
 
     private string Describe(TimeoutFigures before)
@@ -163,13 +205,23 @@ public sealed class TimeoutSearch
         var key = Configuration.Key.Split('.')[^1];
         var value = Configuration.ValueOf(best.Node);
         var pauses = $"pauses of {Seconds(_trial.Pause.GetValueOrDefault())}";
-        var size = $" This is for {_trial.Nodes} {Configuration.Members}.";
+        var replicas = _replicas switch
+        {
+            0 => HasReplicas(Configuration) ? " without replicas" : "",
+            1 => " with 1 replica each",
+            _ => $" with {_replicas} replicas each",
+        };
+        var size = $" This is for {_trial.Nodes / (1 + _replicas)} {Configuration.Members}{replicas}.";
+        var time = Seconds(best.Failover ?? best.Detection);
+        var oldTime = Seconds(before.Failover ?? before.Detection);
+        var crash = _replicas > 0 ? "When a primary crashes, writes work again" : "A crash is noticed";
+        var laterCrash = _replicas > 0 ? "When a primary crashes, writes then work again" : "A crash is then noticed";
         return (before.Deaths, best.Deaths) switch
         {
-            (0, _) => $"Keep {key} at {value}: none of {Runs} simulated {pauses} ended in a false death. A crash is "
-                + $"noticed after {Seconds(best.Detection)}.",
+            (0, _) => $"Keep {key} at {value}: none of {Runs} simulated {pauses} ended in a false death. "
+                + $"{crash} after {time}.",
             (_, 0) => $"Set {key} to {value}: false deaths in {Runs} simulated {pauses} fall from {before.Deaths} to "
-                + $"0. A crash is then noticed after {Seconds(best.Detection)} instead of {Seconds(before.Detection)}.",
+                + $"0. {laterCrash} after {time} instead of {oldTime}.",
             _ => $"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death. Shorten the pauses.",
         } + size;

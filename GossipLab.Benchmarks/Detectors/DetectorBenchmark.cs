@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.ComponentModel;
 using GossipLab.Analysis.Detectors;
 using GossipLab.Cli;
+using GossipLab.Simulation.Protocols.Redis;
 
 namespace GossipLab.Benchmarks.Detectors;
 
@@ -10,8 +11,10 @@ internal static class DetectorBenchmark
 {
     private const string Header = "\n| figure | real | simulated | agrees |\n|---|---|---|---|";
 
-    private static readonly string[] Parts = ["recorded", "speed", "redis", "valkey", "akka"];
-    private static readonly string[] RecordedPrograms = ["redis_cluster", "akka_cluster", "serf", "cassandra"];
+    private static readonly string[] Parts = ["recorded", "speed", "redis", "valkey", "akka", "failover"];
+    private static readonly string[] RecordedPrograms =
+        ["redis_cluster", "redis_replicas", "valkey_replicas", "akka_cluster", "serf", "cassandra", "real_cassandra"];
+
     private static readonly RecordedDetectors Simulator = new(seeds: 400);
 
     public static Command CreateCommand()
@@ -56,6 +59,11 @@ internal static class DetectorBenchmark
                     part, new RedisCluster($"{part}-server", 5_000), ComparedDetector.Redis5, kills, [6, 7, 8]),
                 MeasureAsync(part, new RedisCluster($"{part}-server", 15_000), ComparedDetector.Redis15, kills, []),
             ],
+            "failover" =>
+            [
+                MeasureFailoverAsync("redis", ComparedDetector.Redis33, kills),
+                MeasureFailoverAsync("valkey", ComparedDetector.Valkey33, kills),
+            ],
             "akka" => [MeasureAsync("Akka.NET", new AkkaCluster(), ComparedDetector.Akka, kills, [3, 4, 4.5, 10])],
             _ => Array.Empty<Task<List<DetectorFigure>>>(),
         });
@@ -94,21 +102,43 @@ internal static class DetectorBenchmark
         }
     }
 
+    private static async Task<List<DetectorFigure>> MeasureFailoverAsync(
+        string program, ComparedDetector detector, int kills)
+    {
+        using var cluster = new RedisCluster($"{program}-server", 15_000) { HasReplicas = true };
+        await cluster.StartAsync();
+        var real = new List<DetectorOutcome>();
+        while (real.Count < kills)
+        {
+            real.Add(await cluster.TryAsync(pause: null));
+            await Console.Error.WriteLineAsync(
+                $"{detector.Name}, kill {real.Count} of {kills}: replaced after {real[^1].Failover}");
+        }
+
+        var simulated = Simulator.Play(new DetectorTrial(detector.Node, Pause: null));
+        return [Time("dead for one", run => run.FirstDeath), Time("writes work again", run => run.Failover)];
+
+        DetectorFigure Time(string what, Func<DetectorOutcome, TimeSpan?> of) => DetectorFigure.OfTime(
+            $"{detector.Name}, killed: {what}",
+            DetectorFigure.PercentilesOf([.. real.Select(run => of(run)?.TotalSeconds ?? double.NaN).Order()]),
+            real.Count, simulated.Select(of));
+    }
+
     private static async Task<List<DetectorFigure>> MeasureAsync(
         string program, FaultedCluster cluster, ComparedDetector detector, int kills, double[] pauses)
     {
         using var owned = cluster;
         var name = $"{program} as \"{detector.Name}\"";
         await cluster.StartAsync();
-        var trial = new DetectorTrial(detector.Node, Pause: null);
+        var node = program == "valkey" ? RedisProtocol.IsValkey.With(detector.Node, true) : detector.Node;
+        var trial = new DetectorTrial(node, Pause: null);
         var real = await RepeatAsync(trial, kills);
         var simulated = Simulator.Play(trial);
         List<DetectorFigure> figures =
             [Time("killed: dead for one", run => run.FirstDeath), Time("killed: dead for all", run => run.LastDeath)];
         if (program == "valkey")
         {
-            // See findings/valkey-notices-kill-later.sh. A frozen Valkey behaves as Redis does.
-            figures = figures.ConvertAll(figure => figure with { Agrees = null, Doubt = "known to be later" });
+            // Only Valkey tells a kill from a freeze: see findings/valkey-notices-kill-later.sh.
             trial = trial with { Pause = TimeSpan.FromSeconds(25) };
             real = await RepeatAsync(trial, kills / 2);
             simulated = Simulator.Play(trial);

@@ -11,8 +11,6 @@ public abstract class FaultedCluster : IDisposable
     /// <summary>Number of processes, as in the recorded measurements.</summary>
     protected const int Count = 6;
 
-    private const int Victim = 3;
-
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(4);
 
@@ -27,6 +25,9 @@ public abstract class FaultedCluster : IDisposable
     /// the pauses too, so the process is restarted after each.
     /// </summary>
     protected virtual TimeSpan? LearningTime => null;
+
+    /// <summary>The process that gets the next fault.</summary>
+    protected int Victim { get; set; } = 3;
 
     /// <summary>Starts the processes and waits until each sees all others.</summary>
     /// <exception cref="TimeoutException">They do not form a cluster.</exception>
@@ -46,6 +47,7 @@ public abstract class FaultedCluster : IDisposable
     /// <exception cref="TimeoutException">The kill is not noticed, or the cluster does not recover.</exception>
     public async Task<DetectorOutcome> TryAsync(TimeSpan? pause)
     {
+        await PrepareFaultAsync();
         await Task.Delay((LearningTime ?? Calm) + Random.Shared.NextDouble() * Calm);
         _deaths.Clear();
         var victim = _programs[Victim] ?? throw new InvalidOperationException("not started");
@@ -63,11 +65,13 @@ public abstract class FaultedCluster : IDisposable
             await AwaitAsync(() => Task.FromResult(_deaths.Keys.Count(pair => pair.Subject == Victim) == Count - 1));
         }
 
+        var failover = await FindFailoverAsync(isCertain: pause is null);
         TimeSpan?[] times =
             [.. _deaths.Where(death => death.Key.Subject == Victim).Select(death => death.Value - start)];
         var outcome = new DetectorOutcome
         {
             FirstDeath = times.Min(),
+            Failover = failover - start,
             LastDeath = times.Length == Count - 1 ? times.Max() : null,
             HasAccused = _deaths.Keys.Any(pair => pair.Observer == Victim),
             IsAccusationBelieved = _deaths.Keys.Any(pair => pair.Observer != Victim && pair.Subject != Victim),
@@ -97,6 +101,13 @@ public abstract class FaultedCluster : IDisposable
 
     /// <summary>Introduces the started processes to each other, unless they find each other by themselves.</summary>
     protected virtual Task FormAsync() => Task.CompletedTask;
+
+    /// <summary>Runs before the calm time that precedes a fault. It may change <see cref="Victim"/>.</summary>
+    protected virtual Task PrepareFaultAsync() => Task.CompletedTask;
+
+    /// <summary>Returns when a replica took over after the last fault; null if none did.</summary>
+    /// <param name="isCertain">Whether the victim is gone for good, so that a failover is worth waiting for.</param>
+    protected virtual Task<DateTime?> FindFailoverAsync(bool isCertain) => Task.FromResult<DateTime?>(null);
 
     /// <summary>Returns whether each process lists all others as healthy.</summary>
     protected abstract Task<bool> IsWholeAsync();

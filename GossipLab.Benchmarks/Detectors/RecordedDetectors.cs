@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Nodes;
+using GossipLab.Simulation.Protocols.Redis;
 
 namespace GossipLab.Benchmarks.Detectors;
 
@@ -12,6 +13,7 @@ public sealed class RecordedDetectors(int seeds)
     {
         ["first_fail_question_s"] = ("first fail?", run => run.FirstSuspicion),
         ["first_fail_s"] = ("first fail", run => run.FirstDeath),
+        ["failover_s"] = ("writes work again", run => run.Failover),
         ["first_unreachable_s"] = ("unreachable for one", run => run.FirstDeath),
         ["last_unreachable_s"] = ("unreachable for all", run => run.LastDeath),
         ["downed_s"] = ("downed", run => run.Downed),
@@ -39,7 +41,7 @@ public sealed class RecordedDetectors(int seeds)
         JsonNode.Parse(typeof(RecordedDetectors).Assembly.GetManifestResourceStream("measured.json")!)!; // Embedded.
 
     /// <summary>Returns the figures of a program.</summary>
-    /// <param name="program">"redis_cluster", "akka_cluster", "serf" or "cassandra".</param>
+    /// <param name="program">The key of the program in the recording, for example "redis_cluster".</param>
     public IEnumerable<DetectorFigure> Compare(string program)
     {
         string[] tables = ["killed", "measured", "pauses", "idle_traffic"];
@@ -49,6 +51,9 @@ public sealed class RecordedDetectors(int seeds)
             var (name, node) = program switch
             {
                 "redis_cluster" => ($"Redis, timeout {timeout} s", ComparedDetector.RedisWith(timeout)),
+                "redis_replicas" => ($"Redis 3 + 3, timeout {timeout} s", WithTimeout(ComparedDetector.Redis33)),
+                "valkey_replicas" => ($"Valkey 3 + 3, timeout {timeout} s", WithTimeout(ComparedDetector.Valkey33)),
+                "real_cassandra" => ("Cassandra 3.11", ComparedDetector.Cassandra.Node),
                 "akka_cluster" => ("Akka", ComparedDetector.Akka.Node),
                 "serf" => ("Serf", GossipNodeOptions.Swim),
                 _ => ("Cassandra (another simulation)", ComparedDetector.Cassandra.Node),
@@ -59,6 +64,9 @@ public sealed class RecordedDetectors(int seeds)
             {
                 yield return figure;
             }
+
+            GossipNodeOptions WithTimeout(ComparedDetector detector) =>
+                RedisProtocol.NodeTimeout.With(detector.Node, TimeSpan.FromSeconds(timeout));
         }
     }
 
@@ -77,14 +85,15 @@ public sealed class RecordedDetectors(int seeds)
         }
 
         var runs = Play(trial);
-        return trial.Pause is { } pause
+        var fault = trial.Pause is null ? "killed" : "frozen";
+        return trial.Pause is { } pause && row["frozen"] is null
             ? from field in row
               where Counts.ContainsKey(field.Key)
               select DetectorFigure.OfCount($"{name}, paused {pause.TotalSeconds} s: {Counts[field.Key].Name}",
                   (int?)field.Value ?? 0, (int)count, runs, Counts[field.Key].Holds)
             : from field in row
               where Times.ContainsKey(field.Key)
-              select DetectorFigure.OfTime($"{name}, killed: {Times[field.Key].Name}",
+              select DetectorFigure.OfTime($"{name}, {fault}: {Times[field.Key].Name}",
                   [Seconds(field.Value, "p10"), Seconds(field.Value, "median"), Seconds(field.Value, "p90")],
                   (int)count, runs.Select(Times[field.Key].Of));
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
@@ -6,7 +7,7 @@ using System.Text;
 
 namespace GossipLab.Benchmarks.Detectors;
 
-/// <summary>Primaries of Redis or Valkey without replicas. The times of deaths come from their logs.</summary>
+/// <summary>Six nodes of Redis or Valkey. The times of deaths and failovers come from their logs.</summary>
 /// <param name="program">The path or the name of the server.</param>
 /// <param name="timeoutMs">The node timeout.</param>
 public sealed class RedisCluster(string program, int timeoutMs) : FaultedCluster
@@ -19,6 +20,10 @@ public sealed class RedisCluster(string program, int timeoutMs) : FaultedCluster
 
     private readonly string _folder = Directory.CreateTempSubdirectory("gossiplab-detectors").FullName;
     private readonly string[] _ids = new string[Count];
+    private readonly ConcurrentQueue<DateTime> _elections = [];
+
+    /// <summary>Whether the nodes are 3 primaries with a replica each. Default false: 6 primaries.</summary>
+    public bool HasReplicas { get; init; }
 
     /// <summary>Returns the bytes per node and second, from the number of pings and their size in Redis 7.0.</summary>
     public async Task<double> MeasureIdleBytesAsync(TimeSpan period)
@@ -39,19 +44,32 @@ public sealed class RedisCluster(string program, int timeoutMs) : FaultedCluster
     [
         program, "--port", $"{Ports[node]}", "--cluster-port", $"{Ports[Count + node]}", "--bind", "127.0.0.1",
         "--cluster-enabled", "yes", "--cluster-node-timeout", $"{timeoutMs}", "--save", "",
+        "--repl-diskless-sync-delay", "0",
         "--dir", Directory.CreateDirectory(Path.Combine(_folder, $"{node}")).FullName,
     ];
 
     // "… Marking node ID as failing" or "… FAIL message received from ID about ID": the subject is the last id.
-    protected override (int Subject, DateTime At)? Read(int node, string line) =>
-        !line.Contains("as failing", StringComparison.Ordinal)
-            && !line.Contains("FAIL message", StringComparison.Ordinal) ? null
-            : (Enumerable.Range(0, Count).MaxBy(member => line.LastIndexOf(_ids[member], StringComparison.Ordinal)),
-                DateTime.ParseExact(
-                    line.Split(' ', 2)[1][..TimeFormat.Length], TimeFormat, CultureInfo.InvariantCulture));
+    protected override (int Subject, DateTime At)? Read(int node, string line)
+    {
+        if (line.Contains("Failover election won", StringComparison.Ordinal))
+        {
+            _elections.Enqueue(TimeOf(line));
+        }
 
+        if (!line.Contains("as failing", StringComparison.Ordinal)
+            && !line.Contains("FAIL message", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var subject = Enumerable.Range(0, Count).MaxBy(one => line.LastIndexOf(_ids[one], StringComparison.Ordinal));
+        return (subject, TimeOf(line));
+    }
+
+    // As in the simulator, the last node of each shard is its primary.
     protected override async Task FormAsync()
     {
+        var shardSize = HasReplicas ? 2 : 1;
         for (var node = 0; node < Count; node++)
         {
             await AwaitAsync(async () =>
@@ -59,13 +77,49 @@ public sealed class RedisCluster(string program, int timeoutMs) : FaultedCluster
                 _ids[node] = (await AskAsync(node, "CLUSTER MYID"))[1];
                 return _ids[node].Length == 40;
             });
-            await AskAsync(node, $"CLUSTER ADDSLOTSRANGE {Slots * node / Count} {Slots * (node + 1) / Count - 1}");
+            if ((node + 1) % shardSize == 0)
+            {
+                var first = Slots * (node + 1 - shardSize) / Count;
+                await AskAsync(node, $"CLUSTER ADDSLOTSRANGE {first} {Slots * (node + 1) / Count - 1}");
+            }
+
             await AskAsync(node, $"CLUSTER MEET 127.0.0.1 {Ports[0]} {Ports[Count]}");
+        }
+
+        for (var node = 0; HasReplicas && node < Count; node += shardSize)
+        {
+            await AwaitAsync(async () => (await AskAsync(node, $"CLUSTER REPLICATE {_ids[node + 1]}"))[0] == "+OK");
         }
     }
 
+    // Each failover swaps the roles of n2 and n3. The key is theirs: a replica without data waits longer in Valkey.
+    protected override async Task PrepareFaultAsync()
+    {
+        if (HasReplicas)
+        {
+            Victim = (await AskAsync(3, "INFO replication")).Contains("role:master") ? 3 : 2;
+            await AskAsync(Victim, "SET c 1");
+            _elections.Clear();
+        }
+    }
+
+    protected override async Task<DateTime?> FindFailoverAsync(bool isCertain)
+    {
+        if (HasReplicas && isCertain)
+        {
+            await AwaitAsync(() => Task.FromResult(!_elections.IsEmpty));
+        }
+
+        return _elections.TryPeek(out var at) ? at : null;
+    }
+
     protected override async Task<bool> IsWholeAsync() =>
-        (await AskAllAsync("CLUSTER INFO")).Count(line => line == $"cluster_slots_ok:{Slots}") == Count;
+        (await AskAllAsync("CLUSTER INFO")).Count(line => line == $"cluster_slots_ok:{Slots}") == Count
+        && (await AskAllAsync("INFO replication")).Count(line => line == "master_link_status:up")
+            == (HasReplicas ? Count / 2 : 0);
+
+    private static DateTime TimeOf(string line) =>
+        DateTime.ParseExact(line.Split(' ', 2)[1][..TimeFormat.Length], TimeFormat, CultureInfo.InvariantCulture);
 
     private async Task<long> CountPingsAsync() => (await AskAllAsync("CLUSTER INFO")).Select(line => line.Split(':'))
         .Where(fact => fact[0] == "cluster_stats_messages_ping_sent")

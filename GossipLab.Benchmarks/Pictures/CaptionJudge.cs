@@ -46,6 +46,7 @@ public sealed class CaptionJudge
         AddCommands();
         AddValues();
         AddEvents();
+        AddFailover();
         AddBeliefs(run.Options.Protocol?.Words ?? MemberWords.Default);
         Add(Timeless, _ => true);
     }
@@ -257,6 +258,21 @@ public sealed class CaptionJudge
         Add($"{Node} notices that it was paused: it marks nobody DOWN for 5 s",
             n => Runs(n[0]) && Up.All(other => other == n[0] || ListsAsAlive(n[0], other)));
     }
+
+    private void AddFailover()
+    {
+        Add($"{Node} asks the primaries for their votes to replace {Node}",
+            n => Runs(n[0]) && Times("Redis.VotesRequested", n[0]) > 0);
+        Add($@"{Node} has a majority of the votes: it is the primary in place of n\d+", n => RoleOf(n[0]) == "primary");
+        Add($@"{Node} learns that n\d+ has replaced it: it becomes a replica", n => RoleOf(n[0]) != "primary");
+        Add($"{Node} answers CLUSTERDOWN: {Count} is not written", n => Times("Redis.WriteRefused", n[0]) > 0);
+        Add($@"{Node} answers that the key belongs to n\d+: {Count} is not written",
+            n => Times("Redis.WriteMoved", n[0]) > 0);
+        Add($@"{Node} copies the data of n\d+: an acknowledged write is lost",
+            n => Runs(n[0]) && Times("Redis.WriteLost", n[0]) > 0);
+    }
+
+    private string? RoleOf(int node) => (Cluster.Node(new NodeId(node)).Protocol as FailureDetectorNode)?.Role;
 
     private void AddBelief(string words, MemberState state) =>
         Add(words, n => Process(n[0]).IsUp && Belief(n[0], n[1]) == state);

@@ -60,6 +60,8 @@ public sealed partial class GossipNode
     // The members that the node may contact to spread the value.
     private IRoster Peers => _optional?.Neighbors ?? _roster;
 
+    private bool ProtocolHandlesWrites => _options.MembershipKind.HandlesWritesWith(_options);
+
     /// <summary>The state that the node would find on its disk after a crash at this time.</summary>
     public NodeDisk Disk => new(_store.Current, Detector?.Incarnation ?? default) { Stored = Protocol?.Stored };
 
@@ -75,7 +77,7 @@ public sealed partial class GossipNode
         var kept = _optional?.Kept ?? default;
         _swim?.Start(turn, known, kept, together, meta);
         _optional?.Protocol?.Start(turn, known);
-        if (!_options.MembershipKind.HandlesWrites)
+        if (!ProtocolHandlesWrites)
         {
             _disseminator.Start(turn);
         }
@@ -188,9 +190,10 @@ public sealed partial class GossipNode
     public Rule Set<TEffects>(in Turn<TEffects> turn, long value)
         where TEffects : struct, IEffects
     {
-        if (_options.MembershipKind.HandlesWrites)
+        if (ProtocolHandlesWrites)
         {
             _optional?.Protocol?.Execute(turn, new ClientRequest.Write(value));
+            ShowValue(turn, Rule.ValueSet, Id);
             return Rule.ValueQuorumAsked;
         }
 
@@ -219,6 +222,11 @@ public sealed partial class GossipNode
         _optional?.Protocol?.Execute(turn, new ClientRequest.Leave());
     }
 
+    /// <summary>Tells a protocol that is not built in that its process ends now.</summary>
+    /// <param name="turn">The last turn.</param>
+    internal void End<TEffects>(in Turn<TEffects> turn)
+        where TEffects : struct, IEffects => _optional?.Protocol?.Execute(turn, new ClientRequest.Exit());
+
     /// <summary>Returns a snapshot of the node's state for an inspector.</summary>
     public NodeView View() => new()
     {
@@ -241,7 +249,7 @@ public sealed partial class GossipNode
         _options = options;
         _optional = null;
         var incarnation = kept?.Incarnation ?? default;
-        _store = new ValueStore(id, options.Value, options.MembershipKind.HandlesWrites ? null : kept?.Value);
+        _store = new ValueStore(id, options.Value, ProtocolHandlesWrites ? null : kept?.Value);
         _disseminator = new Disseminator(options.Dissemination);
         _swim?.Reset(NodeAddress.Of(id), options.Membership, table);
         _swim = options.MembershipKind == MembershipKind.Swim
@@ -286,7 +294,17 @@ public sealed partial class GossipNode
     private void ShowValue<TEffects>(in Turn<TEffects> turn, Rule rule, NodeId from)
         where TEffects : struct, IEffects
     {
-        if (Protocol?.Value is { } value && value.Generation > _store.Current.Generation)
+        if (Protocol?.Value is not { } value || value == _store.Current)
+        {
+            return;
+        }
+
+        if (Protocol.OverwritingRule is { } own)
+        {
+            _store.Overwrite(value, from, turn.Now);
+            turn.Report(NodeEvent.OfValue(NodeEventKind.ValueChanged, own, from, value));
+        }
+        else if (value.Generation > _store.Current.Generation)
         {
             _store.Take(value, from, turn.Now);
             turn.Report(NodeEvent.OfValue(NodeEventKind.ValueChanged, rule, from, value));

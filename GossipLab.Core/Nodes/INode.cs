@@ -16,10 +16,16 @@ public interface INode
     object? Stored => null;
 
     /// <summary>
-    /// The value that the stage shows for a protocol that handles writes. It is read after each message and each
+    /// The value that the stage shows for a protocol that handles writes. It is read after each message, write and
     /// <see cref="ClientRequest.Call"/>, and counts if its generation has risen. Default null.
     /// </summary>
     VersionedValue? Value => null;
+
+    /// <summary>
+    /// The rule by which <see cref="Value"/> has overwritten a value that it does not follow from. The value then
+    /// counts whatever its generation is, and the rule is reported with it. Default null: it has not.
+    /// </summary>
+    Rule? OverwritingRule => null;
 
     /// <summary>Starts the node. It is the first call.</summary>
     /// <param name="turn">The turn.</param>
@@ -74,6 +80,12 @@ public abstract record ClientRequest
 
     /// <summary>Asks the node to leave. Its process ends after the leave timeout.</summary>
     public sealed record Leave : ClientRequest;
+
+    /// <summary>
+    /// Says that the process is killed, so that its machine closes its connections. What the node sends in this turn
+    /// stands for that. Only protocols that ask for it get it.
+    /// </summary>
+    public sealed record Exit : ClientRequest;
 
     /// <summary>Asks the node to set the value; only if <see cref="MembershipKind.HandlesWrites"/>.</summary>
     /// <param name="Value">The new value.</param>

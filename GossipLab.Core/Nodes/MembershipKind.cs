@@ -45,6 +45,10 @@ public class MembershipKind
     /// <param name="setting">One of <see cref="Membership.MembershipSettings.All"/>.</param>
     public virtual bool Uses(RunSetting setting) => this == Swim;
 
+    /// <summary>Returns whether writes go to the protocol. Default <see cref="HandlesWrites"/>.</summary>
+    /// <param name="options">The settings of the run.</param>
+    public virtual bool HandlesWritesWith(GossipNodeOptions options) => HandlesWrites;
+
     /// <summary>Returns the name in files.</summary>
     public override string ToString() => Name;
 

@@ -165,6 +165,12 @@ public partial struct ValueStore
         return offered.Generation < _current.Generation ? Rule.ValueOlder : OfferTie(offered, from, now);
     }
 
+    /// <summary>Takes a value whatever its generation is.</summary>
+    /// <param name="value">The new value.</param>
+    /// <param name="from">The node that has sent it.</param>
+    /// <param name="now">The current time.</param>
+    internal void Overwrite(in VersionedValue value, NodeId from, Instant now) => Replace(value, from, now);
+
     /// <summary>Returns whether a generation is too far ahead to be accepted from a single message.</summary>
     /// <param name="offered">The offered generation.</param>
     internal readonly bool IsFarAhead(Generation offered) => _options.BoundGenerations

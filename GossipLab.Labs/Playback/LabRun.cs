@@ -152,7 +152,8 @@ public sealed class LabRun : IStageSource
     public int? Cue { get; set; }
 
     /// <summary>Whether nodes push the value to others. Only then can a node stop spreading it.</summary>
-    public bool IsPushMode => Options.UserCode is null && Options.Node.Dissemination.Mode == DisseminationMode.Push;
+    public bool IsPushMode => Options.Node.Dissemination.Mode == DisseminationMode.Push
+        && !Options.Node.MembershipKind.HandlesWritesWith(Options.Node);
 
     /// <summary>The trace hash of the run so far, as text.</summary>
     public string HashText => _hash.ToString();

@@ -223,6 +223,12 @@ internal sealed class CommandRunner
 
     private void Kill(SimulatedNode node)
     {
+        if (_cluster.Protocol is { ClosesConnections: true })
+        {
+            var effects = new SimulationEffects(_cluster, node.Id.Index);
+            node.Process.End(_cluster.TurnOf(node.Id.Index, ref effects));
+        }
+
         node.Disk = node.Process.Disk;
         _cluster.Shortcuts.BeforeKill(node);
         node.IsUp = false;

@@ -37,6 +37,9 @@ public abstract class FailureDetectorNode : INode, IFailureDetector
     /// <inheritdoc/>
     public virtual object? Stored => null;
 
+    /// <summary>What the node takes itself for, in up to 24 characters for the stage. Default empty.</summary>
+    public virtual string Role => "";
+
     /// <summary>The number of this node.</summary>
     protected NodeId Self { get; }
 

@@ -30,6 +30,12 @@ public class ProtocolDefinition(string name, string label, Func<NodeContext, INo
     /// </summary>
     public bool ExchangesMemberLists { get; init; }
 
+    /// <summary>Whether a node that is killed gets <see cref="ClientRequest.Exit"/> first. Default false.</summary>
+    public bool ClosesConnections { get; init; }
+
+    /// <summary>How replicas take over from their primaries. Default null: the protocol has no replicas.</summary>
+    public ReplicaModel? Replicas { get; init; }
+
     /// <summary>The protocol's own settings; see <see cref="ProtocolSetting"/>. Default none.</summary>
     public IReadOnlyList<RunSetting<GossipNodeOptions>> Settings { get; init; } = [];
 
@@ -80,6 +86,11 @@ public class ProtocolDefinition(string name, string label, Func<NodeContext, INo
     /// <summary>Returns the request that stands for the set of a value; null if the node takes the set.</summary>
     /// <param name="set">The command of a client.</param>
     public virtual Scenarios.SendRequest? RequestOf(Scenarios.SetValue set) => null;
+
+    /// <summary>With replicas, a write goes to a primary and from there to its replicas.</summary>
+    /// <inheritdoc/>
+    public override bool HandlesWritesWith(GossipNodeOptions options) =>
+        HandlesWrites || ReplicaModel.CountOf(options) > 0;
 
     /// <inheritdoc/>
     public override bool Uses(RunSetting setting) => SharedSettings.Contains(setting.Name);

@@ -91,6 +91,8 @@ public sealed class CompareJourneys(BrowserFixture browser)
         await visit.Page.GetByText("find the timeout for your cluster").ClickAsync();
         await Expect(visit.Find("pause-seconds")).ToHaveValueAsync("9");
         await visit.Find("pause-nodes").FillAsync("6");
+        await Expect(visit.Find("pause-replicas")).ToHaveValueAsync("1");
+        await visit.Find("pause-replicas").FillAsync("0");
         await visit.Find("pause-seconds").FillAsync("8");
         await visit.Find("pause-submit").ClickAsync();
         await Expect(visit.Find("pause-answer")).ToContainTextAsync("Set cluster-node-timeout to 7500");

@@ -63,7 +63,7 @@ public sealed record StageScene(int Nodes, int Epoch)
     /// <summary>The labels of the messages of user nodes; see <see cref="MessageTypeNames"/>.</summary>
     public IReadOnlyList<string> MessageTypes { get; init; } = [];
 
-    /// <summary>The state that each user node shows, or an empty text; no entries for other protocols.</summary>
+    /// <summary>The state of each user node or the role in a cluster with replicas; otherwise no entries.</summary>
     public IReadOnlyList<string> States { get; init; } = [];
 
     /// <summary>Returns the scene of a run.</summary>
@@ -103,7 +103,7 @@ public sealed record StageScene(int Nodes, int Epoch)
             Generation = run.Cluster.Census.Newest.Number,
             PastMessages = [.. run.Narrator.PastMessages],
             MessageTypes = run.Flights.Types.All,
-            States = run.Options.UserCode is null ? [] : StatesOf(run),
+            States = run.Options.UserCode is null ? RolesOf(run) : StatesOf(run),
         };
     }
 
@@ -127,6 +127,22 @@ public sealed record StageScene(int Nodes, int Epoch)
 
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Nodes, Epoch, Lens, Cue);
+
+    private static string[] RolesOf(LabRun run)
+    {
+        if (run.Cluster.NodeCount > FrameBuilder.MaxLabelled || ReplicaModel.CountOf(run.Options.Node) == 0)
+        {
+            return [];
+        }
+
+        return
+        [
+            .. from index in Enumerable.Range(0, run.Cluster.NodeCount)
+               let id = new NodeId(index)
+               let node = run.Cluster.Condition(id).IsUp ? run.Cluster.Node(id).Protocol : null
+               select (node as FailureDetectorNode)?.Role ?? "",
+        ];
+    }
 
     // The inspector has the whole text.
     private static string[] StatesOf(LabRun run)

@@ -395,6 +395,13 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         {
             _rule = (stamp, what.Rule, Tone.Value);
         }
+
+        if (stamp.Protocol?.FindRule(what.Rule) is { Importance: > 0 } own)
+        {
+            // The value has overwritten another. An older arrow to its sender would point against this one.
+            Trees.OnValue(what.From, NodeId.None, round: 0);
+            OnOther(stamp, what, own.Importance);
+        }
     }
 
     private void OnLearned(in TraceStamp stamp, in NodeEvent what)

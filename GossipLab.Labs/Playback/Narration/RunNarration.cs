@@ -76,14 +76,16 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public IEnumerable<IReadOnlySet<int>> PartitionSides => Cluster.Network.Partitions.Select(one => one.Side);
 
     /// <inheritdoc/>
-    public bool HasPushingStopped => HasGenerations && _scenario.Node.Dissemination.Mode == DisseminationMode.Push
+    public bool HasPushingStopped => IsGossiped && _scenario.Node.Dissemination.Mode == DisseminationMode.Push
         && !Enumerable.Range(0, NodeCount).Any(index => IsPushing(new NodeId(index)));
+
+    private bool IsGossiped => !_scenario.Node.MembershipKind.HandlesWritesWith(_scenario.Node);
 
     private SimulatedCluster Cluster => _history().Cluster;
 
     /// <inheritdoc/>
     public int? RoundOf(Instant setAt, Instant at) =>
-        !HasGenerations ? null : (int)new GossipRounds(_scenario.Node.Dissemination, setAt).CountUntil(at);
+        !IsGossiped ? null : (int)new GossipRounds(_scenario.Node.Dissemination, setAt).CountUntil(at);
 
     /// <inheritdoc/>
     public ProcessState ProcessOf(NodeId node) => Cluster.Condition(node) switch

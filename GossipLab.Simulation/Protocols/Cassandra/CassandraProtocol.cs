@@ -6,7 +6,7 @@ namespace GossipLab.Simulation.Protocols.Cassandra;
 
 /// <summary>
 /// Describes Cassandra's gossip and its accrual failure detector. From its source (<c>Gossiper.java</c>,
-/// <c>FailureDetector.java</c>), not checked against the program.
+/// <c>FailureDetector.java</c>), checked against Cassandra 3.11.
 /// </summary>
 public static class CassandraProtocol
 {

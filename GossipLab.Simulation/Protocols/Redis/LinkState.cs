@@ -29,6 +29,9 @@ internal enum LinkFlags
 
     /// <summary>The member has sent a pong since it was flagged as <c>fail</c>.</summary>
     AnsweredSinceFail = 64,
+
+    /// <summary>The machine of the member has closed the connection, and refuses new ones.</summary>
+    Refused = 128,
 }
 
 /// <summary>

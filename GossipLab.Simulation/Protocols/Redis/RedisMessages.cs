@@ -1,5 +1,6 @@
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using static System.FormattableString;
 
 namespace GossipLab.Simulation.Protocols.Redis;
 
@@ -30,6 +31,39 @@ internal static class RedisMessages
             IsStream = true,
             HeaderBytes = HeaderBytes,
         };
+
+    public static MessageType VoteRequest { get; } = new(4, "vote request")
+    {
+        Mark = MessageMark.Square with { Letter = "?", IsHollow = true },
+        IsStream = true,
+        HeaderBytes = HeaderBytes,
+    };
+
+    public static MessageType Vote { get; } =
+        new(5, "vote") { Mark = MessageMark.Square with { Letter = "v" }, IsStream = true, HeaderBytes = HeaderBytes };
+
+    public static MessageType NewPrimary { get; } = new(6, "new primary")
+    {
+        Mark = MessageMark.Diamond with { Letter = "p" },
+        IsStream = true,
+        HeaderBytes = HeaderBytes,
+    };
+
+    // The last three do not use the cluster bus.
+    public static MessageType CopyRequest { get; } = new(7, "copy request")
+    {
+        Mark = MessageMark.Diamond with { Letter = "?", IsHollow = true },
+        IsStream = true,
+    };
+
+    public static MessageType Copy { get; } =
+        new(8, "copy") { Mark = MessageMark.Square with { Letter = "c" }, IsStream = true };
+
+    public static MessageType Close { get; } = new(9, "end of connection")
+    {
+        Mark = MessageMark.Square with { Letter = "x", IsHollow = true },
+        IsStream = true,
+    };
 
     public static TimerType Tick { get; } = new(0, "cluster tick");
 }
@@ -63,6 +97,9 @@ internal readonly struct GossipSection(NodeId member, bool isFailing, Instant la
 /// <param name="IsNewLink">Whether the message is the first on a new connection.</param>
 internal sealed record RedisGossip(GossipSection[] Sections, bool IsNewLink) : MessageBody
 {
+    /// <summary>What the sender knows about its own shard; null in a cluster without replicas.</summary>
+    public ShardHeader? Header { get; init; }
+
     public override int Bytes => 104 * Sections.Length;
 
     public override string Text => Subject.IsValid
@@ -88,4 +125,44 @@ internal sealed record RedisFail(NodeId Member) : MessageBody
     public override string Text => $"{Member} has failed";
 
     public override NodeId Subject => Member;
+}
+
+/// <summary>The part of a ping or a pong that is about the sender.</summary>
+/// <param name="Claim">The claim that it knows for its own shard.</param>
+/// <param name="CurrentEpoch">The highest epoch that it has seen.</param>
+/// <param name="Offset">The generation of its value, which stands for the replication offset.</param>
+internal sealed record ShardHeader(ShardClaim Claim, long CurrentEpoch, Generation Offset);
+
+/// <summary>Names the primary of a shard: the pong of a winner to all, or an <c>UPDATE</c> for a stale node.</summary>
+/// <param name="Claim">The claim.</param>
+internal sealed record RedisNewPrimary(ShardClaim Claim) : MessageBody
+{
+    public override int Bytes => 0;
+
+    public override string Text => Invariant($"{Claim.Primary} is the primary since epoch {Claim.Epoch}");
+
+    public override NodeId Subject => Claim.Primary;
+}
+
+/// <summary>A request for a vote, or the vote.</summary>
+/// <param name="Epoch">The epoch of the election.</param>
+/// <param name="Replaced">The claim of the primary that the candidate wants to replace.</param>
+internal sealed record RedisBallot(long Epoch, ShardClaim Replaced) : MessageBody
+{
+    public override int Bytes => 0;
+
+    public override string Text => Invariant($"replace {Replaced.Primary} in epoch {Epoch}");
+
+    public override NodeId Subject => Replaced.Primary;
+}
+
+/// <summary>The data of a primary, on the way to a replica.</summary>
+/// <param name="Value">The value.</param>
+/// <param name="SentAt">Restores the order of the connection: simulated messages can overtake each other.</param>
+/// <param name="IsRequested">Whether it answers a request, and is not a single write.</param>
+internal sealed record RedisCopy(VersionedValue Value, Instant SentAt, bool IsRequested) : MessageBody
+{
+    public override int Bytes => 8;
+
+    public override string Text => Value.Generation == Generation.Zero ? "no value" : $"{Value}";
 }

@@ -1,38 +1,50 @@
-using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
 namespace GossipLab.Simulation.Protocols.Redis;
 
-/// <summary>A primary with slots on the cluster bus. Suspect stands for <c>fail?</c>, dead for <c>fail</c>.</summary>
+/// <summary>
+/// A node on the cluster bus. Suspect stands for <c>fail?</c>, dead for <c>fail</c>. All members are primaries with
+/// slots, unless <see cref="ReplicatedRedisNode"/> says otherwise.
+/// </summary>
 /// <param name="context">What the node is given.</param>
-internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(context)
+internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
 {
     private const int TicksPerRandomPing = 10;
     private const int RandomPingCandidates = 5;
-    private const int MinSections = 3;
+    private const int ReconnectsPerTimeout = 20;
 
     // Redis waits 100 ms after the end of a tick, in whole milliseconds: ten ticks took 1,017 ms (median, 7.0.15).
     // So a ping that is due 1 s after a pong leaves at the tenth tick, not the eleventh.
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(101.7);
     private static readonly TimeSpan MaxRejoinDelay = TimeSpan.FromSeconds(5);
 
-    private readonly TimeSpan _timeout = RedisProtocol.TimeoutOf(context.Options);
     private readonly bool _requiresFullCoverage = (bool)RedisProtocol.RequiresFullCoverage.Get(context.Options);
-    private readonly NodeId[] _savedMembers = context.Disk.Stored as NodeId[] ?? [];
+    private readonly NodeId[] _savedMembers = (context.Disk.Stored as SavedCluster)?.Members ?? [];
     private LinkState[] _links = [];
     private LinkTimes[] _times = [];
     private FailureReports?[] _reports = [];
     private NodeId[] _contacts = [];
     private int _ticks;
-    private bool _isClusterDown;
     private Instant _inMinorityUntil;
+    private Instant _wokeAt = Instant.Max;
 
-    /// <summary>The members, as in <c>nodes.conf</c>.</summary>
-    public override object Stored => Array.ConvertAll(Members.AllMembers(), member => member.Id);
+    public override object Stored => new SavedCluster(KnownMembers());
 
-    private int Quorum => Members.Count / 2 + 1;
+    protected TimeSpan Timeout { get; } = RedisProtocol.TimeoutOf(context.Options);
+
+    protected bool IsValkey { get; } = (bool)RedisProtocol.IsValkey.Get(context.Options);
+
+    protected bool IsClusterDown { get; private set; }
+
+    protected int Quorum => CountPrimaries(state: null) / 2 + 1;
+
+    protected virtual ShardHeader? Header => null;
+
+    protected virtual Gauge VoteGauge => RedisProtocol.Votes;
+
+    private int OwnReports => IsPrimary(Self) ? 1 : 0;
 
     public override void Start(in Turn<DriverEffects> turn, ReadOnlySpan<NodeId> known)
     {
@@ -46,8 +58,8 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
                 // A formed cluster has old connections, and its pings are spread over time.
                 ref var link = ref _links[member.Id.Index];
                 link.Set(LinkFlags.Closed, isOn: false);
-                link.PongReceived = turn.Now - TimeSpan.FromTicks(rng.Below(_timeout.Ticks / 2));
-                _times[member.Id.Index].Opened = turn.Now - _timeout;
+                link.PongReceived = turn.Now - TimeSpan.FromTicks(rng.Below(Timeout.Ticks / 2));
+                _times[member.Id.Index].Opened = turn.Now - Timeout;
             }
         }
 
@@ -63,6 +75,11 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             _contacts = [.. _contacts, contact];
             Send(turn, contact, RedisMessages.Meet, isNewLink: true);
         }
+        else if (request is ClientRequest.Exit && IsValkey)
+        {
+            // Redis connects again at each tick, and so pings a killed node as it pings a frozen one.
+            Broadcast(turn, RedisMessages.Close.Create());
+        }
     }
 
     public override void Fire(in Turn<DriverEffects> turn, in Timer timer)
@@ -70,6 +87,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         if (turn.Now > NextRound)
         {
             // After a pause, the event loop of Redis reads its sockets before it runs its timers.
+            _wokeAt = turn.Now;
             ScheduleRound(turn, TimeSpan.FromMilliseconds(1), RedisMessages.Tick);
             return;
         }
@@ -85,6 +103,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         }
 
         CheckLinks(turn);
+        OnTick(turn);
         UpdateClusterState(turn);
     }
 
@@ -103,6 +122,13 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
 
         if (from == Self || !Members.Contains(from))
         {
+            return;
+        }
+
+        _links[from.Index].Set(LinkFlags.Refused, message.Type == RedisMessages.Close);
+        if (message.Type == RedisMessages.Close)
+        {
+            _times[from.Index].Refused = turn.Now;
             return;
         }
 
@@ -136,14 +162,15 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         _reports = state.Sync(_reports, static all => Array.ConvertAll(all, reports => reports?.Copy())) ?? [];
         _contacts = state.SyncArray(_contacts);
         _ticks = state.Sync(_ticks);
-        _isClusterDown = state.Sync(_isClusterDown);
+        IsClusterDown = state.Sync(IsClusterDown);
         _inMinorityUntil = state.Sync(_inMinorityUntil);
+        _wokeAt = state.Sync(_wokeAt);
     }
 
     public override IReadOnlyList<NodeFact> Inspect() =>
     [
-        new("Cluster state", _isClusterDown ? "fail (CLUSTERDOWN)" : "ok"),
-        new("Majority", string.Create(CultureInfo.InvariantCulture, $"{Quorum} of {Members.Count} primaries")),
+        new("Cluster state", IsClusterDown ? "fail (CLUSTERDOWN)" : "ok"),
+        new("Majority", FormattableString.Invariant($"{Quorum} of {CountPrimaries(state: null)} primaries")),
     ];
 
     public override GaugeReading? ReadGauge(NodeId member, Instant now)
@@ -156,14 +183,63 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         var isWaiting = _links[member.Index].HasAny(LinkFlags.Waiting);
         return known.State switch
         {
-            MemberState.Alive when isWaiting => RedisProtocol.Silence.Read(UnansweredFor(member, now), _timeout),
-            MemberState.Suspect => RedisProtocol.Votes.Read(1 + (_reports[member.Index]?.CountValid(now) ?? 0), Quorum),
+            MemberState.Alive when isWaiting => RedisProtocol.Silence.Read(UnansweredFor(member, now), Timeout),
+            MemberState.Suspect => VoteGauge.Read(OwnReports + (_reports[member.Index]?.CountValid(now) ?? 0), Quorum),
 
             // The age of the flag decides nothing until the member answers again.
             MemberState.Dead when _links[member.Index].HasAny(LinkFlags.AnsweredSinceFail) =>
-                RedisProtocol.FlagAge.Read(now - known.Since, 2 * _timeout),
+                RedisProtocol.FlagAge.Read(now - known.Since, 2 * Timeout),
             _ => null,
         };
+    }
+
+    protected virtual bool IsPrimary(NodeId member) => true;
+
+    /// <summary>Counts the known primaries that are in a state; all of them for null.</summary>
+    protected virtual int CountPrimaries(MemberState? state) => state is { } one ? Members.CountOf(one) : Members.Count;
+
+    protected virtual void OnTick(in Turn<DriverEffects> turn)
+    {
+        // Only replicas have more to do.
+    }
+
+    protected virtual void OnFailed(in Turn<DriverEffects> turn)
+    {
+        // Only a replica acts on the flag "fail".
+    }
+
+    protected NodeId[] KnownMembers() => Array.ConvertAll(Members.AllMembers(), member => member.Id);
+
+    /// <summary>Returns whether a pause has ended at this very moment.</summary>
+    protected bool IsWakingUp(Instant now) => now > NextRound || now == _wokeAt;
+
+    protected void Broadcast(in Turn<DriverEffects> turn, in Message message)
+    {
+        for (var place = 0; place < _links.Length; place++)
+        {
+            if (_links[place].HasAny(LinkFlags.Exists))
+            {
+                turn.Send(new NodeId(place), message);
+            }
+        }
+    }
+
+    // A primary that was in the minority waits before it accepts writes, in case it was replaced meanwhile.
+    protected void UpdateClusterState(in Turn<DriverEffects> turn)
+    {
+        var isInMinority = CountPrimaries(MemberState.Alive) < Quorum;
+        if (isInMinority && IsPrimary(Self))
+        {
+            _inMinorityUntil = turn.Now + (Timeout < MaxRejoinDelay ? Timeout : MaxRejoinDelay);
+        }
+
+        var isDown = isInMinority || (turn.Now < _inMinorityUntil && IsPrimary(Self))
+            || (_requiresFullCoverage && CountPrimaries(MemberState.Dead) > 0);
+        if (isDown != IsClusterDown)
+        {
+            IsClusterDown = isDown;
+            turn.Report((isDown ? RedisProtocol.ClusterDown : RedisProtocol.ClusterOk).Create(Self));
+        }
     }
 
     private TimeSpan UnansweredFor(NodeId member, Instant now)
@@ -179,7 +255,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         for (var draw = 0; draw < RandomPingCandidates; draw++)
         {
             var place = rng.Below(Members.PlaceCount);
-            if (_links[place].ExistsWithout(LinkFlags.Closed | LinkFlags.Waiting)
+            if (_links[place].ExistsWithout(LinkFlags.Closed | LinkFlags.Waiting) && IsConnected(place, turn.Now)
                 && (!oldest.IsValid || _links[place].PongReceived < _links[oldest.Index].PongReceived))
             {
                 oldest = new NodeId(place);
@@ -194,7 +270,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
 
     private void CheckLinks(in Turn<DriverEffects> turn)
     {
-        var pingDueBefore = turn.Now - _timeout / 2;
+        var pingDueBefore = turn.Now - Timeout / 2;
         var links = _links;
         for (var place = 0; place < links.Length; place++)
         {
@@ -210,17 +286,38 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
     private void CheckLink(in Turn<DriverEffects> turn, NodeId member)
     {
         ref var link = ref _links[member.Index];
+        if (!link.HasAny(LinkFlags.Waiting) && !IsConnected(member.Index, turn.Now))
+        {
+            return;
+        }
+
         if (link.HasAny(LinkFlags.Closed) || !link.HasAny(LinkFlags.Waiting))
         {
             Ping(turn, member);
         }
 
         var silence = UnansweredFor(member, turn.Now);
-        link.Set(LinkFlags.Closed, silence > _timeout / 2 && turn.Now - _times[member.Index].Opened > _timeout);
-        if (silence > _timeout && StateOf(member) == MemberState.Alive)
+        link.Set(LinkFlags.Closed, silence > Timeout / 2 && turn.Now - _times[member.Index].Opened > Timeout);
+        if (silence > Timeout && StateOf(member) == MemberState.Alive)
         {
             Flag(turn, member, MemberState.Suspect, RedisProtocol.TimedOut, Self);
+            if (IsValkey && IsPrimary(Self))
+            {
+                CountReports(turn, member); // Redis counts them only when the next one arrives.
+            }
         }
+    }
+
+    // Valkey retries a refused connection only now and then. It can send a ping only in the tick of such an attempt.
+    private bool IsConnected(int place, Instant now)
+    {
+        if (!_links[place].HasAny(LinkFlags.Refused))
+        {
+            return true;
+        }
+
+        var ticksPerAttempt = (Timeout / ReconnectsPerTimeout).Ticks / TickInterval.Ticks + 1;
+        return (now - _times[place].Refused).Ticks / TickInterval.Ticks % ticksPerAttempt == 0;
     }
 
     // The timeout counts from the oldest unanswered ping, also over a new connection.
@@ -244,40 +341,8 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
 
     private void Send(in Turn<DriverEffects> turn, NodeId to, MessageType type, bool isNewLink)
     {
-        var sections = ChooseSections(turn.Draw(DrawPurpose.GossipTargets, (ulong)to.Index));
-        turn.Send(to, type.Create(new RedisGossip(sections, isNewLink)));
-    }
-
-    // Random members without "fail?", and then all with it.
-    private GossipSection[] ChooseSections(Rng rng)
-    {
-        var wanted = Math.Max(0, Math.Min(Math.Max(MinSections, Members.Count / 10), Members.Count - 2));
-        var suspects = Members.CountOf(MemberState.Suspect);
-        var sections = new GossipSection[wanted + suspects];
-        var links = _links;
-        var places = Members.PlaceCount;
-        var count = 0;
-        Span<bool> isChosen = stackalloc bool[places];
-        for (var draw = 0; draw < 3 * wanted && count < wanted; draw++)
-        {
-            var place = rng.Below(places);
-            if (links[place].ExistsWithout(LinkFlags.Suspected) && !isChosen[place])
-            {
-                isChosen[place] = true;
-                sections[count++] = links[place].ToSection(new NodeId(place));
-            }
-        }
-
-        var total = count + suspects;
-        for (var place = 0; count < total; place++)
-        {
-            if (links[place].HasAny(LinkFlags.Suspected))
-            {
-                sections[count++] = links[place].ToSection(new NodeId(place));
-            }
-        }
-
-        return total == sections.Length ? sections : sections[..total];
+        var sections = SectionChooser.Choose(_links, Members, turn.Draw(DrawPurpose.GossipTargets, (ulong)to.Index));
+        turn.Send(to, type.Create(new RedisGossip(sections, isNewLink) { Header = Header }));
     }
 
     private void HandlePong(in Turn<DriverEffects> turn, NodeId from)
@@ -290,9 +355,15 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             return;
         }
 
-        if (member.State == MemberState.Suspect || turn.Now - member.Since > 2 * _timeout)
+        var rule = member.State switch
         {
-            var rule = member.State == MemberState.Suspect ? RedisProtocol.Answered : RedisProtocol.Cleared;
+            MemberState.Suspect => RedisProtocol.Answered,
+            _ when !IsPrimary(from) => RedisFailover.ReplicaCleared,
+            _ when turn.Now - member.Since > 2 * Timeout => RedisProtocol.Cleared,
+            _ => null,
+        };
+        if (rule is not null)
+        {
             Flag(turn, from, MemberState.Alive, rule, from);
             UpdateClusterState(turn);
         }
@@ -332,10 +403,15 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
 
         ref var reports = ref _reports[member.Index];
         ref var link = ref _links[member.Index];
+        if (section.IsFailing && !IsPrimary(from))
+        {
+            return;
+        }
+
         if (section.IsFailing)
         {
             reports ??= new();
-            reports.Add(from, turn.Now + 2 * _timeout);
+            reports.Add(from, turn.Now + 2 * Timeout);
             link.Set(LinkFlags.Reported);
             CountReports(turn, member);
             return;
@@ -357,8 +433,14 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
 
     private void CountReports(in Turn<DriverEffects> turn, NodeId member)
     {
-        if (_links[member.Index].HasAny(LinkFlags.Suspected) && _reports[member.Index] is { } reports
-            && reports.Count + 1 >= Quorum && reports.CountValid(turn.Now) + 1 >= Quorum)
+        if (!_links[member.Index].HasAny(LinkFlags.Suspected))
+        {
+            return;
+        }
+
+        var reports = _reports[member.Index];
+        var needed = Quorum - OwnReports;
+        if ((reports?.Count ?? 0) >= needed && (reports?.CountValid(turn.Now) ?? 0) >= needed)
         {
             FlagAsFailed(turn, member, RedisProtocol.Majority, Self);
             Broadcast(turn, RedisMessages.Fail.Create(new RedisFail(member)));
@@ -371,6 +453,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         {
             _links[member.Index].Set(LinkFlags.AnsweredSinceFail, isOn: false);
             UpdateClusterState(turn);
+            OnFailed(turn);
         }
     }
 
@@ -385,33 +468,6 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         _links[member.Index].Set(LinkFlags.Suspected, state == MemberState.Suspect);
         _links[member.Index].Set(LinkFlags.Failed, state == MemberState.Dead);
         return true;
-    }
-
-    private void Broadcast(in Turn<DriverEffects> turn, in Message message)
-    {
-        for (var place = 0; place < _links.Length; place++)
-        {
-            if (_links[place].HasAny(LinkFlags.Exists))
-            {
-                turn.Send(new NodeId(place), message);
-            }
-        }
-    }
-
-    // A primary that was in the minority waits before it accepts writes, in case it was replaced meanwhile.
-    private void UpdateClusterState(in Turn<DriverEffects> turn)
-    {
-        if (Members.CountOf(MemberState.Alive) < Quorum)
-        {
-            _inMinorityUntil = turn.Now + (_timeout < MaxRejoinDelay ? _timeout : MaxRejoinDelay);
-        }
-
-        var isDown = turn.Now < _inMinorityUntil || (_requiresFullCoverage && Members.CountOf(MemberState.Dead) > 0);
-        if (isDown != _isClusterDown)
-        {
-            _isClusterDown = isDown;
-            turn.Report((isDown ? RedisProtocol.ClusterDown : RedisProtocol.ClusterOk).Create(Self));
-        }
     }
 
     private bool AddMember(in Turn<DriverEffects> turn, NodeId member)
@@ -438,6 +494,6 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         _times[member.Index].Opened = now;
     }
 
-    // When the connection to a member was opened, and when its oldest unanswered ping was sent.
-    private record struct LinkTimes(Instant Opened, Instant PingSent);
+    // When the connection to a member was opened and refused, and when its oldest unanswered ping was sent.
+    private record struct LinkTimes(Instant Opened, Instant Refused, Instant PingSent);
 }

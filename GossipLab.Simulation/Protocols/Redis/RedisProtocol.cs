@@ -5,8 +5,8 @@ using GossipLab.Core.Settings;
 namespace GossipLab.Simulation.Protocols.Redis;
 
 /// <summary>
-/// Describes the cluster bus of Redis and Valkey, for primaries that all have slots and no replicas. Source:
-/// <c>src/cluster.c</c> of Redis 7.0.15.
+/// Describes the cluster bus of Redis and Valkey, in which all primaries have slots. Source: <c>src/cluster.c</c> of
+/// Redis 7.0.15. <see cref="RedisFailover"/> adds the rules for replicas.
 /// </summary>
 public static class RedisProtocol
 {
@@ -104,16 +104,43 @@ public static class RedisProtocol
             Help = "cluster-require-full-coverage: all primaries refuse writes while one is flagged as fail.",
         };
 
+    /// <summary>Number of replicas of each primary; 0 to 5, default 0.</summary>
+    public static RunSetting<GossipNodeOptions> Replicas { get; } =
+        ProtocolSetting.Count("RedisReplicas", usual: 0, min: 0, max: 5) with
+        {
+            Label = "Replicas per primary",
+            Help = "With 1, the primaries are n1, n3, n5 and so on, and the value is a key of n1 and its replica n0.",
+        };
+
+    /// <summary>Whether the nodes follow Valkey 9.1.0 where it differs from Redis; default off.</summary>
+    public static RunSetting<GossipNodeOptions> IsValkey { get; } =
+        ProtocolSetting.Switch("RedisAsValkey", usual: false) with
+        {
+            Label = "Behave as Valkey",
+            Help = "Valkey 9.1.0 pings a killed node later, and its best replica asks for votes at once.",
+        };
+
     /// <summary>The entry of the catalog.</summary>
     public static ProtocolDefinition Definition { get; } =
-        new("redis", "Redis Cluster", context => new RedisNode(context))
+        new("redis", "Redis Cluster", CreateNode)
         {
             MaxNodes = 2_000,
-            Settings = [NodeTimeout, RequiresFullCoverage],
-            Messages = [RedisMessages.Ping, RedisMessages.Pong, RedisMessages.Meet, RedisMessages.Fail],
+            ClosesConnections = true,
+            Replicas = new(Replicas, RedisFailover.Promoted),
+            Settings = [NodeTimeout, RequiresFullCoverage, Replicas, IsValkey],
+            Messages =
+            [
+                RedisMessages.Ping, RedisMessages.Pong, RedisMessages.Meet, RedisMessages.Fail,
+                RedisMessages.VoteRequest, RedisMessages.Vote, RedisMessages.NewPrimary, RedisMessages.CopyRequest,
+                RedisMessages.Copy, RedisMessages.Close,
+            ],
             Timers = [RedisMessages.Tick],
-            Gauges = [Silence, Votes, FlagAge],
-            Rules = [TimedOut, Answered, Majority, FailReceived, Cleared, FailKept, ClusterDown, ClusterOk],
+            Gauges = [Silence, Votes, FlagAge, RedisFailover.Reports, RedisFailover.Delay, RedisFailover.Ballots],
+            Rules =
+            [
+                TimedOut, Answered, Majority, FailReceived, Cleared, FailKept, ClusterDown, ClusterOk,
+                .. RedisFailover.Rules,
+            ],
             Words = new()
             {
                 Alive = new("ok", "has no flag on {subject}", "have no flag on {subject}")
@@ -135,6 +162,9 @@ public static class RedisProtocol
         };
 
     internal static TimeSpan TimeoutOf(GossipNodeOptions node) => (TimeSpan)NodeTimeout.Get(node);
+
+    private static RedisNode CreateNode(NodeContext context) =>
+        (int)Replicas.Get(context.Options) > 0 ? new ReplicatedRedisNode(context) : new RedisNode(context);
 
     private static ProtocolRule RuleOf(int number, string name, string sentence, params int[] running) =>
         new(number, name, sentence) { Source = Source, Code = new(Lines, running) { Section = "redis-cluster" } };

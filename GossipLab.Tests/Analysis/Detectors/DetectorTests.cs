@@ -9,6 +9,9 @@ public sealed class DetectorTests
 {
     [Theory]
     [InlineData("redis_cluster")]
+    [InlineData("redis_replicas")]
+    [InlineData("valkey_replicas")]
+    [InlineData("real_cassandra")]
     [InlineData("akka_cluster")]
     [InlineData("serf")]
     [InlineData("cassandra")]
@@ -52,6 +55,19 @@ public sealed class DetectorTests
         var runs = new RecordedDetectors(seeds: 100).Play(trial with { Nodes = 3 });
 
         Assert.True(DetectorFigure.OfCount("", realDeaths, 80, runs, run => run.FirstDeath is not null).Agrees);
+    }
+
+    // The medians of the real programs: 44 kills of Redis 8.8.0, and the recorded ones of Valkey 9.1.0.
+    [Theory]
+    [InlineData("redis33", 19.6)]
+    [InlineData("valkey33", 21.9)]
+    public void Writes_work_again_within_half_a_second_of_the_measured_median(string key, double seconds)
+    {
+        var trial = new DetectorTrial(ComparedDetector.All.Single(one => one.Key == key).Node, Pause: null);
+
+        var median = DetectorOutcome.MedianOf(new RecordedDetectors(seeds: 200).Play(trial).Select(r => r.Failover));
+
+        Assert.InRange(median?.TotalSeconds ?? 0, seconds - 0.5, seconds + 0.5);
     }
 
     [Fact]

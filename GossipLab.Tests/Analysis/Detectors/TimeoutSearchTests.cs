@@ -103,6 +103,24 @@ public sealed class TimeoutSearchTests
         Assert.StartsWith(answer, search.Answer, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void With_replicas_the_answer_says_when_writes_work_again_and_can_be_written()
+    {
+        var search = new TimeoutSearch(Read("cluster-node-timeout 5000\n"), nodes: 3, pauseSeconds: 8, replicas: 1);
+
+        search.Play(() => true);
+
+        Assert.Matches(@"writes then work again after 1\d(\.\d)? s instead of [78](\.\d)? s\. "
+            + @"This is for 3 primaries with 1 replica each\.$", search.Answer);
+        Assert.Equal(6, search.After?.Example.Nodes);
+        Assert.NotNull(search.Configuration.Write(search.After!.Node)); // Checked above.
+    }
+
+    [Fact]
+    public void Replicas_count_toward_the_limit_of_nodes() => Assert.Equal(
+        "With 70 primaries, the number of replicas of each must be 0 to 1.",
+        TimeoutSearch.FindError(Read("cluster-enabled yes"), nodes: 70, pauseSeconds: 8, replicas: 2));
+
     private static DetectorConfiguration Read(string text) =>
         DetectorConfiguration.Read(text) ?? throw new InvalidOperationException("not recognized");
 }

@@ -31,14 +31,14 @@ public sealed class ProtocolContractTests
 
     [Theory]
     [MemberData(nameof(Protocols))]
-    public void A_scenario_gives_the_same_events_twice(string name) => Assert.All(Scenarios(name, 20), scenario =>
-        Assert.Equal(HashOf(scenario), HashOf(scenario)));
+    public void A_scenario_gives_the_same_events_twice(string name) =>
+        Assert.All(WithReplicas(name, 20), scenario => Assert.Equal(HashOf(scenario), HashOf(scenario)));
 
     [Theory]
     [MemberData(nameof(Protocols))]
     public void A_run_continues_from_a_checkpoint_with_the_same_events(string name)
     {
-        foreach (var scenario in Scenarios(name, 20))
+        foreach (var scenario in WithReplicas(name, 20))
         {
             var hash = new TraceHash();
             var cluster = new SimulatedCluster(scenario, hash);
@@ -108,7 +108,7 @@ public sealed class ProtocolContractTests
     {
         var protocol = Find(name);
 
-        var entries = Scenarios(name, 20).SelectMany(scenario => Play(scenario).Record.Entries).ToList();
+        var entries = WithReplicas(name, 20).SelectMany(scenario => Play(scenario).Record.Entries).ToList();
 
         var reports = entries.Where(entry => entry.Kind == TraceKind.Reported);
         Assert.Empty(entries.Select(entry => entry.Message.Type).OfType<MessageType>().Except(protocol.Messages));
@@ -123,7 +123,7 @@ public sealed class ProtocolContractTests
     public void Every_rule_is_used_and_has_a_sentence_and_a_cause(string name)
     {
         var unused = Find(name).Rules.ToHashSet();
-        foreach (var scenario in Scenarios(name, 200).TakeWhile(_ => unused.Count > 0))
+        foreach (var scenario in WithReplicas(name, 200).TakeWhile(_ => unused.Count > 0))
         {
             foreach (var entry in Play(scenario, end: Late).Record.Entries.Where(
                 entry => entry.OwnRule is { } rule && unused.Remove(rule)))
@@ -169,6 +169,10 @@ public sealed class ProtocolContractTests
 
     private static IEnumerable<Scenario> Scenarios(string name, int count) =>
         Enumerable.Range(1, count).Select(number => WithDecisions(RandomScenarios.Of((ulong)number, Find(name))));
+
+    // Replicas break "generation-never-falls" by design, so FailoverTests checks their invariants.
+    private static IEnumerable<Scenario> WithReplicas(string name, int count) => Find(name).Replicas is null
+        ? Scenarios(name, count) : FailoverTests.Scenarios(10).Concat(Scenarios(name, count));
 
     // The manual detector does nothing by itself, so a player asks about a member every second, and then declares it.
     private static Scenario WithDecisions(Scenario scenario)

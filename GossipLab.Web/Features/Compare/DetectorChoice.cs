@@ -20,7 +20,7 @@ public sealed record DetectorChoice(string Keys, int Place, ulong Seed)
     public const int MaxCount = 4;
 
     /// <summary>Four programs and a kill.</summary>
-    public static DetectorChoice Default { get; } = new("swim,redis5,akka,cassandra", PauseCurve.Lengths.Count, 1);
+    public static DetectorChoice Default { get; } = new("swim,redis33,akka,cassandra", PauseCurve.Lengths.Count, 1);
 
     /// <summary>The detectors, in the order of the screen.</summary>
     public IReadOnlyList<ComparedDetector> Detectors =>

@@ -30,7 +30,6 @@ internal static class DetectorText
     public const string Pause = "Pause";
     public const string Killed = "n3 is killed";
     public const string Kill = "kill";
-    public const string Unchecked = "from its source, not checked against the program";
     public const string Tune = "Size matters: find the timeout for your cluster";
     public const string BadPause = "The parameter \"pause\" must be \"kill\", or 0.5 to 30 in steps of 0.5.";
     public const string BadSeed = "The parameter \"seed\" must be a whole number from 0 on.";
@@ -78,12 +77,14 @@ internal static class DetectorText
         ? $"{done} of {PauseCurve.Seeds} simulated runs per point" : $"{done} simulated runs per point";
 
     public static string Source(ComparedDetector detector) =>
-        (detector.Cluster is { } cluster ? $"{cluster}; " : "")
-        + (detector.Program is { } program ? $"checked against {program}" : Unchecked);
+        (detector.Cluster is { } cluster ? $"{cluster}; " : "") + $"checked against {detector.Program}";
 
-    public static string Reading(PauseCurve curve, int place) => place < PauseCurve.Lengths.Count
-        ? $"dead in {curve.DeathsAt(place)} of {curve.BySeed.Count} runs"
-        : $"noticed after {Seconds(curve.Detection)} (median)";
+    public static string Reading(PauseCurve curve, int place) => curve.Failover switch
+    {
+        _ when place < PauseCurve.Lengths.Count => $"dead in {curve.DeathsAt(place)} of {curve.BySeed.Count} runs",
+        { } failover => $"noticed after {Seconds(curve.Detection)}, writes work after {Seconds(failover)} (medians)",
+        null => $"noticed after {Seconds(curve.Detection)} (median)",
+    };
 
     public static string Point(ComparedDetector detector, PauseCurve curve, int place) =>
         $"{detector.Name}, pause of {Seconds(TimeSpan.FromSeconds(PauseCurve.Lengths[place]))}: "
@@ -107,6 +108,7 @@ internal static class DetectorText
             },
             run switch
             {
+                { Failover: { } failover } => $"Its replica takes over: writes work again after {Seconds(failover)}.",
                 { WritesRefusedFor: { } refused } => $"Writes refused for {Seconds(refused)}.",
                 { RefusesWrites: true } => "Writes refused until it returns.",
                 _ => null,

@@ -11,6 +11,8 @@ internal static class PauseText
     public const string Cancel = "Cancel";
     public const string Deaths = "False deaths";
     public const string Detection = "Crash noticed after";
+    public const string Failover = "Writes work again after";
+    public const string Replicas = "Replicas per primary";
     public const string Bytes = "Traffic per node";
     public const string OpenRun = "Open one of these runs in the lab";
     public const string RollOut = "Use the same value on all nodes.";
@@ -43,6 +45,7 @@ internal static class PauseTestIds
 {
     public const string Tuner = "pause-tuner";
     public const string Nodes = "pause-nodes";
+    public const string Replicas = "pause-replicas";
     public const string Pause = "pause-seconds";
     public const string Submit = "pause-submit";
     public const string Error = "pause-error";

@@ -79,6 +79,9 @@ public sealed class TuneDraft
     /// <summary>The number of nodes in the search for a timeout. Default 3, the smallest Redis cluster.</summary>
     public int PauseNodes { get; set; } = 3;
 
+    /// <summary>The number of replicas of each primary in that search. Default 1.</summary>
+    public int PauseReplicas { get; set; } = 1;
+
     /// <summary>The pause that the timeout must survive, in seconds. Default 8.</summary>
     public double PauseSeconds { get; set; } = 8;
 
