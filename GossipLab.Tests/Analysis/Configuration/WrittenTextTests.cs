@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using GossipLab.Analysis.Configuration;
-using GossipLab.Analysis.Configuration.Programs;
+using GossipLab.Analysis.Configuration.Formats;
 using GossipLab.Analysis.Configuration.Wrappers;
 using GossipLab.Core.Membership;
 using GossipLab.Tests.TestKit;
@@ -73,7 +73,7 @@ public sealed class WrittenTextTests
         """
         services:
           first:
-            command: ["--cluster.probe-interval=1s"]
+            args: ["§--cluster.probe-timeout=200ms", "--cluster.gossip-interval=100ms", "§--cluster.probe-interval=1s"]
           second:
             command: §--cluster.probe-timeout=200ms --cluster.gossip-interval=100ms §--cluster.probe-interval=1s
         """,
