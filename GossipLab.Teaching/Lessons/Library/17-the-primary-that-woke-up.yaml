@@ -100,10 +100,10 @@ steps:
         - { text: "9, the last acknowledged write", when: holders(9) == 2 }
         - { text: "7, the older one", when: holders(7) == 2 }
     explain: >-
-      Both have 7, and the acknowledged 9 is lost. The elected primary stays the primary, whoever has the newer
-      data. So n1 became a replica, and replaced all its data with a copy of that of n0.
+      n0 and n1 end with 7: the acknowledged 9 is lost. The elected primary stays the primary, whoever has the newer
+      data. So n1 became a replica, and replaced its data with a copy from n0.
     claims:
-      - says: Both have 7, and ... that of n0
+      - says: n0 and n1 end with ... a copy from n0
         when: holders(7) == 2 && count_at('Redis.Demoted', n1) == 1 && count_at('Redis.WriteLost', n1) == 1
       - says: If it was replaced meanwhile
         when: holders(9) == 2
