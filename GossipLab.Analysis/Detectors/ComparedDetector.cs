@@ -49,7 +49,7 @@ public sealed record ComparedDetector(string Key, string Name, GossipNodeOptions
 
     /// <summary>Valkey with its defaults, and a replica for each primary.</summary>
     public static ComparedDetector Valkey33 { get; } =
-        new("valkey33", "Valkey 3 + 3", RedisProtocol.IsValkey.With(Redis33.Node, true), "Valkey 9.1.0");
+        new("valkey33", "Valkey 3 + 3", RedisProtocol.AsValkey.With(Redis33.Node, true), "Valkey 9.1.0");
 
     /// <summary>Akka.Cluster with its defaults.</summary>
     public static ComparedDetector Akka { get; } =

@@ -130,7 +130,7 @@ internal static class DetectorBenchmark
         using var owned = cluster;
         var name = $"{program} as \"{detector.Name}\"";
         await cluster.StartAsync();
-        var node = program == "valkey" ? RedisProtocol.IsValkey.With(detector.Node, true) : detector.Node;
+        var node = program == "valkey" ? RedisProtocol.AsValkey.With(detector.Node, true) : detector.Node;
         var trial = new DetectorTrial(node, Pause: null);
         var real = await RepeatAsync(trial, kills);
         var simulated = Simulator.Play(trial);

@@ -34,7 +34,7 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
 
     protected TimeSpan Timeout { get; } = RedisProtocol.TimeoutOf(context.Options);
 
-    protected bool IsValkey { get; } = (bool)RedisProtocol.IsValkey.Get(context.Options);
+    protected bool IsValkey { get; } = (bool)RedisProtocol.AsValkey.Get(context.Options);
 
     protected bool IsClusterDown { get; private set; }
 

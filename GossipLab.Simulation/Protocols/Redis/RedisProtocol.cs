@@ -113,7 +113,7 @@ public static class RedisProtocol
         };
 
     /// <summary>Whether the nodes follow Valkey 9.1.0 where it differs from Redis; default off.</summary>
-    public static RunSetting<GossipNodeOptions> IsValkey { get; } =
+    public static RunSetting<GossipNodeOptions> AsValkey { get; } =
         ProtocolSetting.Switch("RedisAsValkey", usual: false) with
         {
             Label = "Behave as Valkey",
@@ -124,10 +124,11 @@ public static class RedisProtocol
     public static ProtocolDefinition Definition { get; } =
         new("redis", "Redis Cluster", CreateNode)
         {
+            Outage = (ClusterDown, ClusterOk),
             MaxNodes = 2_000,
             ClosesConnections = true,
             Replicas = new(Replicas, RedisFailover.Promoted),
-            Settings = [NodeTimeout, RequiresFullCoverage, Replicas, IsValkey],
+            Settings = [NodeTimeout, RequiresFullCoverage, Replicas, AsValkey],
             Messages =
             [
                 RedisMessages.Ping, RedisMessages.Pong, RedisMessages.Meet, RedisMessages.Fail,

@@ -105,7 +105,7 @@ public sealed class FailoverTests
         new(Instant.Zero + TimeSpan.FromSeconds(seconds), command);
 
     private static GossipNodeOptions NodeOf(int replicas, bool isValkey) =>
-        RedisProtocol.IsValkey.With(ReplicaModel.With(ComparedDetector.RedisWith(3), replicas), isValkey);
+        RedisProtocol.AsValkey.With(ReplicaModel.With(ComparedDetector.RedisWith(3), replicas), isValkey);
 
     private static Scenario ScenarioOf(params TimedCommand[] commands) =>
         new() { Nodes = 6, Node = NodeOf(1, isValkey: false), Commands = commands };
