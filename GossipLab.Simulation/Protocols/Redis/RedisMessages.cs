@@ -1,3 +1,4 @@
+using System.Text;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using static System.FormattableString;
@@ -102,17 +103,36 @@ internal sealed record RedisGossip(GossipSection[] Sections, bool IsNewLink) : M
 
     public override int Bytes => 104 * Sections.Length;
 
-    public override string Text => Subject.IsValid
-        ? $"failing: {string.Join(' ', Sections.Where(each => each.IsFailing).Select(each => each.Member))}"
-        : "no member failing";
+    public override string Text => Subject.IsValid ? NameFailing() : "no member failing";
 
-    public override NodeId Subject
+    // Found once: trace hashes and observers read it again and again, and a large cluster has hundreds of sections.
+    public override NodeId Subject { get; } = FindLastFailing(Sections);
+
+    private static NodeId FindLastFailing(GossipSection[] sections)
     {
-        get
+        for (var place = sections.Length - 1; place >= 0; place--)
         {
-            var place = Array.FindLastIndex(Sections, static section => section.IsFailing);
-            return place < 0 ? NodeId.None : Sections[place].Member;
+            if (sections[place].IsFailing)
+            {
+                return sections[place].Member;
+            }
         }
+
+        return NodeId.None;
+    }
+
+    private string NameFailing()
+    {
+        var text = new StringBuilder("failing:");
+        foreach (var section in Sections)
+        {
+            if (section.IsFailing)
+            {
+                text.Append(' ').Append(section.Member.ToString());
+            }
+        }
+
+        return text.ToString();
     }
 }
 
