@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -8,6 +9,7 @@ namespace GossipLab.Simulation.Protocols.Redis;
 internal static class SectionChooser
 {
     private const int MinSections = 3;
+    private const int LinksPerCacheLine = 8;
 
     /// <summary>Returns random members without <c>fail?</c>, and then all with it.</summary>
     public static GossipSection[] Choose(LinkState[] links, MemberTable members, Rng rng)
@@ -17,6 +19,7 @@ internal static class SectionChooser
         var sections = new GossipSection[wanted + suspects];
         var places = members.PlaceCount;
         var count = 0;
+        _ = Preload(links);
         Span<bool> isChosen = stackalloc bool[places];
         for (var draw = 0; draw < 3 * wanted && count < wanted; draw++)
         {
@@ -38,5 +41,19 @@ internal static class SectionChooser
         }
 
         return total == sections.Length ? sections : sections[..total];
+    }
+
+    // In a large cluster the links of a node have left the processor's cache since its last turn. Reading them in order
+    // is faster than waiting for each at a random place. The result only keeps the compiler from dropping the reads.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static long Preload(LinkState[] links)
+    {
+        var sum = 0L;
+        for (var place = 0; place < links.Length; place += LinksPerCacheLine)
+        {
+            sum ^= links[place].PongReceived.Microseconds;
+        }
+
+        return sum;
     }
 }
