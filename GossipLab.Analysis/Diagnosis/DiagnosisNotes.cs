@@ -9,7 +9,7 @@ internal static class DiagnosisNotes
     private const int MaxShifts = 3;
 
     /// <summary>Returns the notes about a log.</summary>
-    public static IReadOnlyList<string> Of(ClusterLog log) => [.. Find(log)];
+    public static IReadOnlyList<string> Of(ClusterLog log) => [.. log.Omissions, .. Find(log)];
 
     /// <summary>Adds the lines of the configuration that can cause a fault to its evidence.</summary>
     public static LikelyCause WithConfiguration(LikelyCause cause, ClusterLog log) => cause with
@@ -29,6 +29,11 @@ internal static class DiagnosisNotes
 
     private static IEnumerable<string> Find(ClusterLog log)
     {
+        if (MemberLists.Describe(log) is { } listed)
+        {
+            yield return listed;
+        }
+
         if (log.SkippedEvents > 0)
         {
             yield return string.Create(CultureInfo.InvariantCulture,
