@@ -16,6 +16,9 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
 
     public bool Writes { get; init; }
 
+    /// <summary>Number of replicas of each primary; null for the usual one.</summary>
+    public int? Replicas { get; init; }
+
     /// <summary>Searches, prints the answer and returns the exit code.</summary>
     /// <exception cref="FormatException">The file or a number is invalid.</exception>
     public int Run(int nodes, double pauseSeconds, Terminal terminal, CancellationToken interrupt)
@@ -47,9 +50,17 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
         return code;
     }
 
-    private TimeoutSearch Prepare(DetectorConfiguration detector, int nodes, double pauseSeconds) =>
-        TimeoutSearch.FindError(detector, nodes, pauseSeconds) is { } error
-            ? throw new FormatException($"{Path}: {error}") : new(detector, nodes, pauseSeconds);
+    private TimeoutSearch Prepare(DetectorConfiguration detector, int nodes, double pauseSeconds)
+    {
+        if (Replicas is not null && !TimeoutSearch.HasReplicas(detector))
+        {
+            throw new FormatException($"--replicas: {detector.Program} is simulated without replicas");
+        }
+
+        var replicas = Replicas ?? TimeoutSearch.UsualReplicas(nodes);
+        return TimeoutSearch.FindError(detector, nodes, pauseSeconds, replicas) is { } error
+            ? throw new FormatException($"{Path}: {error}") : new(detector, nodes, pauseSeconds, replicas);
+    }
 
     private string Report(TimeoutSearch search, TimeoutFigures before)
     {
@@ -83,6 +94,7 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
         value = detector.ValueOf(figures.Node),
         falseDeaths = figures.Deaths,
         detectionSeconds = Math.Round(figures.Detection.TotalSeconds, 2),
+        failoverSeconds = figures.Failover is { } failover ? Math.Round(failover.TotalSeconds, 2) : (double?)null,
         bytesPerNodeSecond = Math.Round(figures.BytesPerNodeSecond),
     };
 }

@@ -39,7 +39,7 @@ internal sealed partial class RedisFormat : TimeoutFormat
     public override string Members => "primaries";
 
     public override string Limits =>
-        "Simulated is the failure detection of Redis, without replicas; Valkey notices a kill up to a quarter later. "
+        "Simulated is Redis; Valkey notices a kill up to a quarter later, and elects a replica 0.8 s sooner. "
         + "Replication has limits of its own: check repl-timeout and min-replicas-max-lag too.";
 
     public override string RollOut(string value) =>

@@ -1,5 +1,7 @@
+using System.Text;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using static System.FormattableString;
 
 namespace GossipLab.Simulation.Protocols.Redis;
 
@@ -31,33 +33,106 @@ internal static class RedisMessages
             HeaderBytes = HeaderBytes,
         };
 
+    public static MessageType VoteRequest { get; } = new(4, "vote request")
+    {
+        Mark = MessageMark.Square with { Letter = "?", IsHollow = true },
+        IsStream = true,
+        HeaderBytes = HeaderBytes,
+    };
+
+    public static MessageType Vote { get; } =
+        new(5, "vote") { Mark = MessageMark.Square with { Letter = "v" }, IsStream = true, HeaderBytes = HeaderBytes };
+
+    public static MessageType NewPrimary { get; } = new(6, "new primary")
+    {
+        Mark = MessageMark.Diamond with { Letter = "p" },
+        IsStream = true,
+        HeaderBytes = HeaderBytes,
+    };
+
+    // The last three do not use the cluster bus.
+    public static MessageType CopyRequest { get; } = new(7, "copy request")
+    {
+        Mark = MessageMark.Diamond with { Letter = "?", IsHollow = true },
+        IsStream = true,
+    };
+
+    public static MessageType Copy { get; } =
+        new(8, "copy") { Mark = MessageMark.Square with { Letter = "c" }, IsStream = true };
+
+    public static MessageType Close { get; } = new(9, "end of connection")
+    {
+        Mark = MessageMark.Square with { Letter = "x", IsHollow = true },
+        IsStream = true,
+    };
+
     public static TimerType Tick { get; } = new(0, "cluster tick");
 }
 
-/// <summary>What the sender believes about one member.</summary>
-/// <param name="Member">The member.</param>
-/// <param name="IsFailing">Whether the sender flags it as <c>fail?</c> or <c>fail</c>.</param>
-/// <param name="LastPong">Time of its last pong, cut to whole seconds as on the wire.</param>
-internal readonly record struct GossipSection(NodeId Member, bool IsFailing, Instant LastPong);
+/// <summary>What the sender believes about one member, in 8 bytes.</summary>
+/// <param name="member">The member.</param>
+/// <param name="isFailing">Whether the sender flags it as <c>fail?</c> or <c>fail</c>.</param>
+/// <param name="lastPong">Time of its last pong.</param>
+internal readonly struct GossipSection(NodeId member, bool isFailing, Instant lastPong)
+{
+    private const long MicrosecondsPerSecond = 1_000_000;
+
+    // The pongs of a formed cluster lie before the run. Counted from this far back, a division rounds them down too.
+    private const long SecondsBeforeRun = 1_000;
+
+    private readonly uint _secondAndFlag = (SecondOf(lastPong) << 1) | (isFailing ? 1u : 0u);
+
+    public NodeId Member { get; } = member;
+
+    public bool IsFailing => (_secondAndFlag & 1) != 0;
+
+    /// <summary>Time of the last pong, cut to whole seconds as on the wire.</summary>
+    public Instant LastPong => new(((_secondAndFlag >> 1) - SecondsBeforeRun) * MicrosecondsPerSecond);
+
+    private static uint SecondOf(Instant at) =>
+        (uint)((ulong)(at.Microseconds + SecondsBeforeRun * MicrosecondsPerSecond) / MicrosecondsPerSecond);
+}
 
 /// <summary>The content of a ping, a pong or a meet.</summary>
 /// <param name="Sections">The gossip sections.</param>
 /// <param name="IsNewLink">Whether the message is the first on a new connection.</param>
 internal sealed record RedisGossip(GossipSection[] Sections, bool IsNewLink) : MessageBody
 {
+    /// <summary>What the sender knows about its own shard; null in a cluster without replicas.</summary>
+    public ShardHeader? Header { get; init; }
+
     public override int Bytes => 104 * Sections.Length;
 
-    public override string Text => Subject.IsValid
-        ? $"failing: {string.Join(' ', Sections.Where(each => each.IsFailing).Select(each => each.Member))}"
-        : "no member failing";
+    public override string Text => Subject.IsValid ? NameFailing() : "no member failing";
 
-    public override NodeId Subject
+    // Found once: trace hashes and observers read it again and again, and a large cluster has hundreds of sections.
+    public override NodeId Subject { get; } = FindLastFailing(Sections);
+
+    private static NodeId FindLastFailing(GossipSection[] sections)
     {
-        get
+        for (var place = sections.Length - 1; place >= 0; place--)
         {
-            var place = Array.FindLastIndex(Sections, static section => section.IsFailing);
-            return place < 0 ? NodeId.None : Sections[place].Member;
+            if (sections[place].IsFailing)
+            {
+                return sections[place].Member;
+            }
         }
+
+        return NodeId.None;
+    }
+
+    private string NameFailing()
+    {
+        var text = new StringBuilder("failing:");
+        foreach (var section in Sections)
+        {
+            if (section.IsFailing)
+            {
+                text.Append(' ').Append(section.Member.ToString());
+            }
+        }
+
+        return text.ToString();
     }
 }
 
@@ -70,4 +145,44 @@ internal sealed record RedisFail(NodeId Member) : MessageBody
     public override string Text => $"{Member} has failed";
 
     public override NodeId Subject => Member;
+}
+
+/// <summary>The part of a ping or a pong that is about the sender.</summary>
+/// <param name="Claim">The claim that it knows for its own shard.</param>
+/// <param name="CurrentEpoch">The highest epoch that it has seen.</param>
+/// <param name="Offset">The generation of its value, which stands for the replication offset.</param>
+internal sealed record ShardHeader(ShardClaim Claim, long CurrentEpoch, Generation Offset);
+
+/// <summary>Names the primary of a shard: the pong of a winner to all, or an <c>UPDATE</c> for a stale node.</summary>
+/// <param name="Claim">The claim.</param>
+internal sealed record RedisNewPrimary(ShardClaim Claim) : MessageBody
+{
+    public override int Bytes => 0;
+
+    public override string Text => Invariant($"{Claim.Primary} is the primary since epoch {Claim.Epoch}");
+
+    public override NodeId Subject => Claim.Primary;
+}
+
+/// <summary>A request for a vote, or the vote.</summary>
+/// <param name="Epoch">The epoch of the election.</param>
+/// <param name="Replaced">The claim of the primary that the candidate wants to replace.</param>
+internal sealed record RedisBallot(long Epoch, ShardClaim Replaced) : MessageBody
+{
+    public override int Bytes => 0;
+
+    public override string Text => Invariant($"replace {Replaced.Primary} in epoch {Epoch}");
+
+    public override NodeId Subject => Replaced.Primary;
+}
+
+/// <summary>The data of a primary, on the way to a replica.</summary>
+/// <param name="Value">The value.</param>
+/// <param name="SentAt">Restores the order of the connection: simulated messages can overtake each other.</param>
+/// <param name="IsRequested">Whether it answers a request, and is not a single write.</param>
+internal sealed record RedisCopy(VersionedValue Value, Instant SentAt, bool IsRequested) : MessageBody
+{
+    public override int Bytes => 8;
+
+    public override string Text => Value.Generation == Generation.Zero ? "no value" : $"{Value}";
 }

@@ -1,38 +1,50 @@
-using System.Globalization;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 
 namespace GossipLab.Simulation.Protocols.Redis;
 
-/// <summary>A primary with slots on the cluster bus. Suspect stands for <c>fail?</c>, dead for <c>fail</c>.</summary>
+/// <summary>
+/// A node on the cluster bus. Suspect stands for <c>fail?</c>, dead for <c>fail</c>. All members are primaries with
+/// slots, unless <see cref="ReplicatedRedisNode"/> says otherwise.
+/// </summary>
 /// <param name="context">What the node is given.</param>
-internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(context)
+internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
 {
     private const int TicksPerRandomPing = 10;
     private const int RandomPingCandidates = 5;
-    private const int MinSections = 3;
+    private const int ReconnectsPerTimeout = 20;
 
     // Redis waits 100 ms after the end of a tick, in whole milliseconds: ten ticks took 1,017 ms (median, 7.0.15).
     // So a ping that is due 1 s after a pong leaves at the tenth tick, not the eleventh.
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(101.7);
     private static readonly TimeSpan MaxRejoinDelay = TimeSpan.FromSeconds(5);
 
-    private readonly TimeSpan _timeout = RedisProtocol.TimeoutOf(context.Options);
     private readonly bool _requiresFullCoverage = (bool)RedisProtocol.RequiresFullCoverage.Get(context.Options);
-    private readonly NodeId[] _savedMembers = context.Disk.Stored as NodeId[] ?? [];
-    private readonly List<GossipSection> _sections = [];
-    private Link[] _links = [];
+    private readonly NodeId[] _savedMembers = (context.Disk.Stored as SavedCluster)?.Members ?? [];
+    private LinkState[] _links = [];
+    private LinkTimes[] _times = [];
     private FailureReports?[] _reports = [];
     private NodeId[] _contacts = [];
     private int _ticks;
-    private bool _isClusterDown;
     private Instant _inMinorityUntil;
+    private Instant _wokeAt = Instant.Max;
 
-    /// <summary>The members, as in <c>nodes.conf</c>.</summary>
-    public override object Stored => Array.ConvertAll(Members.AllMembers(), member => member.Id);
+    public override object Stored => new SavedCluster(KnownMembers());
 
-    private int Quorum => Members.Count / 2 + 1;
+    protected TimeSpan Timeout { get; } = RedisProtocol.TimeoutOf(context.Options);
+
+    protected bool IsValkey { get; } = (bool)RedisProtocol.AsValkey.Get(context.Options);
+
+    protected bool IsClusterDown { get; private set; }
+
+    protected int Quorum => CountPrimaries(state: null) / 2 + 1;
+
+    protected virtual ShardHeader? Header => null;
+
+    protected virtual Gauge VoteGauge => RedisProtocol.Votes;
+
+    private int OwnReports => IsPrimary(Self) ? 1 : 0;
 
     public override void Start(in Turn<DriverEffects> turn, ReadOnlySpan<NodeId> known)
     {
@@ -40,11 +52,15 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         var rng = turn.Draw(DrawPurpose.Protocol);
         foreach (var member in Members.AllMembers())
         {
-            // A formed cluster has old connections, and its pings are spread over time.
-            AddLink(member.Id, known.IsEmpty ? Link.New(turn.Now) : Link.Open(turn.Now - _timeout) with
+            AddLink(member.Id, turn.Now);
+            if (!known.IsEmpty)
             {
-                PongReceived = turn.Now - TimeSpan.FromTicks(rng.Below(_timeout.Ticks / 2)),
-            });
+                // A formed cluster has old connections, and its pings are spread over time.
+                ref var link = ref _links[member.Id.Index];
+                link.Set(LinkFlags.Closed, isOn: false);
+                link.PongReceived = turn.Now - TimeSpan.FromTicks(rng.Below(Timeout.Ticks / 2));
+                _times[member.Id.Index].Opened = turn.Now - Timeout;
+            }
         }
 
         _ticks = rng.Below(TicksPerRandomPing);
@@ -59,6 +75,11 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             _contacts = [.. _contacts, contact];
             Send(turn, contact, RedisMessages.Meet, isNewLink: true);
         }
+        else if (request is ClientRequest.Exit && IsValkey)
+        {
+            // Redis connects again at each tick, and so pings a killed node as it pings a frozen one.
+            Broadcast(turn, RedisMessages.Close.Create());
+        }
     }
 
     public override void Fire(in Turn<DriverEffects> turn, in Timer timer)
@@ -66,6 +87,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         if (turn.Now > NextRound)
         {
             // After a pause, the event loop of Redis reads its sockets before it runs its timers.
+            _wokeAt = turn.Now;
             ScheduleRound(turn, TimeSpan.FromMilliseconds(1), RedisMessages.Tick);
             return;
         }
@@ -80,16 +102,8 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             }
         }
 
-        var pingDueBefore = turn.Now - _timeout / 2;
-        for (var place = 0; place < _links.Length; place++)
-        {
-            ref readonly var link = ref _links[place];
-            if (link.Exists && (link.IsWaiting || link.IsClosed || link.PongReceived < pingDueBefore))
-            {
-                CheckLink(turn, new NodeId(place));
-            }
-        }
-
+        CheckLinks(turn);
+        OnTick(turn);
         UpdateClusterState(turn);
     }
 
@@ -111,6 +125,13 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             return;
         }
 
+        _links[from.Index].Set(LinkFlags.Refused, message.Type == RedisMessages.Close);
+        if (message.Type == RedisMessages.Close)
+        {
+            _times[from.Index].Refused = turn.Now;
+            return;
+        }
+
         ResetSilence(from, turn.Now);
         if (message.Type == RedisMessages.Pong)
         {
@@ -120,11 +141,12 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         if (message.Body is RedisGossip gossip)
         {
             // The sender accepts connections again, so the next attempt to reconnect succeeds.
-            _links[from.Index].IsClosed |= gossip.IsNewLink && _links[from.Index].IsWaiting;
-            foreach (var section in gossip.Sections)
+            if (gossip.IsNewLink && _links[from.Index].HasAny(LinkFlags.Waiting))
             {
-                HandleSection(turn, from, section);
+                _links[from.Index].Set(LinkFlags.Closed);
             }
+
+            HandleSections(turn, from, gossip.Sections);
         }
         else if (message.Body is RedisFail fail && fail.Member != Self)
         {
@@ -136,17 +158,19 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
     {
         base.SyncState(state);
         _links = state.SyncArray(_links);
+        _times = state.SyncArray(_times);
         _reports = state.Sync(_reports, static all => Array.ConvertAll(all, reports => reports?.Copy())) ?? [];
         _contacts = state.SyncArray(_contacts);
         _ticks = state.Sync(_ticks);
-        _isClusterDown = state.Sync(_isClusterDown);
+        IsClusterDown = state.Sync(IsClusterDown);
         _inMinorityUntil = state.Sync(_inMinorityUntil);
+        _wokeAt = state.Sync(_wokeAt);
     }
 
     public override IReadOnlyList<NodeFact> Inspect() =>
     [
-        new("Cluster state", _isClusterDown ? "fail (CLUSTERDOWN)" : "ok"),
-        new("Majority", string.Create(CultureInfo.InvariantCulture, $"{Quorum} of {Members.Count} primaries")),
+        new("Cluster state", IsClusterDown ? "fail (CLUSTERDOWN)" : "ok"),
+        new("Majority", FormattableString.Invariant($"{Quorum} of {CountPrimaries(state: null)} primaries")),
     ];
 
     public override GaugeReading? ReadGauge(NodeId member, Instant now)
@@ -156,22 +180,71 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
             return null;
         }
 
-        var isWaiting = _links[member.Index].IsWaiting;
+        var isWaiting = _links[member.Index].HasAny(LinkFlags.Waiting);
         return known.State switch
         {
-            MemberState.Alive when isWaiting => RedisProtocol.Silence.Read(UnansweredFor(member, now), _timeout),
-            MemberState.Suspect => RedisProtocol.Votes.Read(1 + (_reports[member.Index]?.CountValid(now) ?? 0), Quorum),
+            MemberState.Alive when isWaiting => RedisProtocol.Silence.Read(UnansweredFor(member, now), Timeout),
+            MemberState.Suspect => VoteGauge.Read(OwnReports + (_reports[member.Index]?.CountValid(now) ?? 0), Quorum),
 
             // The age of the flag decides nothing until the member answers again.
-            MemberState.Dead when _links[member.Index].HasAnsweredSinceFail =>
-                RedisProtocol.FlagAge.Read(now - known.Since, 2 * _timeout),
+            MemberState.Dead when _links[member.Index].HasAny(LinkFlags.AnsweredSinceFail) =>
+                RedisProtocol.FlagAge.Read(now - known.Since, 2 * Timeout),
             _ => null,
         };
     }
 
+    protected virtual bool IsPrimary(NodeId member) => true;
+
+    /// <summary>Counts the known primaries that are in a state; all of them for null.</summary>
+    protected virtual int CountPrimaries(MemberState? state) => state is { } one ? Members.CountOf(one) : Members.Count;
+
+    protected virtual void OnTick(in Turn<DriverEffects> turn)
+    {
+        // Only replicas have more to do.
+    }
+
+    protected virtual void OnFailed(in Turn<DriverEffects> turn)
+    {
+        // Only a replica acts on the flag "fail".
+    }
+
+    protected NodeId[] KnownMembers() => Array.ConvertAll(Members.AllMembers(), member => member.Id);
+
+    /// <summary>Returns whether a pause has ended at this very moment.</summary>
+    protected bool IsWakingUp(Instant now) => now > NextRound || now == _wokeAt;
+
+    protected void Broadcast(in Turn<DriverEffects> turn, in Message message)
+    {
+        for (var place = 0; place < _links.Length; place++)
+        {
+            if (_links[place].HasAny(LinkFlags.Exists))
+            {
+                turn.Send(new NodeId(place), message);
+            }
+        }
+    }
+
+    // A primary that was in the minority waits before it accepts writes, in case it was replaced meanwhile.
+    protected void UpdateClusterState(in Turn<DriverEffects> turn)
+    {
+        var isInMinority = CountPrimaries(MemberState.Alive) < Quorum;
+        if (isInMinority && IsPrimary(Self))
+        {
+            _inMinorityUntil = turn.Now + (Timeout < MaxRejoinDelay ? Timeout : MaxRejoinDelay);
+        }
+
+        var isDown = isInMinority || (turn.Now < _inMinorityUntil && IsPrimary(Self))
+            || (_requiresFullCoverage && CountPrimaries(MemberState.Dead) > 0);
+        if (isDown != IsClusterDown)
+        {
+            IsClusterDown = isDown;
+            turn.Report((isDown ? RedisProtocol.ClusterDown : RedisProtocol.ClusterOk).Create(Self));
+        }
+    }
+
     private TimeSpan UnansweredFor(NodeId member, Instant now)
     {
-        var sincePing = now - _links[member.Index].PingSent;
+        var sincePing = now - _times[member.Index].PingSent;
         return sincePing < SilenceOf(member, now) ? sincePing : SilenceOf(member, now);
     }
 
@@ -182,7 +255,7 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         for (var draw = 0; draw < RandomPingCandidates; draw++)
         {
             var place = rng.Below(Members.PlaceCount);
-            if (_links[place] is { Exists: true, IsClosed: false, IsWaiting: false }
+            if (_links[place].ExistsWithout(LinkFlags.Closed | LinkFlags.Waiting) && IsConnected(place, turn.Now)
                 && (!oldest.IsValid || _links[place].PongReceived < _links[oldest.Index].PongReceived))
             {
                 oldest = new NodeId(place);
@@ -195,109 +268,132 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         }
     }
 
+    private void CheckLinks(in Turn<DriverEffects> turn)
+    {
+        var pingDueBefore = turn.Now - Timeout / 2;
+        var links = _links;
+        for (var place = 0; place < links.Length; place++)
+        {
+            var link = links[place];
+            if ((link.PongReceived < pingDueBefore || link.HasAny(LinkFlags.Waiting | LinkFlags.Closed))
+                && link.HasAny(LinkFlags.Exists))
+            {
+                CheckLink(turn, new NodeId(place));
+            }
+        }
+    }
+
     private void CheckLink(in Turn<DriverEffects> turn, NodeId member)
     {
         ref var link = ref _links[member.Index];
-        if (link.IsClosed || !link.IsWaiting)
+        if (!link.HasAny(LinkFlags.Waiting) && !IsConnected(member.Index, turn.Now))
+        {
+            return;
+        }
+
+        if (link.HasAny(LinkFlags.Closed) || !link.HasAny(LinkFlags.Waiting))
         {
             Ping(turn, member);
         }
 
         var silence = UnansweredFor(member, turn.Now);
-        link.IsClosed = silence > _timeout / 2 && turn.Now - link.Opened > _timeout;
-        if (silence > _timeout && StateOf(member) == MemberState.Alive)
+        link.Set(LinkFlags.Closed, silence > Timeout / 2 && turn.Now - _times[member.Index].Opened > Timeout);
+        if (silence > Timeout && StateOf(member) == MemberState.Alive)
         {
-            Believe(turn, member, MemberState.Suspect, RedisProtocol.TimedOut.Id, Self);
+            Flag(turn, member, MemberState.Suspect, RedisProtocol.TimedOut, Self);
+            if (IsValkey && IsPrimary(Self))
+            {
+                CountReports(turn, member); // Redis counts them only when the next one arrives.
+            }
         }
+    }
+
+    // Valkey retries a refused connection only now and then. It can send a ping only in the tick of such an attempt.
+    private bool IsConnected(int place, Instant now)
+    {
+        if (!_links[place].HasAny(LinkFlags.Refused))
+        {
+            return true;
+        }
+
+        var ticksPerAttempt = (Timeout / ReconnectsPerTimeout).Ticks / TickInterval.Ticks + 1;
+        return (now - _times[place].Refused).Ticks / TickInterval.Ticks % ticksPerAttempt == 0;
     }
 
     // The timeout counts from the oldest unanswered ping, also over a new connection.
     private void Ping(in Turn<DriverEffects> turn, NodeId member)
     {
         ref var link = ref _links[member.Index];
-        Send(turn, member, RedisMessages.Ping, isNewLink: link.IsClosed);
-        if (link.IsClosed)
+        Send(turn, member, RedisMessages.Ping, isNewLink: link.HasAny(LinkFlags.Closed));
+        if (link.HasAny(LinkFlags.Closed))
         {
-            link.Opened = turn.Now;
+            _times[member.Index].Opened = turn.Now;
         }
 
-        if (!link.IsWaiting)
+        if (!link.HasAny(LinkFlags.Waiting))
         {
-            link.PingSent = turn.Now;
+            _times[member.Index].PingSent = turn.Now;
         }
 
-        link.IsWaiting = true;
-        link.IsClosed = false;
+        link.Set(LinkFlags.Waiting);
+        link.Set(LinkFlags.Closed, isOn: false);
     }
 
     private void Send(in Turn<DriverEffects> turn, NodeId to, MessageType type, bool isNewLink)
     {
-        var rng = turn.Draw(DrawPurpose.GossipTargets, (ulong)to.Index);
-        var wanted = Math.Min(Math.Max(MinSections, Members.Count / 10), Members.Count - 2);
-        _sections.Clear();
-        for (var draw = 0; draw < 3 * wanted && _sections.Count < wanted; draw++)
-        {
-            var member = new NodeId(rng.Below(Members.PlaceCount));
-            if (_links[member.Index].Exists && StateOf(member) != MemberState.Suspect && !HasSection(member))
-            {
-                AddSection(member);
-            }
-        }
-
-        for (var place = 0; Members.CountOf(MemberState.Suspect) > 0 && place < Members.PlaceCount; place++)
-        {
-            if (StateOf(new NodeId(place)) == MemberState.Suspect)
-            {
-                AddSection(new NodeId(place));
-            }
-        }
-
-        turn.Send(to, type.Create(new RedisGossip([.. _sections], isNewLink)));
-    }
-
-    private bool HasSection(NodeId member)
-    {
-        foreach (var section in _sections)
-        {
-            if (section.Member == member)
-            {
-                return true;
-            }
-        }
-
-        return false;
-    }
-
-    private void AddSection(NodeId member)
-    {
-        var second = (long)Math.Floor(_links[member.Index].PongReceived.Seconds);
-        _sections.Add(new(member, StateOf(member) != MemberState.Alive, new Instant(second * 1_000_000)));
+        var sections = SectionChooser.Choose(_links, Members, turn.Draw(DrawPurpose.GossipTargets, (ulong)to.Index));
+        turn.Send(to, type.Create(new RedisGossip(sections, isNewLink) { Header = Header }));
     }
 
     private void HandlePong(in Turn<DriverEffects> turn, NodeId from)
     {
         ref var link = ref _links[from.Index];
         link.PongReceived = turn.Now;
-        link.IsWaiting = false;
-        if (!TryFind(from, out var member) || member.State == MemberState.Alive)
+        link.Set(LinkFlags.Waiting, isOn: false);
+        if (!link.HasAny(LinkFlags.Suspected | LinkFlags.Failed) || !TryFind(from, out var member))
         {
             return;
         }
 
-        if (member.State == MemberState.Suspect || turn.Now - member.Since > 2 * _timeout)
+        var rule = member.State switch
         {
-            var rule = member.State == MemberState.Suspect ? RedisProtocol.Answered : RedisProtocol.Cleared;
-            Believe(turn, from, MemberState.Alive, rule.Id, from);
+            MemberState.Suspect => RedisProtocol.Answered,
+            _ when !IsPrimary(from) => RedisFailover.ReplicaCleared,
+            _ when turn.Now - member.Since > 2 * Timeout => RedisProtocol.Cleared,
+            _ => null,
+        };
+        if (rule is not null)
+        {
+            Flag(turn, from, MemberState.Alive, rule, from);
             UpdateClusterState(turn);
         }
-        else if (!link.HasAnsweredSinceFail)
+        else if (!link.HasAny(LinkFlags.AnsweredSinceFail))
         {
-            link.HasAnsweredSinceFail = true;
+            link.Set(LinkFlags.AnsweredSinceFail);
             turn.Report(RedisProtocol.FailKept.Create(from, from: from));
         }
     }
 
-    private void HandleSection(in Turn<DriverEffects> turn, NodeId from, in GossipSection section)
+    private void HandleSections(in Turn<DriverEffects> turn, NodeId from, GossipSection[] sections)
+    {
+        foreach (var section in sections)
+        {
+            // Nearly all sections are about a known member that nobody doubts.
+            var links = _links;
+            var place = section.Member.Index;
+            if (!section.IsFailing && (uint)place < (uint)links.Length
+                && links[place].ExistsWithout(LinkFlags.Reported | LinkFlags.Waiting))
+            {
+                links[place].RaisePong(section.LastPong);
+            }
+            else
+            {
+                HandleSection(turn, from, section);
+            }
+        }
+    }
+
+    private void HandleSection(in Turn<DriverEffects> turn, NodeId from, GossipSection section)
     {
         var member = section.Member;
         if (member == Self || AddMember(turn, member) || !Members.Contains(member))
@@ -306,17 +402,18 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         }
 
         ref var reports = ref _reports[member.Index];
+        ref var link = ref _links[member.Index];
+        if (section.IsFailing && !IsPrimary(from))
+        {
+            return;
+        }
+
         if (section.IsFailing)
         {
             reports ??= new();
-            reports.Add(from, turn.Now + 2 * _timeout);
-            if (StateOf(member) == MemberState.Suspect && reports.Count + 1 >= Quorum
-                && reports.CountValid(turn.Now) + 1 >= Quorum)
-            {
-                FlagAsFailed(turn, member, RedisProtocol.Majority, Self);
-                Broadcast(turn, RedisMessages.Fail.Create(new RedisFail(member)));
-            }
-
+            reports.Add(from, turn.Now + 2 * Timeout);
+            link.Set(LinkFlags.Reported);
+            CountReports(turn, member);
             return;
         }
 
@@ -325,49 +422,52 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         if (reports?.IsEmpty(turn.Now) != false)
         {
             reports = null;
+            link.Set(LinkFlags.Reported, isOn: false);
         }
 
-        ref var link = ref _links[member.Index];
-        if (reports is null && !link.IsWaiting && section.LastPong > link.PongReceived)
+        if (!link.HasAny(LinkFlags.Reported | LinkFlags.Waiting))
         {
-            link.PongReceived = section.LastPong;
+            link.RaisePong(section.LastPong);
+        }
+    }
+
+    private void CountReports(in Turn<DriverEffects> turn, NodeId member)
+    {
+        if (!_links[member.Index].HasAny(LinkFlags.Suspected))
+        {
+            return;
+        }
+
+        var reports = _reports[member.Index];
+        var needed = Quorum - OwnReports;
+        if ((reports?.Count ?? 0) >= needed && (reports?.CountValid(turn.Now) ?? 0) >= needed)
+        {
+            FlagAsFailed(turn, member, RedisProtocol.Majority, Self);
+            Broadcast(turn, RedisMessages.Fail.Create(new RedisFail(member)));
         }
     }
 
     private void FlagAsFailed(in Turn<DriverEffects> turn, NodeId member, ProtocolRule rule, NodeId from)
     {
-        if (Believe(turn, member, MemberState.Dead, rule.Id, from))
+        if (Flag(turn, member, MemberState.Dead, rule, from))
         {
-            _links[member.Index].HasAnsweredSinceFail = false;
+            _links[member.Index].Set(LinkFlags.AnsweredSinceFail, isOn: false);
             UpdateClusterState(turn);
+            OnFailed(turn);
         }
     }
 
-    private void Broadcast(in Turn<DriverEffects> turn, in Message message)
+    // Every change of a belief goes through here, so that the link has the same flag as the member table.
+    private bool Flag(in Turn<DriverEffects> turn, NodeId member, MemberState state, ProtocolRule rule, NodeId from)
     {
-        for (var place = 0; place < _links.Length; place++)
+        if (!Believe(turn, member, state, rule.Id, from))
         {
-            if (_links[place].Exists)
-            {
-                turn.Send(new NodeId(place), message);
-            }
-        }
-    }
-
-    // A primary that was in the minority waits before it accepts writes, in case it was replaced meanwhile.
-    private void UpdateClusterState(in Turn<DriverEffects> turn)
-    {
-        if (Members.CountOf(MemberState.Alive) < Quorum)
-        {
-            _inMinorityUntil = turn.Now + (_timeout < MaxRejoinDelay ? _timeout : MaxRejoinDelay);
+            return false;
         }
 
-        var isDown = turn.Now < _inMinorityUntil || (_requiresFullCoverage && Members.CountOf(MemberState.Dead) > 0);
-        if (isDown != _isClusterDown)
-        {
-            _isClusterDown = isDown;
-            turn.Report((isDown ? RedisProtocol.ClusterDown : RedisProtocol.ClusterOk).Create(Self));
-        }
+        _links[member.Index].Set(LinkFlags.Suspected, state == MemberState.Suspect);
+        _links[member.Index].Set(LinkFlags.Failed, state == MemberState.Dead);
+        return true;
     }
 
     private bool AddMember(in Turn<DriverEffects> turn, NodeId member)
@@ -375,36 +475,25 @@ internal sealed class RedisNode(NodeContext context) : FailureDetectorNode(conte
         var isNew = Meet(turn, member);
         if (isNew)
         {
-            AddLink(member, Link.New(turn.Now));
+            AddLink(member, turn.Now);
         }
 
         return isNew;
     }
 
-    private void AddLink(NodeId member, in Link link)
+    private void AddLink(NodeId member, Instant now)
     {
         if (_links.Length < Members.PlaceCount)
         {
             Array.Resize(ref _links, Members.PlaceCount);
+            Array.Resize(ref _times, Members.PlaceCount);
             Array.Resize(ref _reports, Members.PlaceCount);
         }
 
-        _links[member.Index] = member == Self ? default : link;
+        _links[member.Index].Set(LinkFlags.Exists | LinkFlags.Closed, member != Self);
+        _times[member.Index].Opened = now;
     }
 
-    // The connection to one other member.
-    private record struct Link(bool Exists, bool IsClosed, Instant Opened)
-    {
-        public bool IsWaiting { get; set; }
-
-        public Instant PingSent { get; set; }
-
-        public Instant PongReceived { get; set; }
-
-        public bool HasAnsweredSinceFail { get; set; }
-
-        public static Link New(Instant now) => new(Exists: true, IsClosed: true, now);
-
-        public static Link Open(Instant since) => new(Exists: true, IsClosed: false, since);
-    }
+    // When the connection to a member was opened and refused, and when its oldest unanswered ping was sent.
+    private record struct LinkTimes(Instant Opened, Instant Refused, Instant PingSent);
 }
