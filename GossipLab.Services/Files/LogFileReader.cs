@@ -154,11 +154,17 @@ public sealed class LogFileReader
         await using var zip = await ZipArchive.CreateAsync(whole, ZipArchiveMode.Read, true, null, cancel);
         foreach (var entry in zip.Entries.TakeWhile(_ => TryTakeEntry()).Where(entry => entry.Name.Length > 0))
         {
-            // Entries can share their bytes, and many bytes can expand to nothing.
-            _unpacked += Math.Clamp(entry.CompressedLength, 0, MaxUnpackedBytes);
-            await using var bytes = new MeteredStream(await entry.OpenAsync(cancel), TryUnpack);
-            await ReadEntryAsync(name, entry.FullName, bytes, advanced, cancel);
+            await ReadZipEntryAsync(name, entry, advanced, cancel);
         }
+    }
+
+    private async Task ReadZipEntryAsync(string name, ZipArchiveEntry entry, Action? advanced, CancellationToken cancel)
+    {
+        // Entries can share their bytes, and many bytes can expand to nothing.
+        _unpacked += Math.Clamp(entry.CompressedLength, 0, MaxUnpackedBytes);
+        await using var opened = await entry.OpenAsync(cancel);
+        await using var bytes = new MeteredStream(opened, TryUnpack);
+        await ReadEntryAsync(name, entry.FullName, bytes, advanced, cancel);
     }
 
     // The list of entries is at the end. The library loads all of it, so they are counted before.
@@ -184,11 +190,16 @@ public sealed class LogFileReader
         {
             if (entry.EntryType is TarEntryType.RegularFile or TarEntryType.V7RegularFile)
             {
-                // The stream of an entry must stay open, so that the reader can skip its rest.
-                await using var data = new MeteredStream(entry.DataStream ?? Stream.Null, _ => true) { IsKept = true };
-                await ReadEntryAsync(name, entry.Name, data, advanced, cancel);
+                await ReadTarEntryAsync(name, entry, advanced, cancel);
             }
         }
+    }
+
+    // The stream of an entry must stay open, so that the reader can skip its rest.
+    private async Task ReadTarEntryAsync(string name, TarEntry entry, Action? advanced, CancellationToken cancel)
+    {
+        await using var data = new MeteredStream(entry.DataStream ?? Stream.Null, _ => true);
+        await ReadEntryAsync(name, entry.Name, data, advanced, cancel);
     }
 
     private async Task ReadEntryAsync(
@@ -205,8 +216,15 @@ public sealed class LogFileReader
             return;
         }
 
-        await using var text = Has(path, Compressed) ? new MeteredStream(Unpack(content), TryUnpack) : content;
         Log.BeginFile($"{archive}/{path}");
+        if (!Has(path, Compressed))
+        {
+            await ReadAsync(content, advanced, cancel);
+            return;
+        }
+
+        await using var unpacked = Unpack(content);
+        await using var text = new MeteredStream(unpacked, TryUnpack);
         await ReadAsync(text, advanced, cancel);
     }
 

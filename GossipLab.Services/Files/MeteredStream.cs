@@ -1,15 +1,12 @@
 namespace GossipLab.Services.Files;
 
 /// <summary>A stream from an archive that ends when its reader has had enough.</summary>
-/// <param name="inner">The stream.</param>
+/// <param name="inner">The stream. It stays open.</param>
 /// <param name="tryTake">Counts the bytes of each read, and returns whether they are within the limit.</param>
 internal sealed class MeteredStream(Stream inner, Func<int, bool> tryTake) : Stream
 {
     // The reader of tar archives asks for a name at once, however long its header says that it is.
     private const int MaxRead = 1 << 20;
-
-    /// <summary>Whether the inner stream stays open. Default false.</summary>
-    public bool IsKept { get; init; }
 
     public override bool CanRead => true;
 
@@ -45,16 +42,6 @@ internal sealed class MeteredStream(Stream inner, Func<int, bool> tryTake) : Str
     public override void SetLength(long value) => throw new NotSupportedException();
 
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
-
-    protected override void Dispose(bool disposing)
-    {
-        if (disposing && !IsKept)
-        {
-            inner.Dispose();
-        }
-
-        base.Dispose(disposing);
-    }
 
     private static int Check(int count) =>
         count <= MaxRead ? count : throw new InvalidDataException("A header of the archive is too long.");

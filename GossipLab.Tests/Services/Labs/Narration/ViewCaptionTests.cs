@@ -80,11 +80,11 @@ public sealed class ViewCaptionTests
         }
 
         Assert.Contains(seen, arrows => arrows is [{ IsLost: true }, _, ..]);
-        Assert.Contains(seen, arrows => arrows.Any(arrow => arrow.Text == ""));
+        Assert.Contains(seen, arrows => arrows.Any(arrow => arrow.Text is ""));
         Assert.All(seen.SelectMany(arrows => arrows),
             arrow => Assert.Equal(arrow.From < half.Length != arrow.To < half.Length, arrow.IsLost));
         Assert.All(seen, arrows => Assert.DoesNotContain(
-            arrows, ping => ping.Text == "" && arrows.Any(request => request.IsLost && request.To == ping.From)));
+            arrows, ping => ping.Text is "" && arrows.Any(request => request.IsLost && request.To == ping.From)));
     }
 
     private static string CaptionOf(Scenario scenario, int seconds)
