@@ -47,7 +47,8 @@ internal sealed record PauseTuning(string Path, GossipConfiguration Configuratio
             terminal.Notes.WriteLine(Write(searches));
         }
 
-        return code;
+        var isUnknown = IsCheck && code == ExitCode.Done && !searches[0].Configuration.IsComplete;
+        return isUnknown ? ExitCode.InvalidInput : code;
     }
 
     private TimeoutSearch Prepare(DetectorConfiguration detector, int nodes, double pauseSeconds)

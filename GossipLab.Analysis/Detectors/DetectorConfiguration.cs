@@ -53,6 +53,26 @@ public sealed partial class DetectorConfiguration
     /// <summary>What can make the real cluster differ from a simulation with <see cref="Node"/>.</summary>
     public IReadOnlyList<string> Notes => field ??= [.. FindNotes()];
 
+    /// <summary>Whether all lines that name the timeout were read. Otherwise another value can be in effect.</summary>
+    public bool IsComplete => _unreadLine is null;
+
+    /// <summary>Sentences that belong to every answer, because the text can make it false; often none.</summary>
+    public IEnumerable<string> Caveats
+    {
+        get
+        {
+            if (_unreadLine is { } line)
+            {
+                yield return $"Line {line} may set another value, for which this does not hold.";
+            }
+
+            if (_format.FindCaveat(CommentMask.Apply(Text)) is { } caveat)
+            {
+                yield return caveat;
+            }
+        }
+    }
+
     /// <summary>The name of the timeout in the file.</summary>
     public string Key => _format.Key;
 

@@ -224,7 +224,7 @@ public sealed class TimeoutSearch
                 + $"0. {laterCrash} after {time} instead of {oldTime}.",
             _ => $"No value of {key} survives {pauses}: with {value}, the highest, {best.Deaths} of {Runs} ended in a "
                 + "false death. Shorten the pauses.",
-        } + size;
+        } + size + string.Concat(Configuration.Caveats.Select(caveat => $" {caveat}"));
 
         static string Seconds(TimeSpan span) =>
             string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:0.#} s");

@@ -93,6 +93,7 @@ internal sealed class ClusterLogBuilder
     /// <summary>Returns the collected events with the members that wrote them.</summary>
     public ClusterLog Build(IReadOnlyList<LogSource> sources)
     {
+        JoinRotated(sources);
         var log = new MemberLinks(_names.Names, _addresses.Names, _events, sources, Listed).Build() with
         {
             Listed = Listed,
@@ -101,6 +102,43 @@ internal sealed class ClusterLogBuilder
             UntimedEvents = _untimed,
         };
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(LogClocks.Align(log))));
+    }
+
+    // The files of one path come in any order. Those that follow each other in time are one log.
+    private void JoinRotated(IReadOnlyList<LogSource> sources)
+    {
+        int[] owners = [.. sources.Select(source => source.Index)];
+        foreach (var parts in sources.Where(source => source.HasTimes).ToLookup(source => source.Path))
+        {
+            var ordered = parts.OrderBy(part => part.First).ThenBy(part => part.Last).ToList();
+            if (ordered.Zip(ordered.Skip(1)).Any(pair => pair.Second.First < pair.First.Last))
+            {
+                continue; // Several members.
+            }
+
+            var whole = ordered[0];
+            foreach (var part in ordered.Skip(1))
+            {
+                if (!whole.TryAppend(part))
+                {
+                    whole = part;
+                }
+
+                owners[part.Index] = whole.Index;
+            }
+        }
+
+        // An empty file beside a log with lines is no further member.
+        var written = sources.Where(source => source.HasTimes).Select(source => source.Path).ToHashSet();
+        foreach (var source in sources.Where(source => !source.HasTimes && written.Contains(source.Path)))
+        {
+            source.HasEmptyFile = false;
+        }
+
+        foreach (ref var found in CollectionsMarshal.AsSpan(_events))
+        {
+            found = found with { Author = owners[found.Author] };
+        }
     }
 
     // Returns null if a table is full.

@@ -26,6 +26,8 @@ public sealed class ClusterLogReader
     /// <summary>Maximum number of files without times that are tried as a configuration.</summary>
     public const int MaxConfigurations = 8;
 
+    private const int MaxFiles = 2 * MaxMembers;
+
     // Another program is recognized by the start of its log.
     private const int LinesOfStart = 100;
 
@@ -43,6 +45,7 @@ public sealed class ClusterLogReader
     private readonly NameTable _paths = new(MaxMembers);
     private readonly List<LogSource> _latest = []; // By path: a text can have the logs of several members.
     private readonly List<LogSource> _sources = [];
+    private readonly HashSet<string> _files = [];
     private readonly ClusterLogBuilder _found = new();
     private readonly MessageCounter _messages = new();
     private readonly ProgramMarks _marks = new();
@@ -73,9 +76,16 @@ public sealed class ClusterLogReader
         _hasText = false;
         _isWithinFile = false;
         _file = PathOf(name.AsSpan(folder).IndexOf(".log") is > 0 and var end ? name.AsSpan(0, folder + end) : name);
+        var isNew = _files.Count < MaxFiles && _files.Add(name);
         if (_file >= 0)
         {
-            _latest[_file.Value].BeginFile();
+            var source = _latest[_file.Value];
+            if (isNew && source.HasTimes && _sources.Count < MaxMembers)
+            {
+                source = BeginSource(_file.Value); // Its times will tell whether it is a rotated part of that log.
+            }
+
+            source.BeginFile();
         }
     }
 
@@ -208,6 +218,14 @@ public sealed class ClusterLogReader
         }
     }
 
+    private LogSource BeginSource(int path)
+    {
+        var source = new LogSource(_sources.Count, _latest[path].Path);
+        _latest[path] = source;
+        _sources.Add(source);
+        return source;
+    }
+
     private int PathOfFile() => _file ??= PathOf("log");
 
     private void ReadMessage(int path, TimeSpan? time, ReadOnlySpan<char> line)
@@ -215,12 +233,10 @@ public sealed class ClusterLogReader
         var isKnown = KnownPhrases.TryFind(line, out var message);
         var own = isKnown ? message.OwnName : LogName.FindOwn(line);
         var source = _latest[path];
-        if (((isKnown && time is { } at && source.IsBefore(at)) || IsOfAnother(source, own))
+        if (((isKnown && time is { } at && source.IsBefore(at)) || source.IsOfAnother(own))
             && _sources.Count < MaxMembers)
         {
-            source = new LogSource(_sources.Count, source.Path);
-            _latest[path] = source;
-            _sources.Add(source);
+            source = BeginSource(path);
         }
 
         if (time is { } now)
@@ -249,10 +265,6 @@ public sealed class ClusterLogReader
     // "[time][G] 'name': value" has the time of the measurement, not that of its writing.
     private static bool IsMetric(ReadOnlySpan<char> line) => line.IndexOf('\'') is >= 0 and var quote
         && line[..quote] is [.., ']', '[', 'G' or 'C' or 'S' or 'P', ']', ' '];
-
-    private static bool IsOfAnother(LogSource source, ReadOnlySpan<char> own) =>
-        own.Length > 0 && source.OwnNames is [var first, ..] && !LogName.IsRandom(first)
-        && LogName.WithoutSuffix(first) != LogName.WithoutSuffix(own.ToString());
 
     private int PathOf(ReadOnlySpan<char> path)
     {

@@ -25,7 +25,7 @@ internal static class Consequences
             if (later.Find(found => found.Kind == LogEventKind.Promoted) is { Kind: LogEventKind.Promoted } won)
             {
                 yield return facts.Cite($"Failover: the replica {facts.NameOf(won.Author)} took over "
-                    + $"{LogFacts.Seconds(won.At - from)} later.", found => found == won);
+                    + $"{LogFacts.Seconds(won.At - from)} after the verdict.", found => found == won);
             }
 
             var duration = facts.Next(down.Author, LogEventKind.Available, down.At) is { } ok

@@ -65,6 +65,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             facts.End, absent, refusing.Length == 0 ? text : $"{text} {facts.NamesOf(refusing)} {refusal}.");
     }
 
+    /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
+    internal static bool HasNewId(LogFacts facts, LogOutage outage) => outage.IsOpen
+        && facts.By(outage.Member, outage.From, TimeSpan.MaxValue).Any(found => found.Kind == LogEventKind.Identified)
+        && facts.Log.Members[outage.Member].IsRenamed;
+
     private static AbsentMember? AbsenceOf(LogFacts facts, LogOutage outage, LikelyCause? cause)
     {
         var member = facts.Log.Members[outage.Member];
@@ -76,6 +81,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
             // The smaller side of a partition lists the larger one as failed.
             not null when cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) => null,
+            { Period.Until: not null } when HasNewId(facts, outage) => Absence.ListedAsFailed,
             { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart or FaultKind.Shutdown, Period.Until: not null } =>
                 null,
             { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown

@@ -73,6 +73,14 @@ internal sealed class IncidentSearch(LogFacts facts)
             yield return FormattableString.Invariant($"No cause explains {100 * rest:0} % of the reported problems.");
         }
 
+        int[] replaced =
+            [.. facts.AllOutages.Where(one => EndState.HasNewId(facts, one)).Select(one => one.Member).Distinct()];
+        if (replaced.Length > 0)
+        {
+            yield return $"{facts.NamesOf(replaced)} started without the saved state of the cluster, under a new id. "
+                + "The old id stays failed until it is removed, and the new one is no member until it is added.";
+        }
+
         int[] inferred = [.. Enumerable.Range(0, facts.MemberCount).Where(one => facts.Log.Members[one].IsInferred)];
         if (inferred.Length > 0)
         {

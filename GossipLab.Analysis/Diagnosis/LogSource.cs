@@ -72,6 +72,32 @@ internal sealed class LogSource(int index, string path)
         }
     }
 
+    /// <summary>Returns whether the name under which a member starts cannot be that of this author.</summary>
+    public bool IsOfAnother(ReadOnlySpan<char> own) => own.Length > 0 && _ownNames is [var first, ..]
+        && !LogName.IsRandom(first) && LogName.WithoutSuffix(first) != LogName.WithoutSuffix(own.ToString());
+
+    /// <summary>Takes over a log that continues this one, as after a rotation. That one is then empty.</summary>
+    /// <returns>Whether it can have the same author.</returns>
+    public bool TryAppend(LogSource later)
+    {
+        if (later._hasYear != _hasYear || later._ownNames.Exists(own => IsOfAnother(own)))
+        {
+            return false;
+        }
+
+        Now = Last;
+        Advance(later.First);
+        Last = later.Last;
+        _silences.AddRange(later._silences.Take(MaxSilences - _silences.Count));
+        later._ownNames.ForEach(AddOwnName);
+        OwnHost ??= later.OwnHost;
+        IsVerbose |= later.IsVerbose;
+        later.First = TimeSpan.MaxValue;
+        later.Last = TimeSpan.MinValue;
+        later.HasEmptyFile = false;
+        return true;
+    }
+
     /// <summary>Returns whether an event goes back in time, so that it begins another log in the same text.</summary>
     public bool IsBefore(TimeSpan time) =>
         _hasAdvanced && time < _lastEvent - MaxDisorder && LogTime.HasYear(time) == _hasYear;

@@ -6,10 +6,10 @@ namespace GossipLab.Analysis.Diagnosis;
 /// </summary>
 internal sealed class LostConnections(LogFacts facts)
 {
-    /// <summary>Longest time from the end of a process until it is declared failed.</summary>
-    public static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(45);
-
     private const int MaxLosses = 200;
+
+    // From the end of a process until it is declared failed.
+    private static readonly TimeSpan MaxDetection = TimeSpan.FromSeconds(45);
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
 
     private List<LogEvent> Losses => field ??= [.. FindLosses()];

@@ -102,6 +102,8 @@ internal static class MissedMembers
 
     private static LogEvent? LossOf(LogFacts facts, LogOutage outage) => facts
         .By(outage.Member, outage.From - Together, outage.From + Together)
+        .TakeWhile(found => found.At <= outage.From
+            || (found.Kind != LogEventKind.Started && outage.Contains(found.At)))
         .Where(found => found.Kind == LogEventKind.LostMajority && outage.First.Kind != LogEventKind.Unheard)
         .Cast<LogEvent?>().FirstOrDefault();
 

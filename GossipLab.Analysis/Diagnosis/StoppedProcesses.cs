@@ -46,8 +46,8 @@ internal static class StoppedProcesses
             Rivals = isStated ? [] : [FaultKind.Partition],
             Against = isStated ? [] :
             [
-                new LogEvidence("No connection was refused. If its log was copied before that time, or if the process "
-                    + "hangs, it did not stop.", []),
+                new LogEvidence("No refused connection can be tied to it. If its log was copied before that time, or "
+                    + "if the process hangs, it did not stop.", []),
             ],
         };
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
@@ -297,7 +297,7 @@ internal static class StoppedProcesses
         {
             yield return facts.Cite("Its primary or replica lost the connection at once, so the process was gone.",
                 found => found.Kind is LogEventKind.PrimaryRefused or LogEventKind.ReplicaLost
-                    && found.At <= ends[0].From && found.At >= ends[0].From - LostConnections.MaxDetection);
+                    && ends.Exists(end => end.EndedAt == found.At));
         }
 
         bool IsInherited(LogEvent found) =>

@@ -57,6 +57,28 @@ public sealed class TuneCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_check_does_not_pass_while_a_line_that_is_not_read_can_set_another_timeout()
+    {
+        const string Script = "cat > /data/redis.conf <<EOF\ncluster-enabled yes\ncluster-node-timeout 20000\nEOF\n"
+            + "exec redis-server /data/redis.conf --cluster-node-timeout 2000\n";
+        await File.WriteAllTextAsync(_file, Script, TestContext.Current.CancellationToken);
+
+        Assert.Equal(ExitCode.InvalidInput, await RunAsync("--pause", "6", "--check"));
+        Assert.Contains("Line 5 may set another value", $"{_out}", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_answer_says_that_the_file_turns_failovers_off()
+    {
+        const string Text = "cluster-node-timeout 3000\ncluster-replica-no-failover yes\n";
+        await File.WriteAllTextAsync(_file, Text, TestContext.Current.CancellationToken);
+
+        await RunAsync("--pause", "2");
+
+        Assert.Contains("such a replica never takes over", $"{_out}", StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Each_timeout_of_a_file_is_judged_and_all_that_are_too_short_are_written()
     {
         const string Nodes = "redis-server --cluster-node-timeout 5000\nredis-server --cluster-node-timeout 5000\n"

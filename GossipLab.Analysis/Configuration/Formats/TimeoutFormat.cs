@@ -47,6 +47,10 @@ internal abstract class TimeoutFormat : ConfigurationFormat
     /// <param name="value">The timeout as it is written in the file.</param>
     public virtual string RollOut(string value) => "Restart the members with it, one after the other.";
 
+    /// <summary>Returns a sentence about a setting that makes the simulated times false; null for none.</summary>
+    /// <param name="text">The whole text without its comments.</param>
+    public virtual string? FindCaveat(string text) => null;
+
     /// <inheritdoc/>
     public override bool HasSettings(FoundConfiguration found) => found.Root.Named(Key).Any();
 

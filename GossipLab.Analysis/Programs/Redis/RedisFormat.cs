@@ -45,6 +45,9 @@ internal sealed partial class RedisFormat : TimeoutFormat
     public override string RollOut(string value) =>
         $"No restart is needed: run CONFIG SET {Key} {value} on every node. The file keeps it for the next start.";
 
+    public override string? FindCaveat(string text) => NoFailover().IsMatch(text)
+        ? "But cluster-replica-no-failover is set: such a replica never takes over by itself." : null;
+
     // Bitnami's charts add the text of redis.configmap or valkey.configmap to a file that has no timeout.
     public override IEnumerable<FoundConfiguration> FindInYaml(EmbeddedText text, ConfigurationEntry root)
     {
@@ -135,6 +138,10 @@ internal sealed partial class RedisFormat : TimeoutFormat
         + @"(\r?\n *(\d+\) )?| => )""?(?<value>\d+|yes|no)""?\r?$",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Reply();
+
+    [GeneratedRegex(@"cluster-(replica|slave)-no-failover[\s""',\\-]+yes",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex NoFailover();
 
     [GeneratedRegex(@"^[ \t#]*cluster-(enabled|node-timeout)[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]

@@ -84,6 +84,47 @@ public sealed class IncidentTests
         Assert.Equal("r2-fb180bde stood still, and continued.", ClusterDiagnosis.Of(reader.Finish()).Summary);
     }
 
+    [Theory]
+    [InlineData("redis-8")]
+    [InlineData("consul-10")]
+    public void Rotated_files_give_the_answer_of_the_whole_logs_also_if_the_newest_comes_first(string name)
+    {
+        var whole = new ClusterLogReader();
+        var rotated = new ClusterLogReader();
+        foreach (var lines in PartsOf($"situations/{name}").Select(part => part.Split('\n')))
+        {
+            var file = $"{lines[0].Split(' ')[1]}.log";
+            Add(whole, file, lines[1..]);
+            Add(rotated, file, lines[(lines.Length * 2 / 3)..]);
+            Add(rotated, $"{file}.1", lines[1..(lines.Length * 2 / 3)]);
+        }
+
+        var expected = ClusterDiagnosis.Of(whole.Finish());
+        var actual = ClusterDiagnosis.Of(rotated.Finish());
+
+        Assert.NotEmpty(expected.Causes);
+        Assert.Equal((expected.Summary, expected.State?.Text), (actual.Summary, actual.State?.Text));
+
+        static void Add(ClusterLogReader reader, string file, string[] lines)
+        {
+            reader.BeginFile(file);
+            reader.Append(string.Join('\n', lines));
+        }
+    }
+
+    [Fact]
+    public void A_killed_node_was_not_cut_off_because_its_next_process_misses_the_majority() =>
+        Assert.DoesNotContain(Of("redis-kill-then-no-majority").Causes, cause => cause.Kind == FaultKind.Partition);
+
+    [Fact]
+    public void A_node_that_returns_with_an_empty_disk_stays_failed()
+    {
+        var diagnosis = Of("redis-empty-disk");
+
+        Assert.Contains("n4 is flagged as failed", diagnosis.State?.Text, StringComparison.Ordinal);
+        Assert.Contains(diagnosis.Notes, note => note.Contains("under a new id", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void A_log_of_Cassandra_tells_who_was_down_when_however_late_its_gossip_begins() => Assert.Equal(
         [
