@@ -152,9 +152,12 @@ internal static class RedisLog
     private static bool IsWarning(ReadOnlySpan<char> line) => line.IndexOf(" # ") is >= 7 and var mark
         && line[mark - 4] == '.' && line[mark - 7] == ':' && !Routine.IsIn(line[mark..]);
 
-    // "FAIL message received from ID about ID": the subject is the last id.
-    private static LogMessage ReadId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
-        message with { Subject = LastIdOf(after) is { Length: > 0 } id ? id : LastIdOf(before) };
+    // "FAIL message received from ID about ID": the subject is the last id. Valkey can add that of its shard.
+    private static LogMessage ReadId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
+    {
+        var ofNode = after.IndexOf(" in shard ") is >= 0 and var shard ? after[..shard] : after;
+        return message with { Subject = LastIdOf(ofNode) is { Length: > 0 } id ? id : LastIdOf(before) };
+    }
 
     private static LogMessage ReadOwnId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>
         message with { OwnName = LastIdOf(after) };

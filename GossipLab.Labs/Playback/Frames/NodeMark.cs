@@ -43,10 +43,13 @@ public readonly record struct NodeMark(
         var condition = cluster.Condition(id);
         var (ring, aux) = lens is { } observer ? RingOf(run, id, observer) : RingOfMost(run, id);
         var value = node.Store.Current;
+
+        // Other protocols count their starts too, but refute nothing with that number.
+        var incarnation = node.Swim is null ? 0 : node.Detector?.Incarnation.Number ?? 0;
         return new NodeMark(
             FillOf(run, node, condition), ring, BadgesOf(run, id, condition, lens, cue), aux, value.Value,
             (uint)Math.Clamp(value.Generation.Number, 0, uint.MaxValue),
-            node.Detector?.Incarnation.Number ?? 0).WithSubject(id, run.Narrator, run.Narration, lens);
+            incarnation).WithSubject(id, run.Narrator, run.Narration, lens);
     }
 
     /// <summary>Returns the mark with what the node knows about the subject, and from whom.</summary>

@@ -16,12 +16,16 @@ internal static class CommandSentences
     /// <param name="command">The command.</param>
     /// <param name="node">The node that it is about, also one that it adds.</param>
     /// <param name="isFirstStart">Whether the node has never run.</param>
-    public static CommandSentence Of(ClusterCommand command, NodeId node, bool isFirstStart) => command switch
+    /// <param name="keepsValue">Whether a node has its value on its disk.</param>
+    public static CommandSentence Of(
+        ClusterCommand command, NodeId node, bool isFirstStart, bool keepsValue) => command switch
     {
         KillNode => new(new($"{node} is killed.", Tone.Plain, "Nobody is told about a crash."), $"kill {node}",
             ProcessIs(node, ProcessState.Ended)),
         AddNode or RestartNode when isFirstStart => new(new($"{node} starts.", Tone.Alive), $"start {node}",
             ProcessIs(node, ProcessState.Running)),
+        RestartNode when !keepsValue => new(new($"{node} restarts.", Tone.Alive, "Its data was only in memory."),
+            $"restart {node}", ProcessIs(node, ProcessState.Running)),
         RestartNode restart => new(
             new($"{node} restarts with {(restart.KeepDisk ? "its" : "an empty")} disk.", Tone.Alive), $"restart {node}",
             ProcessIs(node, ProcessState.Running)),

@@ -28,6 +28,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     private ProbeArrows? _probe;
     private Instant _probedAt;
     private NodeId? _contact;
+    private (long? Flight, bool IsLost) _join; // The first request to the contact.
     private NodeId? _accuser;
     private ImmutableHashSet<NodeId> _cutShort = [];
     private Instant? _killedAt;
@@ -77,7 +78,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
                 return probe.ToMessages(Has(Milestones.Answered) ? "ping: no answer in time" : "ping: no answer");
             }
 
-            return _contact is { } contact ? [new(member.Index, contact.Index, "join", IsDirect: true)] : [];
+            return _contact is { } contact
+                ? [new(member.Index, contact.Index, "join", IsDirect: true) { IsLost = _join.IsLost }] : [];
         }
     }
 
@@ -146,6 +148,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         _startedAt = command is RestartNode or AddNode ? at : null;
         _said &= _isFailing ? Milestones.Suspected | Milestones.Declared : ~Milestones.Unanswered;
         _contact = null;
+        _join = default;
         _isContactSaid = false;
         if (command is not ResumeNode)
         {
@@ -177,9 +180,19 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         }
     }
 
+    /// <summary>Takes a request of the member for the list of another node.</summary>
+    public void OnSyncAsked(in Flight request)
+    {
+        if (request.To == _contact)
+        {
+            _join.Flight ??= request.Id;
+        }
+    }
+
     /// <summary>Takes the loss of a ping or a request on its way.</summary>
     public void OnLost(in Flight flight)
     {
+        _join.IsLost |= _join.Flight == flight.Id;
         if (_ownPings.GetValueOrDefault(flight.From) == flight.Id)
         {
             _ownPings = _ownPings.SetItem(flight.From, null);
@@ -368,6 +381,9 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             if (!Has(Milestones.Suspected))
             {
                 _accuser = what.From;
+
+                // The probe of another node would look like the reason for this suspicion.
+                _probe = _probe?.Prober == what.From ? _probe : null;
             }
 
             SayOnce(Milestones.Suspected, (stamp, what), Tone.Suspect, "suspected", log);

@@ -251,13 +251,17 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             case MessageKind.Ping when _member?.Member == flight.To:
                 _member.OnPinged(flight, causedBy);
                 break;
+            case MessageKind.SyncRequest when _member?.Member == flight.From:
+                _member.OnSyncAsked(flight);
+                break;
         }
     }
 
     /// <summary>Takes a message that ends on its way.</summary>
     public void OnLost(in Flight flight, in Message message)
     {
-        if (message.Kind is MessageKind.Ping or MessageKind.PingRequest && _member?.Member == message.Subject)
+        var about = message.Kind is MessageKind.Ping or MessageKind.PingRequest ? message.Subject : flight.From;
+        if (_member?.Member == about)
         {
             _member.OnLost(flight);
         }
@@ -336,7 +340,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     private void Say(Instant at, ClusterCommand command, NodeId node)
     {
         var isFirstStart = command is AddNode || (node.IsValid && facts.ProcessOf(node) == ProcessState.NotStarted);
-        var (sentence, label, condition) = CommandSentences.Of(command, node, isFirstStart);
+        var (sentence, label, condition) = CommandSentences.Of(command, node, isFirstStart, facts.KeepsValuesOnDisk);
         if (command is KillNode or AddNode && _repeated.Kind == command.GetType()
             && Log.Last is { } last && last.Number == _repeated.Remark && Log.HasJustSaid(last.Topic, at))
         {

@@ -58,6 +58,9 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public bool DetectsFailures => _scenario.Node.MembershipKind.DetectsFailures;
 
     /// <inheritdoc/>
+    public bool KeepsValuesOnDisk => ReplicaModel.CountOf(_scenario.Node) == 0;
+
+    /// <inheritdoc/>
     public bool HasInitialValue => _scenario.Protocol is null;
 
     /// <inheritdoc/>

@@ -117,6 +117,10 @@ public sealed class IncidentTests
         Assert.DoesNotContain(Of("redis-kill-then-no-majority").Causes, cause => cause.Kind == FaultKind.Partition);
 
     [Fact]
+    public void The_id_of_a_shard_of_Valkey_is_no_member() => Assert.Equal("aaaaaaaa", LogLine.TryRead(
+        $"Reconfiguring myself as a replica of node {new string('a', 40)} () in shard {new string('b', 40)}")?.Subject);
+
+    [Fact]
     public void A_node_that_returns_with_an_empty_disk_stays_failed()
     {
         var diagnosis = Of("redis-empty-disk");

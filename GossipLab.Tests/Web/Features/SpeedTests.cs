@@ -46,6 +46,7 @@ public sealed class SpeedTests
 
     [Theory]
     [InlineData(0.4348, "1 s of protocol = 2.3 s here")]
+    [InlineData(0.0000007, "time stands still")]
     [InlineData(1, "1 s of protocol = 1 s here")]
     [InlineData(31.4, "31 s of protocol = 1 s here")]
     [InlineData(4321, "4320 s of protocol = 1 s here")]

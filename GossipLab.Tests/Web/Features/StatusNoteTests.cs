@@ -1,9 +1,12 @@
+using GossipLab.Analysis.Detectors;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
+using GossipLab.Labs.Playback.Frames;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.Services.Labs;
 using GossipLab.Web.Features.Stage;
@@ -105,6 +108,33 @@ public sealed class StatusNoteTests
 
         Assert.Equal(3, view.Informed);
         Assert.Null(StatusNote.Of(view));
+    }
+
+    [Fact]
+    public async Task A_value_that_was_only_in_memory_does_not_return_with_a_restart()
+    {
+        var restart = Instant.FromMilliseconds(3_000);
+        var killed = Instant.FromMilliseconds(2_000);
+        var script = new Scenario
+        {
+            Name = "redis",
+            Nodes = 6,
+            Node = ReplicaModel.With(ComparedDetector.Redis15.Node, 1),
+            Commands =
+            [
+                new(Instant.FromMilliseconds(1_000), new SetValue(new NodeId(1), 7)),
+                new(killed, new KillNode(new NodeId(0))), new(killed, new KillNode(new NodeId(1))),
+                new(restart, new RestartNode(new NodeId(1), KeepDisk: true)),
+            ],
+        };
+
+        await using var lab = await LabRig.OpenAtAsync(script, restart + TimeSpan.FromMilliseconds(1));
+
+        Assert.Equal("No running node has the value that was set at n1.", StatusNote.Of(lab.View));
+        Assert.Equal("n1 restarts. Its data was only in memory.", lab.View.Sentence.Text);
+        var run = new LabRun(script);
+        run.RunWhile(lab.View.Now, static () => true);
+        Assert.Equal(0u, NodeMark.Of(run, new NodeId(1), lens: null, cue: null).Incarnation);
     }
 
     [Fact]

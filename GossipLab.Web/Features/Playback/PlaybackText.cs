@@ -71,6 +71,7 @@ internal static class PlaybackText
     public static string Relation(double speed) => speed switch
     {
         <= 0 => Paused,
+        < 0.0001 => "time stands still", // For a caption to be read.
         <= 1 => $"1 s of protocol = {TwoDigits(1 / speed)} s here",
         _ => $"{TwoDigits(speed)} s of protocol = 1 s here",
     };

@@ -27,6 +27,10 @@ public sealed partial class CaptionLine(TimeProvider time)
     [Parameter]
     public string? Override { get; set; }
 
+    /// <summary>Whether the page counts time from another moment than the run, as a race does. Default false.</summary>
+    [Parameter]
+    public bool HasOtherClock { get; set; }
+
     [Parameter]
     public EventCallback<NodeId> NodeChosen { get; set; }
 
@@ -36,8 +40,12 @@ public sealed partial class CaptionLine(TimeProvider time)
 
     private ClusterSummary Summary => ClusterSummary.Of(View);
 
-    private string Earlier =>
-        View.Sentence.At is { } at && View.Now - at > MaxAge ? CaptionText.Earlier(TimeText.Of(at)) : "";
+    private string Earlier => View.Sentence.At switch
+    {
+        { } at when View.Now - at > MaxAge && HasOtherClock => CaptionText.EarlierWithoutTime,
+        { } at when View.Now - at > MaxAge => CaptionText.Earlier(TimeText.Of(at)),
+        _ => "",
+    };
 
     private bool IsUntouched => View is { Capabilities: { CanControl: true, HasValues: true }, IsWritten: false }
         && (View is LabView run ? run.Scenario.Commands.Count : View.Moments.Count) == 0;

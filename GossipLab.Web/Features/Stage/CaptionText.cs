@@ -16,14 +16,17 @@ internal static class CaptionText
     public const string RealQuiet = "Set a value or kill a node, and watch how the other nodes react.";
     public const string RealNothingHeard = "No reports received yet.";
 
+    public const string EarlierWithoutTime = "Earlier: ";
+
     public static string Earlier(string time) => $"At {time}: ";
 
     public static string SetValue(long value, string node) => FormattableString.Invariant($"Set {value} at {node}");
 
     public static string Inspect(string node) => $"Inspect {node}";
 
-    public static string ValueLost(string node) =>
-        $"No running node has the value that was set at {node}. Restart {node}, or set it elsewhere.";
+    public static string ValueGone(string node) => $"No running node has the value that was set at {node}.";
+
+    public static string ValueLost(string node) => $"{ValueGone(node)} Restart {node}, or set it elsewhere.";
 
     public static string Partitioned(int missing, long value) => FormattableString.Invariant(
         $"A partition separates {Quantity.Of(missing, "node")} from all that have {value}.");

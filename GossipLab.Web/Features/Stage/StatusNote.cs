@@ -1,6 +1,7 @@
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Stage;
@@ -33,7 +34,13 @@ internal static class StatusNote
         }
 
         var origin = view.NodeRows.FirstOrDefault(row => row.Id == lastSet?.Node);
-        return origin is { IsUp: false } ? CaptionText.ValueLost(view.Names.Of(origin.Id)) : null;
+        return origin switch
+        {
+            not null when ReplicaModel.CountOf(view.Scenario.Node) > 0 =>
+                CaptionText.ValueGone(view.Names.Of(origin.Id)), // Primaries and replicas have it only in memory.
+            { IsUp: false } => CaptionText.ValueLost(view.Names.Of(origin.Id)),
+            _ => null,
+        };
     }
 
     private static string? OfHidden(LabView view)

@@ -87,6 +87,47 @@ public sealed class ViewCaptionTests
             arrows, ping => ping.Text is "" && arrows.Any(request => request.IsLost && request.To == ping.From)));
     }
 
+    [Fact]
+    public void The_probe_on_the_stage_is_that_of_the_node_that_suspects()
+    {
+        NodeId[] half = [.. Enumerable.Range(0, 8).Select(index => new NodeId(index))];
+        foreach (var member in Enumerable.Range(0, 16).Select(index => new NodeId(index)))
+        {
+            var run = new LabRun(ScenarioLibrary.Find("hello")!.Scenario with // It exists.
+            {
+                Commands = [new(At(12), new CreatePartition("p1", half)), new(At(14), new KillNode(member))],
+            });
+            run.RunWhile(At(14), static () => true);
+            var wasSuspected = run.Beliefs.Suspecting(member) > 0;
+
+            for (var ms = 14_010; ms < 20_000 && run.Beliefs.Suspecting(member) == 0; ms += 10)
+            {
+                run.RunWhile(Instant.FromMilliseconds(ms), static () => true);
+            }
+
+            Assert.All(run.Narrator.PastMessages.Where(arrow => arrow.IsDirect && !wasSuspected), ping => Assert.Equal(
+                ObservedBelief.Suspect, run.Narration.BeliefOf(new NodeId(ping.From), member)));
+        }
+    }
+
+    [Fact]
+    public void The_arrow_of_a_join_that_a_partition_stops_is_lost()
+    {
+        var member = new NodeId(8);
+        var run = new LabRun(ScenarioLibrary.Find("hello")!.Scenario with // It exists.
+        {
+            Commands =
+            [
+                new(At(1), new KillNode(member)), new(At(1), new CreatePartition("p1", [member])),
+                new(At(2), new RestartNode(member, KeepDisk: true)),
+            ],
+        });
+
+        run.RunWhile(Instant.FromMilliseconds(2_100), static () => true);
+
+        Assert.True(Assert.Single(run.Narrator.PastMessages, arrow => arrow.Text == "join").IsLost);
+    }
+
     private static string CaptionOf(Scenario scenario, int seconds)
     {
         var run = new LabRun(scenario) { Lens = new NodeId(0) };
