@@ -28,7 +28,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     private ProbeArrows? _probe;
     private Instant _probedAt;
     private NodeId? _contact;
-    private (long? Flight, bool IsLost) _join; // The first request to the contact.
+    private (long? Flight, Instant? LostAt) _join; // The first request to the contact.
     private NodeId? _accuser;
     private ImmutableHashSet<NodeId> _cutShort = [];
     private Instant? _killedAt;
@@ -78,8 +78,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
                 return probe.ToMessages(Has(Milestones.Answered) ? "ping: no answer in time" : "ping: no answer");
             }
 
-            return _contact is { } contact
-                ? [new(member.Index, contact.Index, "join", IsDirect: true) { IsLost = _join.IsLost }] : [];
+            return _contact is { } contact && !(facts.Now - _join.LostAt > AnsweredProbeStays)
+                ? [new(member.Index, contact.Index, "join", IsDirect: true) { IsLost = _join.LostAt is not null }] : [];
         }
     }
 
@@ -192,7 +192,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     /// <summary>Takes the loss of a ping or a request on its way.</summary>
     public void OnLost(in Flight flight)
     {
-        _join.IsLost |= _join.Flight == flight.Id;
+        _join.LostAt = _join.Flight == flight.Id ? flight.SentAt : _join.LostAt;
         if (_ownPings.GetValueOrDefault(flight.From) == flight.Id)
         {
             _ownPings = _ownPings.SetItem(flight.From, null);
@@ -337,6 +337,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 
     private string WhyAlive(Instant at) => _startedAt switch
     {
+        _ when facts.PartitionSides.Any() => "Behind the partition, that may be old news.",
         { } start when at > start => $"That took {Quantity.Of(at - start)}.",
         not null => "So far, no node suspects it.", // A probe that began before the restart can still fail.
         null when Has(Milestones.Refuted) => "The higher incarnation won.",

@@ -45,7 +45,8 @@ internal static class LegendEntries
 
     private static readonly LegendEntry[] Others =
     [
-        new("tree", StageText.Tree), new("redundant", StageText.Redundant), new("lost", StageText.LostMessage),
+        new("tree", StageText.Tree), new("told", StageText.Tree), new("probe", StageText.Probe),
+        new("redundant", StageText.Redundant), new("lost", StageText.LostMessage),
         new("silent", StageText.Silent), new("down", StageText.Down), new("gone", StageText.Gone),
         new("paused", StageText.Paused), new("slow", StageText.Slow), new("lossy", StageText.Lossy),
         new("partition", StageText.Partition), new("cut-off", StageText.CutOff),

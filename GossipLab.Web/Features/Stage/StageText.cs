@@ -50,6 +50,7 @@ internal static class StageText
     public const string Timer = "suspected: time left to refute";
     public const string ThisNode = "this node";
     public const string Tree = "who told whom first";
+    public const string Probe = "earlier pings";
     public const string Sampled = "only some of the messages are drawn";
     public const string Redundant = "redundant message";
     public const string LostMessage = "lost message";

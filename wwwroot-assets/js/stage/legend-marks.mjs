@@ -103,7 +103,8 @@ function marksOf({ cluster, layout, labels, partitions }, mode) {
     if (badges & Badge.Observer && isRing) marks.add('observer');
   }
   if (isRing && hasRoomForGauge(layout.r)) cluster.gauges.forEach(gauge => marks.add(`gauge-${gauge.type}`));
-  if (isRing && treeOf(cluster).length > 0) marks.add('tree');
+  if (isRing && treeOf(cluster).length > 0) marks.add(scene.member === null ? 'tree' : 'told');
+  if (isRing && scene.pastMessages.some(({ to }) => to === scene.member)) marks.add('probe');
   for (const { look, endedAt } of partitions) {
     if (endedAt === null) marks.add(look);
   }

@@ -126,6 +126,30 @@ public sealed class ViewCaptionTests
         run.RunWhile(Instant.FromMilliseconds(2_100), static () => true);
 
         Assert.True(Assert.Single(run.Narrator.PastMessages, arrow => arrow.Text == "join").IsLost);
+        run.RunWhile(At(13), static () => true);
+        Assert.DoesNotContain(run.Narrator.PastMessages, arrow => arrow.Text == "join");
+    }
+
+    [Fact]
+    public void News_of_a_restart_does_not_seem_to_cross_a_partition()
+    {
+        var member = new NodeId(5);
+        var scenario = ScenarioLibrary.Find("hello")!.Scenario with // It exists.
+        {
+            Commands =
+            [
+                new(At(12), new KillNode(member)),
+                new(At(12), new CreatePartition("p1", [.. Enumerable.Range(0, 8).Select(index => new NodeId(index))])),
+                new(At(12), new RestartNode(member, KeepDisk: true)),
+            ],
+        };
+        var run = new LabRun(scenario);
+
+        run.RunWhile(Instant.FromMilliseconds(12_300), static () => true);
+
+        Assert.Equal(
+            "All 15 list n5 as alive. Behind the partition, that may be old news.",
+            run.Narrator.Log.Last?.Sentence.Text);
     }
 
     private static string CaptionOf(Scenario scenario, int seconds)
