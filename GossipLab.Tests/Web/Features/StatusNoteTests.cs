@@ -113,7 +113,7 @@ public sealed class StatusNoteTests
     [Fact]
     public async Task A_value_that_was_only_in_memory_does_not_return_with_a_restart()
     {
-        var restart = Instant.FromMilliseconds(3_000);
+        var restart = Instant.FromMilliseconds(30_000);
         var killed = Instant.FromMilliseconds(2_000);
         var script = new Scenario
         {

@@ -79,7 +79,7 @@ export function drawTree(ctx, picture, board) {
   const head = Math.max(6, Math.min(14, layout.r * 0.36));
 
   // An arrow that crosses a partition is from before it.
-  const brightnessOf = ({ from, to, isLost }) =>
+  const brightnessOf = ({ from, to, isLost = false }) =>
     (picture.isBright(to) && (isLost || !isPartitioned(layout, from, to)) ? 1 : 0.16);
   for (const arrow of arrows.toReversed()) {
     const { link, color, alpha, isDashed, isThin, isLost, until } = arrow;

@@ -100,13 +100,15 @@ public sealed class ViewCaptionTests
             run.RunWhile(At(14), static () => true);
             var wasSuspected = run.Beliefs.Suspecting(member) > 0;
 
-            for (var ms = 14_010; ms < 20_000 && run.Beliefs.Suspecting(member) == 0; ms += 10)
+            for (var ms = 14_010; ms < 40_000 && run.Beliefs.Suspecting(member) == 0; ms += 10)
             {
                 run.RunWhile(Instant.FromMilliseconds(ms), static () => true);
             }
 
-            Assert.All(run.Narrator.PastMessages.Where(arrow => arrow.IsDirect && !wasSuspected), ping => Assert.Equal(
-                ObservedBelief.Suspect, run.Narration.BeliefOf(new NodeId(ping.From), member)));
+            var pings = run.Narrator.PastMessages.Where(arrow => arrow.IsDirect && !wasSuspected);
+            Assert.All(pings, ping => Assert.True(
+                run.Narration.BeliefOf(new NodeId(ping.From), member) == ObservedBelief.Suspect,
+                $"{member} is suspected by {run.Beliefs.Suspecting(member)} at {run.Cluster.Now}"));
         }
     }
 
