@@ -22,7 +22,7 @@ public sealed class CaptionJudge
     // Explanations and reports of the past, which no later state contradicts.
     private const string Timeless = @"Nobody is told about a crash|To the others this looks like a crash"
         + @"|It tells the others before it stops|It reaches no other node|They cannot reach the rest"
-        + @"|Lost messages stay lost|That took .*|The higher incarnation won"
+        + @"|A partition stops that|Lost messages stay lost|That took .*|The higher incarnation won"
         + @"|, [\d.]+ m?s after the crash|n\d+ told n\d+"
         + @"|Each node decides for itself|These are opinions, until one node has heard a majority"
         + @"|, and so on|Message \d+ is (?:dropped|held back|delivered now|duplicated)|The network changes: .*";
@@ -296,6 +296,7 @@ public sealed class CaptionJudge
         Add("Unless a refutation arrives, it will be declared dead", _ => _state == MemberState.Suspect);
         Add("But it still runs", _ => Runs(_member));
         Add($"But {Node} is running", n => Runs(n[0]));
+        Add($"But {Node} is not running", n => !Up.Contains(n[0]));
         Add("Each node waits for its own timeout", _ => Up.Any(node => node != _member && ListsAsAlive(node, _member)));
         Add("Its refutation races the accusation", _ => Times(RuleNames.Of(Rule.SelfRefuted), _member) > 0
             && Up.Any(node => node != _member && !ListsAsAlive(node, _member)));

@@ -178,7 +178,7 @@ public readonly record struct NodeMark(
         var dead = run.Beliefs.BelievingDead(subject);
 
         // Without those that have removed a dead member, its ring would shrink as if it had recovered.
-        var removed = suspecting + dead > 0 && !condition.HasLeft ? run.Beliefs.Forgetting(subject) : 0;
+        var removed = dead > 0 && !condition.HasLeft ? run.Beliefs.Forgetting(subject) : 0;
         if (RingOfMost(suspecting, dead + removed) is { } ring)
         {
             return ring;

@@ -37,6 +37,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     private Milestones _said;
     private int _lateAnswers;
     private bool _isFailing;
+    private bool _wasBelievedDead; // Before its fault. Such a verdict is no knowledge of the fault.
     private bool _isContactSaid;
 
     [Flags]
@@ -117,7 +118,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         var detail = (state, facts.ProcessOf(member)) switch
         {
             (MemberState.Dead, ProcessState.Running) => $"{unlisted} But {member} is running.".TrimStart(),
-
+            (MemberState.Alive, ProcessState.Ended) when dissent.IsBehind => $"But {member} is not running.",
             _ when dissent is { IsBehind: true, IsCutOff: true } => "A partition keeps that from some nodes.",
 
             // Those that list it as alive include those that the accusation has yet to reach, so the count can fall.
@@ -145,6 +146,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     {
         _isFailing = command is KillNode or PauseNode or LeaveNode;
         _killedAt = command is KillNode ? at : null;
+        _wasBelievedDead = _isFailing && Count(facts, member).ByState[(int)MemberState.Dead] > 0;
         _startedAt = command is RestartNode or AddNode ? at : null;
         _said &= _isFailing ? Milestones.Suspected | Milestones.Declared : ~Milestones.Unanswered;
         _contact = null;
@@ -192,7 +194,11 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     /// <summary>Takes the loss of a ping or a request on its way.</summary>
     public void OnLost(in Flight flight)
     {
-        _join.LostAt = _join.Flight == flight.Id ? flight.SentAt : _join.LostAt;
+        if (_join.Flight == flight.Id)
+        {
+            _join.LostAt = flight.SentAt;
+        }
+
         if (_ownPings.GetValueOrDefault(flight.From) == flight.Id)
         {
             _ownPings = _ownPings.SetItem(flight.From, null);
@@ -382,9 +388,10 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
             if (!Has(Milestones.Suspected))
             {
                 _accuser = what.From;
-
-                // The probe of another node would look like the reason for this suspicion.
-                _probe = _probe?.Prober == what.From ? _probe : null;
+                if (_probe?.Prober != what.From)
+                {
+                    _probe = null; // The probe of another node would look like the reason for this suspicion.
+                }
             }
 
             SayOnce(Milestones.Suspected, (stamp, what), Tone.Suspect, "suspected", log);
@@ -469,7 +476,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         }
 
         var process = facts.ProcessOf(member);
-        if (process == ProcessState.Ended)
+        if (process == ProcessState.Ended && !_wasBelievedDead)
         {
             var known = new StateWords("dead", "knows that {subject} is dead", "know that {subject} is dead");
             var verbs = words.Dead == MemberWords.Default.Dead ? known : words.Dead;

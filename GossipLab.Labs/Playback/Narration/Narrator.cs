@@ -461,7 +461,16 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             _event = (stamp.At, importance);
             _rule = (stamp, what.Rule, Tone.Plain);
             var rank = importance >= Urgent ? RemarkRank.Notable : RemarkRank.Routine;
-            Log.Add(remark with { Rank = rank, Sentence = remark.Sentence with { At = stamp.At } });
+            var sentence = remark.Sentence with { At = stamp.At };
+            if (what.Rule == Rule.ReconnectTried && AreSeparated(stamp.Node, what.Subject))
+            {
+                sentence = sentence with { Detail = $"{sentence.Detail} A partition stops that.".TrimStart() };
+            }
+
+            Log.Add(remark with { Rank = rank, Sentence = sentence });
         }
     }
+
+    private bool AreSeparated(NodeId one, NodeId other) =>
+        facts.PartitionSides.Any(side => side.Contains(one.Index) != side.Contains(other.Index));
 }

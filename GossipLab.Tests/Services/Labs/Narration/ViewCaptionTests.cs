@@ -1,8 +1,10 @@
+using System.Globalization;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Labs.Playback.Narration;
+using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
 
@@ -152,6 +154,74 @@ public sealed class ViewCaptionTests
         Assert.Equal(
             "All 15 list n5 as alive. Behind the partition, that may be old news.",
             run.Narrator.Log.Last?.Sentence.Text);
+    }
+
+    [Fact]
+    public void A_false_verdict_from_before_a_crash_is_not_called_knowledge()
+    {
+        var said = SaidAfterKillInPartition(killAt: 50);
+
+        Assert.Contains(said, text => text.Contains("believe that n4 is dead", StringComparison.Ordinal));
+        Assert.DoesNotContain(said, text => text.Contains("know that n4 is dead", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_partition_does_not_keep_from_anybody_that_a_killed_node_is_alive()
+    {
+        var said = SaidAfterKillInPartition(killAt: 110);
+
+        Assert.Contains("7 of 15 list n4 as alive. But n4 is not running.", said);
+    }
+
+    [Fact]
+    public void An_attempt_to_reconnect_across_a_partition_is_said_to_be_stopped()
+    {
+        var member = new NodeId(13);
+        var run = new LabRun(ScenarioLibrary.Find("hello")!.Scenario with // It exists.
+        {
+            Commands =
+            [
+                new(At(12), new CreatePartition("p1", [.. Enumerable.Range(0, 8).Select(index => new NodeId(index))])),
+                new(At(12), new KillNode(member)), new(Instant.FromMilliseconds(27_300), new RestartNode(member, true)),
+            ],
+        });
+        HashSet<string> said = [];
+
+        for (var second = 28; second < 120; second++)
+        {
+            run.RunWhile(At(second), static () => true);
+            said.UnionWith(run.Narrator.Log.Remarks.Select(remark => remark.Sentence.Text));
+        }
+
+        var attempts = said.Where(text => text.Contains("tries to reconnect to n13", StringComparison.Ordinal))
+            .ToLookup(text => int.Parse(text.Split(' ')[0][1..], CultureInfo.InvariantCulture) < 8);
+        Assert.NotEmpty(attempts[true]);
+        Assert.All(attempts[true], text => Assert.EndsWith("A partition stops that.", text, StringComparison.Ordinal));
+        Assert.All(attempts[false], text => Assert.DoesNotContain("partition", text, StringComparison.Ordinal));
+    }
+
+    // The remarks, and the states of n4, after it is killed in one half of 16 nodes.
+    private static HashSet<string> SaidAfterKillInPartition(int killAt)
+    {
+        var member = new NodeId(4);
+        var run = new LabRun(ScenarioLibrary.Find("hello")!.Scenario with // It exists.
+        {
+            Commands =
+            [
+                new(At(12), new CreatePartition("p1", [.. Enumerable.Range(0, 8).Select(index => new NodeId(index))])),
+                new(At(killAt), new KillNode(member)),
+            ],
+        });
+        HashSet<string> said = [];
+        for (var tenths = 10 * killAt + 1; tenths < 10 * (killAt + 30); tenths++)
+        {
+            run.RunWhile(Instant.FromMilliseconds(100 * tenths), static () => true);
+            var remarks = run.Narrator.Log.Remarks.Where(remark => remark.At >= At(killAt));
+            var state = MemberNarrator.Describe(run.Narration, MemberWords.Default, member, MemberState.Alive);
+            said.UnionWith(remarks.Select(remark => remark.Sentence.Text).Append(state.Sentence.Text));
+        }
+
+        return said;
     }
 
     private static string CaptionOf(Scenario scenario, int seconds)
