@@ -290,7 +290,7 @@ public sealed class CaptionJudge
         }
 
         Add($"{Share} do(?:es)? not list {Node}", n => AreBelieving(n, state: null));
-        Add("Behind the partition, that may be old news", _ => Cluster.Network.Partitions.Count > 0);
+        Add("Behind the partition, that belief may be outdated", _ => Cluster.Network.Partitions.Count > 0);
         Add("So far, no node suspects it", _ => Up.All(node => Belief(node, _member) != MemberState.Suspect));
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
         Add("Unless a refutation arrives, it will be declared dead", _ => _state == MemberState.Suspect);

@@ -343,7 +343,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 
     private string WhyAlive(Instant at) => _startedAt switch
     {
-        _ when facts.PartitionSides.Any() => "Behind the partition, that may be old news.",
+        _ when facts.PartitionSides.Any() => "Behind the partition, that belief may be outdated.",
         { } start when at > start => $"That took {Quantity.Of(at - start)}.",
         not null => "So far, no node suspects it.", // A probe that began before the restart can still fail.
         null when Has(Milestones.Refuted) => "The higher incarnation won.",

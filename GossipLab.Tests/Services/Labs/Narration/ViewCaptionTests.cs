@@ -135,7 +135,7 @@ public sealed class ViewCaptionTests
     }
 
     [Fact]
-    public void News_of_a_restart_does_not_seem_to_cross_a_partition()
+    public void A_new_incarnation_does_not_seem_to_cross_a_partition()
     {
         var member = new NodeId(5);
         var scenario = ScenarioLibrary.Find("hello")!.Scenario with // It exists.
@@ -152,7 +152,7 @@ public sealed class ViewCaptionTests
         run.RunWhile(Instant.FromMilliseconds(12_300), static () => true);
 
         Assert.Equal(
-            "All 15 list n5 as alive. Behind the partition, that may be old news.",
+            "All 15 list n5 as alive. Behind the partition, that belief may be outdated.",
             run.Narrator.Log.Last?.Sentence.Text);
     }
 
