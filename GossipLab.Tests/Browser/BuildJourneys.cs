@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using GossipLab.Analysis.Challenges;
 using GossipLab.Simulation.UserNodes;
 using GossipLab.Tests.TestKit;
@@ -17,7 +18,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/");
         await visit.Find("home-build").ClickAsync();
-        await visit.Page.WaitForURLAsync("**/build/echo");
+        await Expect(visit.Page).ToHaveURLAsync(new Regex("/build/echo$")); // It polls, so it misses no navigation.
 
         await TypeAsync(visit, "\n\nwhile (true) {}");
         await visit.Page.Keyboard.PressAsync("Control+Enter");
