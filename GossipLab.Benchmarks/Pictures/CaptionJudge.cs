@@ -30,6 +30,7 @@ public sealed class CaptionJudge
     private readonly LabRun _run;
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _claims = [];
     private readonly List<(Regex Words, Func<int[], bool> Holds)> _counts = [];
+    private readonly Dictionary<(int Node, long Pause), long> _verdictsAtPause = [];
 
     // The member and the belief of the last claim, for "it" and "the others".
     private int _member;
@@ -42,6 +43,7 @@ public sealed class CaptionJudge
         ArgumentNullException.ThrowIfNull(run);
         _run = run;
         AddSummaries();
+        AddPartitions();
         AddViews(run.Options.Protocol?.Words ?? MemberWords.Default);
         AddCommands();
         AddValues();
@@ -136,6 +138,9 @@ public sealed class CaptionJudge
     private int CountInformed() => Up.Count(
         node => Cluster.Node(new NodeId(node)).Store.IsWritten && StoredAt(node).Generation == Cluster.Census.Newest);
 
+    private IEnumerable<int> Believers(MemberState state) =>
+        Up.Where(node => node != _member && Belief(node, _member) == state);
+
     private bool IsBelieved(int member, MemberState? state) =>
         Up.Any(node => node != member && Belief(node, member) == state);
 
@@ -166,6 +171,27 @@ public sealed class CaptionJudge
 
     private IEnumerable<int> InView(MemberState? state) => Enumerable.Range(0, Cluster.NodeCount)
         .Where(node => _run.Lens is { Index: var lens } && node != lens && Belief(lens, node) == state);
+
+    // Read first, because these sentences can begin like others.
+    private void AddPartitions()
+    {
+        Add($@"(?<=^{Node} (?:\D+){Node}\b.*)[Aa] partition separates them", n => AreSeparated(n[0], n[1]));
+        Add($@"(?<=^{Node} .*)A partition stops its request to join {Node}", n => AreSeparated(n[0], n[1]));
+        Add("That took .* after the network healed", _ => Cluster.Scenario.Commands.Any(
+            timed => timed.Command is HealNetwork or RemovePartition && timed.At <= Cluster.Now));
+    }
+
+    private bool AreSeparated(int one, int other) =>
+        Cluster.Network.Partitions.Any(partition => partition.Side.Contains(one) != partition.Side.Contains(other));
+
+    // An observer may rightly have judged such a member earlier.
+    private bool WasSilent(int member, int observer) => Cluster.Scenario.Commands.Any(
+        timed => timed.At <= Cluster.Now && timed.Command switch
+        {
+            CreatePartition { Side: var side } => side.Contains(new(member)) != side.Contains(new(observer)),
+            KillNode or PauseNode or LeaveNode => CommandValidator.NodeOf(timed.Command).Index == member,
+            _ => false,
+        });
 
     private void AddCommands()
     {
@@ -207,6 +233,8 @@ public sealed class CaptionJudge
         Add($"(?:The generation rises to|(?:Both|All) get generation|They share generation) {Count}",
             n => Newest == n[0]);
         Add("Most messages are redundant now", _ => !_run.IsPushMode || Up.Any(IsPushing));
+        Add("Only one primary and its replicas store it", _ => Cluster.Census.Informed
+            <= 1 + ReplicaModel.CountOf(_run.Options.Node));
         Add("They have all stopped pushing it", _ => !Up.Any(IsPushing));
         Add($"(?:It|One) gets generation {Count}, but a newer one exists", n => Newest > n[0]);
         Add($"It won the tie-break, and {Count} is lost", n => Holders(n[0]) == 0);
@@ -228,7 +256,7 @@ public sealed class CaptionJudge
         Add($@"{Node} gets no answer from {Node}: it asks other nodes to ping n\d+", n => Runs(n[0]));
         Add($"{Node} answers (?:after all|over TCP): {Node} does not suspect it",
             n => Runs(n[0]) && Belief(n[1], n[0]) == MemberState.Alive);
-        AddBelief($@"{Node} suspects {Node}: a timer starts, and n\d+ tells the others", MemberState.Suspect);
+        AddBelief($@"{Node} suspects {Node}:(?: a timer starts, and n\d+ tells the others)?", MemberState.Suspect);
         Add($"{Node} confirms the suspicion: the wait gets shorter", _ => _run.Beliefs.Suspicions > 0);
         Add($"{Node} declares {Node} dead: a confirmation has cut its timer short", n => Process(n[0]).IsUp
             && Belief(n[0], n[1]) == MemberState.Dead && Times(RuleNames.Of(Rule.SuspectConfirmed), n[0]) > 0);
@@ -256,8 +284,9 @@ public sealed class CaptionJudge
 
         AddBelief($"{Node} sees no new version of {Node} for too long and marks it DOWN", MemberState.Dead);
         AddBelief($"{Node} learns that {Node} was decommissioned", MemberState.Left);
-        Add($"{Node} notices that it was paused: it marks nobody DOWN for 5 s",
-            n => Runs(n[0]) && Up.All(other => other == n[0] || ListsAsAlive(n[0], other)));
+        Add($"{Node} notices that it was paused: it judges nobody for 5 s",
+            n => Runs(n[0]) && HasJudgedNobodySincePause(n[0])
+                && Up.All(other => other == n[0] || Belief(n[0], other) != MemberState.Dead || WasSilent(other, n[0])));
     }
 
     private void AddFailover()
@@ -271,6 +300,14 @@ public sealed class CaptionJudge
             n => Times("Redis.WriteMoved", n[0]) > 0);
         Add($@"{Node} copies the data of n\d+: an acknowledged write is lost",
             n => Runs(n[0]) && Times("Redis.WriteLost", n[0]) > 0);
+    }
+
+    private bool HasJudgedNobodySincePause(int node)
+    {
+        var pause = (node, Times("Cassandra.LocalPause", node));
+        var verdicts = Times("Cassandra.Convicted", node);
+        _verdictsAtPause.TryAdd(pause, verdicts);
+        return _verdictsAtPause[pause] == verdicts;
     }
 
     private string? RoleOf(int node) => (Cluster.Node(new NodeId(node)).Protocol as FailureDetectorNode)?.Role;
@@ -294,6 +331,14 @@ public sealed class CaptionJudge
         Add("So far, no node suspects it", _ => Up.All(node => Belief(node, _member) != MemberState.Suspect));
         Add("But it is only paused", _ => Process(_member) is { IsUp: true, IsPaused: true });
         Add("Unless a refutation arrives, it will be declared dead", _ => _state == MemberState.Suspect);
+        Add("But it runs behind the partition",
+            _ => Runs(_member) && Believers(MemberState.Dead).All(node => AreSeparated(node, _member)));
+        Add("They could not reach it anyway",
+            _ => Believers(MemberState.Dead).All(node => AreSeparated(node, _member)));
+        Add($"{Count} of them could not reach it anyway",
+            n => Believers(MemberState.Dead).Count(node => AreSeparated(node, _member)) == n[0]);
+        Add($"And {Count} (?:{Regex.Escape(words.Dead.Verb(2, "it"))}|{Regex.Escape(words.Dead.Verb(1, "it"))})",
+            n => Believers(MemberState.Dead).Count() == n[0]);
         Add("But it still runs", _ => Runs(_member));
         Add($"But {Node} is running", n => Runs(n[0]));
         Add($"But {Node} is not running", n => !Up.Contains(n[0]));

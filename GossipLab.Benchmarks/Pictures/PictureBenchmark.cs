@@ -1,4 +1,5 @@
 using System.CommandLine;
+using GossipLab.Benchmarks.Visitors;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Teaching.Lessons;
@@ -7,8 +8,8 @@ using Microsoft.Playwright;
 namespace GossipLab.Benchmarks.Pictures;
 
 /// <summary>
-/// Runs <see cref="PictureOracle"/> on a phone and a laptop: at the end of every step of every story and lesson, and at
-/// three moments of every built-in scenario.
+/// Runs <see cref="PictureOracle"/> on a phone and a laptop: at the end of every step of every story and lesson, at
+/// three moments of every built-in scenario, and after each command of visits with several faults at once.
 /// </summary>
 internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
 {
@@ -20,6 +21,7 @@ internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
 
     // After the last command of a scenario: a spread or suspicion has begun, is under way, and is over.
     private static readonly int[] DelaysMs = [500, 3_000, 12_000];
+    private static readonly int[] VisitDelaysMs = [300, 6_500];
 
     private int _pictures;
     private int _disagreements;
@@ -29,7 +31,7 @@ internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
     {
         var only = new Option<string>("--only")
         {
-            Description = "Part of the addresses, for example /story, /learn/rumour or s=hello",
+            Description = "Part of the addresses, for example /story, /learn/rumour, s=hello or z=",
             DefaultValueFactory = _ => "",
         };
         var command = new Command("pictures", "Compares the pixels of the stage with the run in all stories, lessons "
@@ -69,14 +71,30 @@ internal sealed class PictureBenchmark(IPage page, PictureOracle oracle)
         {
             await CheckScenarioAsync(entry);
         }
+
+        foreach (var visit in IsWanted("/lab?z=") ? FaultyVisits.All : [])
+        {
+            await CheckVisitAsync(visit);
+        }
     }
 
     private async Task CheckScenarioAsync(LibraryScenario entry)
     {
         var lastMs = (int)entry.Scenario.Commands.Select(timed => timed.At.Milliseconds).DefaultIfEmpty().Max();
-        foreach (var timeMs in DelaysMs.Select(delay => lastMs + delay))
+        await CheckLabAsync($"s={entry.Name}", DelaysMs.Select(delay => lastMs + delay));
+    }
+
+    private Task CheckVisitAsync(Scenario visit) => CheckLabAsync(
+        Links.Pack(visit),
+        from timed in visit.Commands.Skip(1)
+        from delay in VisitDelaysMs
+        select (int)timed.At.Milliseconds + delay);
+
+    private async Task CheckLabAsync(string query, IEnumerable<int> timesMs)
+    {
+        foreach (var timeMs in timesMs)
         {
-            await OpenAsync($"/lab?s={entry.Name}&play=0&t={timeMs}");
+            await OpenAsync($"/lab?{query}&play=0&t={timeMs}");
             await page.Locator($"[data-testid=lab][data-t='{timeMs}']").WaitForAsync();
             await CheckAsync();
         }

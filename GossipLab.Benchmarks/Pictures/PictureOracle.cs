@@ -12,7 +12,8 @@ namespace GossipLab.Benchmarks.Pictures;
 
 /// <summary>
 /// Compares the pixels of a stage with its run on the server: who runs, who holds which value, and who believes what.
-/// It also compares the counts in the caption and in the result of a step, and reports labels that overlap.
+/// It also compares arrows, the legend, and the counts in the caption and in the result of a step, and reports labels
+/// that overlap.
 /// It asks the simulated nodes themselves, not the frames that were made of them.
 /// </summary>
 /// <param name="labs">The labs of the server that the pages come from.</param>
@@ -25,6 +26,10 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
     // A smaller disc shows its value only as a color, and a larger value is abbreviated.
     private const double MinRadiusWithNumber = 10;
     private const long MaxExactValue = 99_999;
+
+    // A shorter arc could not be seen.
+    private const double MinRingShare = 0.06;
+    private const double ShareTolerance = 0.001;
 
     private const string FindLabs = """
         () => [...document.querySelectorAll("[data-shown]")].map(frame => frame.getAttribute("aria-describedby"))
@@ -95,8 +100,12 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
                 continue;
             }
 
-            var problems = await lab.ReadAsync(
-                run => Compare(picture, run).Concat(CompareTexts(picture, run, view.HasEnded)).ToList());
+            var problems = await lab.ReadAsync<List<string>>(run =>
+            [
+                .. Compare(picture, run), .. CompareTexts(picture, run, view.HasEnded),
+                .. run.Options.UserCode is null ? ArrowJudge.FindFalse(picture.Arrows, run) : [],
+                .. LegendJudge.FindFalse(picture),
+            ]);
             var place = $"{page.Url} at {page.ViewportSize?.Width} px and {view.Now.Milliseconds:0} ms";
             found = [.. found ?? [], .. problems.Select(problem => $"{place}: {problem}")];
             if (problems.Count == 0)
@@ -154,7 +163,31 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
             {
                 yield return $"{id} is drawn as ({drawn}), but is ({expected})";
             }
+
+            if (picture.HasLabels && run.Lens is null && !IsSumOfBeliefs(drawn, run.Cluster, id))
+            {
+                yield return $"the ring of {id} (suspected: {drawn.IsSuspected}, dead: {drawn.DeadShare:P0}) is false";
+            }
         }
+    }
+
+    // The share of a red ring may include the nodes that have removed the member.
+    private static bool IsSumOfBeliefs(NodeReading drawn, SimulatedCluster cluster, NodeId member)
+    {
+        var beliefs = (from index in Enumerable.Range(0, cluster.NodeCount)
+                       let observer = new NodeId(index)
+                       where observer != member && cluster.Condition(observer).IsUp
+                       select MemberBeliefs.StateOf(cluster.Node(observer), member)).ToList();
+        double ShareOf(MemberState? state) => beliefs.Count(belief => belief == state) / Math.Max(1.0, beliefs.Count);
+        var dead = ShareOf(MemberState.Dead);
+        var suspecting = ShareOf(MemberState.Suspect);
+        return drawn switch
+        {
+            { IsSuspected: true } => suspecting > dead && drawn.DeadShare == 0,
+            { DeadShare: > 0 } => dead > 0 && drawn.DeadShare > dead - ShareTolerance
+                && drawn.DeadShare < Math.Max(MinRingShare, dead + ShareOf(state: null)) + ShareTolerance,
+            _ => dead == 0 && suspecting == 0,
+        };
     }
 
     private static string FillOf(SimulatedCluster cluster, NodeId id)
@@ -205,7 +238,7 @@ public sealed class PictureOracle(LabDirectory labs, TimeSpan patience)
     }
 
     // The belief of the node whose view is shown. Null where it is not compared: a countdown replaces the ring of a
-    // suspicion, and without such a node a ring sums up many beliefs.
+    // suspicion, and without such a node a ring sums up many beliefs; see IsSumOfBeliefs.
     private static string? RingOf(LabRun run, NodeId id)
     {
         if (run.Lens == id && NodeMark.Believed(run, id, id) == MemberState.Alive)
@@ -258,6 +291,12 @@ public sealed record StageReading(bool HasLabels, IReadOnlyList<NodeReading?> No
     /// <summary>The pairs of texts on the stage that overlap, each as a sentence.</summary>
     public IReadOnlyList<string> Overlaps { get; init; } = [];
 
+    /// <summary>The arrows between labeled discs that have a head.</summary>
+    public IReadOnlyList<ArrowReading> Arrows { get; init; } = [];
+
+    /// <summary>The names of the symbols in the legend; null if the stage has none.</summary>
+    public IReadOnlyList<string>? Legend { get; init; }
+
     /// <summary>The narrator's sentence; empty if the caption shows another text.</summary>
     public string Caption { get; init; } = "";
 
@@ -276,6 +315,12 @@ public sealed record StageReading(bool HasLabels, IReadOnlyList<NodeReading?> No
 /// <param name="Ring">The meaning of the color of the ring.</param>
 public sealed record NodeReading(double Radius, string Fill, string Number, string Belief, string Ring)
 {
+    /// <summary>The share of a whole ring that has the color of "dead", 0 to 1.</summary>
+    public double DeadShare { get; init; }
+
+    /// <summary>Whether a ring or a countdown has the color of "suspected".</summary>
+    public bool IsSuspected { get; init; }
+
     /// <inheritdoc/>
     public override string ToString() => $"{Fill}, number \"{Number}\", belief: {Belief}, ring: {Ring}";
 }

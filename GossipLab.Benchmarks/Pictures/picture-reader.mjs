@@ -1,5 +1,5 @@
 // Reads the nodes of a stage from the pixels of its canvas. The stage says only where each node is; the colors are
-// those of the style sheet. The characters in a disc are taken from the calls that drew them.
+// those of the style sheet. Characters, arrows and the length of rings are taken from the calls that drew them.
 // Returns null for a stage that is not in view, or on which the legend has dimmed some nodes.
 async ([summaryId, count]) => {
   await new Promise(requestAnimationFrame);
@@ -17,15 +17,42 @@ async ([summaryId, count]) => {
   const { data } = image;
   const { mode, zoom, isFit, isRow } = stage.report();
 
+  // Returns the paths that are stroked or filled on some layers during a drawing, in pixels of the canvas.
+  function recordPaths(layers, draw) {
+    const paths = [];
+    const calls = ["beginPath", "moveTo", "lineTo", "quadraticCurveTo", "arc", "stroke", "fill"];
+    const restores = layers.flatMap((layer) => {
+      const ctx = stage.querySelector(`[data-layer=${layer}]`).getContext("2d");
+      let steps = [];
+      return calls.map((call) => {
+        const plain = ctx[call];
+        ctx[call] = (...given) => {
+          const { a: scaled, e: left, f: top } = ctx.getTransform();
+          if (call === "beginPath") steps = [];
+          else if (call === "stroke") paths.push({ layer, steps, color: ctx.strokeStyle, alpha: ctx.globalAlpha });
+          else if (call === "fill") paths.push({ layer, steps, color: ctx.fillStyle, isFilled: true });
+          else steps.push({ call, x: given[0] * scaled + left, y: given[1] * scaled + top, scaled, given });
+          plain.apply(ctx, given);
+        };
+        return () => { ctx[call] = plain; };
+      });
+    });
+    draw();
+    restores.forEach((restore) => restore());
+    return paths;
+  }
+
   // The stage draws itself again to report its texts. That must not mend a picture that was out of date.
-  const boxes = stage.textBoxes();
+  let boxes = [];
+  const withPaths = mode === "ring" ? ["ground", "nodes", "overlay"] : [];
+  const paths = recordPaths(withPaths, () => { boxes = stage.textBoxes(); });
   const isResized = canvas.width !== image.width || canvas.height !== image.height;
   if (isResized) return "null";
   canvas.getContext("2d").putImageData(image, 0, 0);
 
   const style = getComputedStyle(stage);
-  const token = (name) =>
-    [...style.getPropertyValue(name).matchAll(/[0-9a-f]{2}/gi)].map(([hex]) => parseInt(hex, 16));
+  const partsOf = (color) => [...color.matchAll(/[0-9a-f]{2}/gi)].map(([hex]) => parseInt(hex, 16));
+  const token = (name) => partsOf(style.getPropertyValue(name));
   const surface = token("--surface");
   const pale = (color, share) => color.map((part, channel) => surface[channel] + (part - surface[channel]) * share);
   const fills = [
@@ -132,6 +159,39 @@ async ([summaryId, count]) => {
     return mostFrequent(pixels, rings, isMostly, place.r / 2);
   }
 
+  const colorOf = ({ color }) => (color.startsWith?.("#") ? partsOf(color) : `${color}`.match(/[\d.]+/g)?.map(Number))
+    ?.slice(0, 3) ?? [-9, -9, -9];
+
+  // The arcs in a color around a disc. The pale track of a ring is a whole circle.
+  const arcsAround = (place, name) => paths.filter(({ isFilled, steps: [arc, more], ...path }) => !isFilled
+    && arc?.call === "arc" && !more && Math.hypot(arc.x - place.x, arc.y - place.y) < 1.5
+    && arc.given[2] * arc.scaled > place.r && isSame(colorOf(path), token(name)));
+
+  const readDeadShare = (place) => Math.max(0, ...arcsAround(place, "--health-dead").filter(({ alpha }) => alpha === 1)
+    .map(({ steps: [{ given: [, , , start, end] }] }) => (end - start) / (2 * Math.PI)));
+
+  // An arrow is a curve, followed by a triangle in its color.
+  function readArrows(places) {
+    const meanings = [
+      ["value", ["--data-a", "--data-b", "--data-c"], [0.85, 0.45]],
+      ["belief", ["--health-alive", "--health-suspect", "--health-dead", "--health-left"], [0.55]],
+      ["message", ["--text-secondary"], [1, 0.6]],
+    ];
+    const meaningOf = (color) => meanings.find(([, names, shares]) =>
+      names.some((name) => shares.some((share) => isSame(color, pale(token(name), share)))))?.[0] ?? "unknown color";
+    const nearest = ({ x, y }) => {
+      const distances = places.map((place) => Math.hypot(place.x - x, place.y - y));
+      return distances.indexOf(Math.min(...distances));
+    };
+    return paths.flatMap((curve, index) => {
+      const head = paths[index + 1];
+      const isArrow = curve.layer === "ground" && curve.steps[1]?.call === "quadraticCurveTo"
+        && head?.isFilled && head.steps.length === 3 && head.color === curve.color;
+      return isArrow
+        ? [{ from: nearest(curve.steps[0]), to: nearest(head.steps[0]), meaning: meaningOf(colorOf(curve)) }] : [];
+    });
+  }
+
   const texts = (mode === "ring" ? boxes : []).map(({ text, left, right, top, bottom }) => ({
     text, x: ((left + right) / 2 - origin.left) * scale, y: ((top + bottom) / 2 - origin.top) * scale,
     width: (right - left) * scale, height: (bottom - top) * scale,
@@ -140,16 +200,19 @@ async ([summaryId, count]) => {
   const readNumber = (place) => textsIn(place).find(({ text }) => /^−?[\d.]+[kMGTPE]?$/.test(text))?.text ?? "";
 
   const nodes = [];
+  const places = [];
   for (let index = 0; index < count && stage.placeOf(index); index++) {
     const place = stage.placeOf(index);
     const onCanvas = { x: place.x * scale, y: place.y * scale, r: place.r * scale };
     if (mode === "cloud") Object.assign(onCanvas, { x: Math.round(onCanvas.x), y: Math.round(onCanvas.y) });
+    places.push(onCanvas);
     const isOnStage = place.x >= place.r && place.x + place.r <= origin.width + 1
       && place.y >= place.r && place.y + place.r <= origin.height + 1;
     const isTooSmall = mode === "cloud" && onCanvas.r < 2.5; // No pixel of it has the plain color of the disc.
     nodes.push(isTooSmall || (!isOnStage && !isFit) ? null : {
       radius: place.r / zoom, fill: readFill(onCanvas), number: readNumber(onCanvas),
       belief: readBelief(onCanvas, index), ring: readRing(onCanvas),
+      deadShare: readDeadShare(onCanvas), isSuspected: arcsAround(onCanvas, "--health-suspect").length > 0,
     });
   }
 
@@ -165,8 +228,10 @@ async ([summaryId, count]) => {
   const caption = [...sentence?.childNodes ?? []].filter((part) => part.nodeName === "#text" || part.nodeName === "B")
     .map((part) => part.textContent).join("");
   const tidy = (text = "") => text.replace(/[ \n]+/g, " ").trim();
+  const legend = frame.querySelector("[data-testid=legend]");
   return JSON.stringify({
-    hasLabels: mode === "ring", isRow, nodes, overlaps,
+    hasLabels: mode === "ring", isRow, nodes, overlaps, arrows: readArrows(places),
+    legend: legend && [...legend.querySelectorAll(".swatch")].map((symbol) => symbol.classList[1]),
     caption: tidy(caption).replace(/^At [\d.:]+( m?s)?: /, ""),
     summary: tidy(frame.querySelector("[data-testid=informed-count]")?.textContent),
     result: tidy(document.querySelector("[data-testid=story-result], [data-testid=lesson-reason]")?.textContent),

@@ -1,4 +1,5 @@
 using GossipLab.Core.Settings;
+using GossipLab.Core.Values;
 
 namespace GossipLab.Core.Nodes;
 
@@ -48,6 +49,10 @@ public class MembershipKind
     /// <summary>Returns whether writes go to the protocol. Default <see cref="HandlesWrites"/>.</summary>
     /// <param name="options">The settings of the run.</param>
     public virtual bool HandlesWritesWith(GossipNodeOptions options) => HandlesWrites;
+
+    /// <summary>Returns where the value is kept. Default <see cref="ValueStorage.DiskOfEveryNode"/>.</summary>
+    /// <param name="options">The settings of the run.</param>
+    public virtual ValueStorage StorageWith(GossipNodeOptions options) => ValueStorage.DiskOfEveryNode;
 
     /// <summary>Returns the name in files.</summary>
     public override string ToString() => Name;

@@ -1,6 +1,7 @@
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Protocol;
 using GossipLab.Core.Settings;
+using GossipLab.Core.Values;
 using GossipLab.Simulation.Checks;
 
 namespace GossipLab.Simulation.Protocols;
@@ -103,6 +104,10 @@ public class ProtocolDefinition(string name, string label, Func<NodeContext, INo
     /// <inheritdoc/>
     public override bool HandlesWritesWith(GossipNodeOptions options) =>
         HandlesWrites || ReplicaModel.CountOf(options) > 0;
+
+    /// <inheritdoc/>
+    public override ValueStorage StorageWith(GossipNodeOptions options) =>
+        ReplicaModel.CountOf(options) > 0 ? ValueStorage.MemoryOfOneShard : ValueStorage.DiskOfEveryNode;
 
     /// <inheritdoc/>
     public override bool Uses(RunSetting setting) => SharedSettings.Contains(setting.Name);

@@ -1,6 +1,7 @@
 using GossipLab.Benchmarks.Pictures;
 using GossipLab.Labs.Playback;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.Features.Scenarios;
 using Microsoft.Extensions.DependencyInjection;
 using static Microsoft.Playwright.Assertions;
 
@@ -80,6 +81,33 @@ public sealed class PictureTests(BrowserFixture browser)
         var found = await OracleWith(TimeSpan.Zero).FindDisagreementsAsync(visit.Page);
 
         Assert.Contains(found, problem => problem.Contains("n5 is drawn as (killed", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("ground", "moveTo", "(x, y) => [x, 2 * stage.placeOf(4).y - y]", "as an arrow says")]
+    [InlineData("nodes", "arc", "(x, y, r, start, end) => [x, y, r, start, start < 0 ? 4.5 : end]", "the ring of")]
+    public async Task The_oracle_reports_a_false_arrow_and_a_false_share_of_a_ring(
+        string layer, string call, string change, string report)
+    {
+        await using var visit = await browser.VisitAsync(Phone);
+        await OpenLabAsync(visit, $"z={ScenarioPack.Pack(FaultyVisits.KillInHalf)}", 30_000);
+        Faults.AssertNone(await OracleWith(Patience.Max).FindDisagreementsAsync(visit.Page));
+
+        await visit.Find("stage").EvaluateAsync($$"""
+            stage => {
+              const prototype = CanvasRenderingContext2D.prototype;
+              const ctx = stage.querySelector("[data-layer={{layer}}]").getContext("2d");
+              const change = {{change}};
+              let draw = prototype.{{call}}.bind(ctx);
+              Object.defineProperty(ctx, "{{call}}", {
+                get() { const next = draw; return (...given) => next(...change(...given)); },
+                set(other) { draw = other; },
+              });
+            }
+            """);
+        var found = await OracleWith(TimeSpan.Zero).FindDisagreementsAsync(visit.Page);
+
+        Assert.Contains(found, problem => problem.Contains(report, StringComparison.Ordinal));
     }
 
     private static async Task OpenLabAsync(Visit visit, string query, int timeMs)

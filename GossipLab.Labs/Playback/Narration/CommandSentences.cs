@@ -1,4 +1,5 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Values;
 using GossipLab.Labs.Clusters;
 using GossipLab.Simulation.Scenarios;
 using static System.FormattableString;
@@ -16,15 +17,16 @@ internal static class CommandSentences
     /// <param name="command">The command.</param>
     /// <param name="node">The node that it is about, also one that it adds.</param>
     /// <param name="isFirstStart">Whether the node has never run.</param>
-    /// <param name="keepsValue">Whether a node has its value on its disk.</param>
+    /// <param name="storage">Where the nodes keep the value.</param>
     public static CommandSentence Of(
-        ClusterCommand command, NodeId node, bool isFirstStart, bool keepsValue) => command switch
+        ClusterCommand command, NodeId node, bool isFirstStart, ValueStorage storage) => command switch
     {
         KillNode => new(new($"{node} is killed.", Tone.Plain, "Nobody is told about a crash."), $"kill {node}",
             ProcessIs(node, ProcessState.Ended)),
         AddNode or RestartNode when isFirstStart => new(new($"{node} starts.", Tone.Alive), $"start {node}",
             ProcessIs(node, ProcessState.Running)),
-        RestartNode when !keepsValue => new(new($"{node} restarts.", Tone.Alive, "Its data was only in memory."),
+        RestartNode when storage == ValueStorage.MemoryOfOneShard => new(
+            new($"{node} restarts.", Tone.Alive, "Its data was only in memory."),
             $"restart {node}", ProcessIs(node, ProcessState.Running)),
         RestartNode restart => new(
             new($"{node} restarts with {(restart.KeepDisk ? "its" : "an empty")} disk.", Tone.Alive), $"restart {node}",
@@ -55,6 +57,10 @@ internal static class CommandSentences
         HealNetwork or RemovePartition => NetworkChange.Heal,
         _ => NetworkChange.None,
     };
+
+    /// <summary>Returns whether a command can change which nodes a partition separates.</summary>
+    public static bool ChangesPartitions(ClusterCommand command) =>
+        command is CreatePartition or RemovePartition or HealNetwork;
 
     private static CommandSentence OfNetwork(ClusterCommand command) => command switch
     {

@@ -7,6 +7,7 @@ namespace GossipLab.Labs.Playback.Narration;
 internal sealed class Dissent
 {
     private readonly IClusterFacts _facts;
+    private readonly NodeId _member;
     private readonly ObservedBelief _belief;
     private readonly List<Entry> _believers = [];
     private readonly List<Entry> _others = [];
@@ -15,6 +16,7 @@ internal sealed class Dissent
     public Dissent(IClusterFacts facts, NodeId member, MemberState belief)
     {
         _facts = facts;
+        _member = member;
         _belief = ObservedBeliefs.Of(belief);
         for (var index = 0; index < facts.NodeCount; index++)
         {
@@ -60,6 +62,10 @@ internal sealed class Dissent
             string GroupOf(Entry entry) => string.Concat(sides.Select(side => side.Contains(entry.Node)));
         }
     }
+
+    /// <summary>Number of nodes that hold the belief, and that a partition separates from the member.</summary>
+    public int SeparatedBelievers => _facts.PartitionSides.Any()
+        ? _believers.Count(believer => _facts.AreSeparated(new NodeId(believer.Node), _member)) : 0;
 
     /// <summary>Whether a node holds the belief only for an older incarnation than another that holds it.</summary>
     public bool HasOutdatedBeliever =>

@@ -31,8 +31,8 @@ public interface IClusterFacts
     /// <inheritdoc cref="ClusterView.HasInitialValue"/>
     bool HasInitialValue => true;
 
-    /// <summary>Whether a node that restarts with its disk has its value again. Default true.</summary>
-    bool KeepsValuesOnDisk => true;
+    /// <summary>Where the nodes keep the value. Default <see cref="ValueStorage.DiskOfEveryNode"/>.</summary>
+    ValueStorage Storage => ValueStorage.DiskOfEveryNode;
 
     /// <summary>Whether it is known that all nodes with the newest value have stopped pushing it.</summary>
     bool HasPushingStopped => false;

@@ -37,6 +37,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     private Milestones _said;
     private int _lateAnswers;
     private bool _isFailing;
+    private bool _mayReturn; // All believe it dead, but it runs, and the network has healed.
     private bool _wasBelievedDead; // Before its fault. Such a verdict is no knowledge of the fault.
     private bool _isContactSaid;
 
@@ -60,7 +61,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     public bool IsRoutine { get; set; }
 
     /// <summary>Whether an ending is still to come.</summary>
-    public bool IsOpen => _startedAt is not null || Has(Milestones.Refuted)
+    public bool IsOpen => _startedAt is not null || _mayReturn || Has(Milestones.Refuted)
         || (!Has(Milestones.Gone) && (_isFailing || Has(Milestones.Accused)));
 
     /// <summary>Whether probes of the member matter: no node has accused it yet.</summary>
@@ -84,61 +85,8 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         }
     }
 
-    public static Tone ToneOf(MemberState state) => state switch
-    {
-        MemberState.Alive => Tone.Alive,
-        MemberState.Suspect => Tone.Suspect,
-        MemberState.Dead => Tone.Dead,
-        _ => Tone.Plain,
-    };
-
-    /// <summary>Returns how many other nodes hold a belief about a member.</summary>
-    public static StateSentence Describe(
-        IClusterFacts facts, MemberWords words, NodeId member, MemberState? spreading, bool isRefuted = false)
-    {
-        var (counts, others) = Count(facts, member);
-        var state = spreading is { } latest && counts[(int)latest] > 0 ? latest
-            : (MemberState)Math.Max(0, Array.FindLastIndex(counts, count => count > 0));
-        var count = counts[(int)state];
-        var dissent = new Dissent(facts, member, state);
-        if (spreading == MemberState.Alive && state == MemberState.Alive && count < others && !dissent.IsBehind)
-        {
-            return Describe(facts, words, member, spreading: null); // What spreads is still an accusation.
-        }
-
-        if (count == 0)
-        {
-            var lists = dissent.IsUnlisted ? "lists" : "is known to list";
-            var nobody = new StageSentence($"No other node {lists} {member}.", Tone.Plain) { Node = member };
-            return new StateSentence(nobody, nobody.Text);
-        }
-
-        // An accusation whose count falls because nodes remove the member must not read as a recovery.
-        var unlisted = state != MemberState.Alive && dissent.IsPartlyUnlisted ? "Some do not list it." : "";
-        var detail = (state, facts.ProcessOf(member)) switch
-        {
-            (MemberState.Dead, ProcessState.Running) => $"{unlisted} But {member} is running.".TrimStart(),
-            (MemberState.Alive, ProcessState.Ended) when dissent.IsBehind => $"But {member} is not running.",
-            _ when dissent is { IsBehind: true, IsCutOff: true } => "A partition keeps that from some nodes.",
-
-            // Those that list it as alive include those that the accusation has yet to reach, so the count can fall.
-            (MemberState.Alive, _) when isRefuted && dissent is { IsBehind: true, IsUnlisted: false } =>
-                "Its refutation races the accusation.",
-            (MemberState.Alive, ProcessState.Running)
-                when dissent is { HasOutdatedBeliever: true, IsBehind: true, IsUnlisted: false } =>
-                "Its new incarnation races the accusation.",
-            _ when dissent.IsBehind && (spreading is not null || state != MemberState.Alive) =>
-                words.Of(state).Undecided ?? words.Undecided,
-            _ when dissent.IsUnlisted => "The others do not list it.",
-            (MemberState.Suspect, _) when count == others => words.SuspicionEnd,
-            _ => unlisted,
-        };
-        var lead = $"{Share(count, others)} {words.Of(state).Verb(count, member.ToString())}.";
-        return new(new(lead, ToneOf(state), detail) { Node = member }, $"{member} {state} {detail}");
-    }
-
     public StateSentence Describe() =>
-        Describe(facts, words, member, IsOpen ? _spreading : null, Has(Milestones.Refuted) && _startedAt is null);
+        Tally().Describe(words, IsOpen ? _spreading : null, Has(Milestones.Refuted) && _startedAt is null);
 
     public MemberNarrator Copy() => (MemberNarrator)MemberwiseClone();
 
@@ -146,17 +94,21 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     {
         _isFailing = command is KillNode or PauseNode or LeaveNode;
         _killedAt = command is KillNode ? at : null;
-        _wasBelievedDead = _isFailing && Count(facts, member).ByState[(int)MemberState.Dead] > 0;
+        _wasBelievedDead = _isFailing && Tally()[MemberState.Dead] > 0;
         _startedAt = command is RestartNode or AddNode ? at : null;
         _said &= _isFailing ? Milestones.Suspected | Milestones.Declared : ~Milestones.Unanswered;
         _contact = null;
         _join = default;
         _isContactSaid = false;
+        _mayReturn = false;
         if (command is not ResumeNode)
         {
             _probe = null;
         }
     }
+
+    /// <summary>Takes the end of a partition.</summary>
+    public void OnHealed() => _mayReturn = Has(Milestones.Gone) && facts.ProcessOf(member) == ProcessState.Running;
 
     /// <summary>Takes a request that a helper should ping the member.</summary>
     public void OnHelperAsked(in Flight request)
@@ -270,52 +222,25 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         else if ((_startedAt is not null || Has(Milestones.Accused)) && !_isFailing
             && facts.ProcessOf(member) == ProcessState.Running && AllBelieve(isAlive: true))
         {
-            var (sentence, label) = DescribeUnaccused(at);
+            var (sentence, label) = DescribeUnaccused(at, log);
             SayEnding(at, sentence, label, log);
             _said = Milestones.None;
             _startedAt = null;
             _probe = null;
+            _mayReturn = false;
         }
     }
-
-    private static string Share(int count, int others) => count switch
-    {
-        _ when count < others => $"{Quantity.Of(count)} of {Quantity.Of(others)}",
-        1 => "The other node",
-        2 => "Both others",
-        _ => $"All {Quantity.Of(count)}",
-    };
 
     // The state of the process, and the number of nodes with each belief, are the same as now.
     private static RemarkCondition Stays(IClusterFacts present, NodeId member)
     {
-        var (counts, others) = Count(present, member);
-        var condition = RemarkCondition.ProcessStays(present, member).And(facts =>
-        {
-            var later = Count(facts, member);
-            return later.Others == others && later.ByState.SequenceEqual(counts);
-        });
+        var tally = new BeliefTally(present, member);
+        var condition = RemarkCondition.ProcessStays(present, member)
+            .And(facts => new BeliefTally(facts, member).HasCountsOf(tally));
         return condition with { IsFleeting = present.ProcessOf(member) == ProcessState.Running };
     }
 
-    private static (int[] ByState, int Others) Count(IClusterFacts facts, NodeId member)
-    {
-        var counts = new int[(int)MemberState.Left + 1];
-        var others = 0;
-        for (var index = 0; index < facts.NodeCount; index++)
-        {
-            if (index != member.Index && facts.BeliefOf(new NodeId(index), member) is { } belief)
-            {
-                others++;
-                if (belief >= ObservedBelief.Alive)
-                {
-                    counts[belief - ObservedBelief.Alive]++;
-                }
-            }
-        }
-
-        return (counts, others);
-    }
+    private BeliefTally Tally() => new(facts, member);
 
     private bool Has(Milestones any) => (_said & any) != Milestones.None;
 
@@ -323,12 +248,25 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
 
     private void SayEnding(Instant at, StageSentence sentence, string label, RemarkLog log)
     {
-        var ending = new Remark(at, RankOf(RemarkRank.Essential), sentence, Stays(facts, member)) { Member = member };
-        log.Add(ending, label);
+        var condition = Stays(facts, member);
+        if (facts.PartitionSides.Any())
+        {
+            condition = condition with { IsEndedBy = CommandSentences.ChangesPartitions };
+        }
+
+        log.Add(new Remark(at, RankOf(RemarkRank.Essential), sentence, condition) { Member = member }, label);
     }
 
     private void SayContact(Remark start, NodeId contact, RemarkLog log)
     {
+        if (facts.AreSeparated(member, contact))
+        {
+            var isRecent = start.Condition.And(later => later.Now - start.At <= AnsweredProbeStays);
+            var stopped = start.Sentence with { Detail = $"A partition stops its request to join {contact}." };
+            log.Amend(stopped, isRecent with { IsEndedBy = CommandSentences.ChangesPartitions });
+            return;
+        }
+
         if (facts.ValueOf(member) is not { } held)
         {
             log.Amend(start.Sentence with { Detail = $"It asks {contact} to let it join." }, start.Condition);
@@ -341,9 +279,11 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         log.Amend(start.Sentence with { Detail = detail }, condition with { IsFleeting = isBehind });
     }
 
-    private string WhyAlive(Instant at) => _startedAt switch
+    private string WhyAlive(Instant at, RemarkLog log) => _startedAt switch
     {
         _ when facts.PartitionSides.Any() => "Behind the partition, that belief may be outdated.",
+        { } start when log.FindHealAfter(start) is { } heal =>
+            $"That took {Quantity.Of(at - heal)} after the network healed.",
         { } start when at > start => $"That took {Quantity.Of(at - start)}.",
         not null => "So far, no node suspects it.", // A probe that began before the restart can still fail.
         null when Has(Milestones.Refuted) => "The higher incarnation won.",
@@ -400,7 +340,7 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         {
             _probe = null;
             var label = what.State == MemberState.Left ? "leave noticed" : $"declared {words.Dead.Label}";
-            SayOnce(Milestones.Declared, (stamp, what), ToneOf(what.State), label, log);
+            SayOnce(Milestones.Declared, (stamp, what), BeliefTally.ToneOf(what.State), label, log);
         }
     }
 
@@ -417,18 +357,42 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
         var isLate = milestone is Milestones.Suspected or Milestones.Declared && HasSpread(cause.Stamp.Node, what);
         if (!isLate && RemarkLog.RemarkOf(facts, cause.Stamp, what, tone) is { } remark)
         {
-            var isCutShort = what.Rule == Rule.SuspicionTimeout && _cutShort.Contains(cause.Stamp.Node);
-            var detail = isCutShort ? "a confirmation has cut its timer short." : remark.Sentence.Detail;
-            var sentence = remark.Sentence with { Detail = detail };
-            log.Add(remark with { Rank = RankOf(RemarkRank.Notable), Sentence = sentence }, label);
+            log.Add(WithReason(remark, cause.Stamp.Node, what) with { Rank = RankOf(RemarkRank.Notable) }, label);
         }
 
         return true;
     }
 
+    // A rule does not know why its node got no answer, nor that its timer has just been shortened.
+    private Remark WithReason(Remark remark, NodeId observer, in NodeEvent what)
+    {
+        var sentence = remark.Sentence;
+        if (what.Rule == Rule.SuspicionTimeout && _cutShort.Contains(observer))
+        {
+            return remark with { Sentence = sentence with { Detail = "a confirmation has cut its timer short." } };
+        }
+
+        var isFirstAccusation = what.Kind == NodeEventKind.BeliefChanged && what.State switch
+        {
+            MemberState.Suspect => true,
+            MemberState.Dead => what.From == observer && !Has(Milestones.Suspected),
+            _ => false,
+        };
+        if (!isFirstAccusation || !facts.AreSeparated(what.From, member))
+        {
+            return remark;
+        }
+
+        return remark with
+        {
+            Sentence = sentence with { Detail = $"{(sentence.HasWholeLead ? 'A' : 'a')} partition separates them." },
+            Condition = remark.Condition with { IsEndedBy = CommandSentences.ChangesPartitions },
+        };
+    }
+
     // A member can become the subject when more nodes than the accuser and this one know. "n2 declares" is past then.
     private bool HasSpread(NodeId observer, in NodeEvent what) =>
-        what.From != observer && Count(facts, member).ByState[(int)what.State] > 2;
+        what.From != observer && Tally()[what.State] > 2;
 
     // Called after each change, so it must not read all nodes unless nearly all agree.
     private bool AllBelieve(bool isAlive)
@@ -451,45 +415,50 @@ internal sealed class MemberNarrator(IClusterFacts facts, MemberWords words, Nod
     }
 
     // An accusation also ends when those who believed it remove the member from their lists.
-    private (StageSentence Sentence, string Label) DescribeUnaccused(Instant at)
+    private (StageSentence Sentence, string Label) DescribeUnaccused(Instant at, RemarkLog log)
     {
-        var (counts, others) = Count(facts, member);
-        var unlisting = others - counts[(int)MemberState.Alive];
+        var tally = Tally();
+        var unlisting = tally.Others - tally[MemberState.Alive];
         if (unlisting > 0)
         {
-            var lead = $"{Share(unlisting, others)} {(unlisting == 1 ? "does" : "do")} not list {member}.";
+            var lead = $"{tally.Share(unlisting)} {(unlisting == 1 ? "does" : "do")} not list {member}.";
             return (new(lead, Tone.Plain, "But it still runs.") { Node = member }, "not listed");
         }
 
-        var sentence = Describe(facts, words, member, MemberState.Alive).Sentence with { Detail = WhyAlive(at) };
+        var sentence = tally.Describe(words, MemberState.Alive).Sentence with { Detail = WhyAlive(at, log) };
         return (sentence, _startedAt is null ? $"{member} cleared" : $"{member} joined");
     }
 
     private (StageSentence Sentence, string Label) DescribeGone(Instant at)
     {
-        var (counts, others) = Count(facts, member);
-        var dead = counts[(int)MemberState.Dead];
-        var left = counts[(int)MemberState.Left];
+        var tally = Tally();
+        var dead = tally[MemberState.Dead];
+        var left = tally[MemberState.Left];
         if (left > dead)
         {
-            return (new($"{Share(left, others)} {words.Left.Verb(left, _name)}.", Tone.Plain), "all know");
+            return (new($"{tally.Share(left)} {words.Left.Verb(left, _name)}.", Tone.Plain), "all know");
         }
 
+        // Behind a partition, the nodes would believe the same of a member that runs.
+        var separated = new Dissent(facts, member, MemberState.Dead).SeparatedBelievers;
         var process = facts.ProcessOf(member);
-        if (process == ProcessState.Ended && !_wasBelievedDead)
+        if (process == ProcessState.Ended && !_wasBelievedDead && separated == 0)
         {
             var known = new StateWords("dead", "knows that {subject} is dead", "know that {subject} is dead");
             var verbs = words.Dead == MemberWords.Default.Dead ? known : words.Dead;
-            var lead = $"{Share(dead, others)} {verbs.Verb(dead, _name)}";
+            var lead = $"{tally.Share(dead)} {verbs.Verb(dead, _name)}";
             return (_killedAt is { } crash
                 ? new($"{lead},", Tone.Dead, $"{Quantity.Of(at - crash)} after the crash.")
                 : new($"{lead}.", Tone.Dead), "all know");
         }
 
-        return (new($"{Share(dead, others)} {words.Dead.Verb(dead, _name)}.", Tone.Dead, process switch
+        return (new($"{tally.Share(dead)} {words.Dead.Verb(dead, _name)}.", Tone.Dead, process switch
         {
             ProcessState.Paused => "But it is only paused.",
+            ProcessState.Running when separated == dead => "But it runs behind the partition.",
             ProcessState.Running => "But it still runs.",
+            _ when separated == dead => "They could not reach it anyway.",
+            _ when separated > 0 => $"{Quantity.Of(separated)} of them could not reach it anyway.",
             _ => "",
         }), "all believe it");
     }

@@ -46,6 +46,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     private int _adopted;
     private (Type? Kind, int Remark, int Count) _repeated;
     private bool _isChanged;
+    private bool _isPartitionShown;
     private NodeId? _shutsDown;
 
     /// <summary>The latest remarks and the named moments.</summary>
@@ -124,7 +125,8 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             return _value.Describe();
         }
 
-        return _member?.Member == member ? _member.Describe() : MemberNarrator.Describe(facts, words, member, null);
+        return _member?.Member == member ? _member.Describe()
+            : new BeliefTally(facts, member).Describe(words, spreading: null);
     }
 
     /// <summary>Chooses the subject until the next command; null or an unknown member follows the run again.</summary>
@@ -160,6 +162,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         }
 
         Log.EndBy(command);
+        _isPartitionShown &= command is not CreatePartition;
         if (command is SendRequest request)
         {
             OnRequest(at, request);
@@ -183,6 +186,11 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         if (command is KillNode or RestartNode)
         {
             Trees.Clear(node);
+        }
+
+        if (command is HealNetwork or RemovePartition)
+        {
+            _member?.OnHealed();
         }
 
         Say(at, command, node);
@@ -229,7 +237,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         var about = what.Rule is Rule.JoinTried or Rule.SelfRefuted ? stamp.Node : what.Subject;
         if (_member is { } member && member.Member == about && member.OnReported(stamp, what, Log))
         {
-            var tone = what.Kind == NodeEventKind.Probe ? Tone.Plain : MemberNarrator.ToneOf(what.State);
+            var tone = what.Kind == NodeEventKind.Probe ? Tone.Plain : BeliefTally.ToneOf(what.State);
             _rule = (stamp, what.Rule, tone);
             _isChanged = true;
         }
@@ -340,7 +348,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     private void Say(Instant at, ClusterCommand command, NodeId node)
     {
         var isFirstStart = command is AddNode || (node.IsValid && facts.ProcessOf(node) == ProcessState.NotStarted);
-        var (sentence, label, condition) = CommandSentences.Of(command, node, isFirstStart, facts.KeepsValuesOnDisk);
+        var (sentence, label, condition) = CommandSentences.Of(command, node, isFirstStart, facts.Storage);
         if (command is KillNode or AddNode && _repeated.Kind == command.GetType()
             && Log.Last is { } last && last.Number == _repeated.Remark && Log.HasJustSaid(last.Topic, at))
         {
@@ -377,11 +385,24 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
         var isAdopted = _member?.Member == what.Subject
             ? !isBusy && what.State == MemberState.Suspect
             : !isBusy || stamp.At - Log.ChangedAt > MaxSubjectSilence;
-        if (isAdopted && !isEarly)
+        if (!isAdopted || isEarly)
         {
-            _adopted++;
-            Follow(what.Subject, stamp.At);
+            return;
         }
+
+        // Across a partition all are accused for one reason. One member shows it, and that of the smaller side.
+        if (facts.AreSeparated(stamp.Node, what.Subject))
+        {
+            if (_isPartitionShown || facts.SizeOfSide(stamp.Node) < facts.SizeOfSide(what.Subject))
+            {
+                return;
+            }
+
+            _isPartitionShown = true;
+        }
+
+        _adopted++;
+        Follow(what.Subject, stamp.At);
     }
 
     private void OnValue(in TraceStamp stamp, in NodeEvent what)
@@ -462,7 +483,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             _rule = (stamp, what.Rule, Tone.Plain);
             var rank = importance >= Urgent ? RemarkRank.Notable : RemarkRank.Routine;
             var sentence = remark.Sentence with { At = stamp.At };
-            if (what.Rule == Rule.ReconnectTried && AreSeparated(stamp.Node, what.Subject))
+            if (what.Rule == Rule.ReconnectTried && facts.AreSeparated(stamp.Node, what.Subject))
             {
                 sentence = sentence with { Detail = $"{sentence.Detail} A partition stops that.".TrimStart() };
             }
@@ -470,7 +491,4 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
             Log.Add(remark with { Rank = rank, Sentence = sentence });
         }
     }
-
-    private bool AreSeparated(NodeId one, NodeId other) =>
-        facts.PartitionSides.Any(side => side.Contains(one.Index) != side.Contains(other.Index));
 }

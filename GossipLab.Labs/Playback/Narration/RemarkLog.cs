@@ -114,6 +114,10 @@ public sealed class RemarkLog
     internal bool HasJustSaid(string topic, Instant at) => Last is { } last && last.Topic == topic
         && at - last.At <= AtOnce;
 
+    /// <summary>Returns the time of the last command after a time that ended a partition or cut; else null.</summary>
+    internal Instant? FindHealAfter(Instant start) =>
+        Moments.FindLast(moment => moment.Network == NetworkChange.Heal && moment.At > start)?.At;
+
     internal void Add(Remark remark, string? label = null)
     {
         var number = (Last?.Number ?? 0) + 1;

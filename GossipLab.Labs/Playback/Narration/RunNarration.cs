@@ -58,7 +58,7 @@ public sealed class RunNarration : IRewindable, IMessageObserver, IClusterFacts
     public bool DetectsFailures => _scenario.Node.MembershipKind.DetectsFailures;
 
     /// <inheritdoc/>
-    public bool KeepsValuesOnDisk => ReplicaModel.CountOf(_scenario.Node) == 0;
+    public ValueStorage Storage => _scenario.Node.MembershipKind.StorageWith(_scenario.Node);
 
     /// <inheritdoc/>
     public bool HasInitialValue => _scenario.Protocol is null;

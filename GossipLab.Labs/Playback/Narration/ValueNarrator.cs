@@ -157,7 +157,7 @@ internal sealed class ValueNarrator(IClusterFacts facts)
 
         _ending = values.Count > 1
             ? new StageSentence(NameCamps(values), "The generations are equal, so this stays until the next set.")
-            : new StageSentence(All(running, values[0].Value), ToneOf(values[0].Slot), CostOf(at, values[0].Value));
+            : new(All(running, values[0].Value), ToneOf(values[0].Slot), CostOf(at, values[0].Value, log));
         log.Add(new Remark(at, RemarkRank.Essential, _ending, Stays(facts)),
             values.Count > 1 ? "split" : Invariant($"all have {values[0].Value}"));
     }
@@ -186,6 +186,11 @@ internal sealed class ValueNarrator(IClusterFacts facts)
 
         var lead = Invariant(
             $"{Quantity.Of(informed)} of {Quantity.Of(running)} nodes {(informed == 1 ? "has" : "have")} {value}.");
+        if (facts.Storage == ValueStorage.MemoryOfOneShard)
+        {
+            return new(new(lead, tone, "Only one primary and its replicas store it."), Invariant($"shard has {value}"));
+        }
+
         if (facts.HasPushingStopped)
         {
             return new(new(lead, tone, "They have all stopped pushing it."), Invariant($"nobody pushes {value}"));
@@ -306,7 +311,7 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         return new(known == running ? All(running, value) : $"{Quantity.Holders(known, value)}.", Tone.Plain);
     }
 
-    private string CostOf(Instant at, long winner)
+    private string CostOf(Instant at, long winner, RemarkLog log)
     {
         if (_isTieWon && _sets.Find(set => set.Value != winner) is { } loser)
         {
@@ -316,6 +321,13 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         if (_sets.IsEmpty || at <= _setAt)
         {
             return "";
+        }
+
+        if (log.FindHealAfter(_setAt) is { } heal)
+        {
+            var late = facts.RoundOf(heal, at) is > 0 and var count
+                ? Quantity.Of(count, "round") : Quantity.Of(at - heal);
+            return $"That took {late} after the network healed.";
         }
 
         if (facts.RoundOf(_setAt, at) is not { } rounds || facts.ValueMessages - _messagesAtSet is not { } messages)

@@ -32,7 +32,7 @@ internal static class ViewNarrator
             var start = place == 0 ? $"{observer} lists" : "and";
             var end = place == told.Count - 1 ? "." : ",";
             var text = $"{start} {NameOf([.. group], facts.NodeCount - 1)} as {LabelOf(words, group.Key)}{end}";
-            lead.Add(new ColoredText(text, MemberNarrator.ToneOf(group.Key)));
+            lead.Add(new ColoredText(text, BeliefTally.ToneOf(group.Key)));
         }
 
         var detail = DetailOf(facts, observer, [.. listed[MemberState.Dead]]);

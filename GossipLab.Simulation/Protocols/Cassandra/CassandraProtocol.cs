@@ -40,7 +40,7 @@ public static class CassandraProtocol
         };
 
     internal static ProtocolRule LocalPause { get; } =
-        new(2, "Cassandra.LocalPause", "{node} notices that it was paused: it marks nobody DOWN for 5 s")
+        new(2, "Cassandra.LocalPause", "{node} notices that it was paused: it judges nobody for 5 s")
         {
             Source = Source,
             Importance = 8,

@@ -1,7 +1,7 @@
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Values;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
-using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Web.Features.Stage;
@@ -34,10 +34,10 @@ internal static class StatusNote
         }
 
         var origin = view.NodeRows.FirstOrDefault(row => row.Id == lastSet?.Node);
+        var storage = view.Scenario.Node.MembershipKind.StorageWith(view.Scenario.Node);
         return origin switch
         {
-            not null when ReplicaModel.CountOf(view.Scenario.Node) > 0 =>
-                CaptionText.ValueGone(view.Names.Of(origin.Id)), // Primaries and replicas have it only in memory.
+            not null when storage == ValueStorage.MemoryOfOneShard => CaptionText.ValueGone(view.Names.Of(origin.Id)),
             { IsUp: false } => CaptionText.ValueLost(view.Names.Of(origin.Id)),
             _ => null,
         };

@@ -28,8 +28,8 @@ internal static class WhyQuestion
             return CauseQuestion.OfBelief(lens, node);
         }
 
-        return ProblemOf(view, node)
-            ?? (IsInformed(view, node) ? CauseQuestion.OfValue(node) : CauseQuestion.OfNotInformed(node));
+        var isBehind = view.IsWritten && !IsInformed(view, node);
+        return ProblemOf(view, node) ?? (isBehind ? CauseQuestion.OfNotInformed(node) : CauseQuestion.OfValue(node));
     }
 
     // The most useful question about a node is why it does not believe another node alive.

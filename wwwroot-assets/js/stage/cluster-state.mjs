@@ -130,6 +130,16 @@ export class ClusterState {
     return Math.min(1, believers / Math.max(1, others));
   }
 
+  /**
+   * Returns whether a running node is only a witness of the subject. Its own ring is thin, so that it does not look
+   * like the belief in its badge, and the subject stands out.
+   * @param {number} index
+   */
+  isWitness(index) {
+    const { member, lens } = this.scene;
+    return member !== null && lens === null && index !== member && !(this.badges[index] & Gone);
+  }
+
   /** @returns {number[]} the nodes that changed since the last call */
   takeChanged() {
     const changed = this.changed;

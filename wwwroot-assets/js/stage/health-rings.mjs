@@ -10,6 +10,8 @@ const Top = -Math.PI / 2;
 
 /** Smallest visible share of a ring. */
 const MinShare = 0.06;
+/** Width of the ring of a node that is not the subject, as a share of the usual one. */
+const WitnessWidth = 0.45;
 
 /** @param {number} r the radius of the disc @returns {number} the radius of the ring around it */
 export const ringRadius = r => r + Math.max(2.5, Math.min(6, r * 0.16));
@@ -18,7 +20,7 @@ export const ringRadius = r => r + Math.max(2.5, Math.min(6, r * 0.16));
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./palette.mjs').Palette} palette
  * @param {{ x: number, y: number, r: number, fill: number, ring: number, ringShown: number, hasArc: boolean,
- *   share?: number }} disc
+ *   share?: number, isWitness?: boolean }} disc
  *   ringShown 0..1: progress of the ring's animation; share 0..1: share of the other nodes with this belief, default 1
  */
 export function drawHealthRing(ctx, palette, disc) {
@@ -26,7 +28,7 @@ export function drawHealthRing(ctx, palette, disc) {
   const base = ctx.globalAlpha;
   ctx.globalAlpha = base * Math.min(1, disc.ringShown);
   ctx.strokeStyle = palette.css(color);
-  const wide = Math.max(1.5, Math.min(2.5, disc.r * 0.09));
+  const wide = Math.max(1.5, Math.min(2.5, disc.r * 0.09)) * (disc.isWitness ? WitnessWidth : 1);
   if (disc.ring === Ring.Alive) line(ctx, disc, wide, []);
   if (disc.ring === Ring.Suspect && !disc.hasArc) line(ctx, disc, wide + 0.5, [5, 3.5]);
   if (disc.ring === Ring.Dead) drawDead(ctx, disc, wide);
@@ -63,12 +65,12 @@ function drawDead(ctx, disc, wide) {
  * Draws the countdown of a suspicion: a ring that empties, computed from the simulated time.
  * @param {CanvasRenderingContext2D} ctx
  * @param {import('./palette.mjs').Palette} palette
- * @param {{ x: number, y: number, r: number }} disc
+ * @param {{ x: number, y: number, r: number, isWitness: boolean }} disc
  * @param {number} gone elapsed share, 0..1
  */
-export function drawCountdown(ctx, palette, { x, y, r }, gone) {
+export function drawCountdown(ctx, palette, { x, y, r, isWitness }, gone) {
   const radius = ringRadius(r);
-  const wide = Math.max(2.5, Math.min(7, r * 0.16));
+  const wide = Math.max(2.5, Math.min(7, r * 0.16)) * (isWitness ? WitnessWidth : 1);
   ctx.beginPath();
   ctx.arc(x, y, radius, 0, Turn);
   ctx.lineWidth = wide;

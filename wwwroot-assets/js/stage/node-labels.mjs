@@ -200,7 +200,8 @@ export function drawNote(ctx, picture) {
   const box = picture.labels?.note;
   if (!box || cluster.scene.member === null) return;
   const arc = cluster.arcs.find(one => one.subject === cluster.scene.member);
-  const left = arc ? `${(Math.max(0, arc.endMs - playheadMs) / 1000).toFixed(1)} s` : null;
+  const tenthsLeft = arc ? Math.ceil(Math.max(0, arc.endMs - playheadMs) / 100) : 0; // A timer that runs is not 0.
+  const left = arc ? `${(tenthsLeft / 10).toFixed(1)} s` : null;
   const lines = noteLines(picture, left, arc && nameOf(cluster.scene, arc.observer));
   if (lines.length === 0) return;
   const size = pillFontOf(picture);

@@ -83,7 +83,7 @@ function drawCountdowns(ctx, picture) {
     if (!place || picture.cluster.ring[arc.subject] !== Ring.Suspect) continue;
     const gone = clamp01((picture.playheadMs - arc.startMs) / Math.max(1e-9, arc.endMs - arc.startMs));
     ctx.globalAlpha = picture.isBright(arc.subject) ? 1 : 0.16;
-    drawCountdown(ctx, picture.palette, place, gone);
+    drawCountdown(ctx, picture.palette, { ...place, isWitness: picture.cluster.isWitness(arc.subject) }, gone);
   }
   ctx.globalAlpha = 1;
 }

@@ -29,6 +29,7 @@ export function discOf(picture, index, place) {
     ringShown: picture.ringShown(index),
     badges: cluster.badges[index],
     share: cluster.shareOfBelievers(index),
+    isWitness: cluster.isWitness(index),
     text: hasValue ? label?.text ?? '' : '',
     holdsNothing: !hasValue,
     generation: cluster.scene.hasGenerations ? label?.generation ?? 0 : null,

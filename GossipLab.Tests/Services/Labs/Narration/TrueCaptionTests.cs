@@ -183,7 +183,7 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
                 2 => new RestartNode(node, KeepDisk: rng.Below(2) == 0),
                 3 => new PauseNode(node, Duration: null),
                 4 => new ResumeNode(node),
-                5 => new CreatePartition("wall", [node]),
+                5 => new CreatePartition("wall", [.. new[] { node, new NodeId(rng.Below(nodes)) }.Distinct()]),
                 6 => new RemovePartition("wall"),
                 7 => new LeaveNode(node),
                 _ => new AddNode(node),

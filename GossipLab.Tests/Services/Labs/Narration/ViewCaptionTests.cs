@@ -217,7 +217,7 @@ public sealed class ViewCaptionTests
         {
             run.RunWhile(Instant.FromMilliseconds(100 * tenths), static () => true);
             var remarks = run.Narrator.Log.Remarks.Where(remark => remark.At >= At(killAt));
-            var state = MemberNarrator.Describe(run.Narration, MemberWords.Default, member, MemberState.Alive);
+            var state = new BeliefTally(run.Narration, member).Describe(MemberWords.Default, MemberState.Alive);
             said.UnionWith(remarks.Select(remark => remark.Sentence.Text).Append(state.Sentence.Text));
         }
 
