@@ -295,6 +295,7 @@ public sealed class CaptionJudge
             n => Runs(n[0]) && Times("Redis.VotesRequested", n[0]) > 0);
         Add($@"{Node} has a majority of the votes: it is the primary in place of n\d+", n => RoleOf(n[0]) == "primary");
         Add($@"{Node} learns that n\d+ has replaced it: it becomes a replica", n => RoleOf(n[0]) != "primary");
+        Add($"{Node} acknowledges it without waiting for a replica", n => Times("Value.Set", n[0]) > 0);
         Add($"{Node} answers CLUSTERDOWN: {Count} is not written", n => Times("Redis.WriteRefused", n[0]) > 0);
         Add($@"{Node} answers that the key belongs to n\d+: {Count} is not written",
             n => Times("Redis.WriteMoved", n[0]) > 0);

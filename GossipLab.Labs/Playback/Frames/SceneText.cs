@@ -52,7 +52,7 @@ public static class SceneText
         }),
         gauges = (scene.Protocol?.Gauges ?? []).Select(gauge => new { kind = (int)gauge.Kind, name = gauge.Name }),
         generation = scene.Generation,
-        hasGenerations = scene.Protocol is not UserNodeProtocol,
+        hasGenerations = scene.HasGenerations,
         hasInitialValue = scene.Protocol is null,
         member = scene.Subject.Member?.Index,
         words = Enum.GetValues<MemberState>()

@@ -1,6 +1,7 @@
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Core.Values;
 using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Network;
@@ -57,6 +58,9 @@ public sealed record StageScene(int Nodes, int Epoch)
     /// <summary>The generation of <see cref="Values"/>.</summary>
     public long Generation { get; init; }
 
+    /// <summary>Whether generations belong to the protocol, and do not only order the colors. Default true.</summary>
+    public bool HasGenerations { get; init; } = true;
+
     /// <summary>The messages that stay as arrows besides the infection tree.</summary>
     public IReadOnlyList<PastMessage> PastMessages { get; init; } = [];
 
@@ -101,6 +105,7 @@ public sealed record StageScene(int Nodes, int Epoch)
             Cue = run.Cue,
             Subject = run.Narrator.Subject,
             Generation = run.Cluster.Census.Newest.Number,
+            HasGenerations = run.Narration is { HasGenerations: true, Storage: ValueStorage.DiskOfEveryNode },
             PastMessages = [.. run.Narrator.PastMessages],
             MessageTypes = run.Flights.Types.All,
             States = run.Options.UserCode is null ? RolesOf(run) : StatesOf(run),
@@ -118,7 +123,7 @@ public sealed record StageScene(int Nodes, int Epoch)
         && Layout == other.Layout && Network == other.Network && Protocol == other.Protocol
         && Links.SequenceEqual(other.Links) && PastMessages.SequenceEqual(other.PastMessages)
         && MessageTypes.SequenceEqual(other.MessageTypes) && States.SequenceEqual(other.States)
-        && (Subject, Generation) == (other.Subject, other.Generation)
+        && (Subject, Generation, HasGenerations) == (other.Subject, other.Generation, other.HasGenerations)
         && (Zones ?? []).SequenceEqual(other.Zones ?? [])
         && Cuts.SequenceEqual(other.Cuts) && Values.SequenceEqual(other.Values)
         && Partitions.Count == other.Partitions.Count

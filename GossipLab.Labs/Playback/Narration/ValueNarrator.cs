@@ -97,7 +97,17 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             OnRequested(stamp.At, set, log); // A client of a real node, or a set that waited for a majority.
         }
 
-        if (facts.HasGenerations && log.Last is { } request)
+        if (log.Last is not { } request)
+        {
+            return;
+        }
+
+        if (facts.Storage == ValueStorage.MemoryOfOneShard)
+        {
+            var detail = $"{stamp.Node} acknowledges it without waiting for a replica.";
+            log.Amend(request.Sentence with { Detail = detail }, request.Condition.And(Holds(stamp.Node, what.Value)));
+        }
+        else if (facts.HasGenerations)
         {
             SayGeneration(request.Sentence, what.Number, log);
         }

@@ -91,11 +91,11 @@ internal static class RedisFailover
             Code = CodeOf(DataLines, 4, 5),
         };
 
-    public static Gauge Reports { get; } = new(GaugeKind.Count, "votes", "reports of primaries against {subject}");
+    public static Gauge Reports { get; } = new(GaugeKind.Count, "reports", "primaries that accuse {subject}");
 
     public static Gauge Delay { get; } = new(GaugeKind.Timer, "wait", "a replica waits before it asks for votes");
 
-    public static Gauge Ballots { get; } = new(GaugeKind.Count, "for me", "votes that a replica has received");
+    public static Gauge Ballots { get; } = new(GaugeKind.Count, "votes", "primaries that elect this replica");
 
     public static IReadOnlyList<ProtocolRule> Rules { get; } =
         [VotesRequested, Voted, Promoted, Demoted, ReplicaCleared, WriteRefused, WriteMoved, WriteLost];

@@ -6,7 +6,9 @@
 import { drawSign, Signs } from './belief-badges.mjs';
 import { shortValue } from './cluster-state.mjs';
 import { Badge, Fill, FillBit, FillMask, Ring } from './frame-format.mjs';
-import { drawGaugeArc, drawGaugeText, hasRoomForGauge, hasRoomForGaugeText } from './gauges.mjs';
+import {
+  drawGaugeArc, drawGaugeText, GaugeKind, gaugeText, hasRoomForGauge, hasRoomForGaugeText,
+} from './gauges.mjs';
 
 /** From this radius on, a disc has room for two lines. */
 const MinRadiusWithLines = 19;
@@ -68,7 +70,9 @@ export function drawDisc(ctx, palette, disc) {
     ctx.globalAlpha = base * disc.blend;
     drawBody(ctx, palette, disc, disc.fill);
     ctx.globalAlpha = base;
-    if (disc.gauge && hasRoomForGauge(disc.r)) drawGaugeArc(ctx, palette, disc, disc.gauge);
+    const slot = disc.fill & FillMask;
+    const ink = isSolid(slot) ? palette.ink(palette.fills[slot]) : palette.css('text2');
+    if (disc.gauge && hasRoomForGauge(disc.r)) drawGaugeArc(ctx, ink, disc, disc.gauge);
     if (disc.r >= MinRadiusWithText) drawTexts(ctx, palette, disc);
   }
 }
@@ -220,9 +224,14 @@ function drawTexts(ctx, palette, disc) {
   } else if (disc.holdsNothing) {
     write(ctx, palette, 'up', wordStyle);
   } else if (disc.text !== '') {
-    const hasLine = r >= MinRadiusWithLines && disc.generation !== null;
-    drawValue(ctx, palette, disc, hasLine ? `gen ${shortValue(BigInt(disc.generation))}` : '');
+    drawValue(ctx, palette, disc, r >= MinRadiusWithLines ? secondLineOf(disc) : '');
   }
+}
+
+/** @param {Disc} disc */
+function secondLineOf({ gauge, generation }) {
+  if (gauge) return gauge.kind === GaugeKind.Timer ? gaugeText(gauge, '/') : `${gaugeText(gauge, '/')} ${gauge.name}`;
+  return generation === null ? '' : `gen ${shortValue(BigInt(generation))}`;
 }
 
 /** @param {string} below a second line, or '' */

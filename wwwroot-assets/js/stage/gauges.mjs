@@ -57,16 +57,18 @@ export function gaugeText({ value, limit, kind }, between) {
 
 /**
  * @param {CanvasRenderingContext2D} ctx
- * @param {import('./palette.mjs').Palette} palette
+ * @param {string} ink a CSS color that can be seen on the disc
  * @param {{ x: number, y: number, r: number }} disc
  * @param {ShownGauge} gauge
  */
-export function drawGaugeArc(ctx, palette, { x, y, r }, { value, limit, kind }) {
+export function drawGaugeArc(ctx, ink, { x, y, r }, { value, limit, kind }) {
   const width = Math.max(2, r * 0.11);
   const parts = kind === GaugeKind.Count && limit <= MaxSegments ? limit : 1;
   const gap = parts > 1 ? 0.06 : 0; // A share of one part, at each of its ends.
   const reached = Math.min(1, value / limit);
+  const base = ctx.globalAlpha;
   ctx.lineWidth = width;
+  ctx.strokeStyle = ink;
   for (let part = 0; part < parts; part++) {
     const from = (part + gap) / parts;
     const to = (part + 1 - gap) / parts;
@@ -74,10 +76,11 @@ export function drawGaugeArc(ctx, palette, { x, y, r }, { value, limit, kind }) 
       if (end <= from) continue;
       ctx.beginPath();
       ctx.arc(x, y, r - 1.5 - width / 2, Top + Turn * from, Top + Turn * end);
-      ctx.strokeStyle = palette.css('text2', alpha);
+      ctx.globalAlpha = base * alpha;
       ctx.stroke();
     }
   }
+  ctx.globalAlpha = base;
 }
 
 /**

@@ -72,6 +72,7 @@ export function labelOf({ scene, labels }, { kind, color, traits, member, from, 
 
   // All values from the third on share a color, so the color does not tell which one it is.
   const values = scene.values.filter(value => value.slot === color);
+  if (values.length === 1 && !scene.hasGenerations) return values[0].text;
   if (values.length === 1) return `${values[0].text} · gen ${scene.generation}`;
   const isInitial = color === Color.Neutral && labels[from]?.generation === 0;
   if (isInitial) return `${labels[from].text} · gen 0`;

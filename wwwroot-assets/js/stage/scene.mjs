@@ -19,7 +19,7 @@
  * @property {Map<number, import('./message-marks.mjs').Mark>} marks the symbols of a protocol's own messages, by kind
  * @property {{ kind: number, name: string }[]} gauges those that the protocol declares
  * @property {number} generation     of the values
- * @property {boolean} hasGenerations false for a user node
+ * @property {boolean} hasGenerations false where the protocol knows none
  * @property {boolean} hasInitialValue false if the nodes hold no value until one reaches them
  * @property {number | null} member  the member that is the subject
  * @property {string[]} words        the protocol's words for alive, suspect, dead and left
