@@ -66,6 +66,13 @@ public sealed partial class DetectorConfiguration
                 yield return $"Line {line} may set another value, for which this does not hold.";
             }
 
+            foreach (var name in _own.Select(member => VariableOf(member.Timeout)?.Groups["name"].Value)
+                .OfType<string>().Distinct())
+            {
+                yield return $"The text has only the default of the variable {name}. Where {name} is set, its value "
+                    + "is in effect, and must be changed there.";
+            }
+
             if (_format.FindCaveat(CommentMask.Apply(Text)) is { } caveat)
             {
                 yield return caveat;
@@ -191,6 +198,11 @@ public sealed partial class DetectorConfiguration
         var text = member.Found.Text;
         if (member.Timeout is { } old && member.Found.Syntax != ConfigurationSyntax.Reply)
         {
+            if (VariableOf(old)?.Groups["default"] is { } value)
+            {
+                return text.InWhole(new TextEdit(old.Start + value.Index, value.Length, ValueOf(node)));
+            }
+
             var quote = old.Value is ['"' or '\'', ..] ? old.Value[..1] : "";
             return text.InWhole(new TextEdit(old.Start, old.Length, $"{quote}{ValueOf(node)}{quote}"));
         }
@@ -212,11 +224,13 @@ public sealed partial class DetectorConfiguration
         string? error = null;
         foreach (var (key, setting) in format.Settings)
         {
-            if (Find(key)?.Value.Trim('"', '\'') is not { } value)
+            if (Find(key) is not { } entry)
             {
                 continue;
             }
 
+            var variable = key == format.Key ? VariableOf(entry) : null;
+            var value = variable?.Groups["default"].Value ?? entry.Value.Trim('"', '\'');
             var changed = With(format, node, setting, value);
             if (changed is null)
             {
@@ -228,7 +242,7 @@ public sealed partial class DetectorConfiguration
 
         return new Member(found, node, Find(format.Key), error);
 
-        ConfigurationEntry? Find(string key) => found.Root.Named(key).LastOrDefault(entry => !IsOptional(entry));
+        ConfigurationEntry? Find(string key) => found.Root.Named(key).LastOrDefault(one => !IsOptional(one));
     }
 
     // Returns the first line that names the timeout, but belongs to no member.
@@ -256,6 +270,9 @@ public sealed partial class DetectorConfiguration
 
     private static bool IsOptional(ConfigurationEntry entry) => entry.Value.StartsWith("${?", StringComparison.Ordinal);
 
+    private static Match? VariableOf(ConfigurationEntry? entry) =>
+        entry is not null && Variable().Match(entry.Value) is { Success: true } match ? match : null;
+
     private static bool IsTime(RunSetting setting) => setting.Unit != SettingUnit.None;
 
     private static GossipNodeOptions? With(
@@ -281,6 +298,11 @@ public sealed partial class DetectorConfiguration
     [GeneratedRegex(@"^[ \t]*include[ \t]",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.Multiline)]
     private static partial Regex Include();
+
+    // A variable with a default, as in a shell or a compose file.
+    [GeneratedRegex(@"^[""']?\$\{(?<name>\w+):?[-=](?<default>[0-9]+)\}[""']?$",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
+    private static partial Regex Variable();
 
     private sealed record Member(
         FoundConfiguration Found, GossipNodeOptions Node, ConfigurationEntry? Timeout, string? Error);

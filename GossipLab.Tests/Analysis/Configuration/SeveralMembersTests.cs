@@ -28,6 +28,18 @@ public sealed class SeveralMembersTests
     [InlineData($"data:\n  a.conf: |\n    cluster-node-timeout 9000\ncommand: {Redis}\n")]
     public void Nothing_is_written_if_one_node_cannot_be_changed(string text) => Assert.Null(WithTimeout(text, 20_000));
 
+    [Theory]
+    [InlineData("services:\n  a:\n    command: redis-server --cluster-node-timeout ${WAIT:-3000}\n")]
+    [InlineData("services:\n  a:\n    command: [redis-server, --cluster-node-timeout, \"${WAIT-3000}\"]\n")]
+    public void The_default_of_a_variable_is_read_and_changed_and_the_variable_stays(string text)
+    {
+        var detector = GossipConfiguration.Read(text).Detector!;
+
+        Assert.Equal("3000", detector.ValueOf(detector.Node));
+        Assert.Contains("default of the variable WAIT", Assert.Single(detector.Caveats), StringComparison.Ordinal);
+        Assert.Equal(text.Replace("3000", "7500", StringComparison.Ordinal), WithTimeout(text, 7_500));
+    }
+
     [Fact]
     public void Nodes_with_different_timeouts_are_told_apart_and_a_longer_one_stays()
     {
