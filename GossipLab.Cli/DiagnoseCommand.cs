@@ -98,6 +98,14 @@ internal static class DiagnoseCommand
                     since = IncidentPeriod.Write(one.Since),
                 }),
             },
+            interruptions = diagnosis.Interruptions.Select(one => new
+            {
+                members = one.Members.Select(member => diagnosis.Log.Members[member].Name),
+                from = IncidentPeriod.Write(one.From),
+                until = one.Until is { } end ? IncidentPeriod.Write(end) : null,
+                ongoing = one.IsOngoing,
+                text = one.Text,
+            }),
             causes = diagnosis.Causes.Select(cause => JsonOf(cause, diagnosis.Log)),
             otherIncidents = diagnosis.Others.Select(incident => JsonOf(incident, diagnosis.Log)),
             simulation = diagnosis.Check is not { } check ? null : new

@@ -15,6 +15,7 @@ internal static class DiagnosisReport
         var log = diagnosis.Log;
         text.Append(diagnosis.State is { } state ? Line(state.Text) : "");
         text.Append(diagnosis.Causes.Count == 0 ? Line(diagnosis.Summary) : "");
+        text.AppendJoin("", diagnosis.Interruptions.Select(one => Line($"Effect: {one.Text}")));
         text.AppendJoin("", diagnosis.Notes.Select(note => Line($"Note: {note}")));
         foreach (var (index, cause) in diagnosis.Incidents.Index())
         {

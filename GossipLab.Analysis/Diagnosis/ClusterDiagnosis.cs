@@ -41,6 +41,9 @@ public sealed record ClusterDiagnosis
     /// <summary>Who is missing at the end of the logs; null if they have no events.</summary>
     public EndState? State { get; init; }
 
+    /// <summary>Times in which members refused commands or found no leader, in the order of their start.</summary>
+    public IReadOnlyList<Interruption> Interruptions { get; init; } = [];
+
     /// <summary>Times in which members were suspected or listed as failed.</summary>
     public IReadOnlyList<LogOutage> Outages { get; init; } = [];
 
@@ -95,6 +98,7 @@ public sealed record ClusterDiagnosis
         // What is harmless must not stand for the answer while something else is open.
         var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
         causes.AddRange(isExplained ? harmless : []);
+        var state = EndState.Of(facts, causes);
         return new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
@@ -108,7 +112,8 @@ public sealed record ClusterDiagnosis
             Notes = [.. search.Notes(causes), .. DiagnosisNotes.Of(log)],
             Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
             Others = [.. search.FindUnexplained(causes), .. isExplained ? [] : harmless],
-            State = EndState.Of(facts, causes),
+            State = state,
+            Interruptions = InterruptionSearch.Find(facts, state),
             Outages = facts.AllOutages,
             Restarts = facts.Restarts,
             Activities = MemberActivity.Of(log),

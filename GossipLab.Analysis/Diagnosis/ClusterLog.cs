@@ -13,6 +13,9 @@ public sealed record ClusterLog
     /// <summary>The events, in the order of time.</summary>
     public IReadOnlyList<LogEvent> Events { get; init; } = [];
 
+    /// <summary>The lines about the leader of the servers. They are no events of the gossip.</summary>
+    internal IReadOnlyList<LogEvent> Elections { get; init; } = [];
+
     /// <summary>Texts of lines. Events refer to them by index.</summary>
     public IReadOnlyList<string> Texts { get; init; } = [];
 

@@ -28,6 +28,7 @@ internal sealed class ClusterLogBuilder
     private readonly List<string> _texts = [];
     private readonly Dictionary<(LogEventKind, int, int), TimeSpan> _lastTexts = [];
     private readonly Dictionary<(bool IsJoin, int Subject, long Period), int> _repetitions = [];
+    private readonly Dictionary<string, string> _labels = []; // By id.
     private long _skipped;
     private long _untimed;
 
@@ -71,7 +72,13 @@ internal sealed class ClusterLogBuilder
             IsSync = message.IsSync,
             IsSecondPool = isSecondPool,
             IsLateStart = message.IsLateStart,
+            IsForced = message.IsForced,
         };
+        if (message.Label.Length is > 0 and <= LogName.MaxLength)
+        {
+            _labels[_names.Names[subject]] = message.Label.ToString();
+        }
+
         LearnOwnName(source, found);
         if (source.OwnHost is null && (found.IsConnectionError || found.Kind == LogEventKind.SendRefused)
             && LogAddress.FindOwnEnd(line) is { Length: > 0 and <= LogName.MaxLength } host
@@ -101,8 +108,23 @@ internal sealed class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
-        return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(LogClocks.Align(log))));
+        log = WithElectionsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
+        return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
     }
+
+    private static ClusterLog WithElectionsApart(ClusterLog log)
+    {
+        LogEvent[] elections = [.. log.Events.Where(IsOfLeader)];
+        return elections.Length == 0 ? log
+            : log with { Elections = elections, Events = [.. log.Events.Where(found => !IsOfLeader(found))] };
+
+        static bool IsOfLeader(LogEvent found) =>
+            found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected;
+    }
+
+    // An id alone does not tell the reader where to look.
+    private LogMember WithLabel(LogMember member) => !member.HasFile && _labels.TryGetValue(member.Name, out var label)
+        ? member with { Name = $"{member.Name} ({label})" } : member;
 
     // The files of one path come in any order. Those that follow each other in time are one log.
     private void JoinRotated(IReadOnlyList<LogSource> sources)

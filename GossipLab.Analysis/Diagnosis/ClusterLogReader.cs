@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Text;
 using GossipLab.Analysis.Configuration;
+using GossipLab.Analysis.Diagnosis.Collectors;
 
 namespace GossipLab.Analysis.Diagnosis;
 
@@ -75,7 +76,8 @@ public sealed class ClusterLogReader
         var folder = name.LastIndexOfAny(['/', '\\']) + 1;
         _hasText = false;
         _isWithinFile = false;
-        _file = PathOf(name.AsSpan(folder).IndexOf(".log") is > 0 and var end ? name.AsSpan(0, folder + end) : name);
+        var stem = name.AsSpan(folder).IndexOf(".log") is > 0 and var end ? name[..(folder + end)] : name;
+        _file = PathOf(PodPaths.Shorten(stem));
         var isNew = _files.Count < MaxFiles && _files.Add(name);
         if (_file >= 0)
         {

@@ -24,14 +24,15 @@ internal static class Consequences
         {
             if (later.Find(found => found.Kind == LogEventKind.Promoted) is { Kind: LogEventKind.Promoted } won)
             {
-                yield return facts.Cite($"Failover: the replica {facts.NameOf(won.Author)} took over "
-                    + $"{LogFacts.Seconds(won.At - from)} after the verdict.", found => found == won);
+                yield return facts.Cite($"Failover: the replica {facts.NameOf(won.Author)} took over at "
+                    + $"{LogTime.Write(won.At)}, {LogFacts.Seconds(won.At - from)} after the failure was noticed. "
+                    + "Clients also waited for the timeout before that.", found => found == won);
             }
 
             var duration = facts.Next(down.Author, LogEventKind.Available, down.At) is { } ok
                 ? $"for {LogFacts.Seconds(ok.At - down.At)}" : "from then on";
-            yield return facts.Cite(
-                $"{facts.NameOf(down.Author)} refused commands {duration}.", found => found == down);
+            yield return facts.Cite($"At {LogTime.Write(down.At)}, {facts.NameOf(down.Author)} refused commands "
+                + $"{duration}.", found => found == down);
         }
 
         if (FindEmptied(facts, members, from, from) is { } emptied)

@@ -17,6 +17,18 @@ public enum Absence
 
     /// <summary>It has left, or was shut down on request.</summary>
     Left,
+
+    /// <summary>Others listed it as failed, and then removed it.</summary>
+    Removed,
+
+    /// <summary>It failed before the logs begin, and others still try to reach it.</summary>
+    FailedEarlier,
+
+    /// <summary>Others list it as failed only in the pool between data centers.</summary>
+    FailedInSecondPool,
+
+    /// <summary>It has left the pool between data centers, or was removed from it. The lines are the same.</summary>
+    GoneFromSecondPool,
 }
 
 /// <summary>A member that takes no part at the end of the logs.</summary>
@@ -32,6 +44,7 @@ public sealed record AbsentMember(int Member, Absence Kind, TimeSpan Since);
 public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, string Text)
 {
     private const int ProbesOfSuspicion = 15;
+    private static readonly TimeSpan MaxAgeOfAttempt = TimeSpan.FromMinutes(10);
 
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
     {
@@ -42,7 +55,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         [
             .. Enumerable.Range(0, facts.MemberCount).Select(member => outages[member]
                     .Select(outage => AbsenceOf(facts, outage, explained.GetValueOrDefault(outage)))
-                    .OfType<AbsentMember>().MinBy(one => one.Kind) ?? FindLeave(facts, member))
+                    .Append(FindLeave(facts, member)).OfType<AbsentMember>().MinBy(one => one.Kind))
                 .OfType<AbsentMember>(),
         ];
 
@@ -52,8 +65,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             where cause is { Kind: FaultKind.StoppedProcess, Outages.Count: 0, Period.Until: null }
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, cause.Period.From));
+        absent.AddRange(FindEarlier(facts, [.. absent.Select(one => one.Member)]));
         var sentences = absent.GroupBy(one => one.Kind).OrderBy(same => same.Key)
-            .Select(same => Describe(facts, [.. same])).DefaultIfEmpty($"no member is {facts.Log.Program.FailedWord}");
+            .Select(same => Describe(facts, [.. same])).DefaultIfEmpty(DescribeNobody(facts));
         int[] refusing =
         [
             .. facts.Authors.Except(absent.Select(one => one.Member))
@@ -86,6 +100,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
                 null,
             { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown
                 or FaultKind.FrozenProcess, Period.Until: null } => Absence.Down,
+            _ when outage.First.IsSecondPool => outage.IsOpen ? Absence.FailedInSecondPool : null,
             _ when isUnanswered => facts.End - outage.To <= ProbesOfSuspicion * facts.ProbeInterval
                 && !(member.Last >= outage.From - facts.ProbeInterval * 2) ? Absence.Suspected : null,
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
@@ -101,21 +116,75 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var leaves = !facts.HasLeft(member) ? [] : facts.About(member).Reverse()
             .TakeWhile(found => found.Kind is not (LogEventKind.Started or LogEventKind.Joined) || found.IsSecondPool)
             .Where(found => found.Kind is LogEventKind.Left or LogEventKind.Stopped).ToList();
-        return leaves is [.., var first] ? new AbsentMember(member, Absence.Left, first.At) : null;
+        var kind = leaves.FindAll(found => !found.IsSecondPool) switch
+        {
+            [] => Absence.GoneFromSecondPool,
+            var own when own.TrueForAll(found => found.IsForced) => Absence.Removed,
+            _ => Absence.Left,
+        };
+        return leaves is [.., var first] ? new AbsentMember(member, kind, first.At) : null;
+    }
+
+    // A member that is cut off tries all others, so its attempts alone do not count.
+    private static List<AbsentMember> FindEarlier(LogFacts facts, HashSet<int> absent)
+    {
+        if (facts.Log.Program.ReconnectsToAll)
+        {
+            return [];
+        }
+
+        var failed = facts.AllOutages.Where(outage => outage is { IsOpen: true, First.IsSecondPool: false })
+            .Select(outage => outage.Member).ToList();
+        var attempts = Enumerable.Range(0, facts.MemberCount).Except(absent).Except(failed)
+            .Select(member => LastAttemptsAt(facts, member)).Where(own => own.Count > 0).ToList();
+        var missing = absent.Concat(failed).Concat(attempts.Select(own => own[0].Subject)).ToHashSet();
+        return
+        [
+            .. from own in attempts
+               let authors = own.Select(found => found.Author).ToHashSet()
+               where authors.Count > 1 || !authors.IsSubsetOf(missing)
+               select new AbsentMember(own[0].Subject, Absence.FailedEarlier, own[^1].At),
+        ];
+    }
+
+    // The latest comes first.
+    private static List<LogEvent> LastAttemptsAt(LogFacts facts, int member) =>
+    [
+        .. facts.About(member, facts.End - MaxAgeOfAttempt, facts.End).Where(found => !found.IsSecondPool).Reverse()
+            .TakeWhile(found => !found.IsFailure
+                && found.Kind is not (LogEventKind.Joined or LogEventKind.Started or LogEventKind.Left))
+            .Where(found => found.Kind == LogEventKind.Reconnecting),
+    ];
+
+    // A failure is reported once. Only a log that begins with the first start has all of them.
+    private static string DescribeNobody(LogFacts facts)
+    {
+        var isWhole = Enumerable.Range(0, facts.MemberCount).Where(member => facts.Log.Members[member].HasFile)
+            .All(member => facts.Starts.BeginsLog(facts.Next(member, LogEventKind.Started, TimeSpan.MinValue)));
+        var word = facts.Log.Program.FailedWord;
+        return isWhole && !facts.Restarts.Any(restart => facts.Starts.BeginsLog(restart)) ? $"no member is {word}"
+            : $"no line shows a member that is {word}. Logs without their start cannot show one that failed earlier";
     }
 
     private static string Describe(LogFacts facts, List<AbsentMember> same)
     {
         var isOne = same.Count == 1;
+        var word = facts.Log.Program.FailedWord;
         var (one, several) = same[0].Kind switch
         {
             Absence.Down => ("is down", "are down"),
             Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
-            Absence.ListedAsFailed => ($"is {facts.Log.Program.FailedWord}", $"are {facts.Log.Program.FailedWord}"),
+            Absence.ListedAsFailed => ($"is {word}", $"are {word}"),
             Absence.Suspected => ("is suspected", "are suspected"),
+            Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
+            Absence.FailedEarlier => ($"is still {word}", $"are still {word}"),
+            Absence.FailedInSecondPool =>
+                ("is listed as failed in the WAN pool", "are listed as failed in the WAN pool"),
+            Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
             _ => ("has left or was shut down", "have left or were shut down"),
         };
         var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
-        return isOne ? $"{names} {one} (since {LogTime.Write(same[0].Since)})" : $"{names} {several}";
+        var when = same[0].Kind == Absence.FailedEarlier ? "since before" : "since";
+        return isOne ? $"{names} {one} ({when} {LogTime.Write(same[0].Since)})" : $"{names} {several}";
     }
 }

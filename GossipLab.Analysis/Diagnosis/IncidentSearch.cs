@@ -111,6 +111,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         var member = outages[0].Member;
         var isOpen = Array.Exists(outages, outage => outage.IsOpen);
         var what = outages[0].First.Kind == LogEventKind.Unheard ? "missing" : facts.Log.Program.FailedWord;
+        var pool = Array.TrueForAll(outages, outage => outage.First.IsSecondPool) ? " in the WAN pool" : "";
         var extent = outages switch
         {
             [_, _, ..] => $" {outages.Length} times",
@@ -120,7 +121,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         int[] listers = [.. outages.SelectMany(outage => outage.Listers).Distinct().Order()];
         return new LikelyCause(FaultKind.Unknown, [member])
         {
-            Title = $"{facts.NameOf(member)} was {what}{extent}. The logs do not tell why.",
+            Title = $"{facts.NameOf(member)} was {what}{pool}{extent}. The logs do not tell why.",
             Advice = OpenQuestions.NextStep(facts, [member]),
             From = outages[0].From,
             To = outages[^1].To,

@@ -29,6 +29,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is a second report of a start, which some members write alone.</summary>
     internal bool IsLateStart { get; init; }
 
+    /// <summary>Whether the line is the leave of a member that the author had listed as failed.</summary>
+    internal bool IsForced { get; init; }
+
     /// <summary>Whether the address is the one that the subject announces.</summary>
     internal bool IsAnnouncement => Address >= 0 && Kind is LogEventKind.Joined or LogEventKind.Failed
         or LogEventKind.Left or LogEventKind.Removed or LogEventKind.Reconnecting or LogEventKind.ReconnectFailed;
@@ -229,4 +232,10 @@ public enum LogEventKind
 
     /// <summary>The connection of a replica to the author has ended.</summary>
     ReplicaLost,
+
+    /// <summary>The author finds no leader among the servers, or has stepped down for lack of a majority.</summary>
+    LeaderMissing,
+
+    /// <summary>The author has learned of a new leader, or has become it.</summary>
+    LeaderElected,
 }

@@ -22,6 +22,9 @@ internal sealed class LogFacts
 
     private static readonly TimeSpan MinPause = TimeSpan.FromSeconds(20);
 
+    // A member exchanges its list every 30 s, with one that it draws.
+    private static readonly TimeSpan MinSyncPause = TimeSpan.FromMinutes(2);
+
     private readonly int _total;
     private readonly bool _isLocalCluster; // No log shows a member that announces more than a loopback address.
     private readonly EventIndex _written;
@@ -235,9 +238,12 @@ internal sealed class LogFacts
     private IncidentPeriod PeriodOf(LikelyCause cause, bool isRepeating)
     {
         var members = cause.Members.ToHashSet();
-        var outages = cause.Outages.Where(outage => members.Count == 0 || members.Contains(outage.Member)).ToList();
+        var outages = cause.Outages
+            .Where(outage => members.Count == 0 || members.Contains(outage.Member) || outage.First.IsSecondPool)
+            .ToList();
         var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
-        var isRecent = End - cause.To <= MinPause || End - cause.To <= 3 * usualPause;
+        var minPause = cause.Problems[^1].IsSync ? MinSyncPause : MinPause;
+        var isRecent = End - cause.To <= minPause || End - cause.To <= 3 * usualPause;
         if (outages.Exists(outage => outage.IsOpen) || (isRepeating && isRecent))
         {
             return new IncidentPeriod(cause.From, Until: null);

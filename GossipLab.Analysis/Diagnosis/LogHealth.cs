@@ -42,14 +42,9 @@ internal static class LogHealth
             .ToHashSet();
         int[] plain = [.. Subjects(LogEventKind.Unencrypted).Where(sender => !http.Contains(sender))];
         int[] removed = Subjects(LogEventKind.Removed);
-        if (HasWarnings(log))
+        if (FindOtherTrouble(facts) is { } trouble)
         {
-            return "No member was suspected, but the logs have warnings that need attention.";
-        }
-
-        if (log.Listed.Any(row => row.Trouble is not null))
-        {
-            return "The logs report no problem, but the list of members does. Use logs from the time of the failure.";
+            return trouble;
         }
 
         if (plain.Length > 0)
@@ -119,10 +114,40 @@ internal static class LogHealth
     /// <summary>Returns the summary for a healthy cluster.</summary>
     public static string Describe(LogFacts facts) =>
         "The members saw each other, and the logs report no more problems than a healthy cluster has."
-        + (facts.OnlyAuthor < 0 ? "" : " Only one log was read. It shows neither members that never joined, nor "
-            + "whether its own process ended after the last line.")
+        + LimitOf(facts)
         + (facts.Log.Members.Any(member => member.IsVerbose) || !facts.Log.Program.ReportsProbes ? ""
             : " Single lost pings and faulty links appear only at level DEBUG.");
+
+    private static string? FindOtherTrouble(LogFacts facts)
+    {
+        if (HasWarnings(facts.Log))
+        {
+            return "No member was suspected, but the logs have warnings that need attention.";
+        }
+
+        if (InterruptionSearch.HasLongGap(facts))
+        {
+            return "No member was suspected, but a member found no leader. Check the servers, and the port of Raft "
+                + "between them.";
+        }
+
+        return facts.Log.Listed.Any(row => row.Trouble is not null)
+            ? "The logs report no problem, but the list of members does. Use logs from the time of the failure." : null;
+    }
+
+    private static string LimitOf(LogFacts facts)
+    {
+        if (facts.OnlyAuthor >= 0)
+        {
+            return " Only one log was read. It shows neither members that never joined, nor what only the others "
+                + "notice, nor whether its own process ended after the last line.";
+        }
+
+        // Without probes, the lines do not even tell how many nodes there are.
+        return facts.Authors.Count == facts.MemberCount && facts.Log.Program.ReportsProbes ? ""
+            : $" That holds for the {LogFacts.Count(facts.Authors.Count, "log")} that were read: some faults appear "
+                + "only in the log of one member.";
+    }
 
     // Without probes, a node writes nothing while all is well, so each must have said that it serves.
     private static string? FindTooFew(LogFacts facts)

@@ -40,6 +40,9 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     /// <summary>Whether the author reports its start only after it has listed itself.</summary>
     public bool IsLateStart { get; init; }
 
+    /// <summary>Whether the message is the leave of a member that the author had listed as failed.</summary>
+    public bool IsForced { get; init; }
+
     /// <summary>Reads the rest of a message whose form is not that of memberlist; default none.</summary>
     public MessageReader? Read { get; init; }
 
@@ -93,6 +96,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
             OwnName = Kind == LogEventKind.Started && Field.Length > 0 ? LogName.FindField(line, Field) : default,
             IsLateStart = IsLateStart,
             IsSync = IsSync,
+            IsForced = IsForced,
         };
         return kind is not null && (form == SubjectForm.Author || subject.Length is > 0 and <= LogName.MaxLength)
             && !(Kind == LogEventKind.JoinSucceeded && message.Number == 0);
@@ -229,6 +233,12 @@ internal readonly ref struct LogMessage
 
     /// <summary>The address that the subject announces, or the other end of a connection; may be empty.</summary>
     public ReadOnlySpan<char> Address { get; init; }
+
+    /// <summary>What the line tells about a subject that is only an id, such as its address; may be empty.</summary>
+    public ReadOnlySpan<char> Label { get; init; }
+
+    /// <summary>Whether the message is the leave of a member that the author had listed as failed.</summary>
+    public bool IsForced { get; init; }
 
     /// <summary>The name under which the author starts; empty if the line does not have it.</summary>
     public ReadOnlySpan<char> OwnName { get; init; }

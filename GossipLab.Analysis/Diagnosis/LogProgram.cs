@@ -42,6 +42,9 @@ public sealed record LogProgram(string Name, MembershipOptions Options, IReadOnl
     /// <summary>Whether it reports only its first attempt to join, and makes it when the contact runs.</summary>
     internal bool ReportsJoinOnce { get; init; }
 
+    /// <summary>Whether it tries to reconnect also to members that have left, or run under a new name.</summary>
+    internal bool ReconnectsToAll { get; init; }
+
     /// <summary>The program whose lines it writes after its start; null if there is none.</summary>
     internal LogProgram? WritesLike { get; init; }
 

@@ -10,6 +10,7 @@ internal static class MajorityLosses
     public static readonly TimeSpan Together = TimeSpan.FromSeconds(20);
 
     private const int MaxLosses = 200;
+    private const int MinMajority = 3;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the log with <see cref="LogEventKind.LostMajority"/> and its missing nodes.</summary>
@@ -57,6 +58,8 @@ internal static class MajorityLosses
         var written = new EventIndex(log, found => found.Author);
         var outages = LogOutage.Find(log).ToLookup(outage => outage.Member);
         var failures = new EventIndex(log, _ => 0, found => found.IsFailure);
+        var files = log.Members.Count(member => member.HasFile);
+        var lastLine = log.Members.Max(member => member.Last);
         var until = TimeSpan.MinValue;
         foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
         {
@@ -70,7 +73,15 @@ internal static class MajorityLosses
             var end = written.Of(loss.Author, loss.At, TimeSpan.MaxValue).Cast<LogEvent?>()
                 .FirstOrDefault(found => found?.Kind == LogEventKind.Available);
             until = end?.At ?? TimeSpan.MaxValue;
-            foreach (var member in Enumerable.Range(0, log.MemberCount).Where(member => IsSilent(member, loss.At)))
+            int[] silent = [.. Enumerable.Range(0, log.MemberCount).Where(member => IsSilent(member, loss.At))];
+
+            // If the logs end here, a majority that still runs has had no time to name this node.
+            if (silent.Length >= MinMajority && 2 * silent.Length > files && lastLine - loss.At < Together / 2)
+            {
+                continue;
+            }
+
+            foreach (var member in silent)
             {
                 yield return loss with { Kind = LogEventKind.Unheard, Subject = member };
                 if (end is { } back

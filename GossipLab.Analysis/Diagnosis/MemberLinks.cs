@@ -64,7 +64,7 @@ internal sealed partial class MemberLinks(
                 .. others.Select(name => new LogMember(name) { IsAddress = true }),
             ],
             Addresses = addresses,
-            Events = LogClocks.InOrder(events.Select(found => found with
+            Events = LogClocks.InOrder(WithoutCopies(ofSource).Select(found => found with
             {
                 Author = ofSource[found.Author],
                 Subject = found.Subject switch
@@ -75,6 +75,29 @@ internal sealed partial class MemberLinks(
                 },
             })),
         };
+    }
+
+    // A log can be given twice, or as two copies of different length.
+    private List<LogEvent> WithoutCopies(int[] ofSource)
+    {
+        var copied = sources.Where(source => source.HasTimes).GroupBy(source => ofSource[source.Index])
+            .Where(own => Overlap([.. own.OrderBy(source => source.First)])).Select(own => own.Key).ToHashSet();
+        if (copied.Count == 0)
+        {
+            return events;
+        }
+
+        var firstSources = new Dictionary<(int Member, TimeSpan At, LogEventKind Kind, int Subject), int>();
+        return events.FindAll(found => !copied.Contains(ofSource[found.Author]) || IsOfFirstSource(found));
+
+        static bool Overlap(LogSource[] logs) =>
+            logs.Zip(logs.Skip(1)).Any(pair => pair.Second.First < pair.First.Last);
+
+        bool IsOfFirstSource(LogEvent found)
+        {
+            var key = (ofSource[found.Author], found.At, found.Kind, found.Subject);
+            return firstSources.TryAdd(key, found.Author) || firstSources[key] == found.Author;
+        }
     }
 
     // Old versions of Consul do not name the pool, only the member with its data center.

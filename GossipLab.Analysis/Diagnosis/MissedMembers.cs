@@ -118,7 +118,23 @@ internal static class MissedMembers
             && !IsStartOrStop(facts.By(outage.Member, outage.From - 6 * Together, outage.From)
                 .LastOrDefault(found => IsStartOrStop(found) || found.Kind == LogEventKind.Available))
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From)
-            && !MayBeShifted(facts, outage);
+            && !HasLostItsStart(facts, outage) && !MayBeShifted(facts, outage);
+    }
+
+    // A log that begins with the end of a refusal lacks its start. So does an empty one beside logs that have theirs.
+    // And a primary that was replaced says so when it wakes up.
+    private static bool HasLostItsStart(LogFacts facts, LogOutage outage)
+    {
+        if (!facts.Log.Members[outage.Member].HasLog)
+        {
+            return facts.Log.Events.Any(found => (found.Kind == LogEventKind.Identified && found.At < outage.From)
+                || (found.Kind == LogEventKind.Promoted && found.At >= outage.From
+                    && found.At <= outage.From + 2 * Moment));
+        }
+
+        var first = facts.By(outage.Member).FirstOrDefault(found => found.Kind is LogEventKind.Available
+            or LogEventKind.Unavailable or LogEventKind.LostMajority or LogEventKind.Started);
+        return first.Kind == LogEventKind.Available && first.At >= outage.From && first.At <= outage.End + Together;
     }
 
     private static bool IsStartOrStop(LogEvent found) => found.Kind is LogEventKind.Started or LogEventKind.Stopped;

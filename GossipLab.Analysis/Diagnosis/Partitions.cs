@@ -54,6 +54,13 @@ internal static class Partitions
         var events = facts.Log.Events.Where(IsWithin).ToList();
         var suspicions = facts.Problems.Where(one => one.Kind == LogEventKind.Suspicion && IsWithin(one)).ToList();
 
+        // The second pool has its own port, and so faults of its own.
+        if (suspicions.Exists(found => !found.IsSecondPool))
+        {
+            suspicions.RemoveAll(found => found.IsSecondPool);
+            losses = losses.FindAll(found => !found.IsSecondPool);
+        }
+
         // A member that returns brings false reports about the others, which these refute within seconds.
         var joins = events.Where(found => found.Kind == LogEventKind.Joined)
             .Select(found => (found.Subject, (long)found.At.TotalSeconds)).ToHashSet();
@@ -76,9 +83,10 @@ internal static class Partitions
             || (facts.Log.Program.SendsOverTcp && !HaveBothTimeouts(events, side))
             || across.Where(found => found.IsFailure).CountBy(found => (found.Kind, found.Author, found.Subject))
                 .Any(one => one.Value > MaxFailuresOfPair)
-            || HaveJustMet(facts, suspicions[0])
+            || HaveJustMet(facts, suspicions[0]) || IsDividedWithin(side, suspicions, lasting)
                 ? null : new Explanation(Describe(facts, side, from, to),
                     found => found.At >= from && !found.IsJoin && found.Concerns(only ?? found.Author)
+                        && (!found.IsSecondPool || side.Contains(found.Author) != side.Contains(found.Subject))
                         && found.Kind is not (LogEventKind.OnlyTcpAnswered or LogEventKind.Started)
                         && (found.At <= to + Aftermath / 3 || (found.At <= to + Aftermath && IsOfEnd(found))));
 
@@ -108,7 +116,8 @@ internal static class Partitions
         return !isSplit ? null : suspicions.Select(found => found.Subject).Distinct().Cast<int?>()
             .FirstOrDefault(member => pairs.Count(pair => pair.Author == member) > facts.MemberCount / 2
                 && pairs.Count(pair => pair.Subject == member) >= facts.MemberCount / 2
-                && IsMissedAtOnce(member!.Value, suspicions) && IsMissedByAll(facts, member.Value, suspicions));
+                && IsMissedAtOnce(member!.Value, suspicions) && IsMissedByAll(facts, member.Value, suspicions)
+                && MissesAll(facts, member.Value, suspicions));
     }
 
     // One that begins to miss a member much later than the others has reached it in between: two partitions overlap.
@@ -116,15 +125,32 @@ internal static class Partitions
     {
         var firsts = suspicions.Where(found => found.Subject == member && !found.IsSecondPool)
             .DistinctBy(found => found.Author).ToList();
-        return firsts.Count == 0 || firsts[^1].At - firsts[0].At <= Detection;
+        return firsts.Count == 0 || firsts[^1].At - firsts[0].At <= 2 * Detection / 3;
     }
 
     // One that is active in that time and never misses a member is on its side.
     private static bool IsMissedByAll(LogFacts facts, int member, List<LogEvent> suspicions)
     {
         var missing = facts.About(member, suspicions[0].At, suspicions[^1].At + Detection)
-            .Where(found => found.IsFailure || found.Kind == LogEventKind.Suspicion).Select(found => found.Author);
+            .Where(found => found.IsFailure || found.IsReconnect || found.Kind == LogEventKind.Suspicion)
+            .Select(found => found.Author);
         return !suspicions.Select(found => found.Author).Except(missing).Any(other => other != member);
+    }
+
+    // One that the others miss, and this member never does, is on its side.
+    private static bool MissesAll(LogFacts facts, int member, List<LogEvent> suspicions)
+    {
+        var missed = facts.By(member, TimeSpan.MinValue, suspicions[^1].At + Detection)
+            .Where(found => found.IsFailure || found.Kind == LogEventKind.Suspicion).Select(found => found.Subject);
+        return suspicions.Select(found => found.Subject).Except(missed).All(other => other == member);
+    }
+
+    // Two members that miss each other until one declares the other failed are not on one side.
+    private static bool IsDividedWithin(HashSet<int> side, List<LogEvent> suspicions, List<LogEvent> losses)
+    {
+        var pairs = suspicions.Select(found => (found.Author, found.Subject)).ToHashSet();
+        return losses.Exists(found => found.IsFailure && side.Contains(found.Author) == side.Contains(found.Subject)
+            && pairs.Contains((found.Author, found.Subject)) && pairs.Contains((found.Subject, found.Author)));
     }
 
     // If only one side cannot connect, both suspect each other all the same, because each answer is a connection.
@@ -168,6 +194,11 @@ internal static class Partitions
         return inward > 0 && outward > 0 && across >= Most * (across + within) && connected < (1 - Most) * across;
     }
 
+    private static IEnumerable<int> FindLostBefore(LogFacts facts, TimeSpan from, TimeSpan to) => facts.AllOutages
+        .Where(outage => outage is { IsOpen: true, First.IsSecondPool: false } && outage.FirstFailure?.At < from
+            && !facts.By(outage.Member, from, to).Any(found => found.Kind == LogEventKind.Suspicion))
+        .Select(outage => outage.Member);
+
     private static LikelyCause Describe(LogFacts facts, HashSet<int> lost, TimeSpan from, TimeSpan to)
     {
         int[] side = [.. lost.Order()];
@@ -177,7 +208,7 @@ internal static class Partitions
             .SelectMany(found => new[] { found.Author, found.Subject }).ToHashSet();
         var down = facts.AllOutages.Except(facts.Outages).Where(outage => outage.IsFailed && outage.Contains(to))
             .Select(outage => outage.Member).Concat(Enumerable.Range(0, facts.MemberCount).Where(facts.HasLeft))
-            .Except(placed);
+            .Except(placed).Concat(FindLostBefore(facts, from, to));
         var others = Enumerable.Range(0, facts.MemberCount).Except(side).Except(down).ToArray();
         var isSmaller = side.Length < others.Length || (side.Length == others.Length && side[0] == 0);
         var (smaller, larger) = isSmaller ? (side, others) : (others, side);

@@ -5,6 +5,7 @@ internal sealed class ProcessStarts
 {
     private static readonly TimeSpan StartDuration = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxDowntime = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan WarmUp = TimeSpan.FromMinutes(5);
 
     private readonly LogFacts _facts;
@@ -46,10 +47,12 @@ internal sealed class ProcessStarts
                 lastLoss = found.At;
             }
 
-            knownSince[found.Author] ??= found.At;
+            KeepEarlier(ref knownSince[found.Author], found.At);
             if (!found.IsJoin && !LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]))
             {
-                knownSince[found.Subject] ??= found.At;
+                // If the clocks differ, the first start of a member seems to follow its join.
+                var since = found.Kind == LogEventKind.Joined ? found.At + MaxSkew : found.At;
+                KeepEarlier(ref knownSince[found.Subject], since);
             }
         }
     }
@@ -66,6 +69,18 @@ internal sealed class ProcessStarts
     /// <summary>Returns whether the author of an event has started only minutes before.</summary>
     public bool IsStarting(LogEvent found) =>
         _facts.By(found.Author, found.At - WarmUp, found.At).Any(one => one.Kind == LogEventKind.Started);
+
+    /// <summary>Returns whether a start is at the beginning of its log, which then cannot show a shutdown.</summary>
+    public bool BeginsLog(LogEvent? start) =>
+        start is { } found && found.At - _facts.Log.Members[found.Author].First <= StartDuration;
+
+    private static void KeepEarlier(ref TimeSpan? time, TimeSpan other)
+    {
+        if (!(time <= other))
+        {
+            time = other;
+        }
+    }
 
     private void Add(LogEvent restart, LogEvent? stop)
     {
@@ -84,6 +99,7 @@ internal sealed class ProcessStarts
         _facts.By(start.Author, start.At, start.At + StartDuration).Any(found => found.Kind == LogEventKind.Resumed);
 
     // Others can remove a member that has failed. That is no leave of its own.
-    private bool IsForced(LogEvent leave) => _facts.About(leave.Subject, leave.At - MaxDowntime, leave.At)
+    private bool IsForced(LogEvent leave) => leave.IsForced || _facts
+        .About(leave.Subject, leave.At - MaxDowntime, leave.At)
         .LastOrDefault(found => found.IsFailure || found.Kind == LogEventKind.Joined).IsFailure;
 }

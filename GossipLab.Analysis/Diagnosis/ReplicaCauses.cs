@@ -160,6 +160,12 @@ internal static class ReplicaCauses
                 + "logs of the other nodes, from some minutes before and after.";
         }
 
+        if (facts.Authors.Where(member => IsLeftWithoutReplica(facts, member)).ToList() is [_, ..] primaries)
+        {
+            return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no line shows that it returned. "
+                + "Add the log of that replica.";
+        }
+
         var connected = events.Where(found => found.Kind is LogEventKind.ReplicaConnected && found.Address >= 0)
             .Concat(events.Where(found => found.Kind == LogEventKind.Following
                 && facts.Next(found.Author, LogEventKind.Synchronized, found.At)?.At - found.At < Together))
@@ -176,6 +182,12 @@ internal static class ReplicaCauses
         .TakeWhile(found => found.Kind is not (LogEventKind.Synchronized or LogEventKind.Promoted))
         .Where(found => found.Kind == LogEventKind.PrimaryRefused).ToList() is [var last, .., var first]
         && last.At - first.At >= Together / 4;
+
+    private static bool IsLeftWithoutReplica(LogFacts facts, int member) => facts.By(member)
+        .LastOrDefault(found => found.Kind is LogEventKind.ReplicaLost or LogEventKind.ReplicaConnected
+            or LogEventKind.Following) is { Kind: LogEventKind.ReplicaLost } loss
+        && !facts.Log.Events.Any(other => other.Author != member && (other.At - loss.At).Duration() <= Together / 10
+            && other.Kind is LogEventKind.ReplicaLost or LogEventKind.PrimaryLost or LogEventKind.Stopped);
 
     private static string PrimaryOf(LogFacts facts, LogEvent attempt) => facts
         .By(attempt.Author, attempt.At - MaxDetection, attempt.At).Where(found => found.Kind == LogEventKind.Following)

@@ -23,17 +23,38 @@ internal static class SecondPool
         var outages = LogOutage.Find(first).ToLookup(outage => outage.Member);
         var signs = new EventIndex(first, found => found.Subject, found =>
             found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing or LogEventKind.Left);
+        var returns = FindReturns(first, outages);
+        var attempts = new EventIndex(first, found => found.Subject, found => found.IsReconnect);
         return log with { Events = [.. log.Events.Where(found => !found.IsSecondPool || !IsEcho(found))] };
 
         bool IsEcho(LogEvent found) => found.Kind != LogEventKind.Joined
             && (HasFault(found.Subject, found) || HasFault(found.Author, found));
 
-        bool HasFault(int member, LogEvent found) =>
-            outages[member].Any(outage => found.At >= outage.From - Before
+        bool HasFault(int member, LogEvent found) => found.At <= returns[member] + After / 2
+            || (!outages[member].Any() && attempts.Of(member, found.At - After, found.At + After).Any())
+            || outages[member].Any(outage => found.At >= outage.From - Before
                 && (outage.IsOpen || found.At <= outage.End + After))
             || signs.Of(member, found.At - After, found.At + Before).Any(sign => sign.Kind == LogEventKind.Left
                 || (sign.Concerns(found.Author) && sign.Concerns(found.Subject)
                     && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.FailedPing));
+    }
+
+    // Logs without their start can have the return of a member, but not its failure. Null for the other members.
+    private static TimeSpan?[] FindReturns(ClusterLog first, ILookup<int, LogOutage> outages)
+    {
+        var returns = new TimeSpan?[first.Members.Count];
+        var starters = first.Events.Where(found => found.Kind == LogEventKind.Started).Select(found => found.Author)
+            .ToHashSet();
+        foreach (var join in first.Events.Where(found => found.Kind == LogEventKind.Joined
+            && found.Subject != found.Author && !starters.Contains(found.Author)).DistinctBy(found => found.Subject))
+        {
+            if (!outages[join.Subject].Any(outage => outage.From < join.At))
+            {
+                returns[join.Subject] = join.At;
+            }
+        }
+
+        return returns;
     }
 
     /// <summary>Finds servers that fail only in the second pool.</summary>

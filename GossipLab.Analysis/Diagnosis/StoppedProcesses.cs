@@ -29,7 +29,7 @@ internal static class StoppedProcesses
     public static Explanation? Find(LogFacts facts)
     {
         var notice = ProbesToNotice * facts.ProbeInterval;
-        if (FirstGroup(facts, Missed(facts), notice) is not [var first, ..] ends)
+        if (FirstGroup(facts, Missed(facts), notice) is not [_, ..] ends)
         {
             return null;
         }
@@ -38,7 +38,7 @@ internal static class StoppedProcesses
         var isStated = ends.Exists(end => end.Restart is not null || end.Shutdown is not null || end.IsRefusing);
         var cause = Describe(facts, ends, members) with
         {
-            For = [.. Evidence(facts, ends), .. Consequences.Of(facts, members, first.From)],
+            For = [.. Evidence(facts, ends), .. ConsequencesOf(facts, ends)],
             IsStated = isStated,
             Period = new IncidentPeriod(ends.Min(end => end.Shutdown?.At ?? end.EndedAt ?? end.From),
                 ends.Exists(end => end.Until is null) ? null : ends.Max(end => end.Until)),
@@ -46,12 +46,17 @@ internal static class StoppedProcesses
             Rivals = isStated ? [] : [FaultKind.Partition],
             Against = isStated ? [] :
             [
-                new LogEvidence("No refused connection can be tied to it. If its log was copied before that time, or "
-                    + "if the process hangs, it did not stop.", []),
+                new LogEvidence("No refused connection can be tied to it. If its log was copied before that time or "
+                    + "rotated after it, or if the process hangs, it did not stop.", []),
             ],
         };
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
     }
+
+    private static IEnumerable<LogEvidence> ConsequencesOf(LogFacts facts, List<ProcessEnd> ends) => ends
+        .DistinctBy(end => end.Member).Take(MaxCitedEnds)
+        .SelectMany(end => Consequences.Of(facts, [end.Member], end.From))
+        .DistinctBy(evidence => evidence.Lines is [var line, ..] ? line : evidence.Text);
 
     // Few survivors do not probe every member before it is back.
     private static List<ProcessEnd> Missed(LogFacts facts)
@@ -108,6 +113,8 @@ internal static class StoppedProcesses
         var rest = ends[0].Kind switch
         {
             EndKind.StoppedOrHung => "; these logs cannot tell which.",
+            EndKind.Restarted when ends.Exists(end => facts.Starts.BeginsLog(end.Restart)) =>
+                ". A log that begins with the restart does not tell whether a crash or a shutdown came before.",
             EndKind.Restarted => ", with no shutdown in the logs: a crash or a kill.",
             EndKind.Stopped => ", so the others were right to suspect a failure.",
             _ => ", and the others took that for a failure.",
@@ -156,11 +163,14 @@ internal static class StoppedProcesses
         var outages = facts.AllOutages.CountBy(outage => outage.Member).ToDictionary();
         var notice = ProbesToNotice * facts.ProbeInterval;
         var lost = new LostConnections(facts);
+
+        // With probes, a member that wakes up writes at once. So a later start tells only that the clocks differ.
+        var late = facts.Log.Program.ReportsProbes ? 3 * Ending : Ending;
         foreach (var outage in facts.Outages)
         {
             var until = outage.ReturnedAt is null ? TimeSpan.MaxValue : outage.End;
             var since = outage.From - (facts.Log.Members[outage.Member].IsRenamed ? notice : Ending);
-            var restart = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + Ending)
+            var restart = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + late)
                 .Cast<LogEvent?>().FirstOrDefault();
             var end = new ProcessEnd(outage.Member, outage.From, until) { Outage = outage };
 
@@ -223,7 +233,7 @@ internal static class StoppedProcesses
         var member = facts.Log.Members[outage.Member];
         var last = member.Last ?? outage.From;
         return outage is { IsOpen: true, IsListening: false } && member.HasFile && last < outage.From + Ending
-            && IsListedByMost(facts, outage)
+            && !outage.First.IsSecondPool && IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue).Any(found => IsOfOwnFault(facts, found))
             && !SuspectsItsAccusers(facts, outage)
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), TimeSpan.MaxValue)
@@ -240,6 +250,12 @@ internal static class StoppedProcesses
     private static bool IsListedByMost(LogFacts facts, LogOutage outage) => outage.Listers.Count > ManyMembers
         || outage.First.Kind == LogEventKind.Unheard || 2 * outage.Listers.Count >= facts.Authors
             .Count(other => other != outage.Member && facts.Log.Members[other].Last >= outage.From - MaxDetection / 4);
+
+    // The word of those that were missed first counts less: by this member itself, or by more members than it is.
+    private static bool IsListedByMissing(LogFacts facts, LogOutage outage) => outage.Listers.Count <= ManyMembers
+        && outage.Listers.All(lister => facts.AllOutages.Any(other => other.Member == lister && other.IsOpen
+            && other.From < outage.FirstFailure?.At && !other.First.IsSecondPool
+            && (other.Listers.Contains(outage.Member) || other.Listers.Count > outage.Listers.Count)));
 
     // A member that misses one whom nobody else misses has a fault of its own, which is no end.
     private static bool IsOfOwnFault(LogFacts facts, LogEvent found) => found.Kind switch

@@ -67,9 +67,17 @@ internal static class StreamCauses
     {
         var lines = failures.ToHashSet();
         var text = $"{LogFacts.Count(failures.Count, "exchange")} over TCP failed, and no suspicion came with them.";
-        return new Explanation(cause with { IsStated = true, For = [facts.Cite(text, lines.Contains)] }, lines.Contains)
+        cause = cause with { IsStated = true, For = [facts.Cite(text, lines.Contains)] };
+        var ends = failures.SelectMany(found => new[] { found.Author, found.Subject }).Except(cause.Members).ToList();
+        if (ends is [var other])
         {
-            IsRepeating = true,
-        };
+            cause = cause with
+            {
+                Title = $"{cause.Title} The other end was always {facts.NameOf(other)}, so the fault can also be "
+                    + "there.",
+            };
+        }
+
+        return new Explanation(cause, lines.Contains) { IsRepeating = true };
     }
 }

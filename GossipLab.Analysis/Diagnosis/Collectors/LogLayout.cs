@@ -148,7 +148,7 @@ internal sealed class LogLayout
     {
         var folder = value.LastIndexOfAny(['/', '\\']) + 1;
         var name = value.IndexOf(".log", folder, StringComparison.Ordinal) is var end && end > folder
-            ? value[..end] : value;
+            ? PodPaths.Shorten(value[..end]) : value;
         return string.Concat(name.TakeLast(LogName.MaxLength).Select(letter => letter <= ' ' ? '_' : letter));
     }
 

@@ -19,6 +19,7 @@ internal static class AlertmanagerLog
                 ["Starting Alertmanager", "component=cluster", "\"component\":\"cluster\""])
             {
                 HidesJoinSuccess = true,
+                ReconnectsToAll = true,
                 QuietLevel = "At its default level, Alertmanager writes nothing about probes and failed members. "
                     + "Start it with --log.level=debug, or watch the metric alertmanager_cluster_members.",
                 Advice = new Dictionary<FaultKind, string>

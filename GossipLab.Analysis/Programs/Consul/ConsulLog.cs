@@ -35,6 +35,12 @@ internal static class ConsulLog
             OfAddress("unrecognized RPC byte: ", LogEventKind.HttpRequest),
             OfAuthor("Join cluster completed", LogEventKind.JoinSucceeded),
             OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
+            OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
+            OfAuthor("failed to contact quorum of nodes", LogEventKind.LeaderMissing),
+            OfAuthor("reached, starting election", LogEventKind.LeaderMissing),
+            OfAuthor("Election timeout reached", LogEventKind.LeaderMissing),
+            OfAuthor("New leader elected", LogEventKind.LeaderElected),
+            OfAuthor("cluster leadership acquired", LogEventKind.LeaderElected),
 
             // The greeting has no time, or is missing. Servers, also those of Nomad, begin with Raft.
             OfAuthor("raft: initial configuration: ", LogEventKind.Started),

@@ -39,6 +39,7 @@ internal static class RedisLog
             [
                 "Cluster state changed", "as failing (quorum", "FAIL message received", "Clear FAIL state",
                 "configuration found, I'm", "configuration loaded, I'm", "Failover election won",
+                "Currently unable to failover",
             ])
             {
                 ReportsProbes = false,
@@ -141,6 +142,16 @@ internal static class RedisLog
             "This replica got too few votes. It needs those of a majority of all primaries, and tries again."),
         new(Source, "Unable to AUTH to <primary>", ActOnIt,
             "The primary refuses the password of this replica, which therefore gets no data. Check masterauth."),
+        new(Source, "Error condition on socket for SYNC: <reason>", ActOnIt,
+            "This replica cannot connect to its primary, and tries again each second. \"Connection refused\", "
+            + "\"reset by peer\" and \"Broken pipe\" mean that the process there has ended or restarts; \"No route to "
+            + "host\" and \"timed out\" point to the machine, the network or an old address."),
+        new(Source, "<primary> timeout: no data nor PING received", ActOnIt,
+            "This replica has heard nothing from its primary for repl-timeout, and connects again. One of the two "
+            + "stood still or was cut off."),
+        new(Source, "Disconnecting timedout replica", ActOnIt,
+            "This primary has heard nothing from a replica for repl-timeout. One of the two stood still or was cut "
+            + "off."),
         new(Source, "Address updated for node <id>", Harmless,
             "That node announces a new address. If nobody can reach it there, it may still count as healthy, because "
             + "its own connections to the others work."),
@@ -156,7 +167,16 @@ internal static class RedisLog
     private static LogMessage ReadId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after)
     {
         var ofNode = after.IndexOf(" in shard ") is >= 0 and var shard ? after[..shard] : after;
-        return message with { Subject = LastIdOf(ofNode) is { Length: > 0 } id ? id : LastIdOf(before) };
+        var text = LastIdOf(ofNode).IsEmpty ? before : ofNode;
+        var id = LastIdOf(text);
+        return message with { Subject = id, Label = id.IsEmpty ? default : LabelAfter(text, id) };
+    }
+
+    // "ID (label)": Valkey writes the address of the node there, and both write its name if it has one.
+    private static ReadOnlySpan<char> LabelAfter(ReadOnlySpan<char> text, ReadOnlySpan<char> id)
+    {
+        var rest = text[text.LastIndexOf(id)..].TrimStart("0123456789abcdef");
+        return rest.StartsWith(" (") && rest.IndexOf(')') is > 0 and var end ? rest[2..end] : default;
     }
 
     private static LogMessage ReadOwnId(LogMessage message, ReadOnlySpan<char> before, ReadOnlySpan<char> after) =>

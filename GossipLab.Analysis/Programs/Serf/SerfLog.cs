@@ -25,7 +25,7 @@ internal static class SerfLog
             new("EventMemberFailed: ", LogEventKind.Failed),
             new("EventMemberJoin: ", LogEventKind.Joined),
             new("EventMemberLeave: ", LogEventKind.Left),
-            new("EventMemberLeave (forced): ", LogEventKind.Left),
+            new("EventMemberLeave (forced): ", LogEventKind.Left) { IsForced = true },
             new("attempting reconnect to ", LogEventKind.Reconnecting),
             OfJoin("Join failed: dial "),
             OfJoin("Error joining the cluster: dial "),

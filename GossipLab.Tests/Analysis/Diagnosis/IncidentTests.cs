@@ -121,6 +121,41 @@ public sealed class IncidentTests
         $"Reconfiguring myself as a replica of node {new string('a', 40)} () in shard {new string('b', 40)}")?.Subject);
 
     [Fact]
+    public void A_failed_node_of_Valkey_without_a_log_is_named_with_its_address() => Assert.Contains(
+        "bbbbbbbb (10.0.0.2:6379) is flagged as failed",
+        Diagnose($"1:M 29 Dec 2026 07:00:04.417 * FAIL message received from {new string('a', 40)} (10.0.0.1:6379) "
+            + $"about {new string('b', 40)} (10.0.0.2:6379)").State?.Text, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("var/log/pods/db_redis-{0}_0a1b2c3d-1111-2222-3333-44445555666{0}/redis/0.log")]
+    [InlineData("containers/redis-{0}_db_redis-0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcde{0}.log")]
+    public void Logs_of_the_kubelet_have_the_names_of_their_pods(string path)
+    {
+        var reader = new ClusterLogReader();
+        foreach (var (index, part) in PartsOf("situations/redis-8").Index())
+        {
+            reader.BeginFile(path.Replace("{0}", $"{index}", StringComparison.Ordinal));
+            reader.Append(part.AsSpan(part.IndexOf('\n', StringComparison.Ordinal)));
+        }
+
+        Assert.Equal(
+            "redis-0 redis-1 redis-2 redis-3 redis-4 redis-5",
+            string.Join(' ', reader.Finish().Members.Select(member => member.Name)));
+    }
+
+    [Theory]
+    [InlineData("Error condition on socket for SYNC: Connection reset by peer")]
+    [InlineData("MASTER timeout: no data nor PING received...")]
+    [InlineData("Disconnecting timedout replica (streaming sync): 10.61.0.16:6379")]
+    public void The_warnings_of_a_lost_replication_are_explained(string message)
+    {
+        var log = Diagnose($"1:S 29 Dec 2026 06:59:38.589 # {message}").Log;
+
+        Assert.Null(log.UnknownWarnings);
+        Assert.Single(log.Messages);
+    }
+
+    [Fact]
     public void A_node_that_returns_with_an_empty_disk_stays_failed()
     {
         var diagnosis = Of("redis-empty-disk");

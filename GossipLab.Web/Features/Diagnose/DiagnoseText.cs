@@ -69,6 +69,7 @@ internal static class DiagnoseText
     public const string InLogs = "Logs";
     public const string InSimulation = "Simulation";
     public const string Differs = "differs";
+    public const string Interruptions = "Effect on clients";
     public const string UnknownWarnings = "Other warnings";
     public const string Replay = "Replay in the lab";
     public const string Tune = "Find settings";

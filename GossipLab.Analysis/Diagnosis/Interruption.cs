@@ -1,0 +1,179 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>A time in which members could not serve their clients. It is a consequence of incidents.</summary>
+/// <param name="Members">The members that report it, by index.</param>
+/// <param name="From">Time of the first line that shows it.</param>
+/// <param name="Until">Time of the line that ends it; null if there is none.</param>
+/// <param name="IsOngoing">Whether it lasts at the end of the logs. False also if the lines do not tell.</param>
+public sealed record Interruption(IReadOnlyList<int> Members, TimeSpan From, TimeSpan? Until, bool IsOngoing)
+{
+    /// <summary>The same as sentences.</summary>
+    public string Text { get; init; } = "";
+}
+
+/// <summary>Finds the times in which nodes refused commands, or found no leader.</summary>
+internal static class InterruptionSearch
+{
+    private const int MaxListed = 10;
+    private const int MinWitnesses = 3;
+
+    // Members notice the same thing within these times.
+    private static readonly TimeSpan SameStart = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan SameEnd = TimeSpan.FromSeconds(3);
+
+    // An agent without a leader says so again within this time.
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
+    private static readonly TimeSpan MaxElection = TimeSpan.FromSeconds(30);
+
+    /// <summary>Returns the interruptions in the order of their start; of very many, the longest.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="state">Who is missing at its end.</param>
+    public static List<Interruption> Find(LogFacts facts, EndState state)
+    {
+        var ended = state.Absent.Where(one => one.Kind is Absence.Down or Absence.Left).Select(one => one.Member)
+            .ToHashSet();
+        var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member));
+        var leaderless = facts.Log.Elections.GroupBy(found => found.Author).SelectMany(own => GapsOf(facts, own));
+        var all = Together(refusals).Select(same => Summarize(same) with { Text = DescribeRefusal(facts, same) })
+            .Concat(Together(leaderless).Select(same => Summarize(same) with { Text = DescribeGap(facts, same) }));
+        return [.. all.OrderBy(one => one.From)];
+
+        // A process that has ended reports no end, so its last state tells nothing.
+        IEnumerable<List<Report>> Together(IEnumerable<Report> reports) =>
+            Group(reports.Where(report => report.Until is not null || !ended.Contains(report.First.Author)))
+                .OrderByDescending(same => (same[0].IsOngoing, (same[0].Until ?? same[0].Last) - same[0].First.At))
+                .Take(MaxListed);
+    }
+
+    /// <summary>Returns whether a member was without a leader for longer than an election takes.</summary>
+    public static bool HasLongGap(LogFacts facts) => facts.Log.Elections.GroupBy(found => found.Author)
+        .SelectMany(own => GapsOf(facts, own)).Any(gap => !(gap.Until - gap.First.At <= MaxElection));
+
+    private static IEnumerable<Report> RefusalsOf(LogFacts facts, int member)
+    {
+        LogEvent? first = null;
+        foreach (var found in facts.By(member))
+        {
+            if (found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority)
+            {
+                first ??= found;
+            }
+            else if (found.Kind == LogEventKind.Available && first is { } start)
+            {
+                yield return new Report(start, found.At, found.At, IsOngoing: false);
+                first = null;
+            }
+        }
+
+        if (first is { } open)
+        {
+            yield return new Report(open, facts.End, Until: null, IsOngoing: true);
+        }
+    }
+
+    // A member can also find a leader without an election, and then writes nothing.
+    private static IEnumerable<Report> GapsOf(LogFacts facts, IEnumerable<LogEvent> own)
+    {
+        var gaps = new List<Report>();
+        TimeSpan? elected = null;
+        foreach (var found in own)
+        {
+            var isOpen = gaps is [.., { Until: null } last] && found.At - last.Last <= MaxPause;
+            if (found.Kind == LogEventKind.LeaderElected)
+            {
+                elected = found.At;
+                if (isOpen)
+                {
+                    gaps[^1] = gaps[^1] with { Until = found.At, IsOngoing = false };
+                }
+            }
+            else if (isOpen)
+            {
+                gaps[^1] = gaps[^1] with { Last = found.At, IsOngoing = facts.End - found.At <= MaxPause };
+            }
+            else if (!(found.At - elected <= SameEnd)) // A leader that wakes up writes its lines in any order.
+            {
+                gaps.Add(new Report(found, found.At, Until: null, facts.End - found.At <= MaxPause));
+            }
+        }
+
+        return gaps.Where(gap => !IsOfStart(facts, gap) && !IsOfLeave(facts, gap));
+    }
+
+    // A server that leaves is no longer told of the leader.
+    private static bool IsOfLeave(LogFacts facts, Report gap) => facts
+        .About(gap.First.Author, gap.Last - MaxElection, gap.Last + MaxElection)
+        .Any(found => found.Author == found.Subject && found.Kind is LogEventKind.Left or LogEventKind.Stopped);
+
+    // A process that has just started has yet to learn of the leader.
+    private static bool IsOfStart(LogFacts facts, Report gap) => facts
+        .By(gap.First.Author, (gap.Until ?? gap.Last) - MaxElection, gap.First.At)
+        .Any(found => found.Kind == LogEventKind.Started);
+
+    private static List<List<Report>> Group(IEnumerable<Report> reports)
+    {
+        var groups = new List<List<Report>>();
+        foreach (var report in reports.OrderBy(one => one.First.At))
+        {
+            if (groups.TakeLast(MaxListed).LastOrDefault(same => IsSame(same[0], report)) is { } group)
+            {
+                group.Add(report);
+            }
+            else
+            {
+                groups.Add([report]);
+            }
+        }
+
+        return groups;
+    }
+
+    private static bool IsSame(Report first, Report later) => later.First.At - first.First.At <= SameStart
+        && later.IsOngoing == first.IsOngoing
+        && (later.Until == first.Until || (later.Until - first.Until)?.Duration() <= SameEnd);
+
+    private static Interruption Summarize(List<Report> same) => new(
+        [.. same.Select(report => report.First.Author).Distinct().Order()], same[0].First.At,
+        same.Max(report => report.Until), same[0].IsOngoing);
+
+    private static string DescribeRefusal(LogFacts facts, List<Report> same)
+    {
+        var all = Summarize(same);
+        var names = facts.NamesOf(all.Members);
+        var from = LogTime.Write(all.From);
+
+        // A node that has just learned of a failure refuses commands for a reason that holds for all.
+        var isWhole = same.Exists(report => report.First.Kind == LogEventKind.Unavailable)
+            || (all.Members.Count >= MinWitnesses && 2 * all.Members.Count > facts.Authors.Count);
+        if (all.Until is not { } until)
+        {
+            var have = all.Members.Count == 1 ? "has" : "have";
+            return $"{(isWhole ? "The cluster is unavailable: " : "")}{names} {have} refused commands since {from}, "
+                + "still going on.";
+        }
+
+        var when = LogTime.Write(until) == from ? $"at {from}" : $"from {from} to {LogTime.Write(until)}";
+        return $"{(isWhole ? "The cluster was unavailable: " : "")}{names} refused commands for "
+            + $"{LogFacts.Seconds(until - all.From)}, {when}.";
+    }
+
+    private static string DescribeGap(LogFacts facts, List<Report> same)
+    {
+        var all = Summarize(same);
+        var start = $"{facts.NamesOf(all.Members)} found no leader at {LogTime.Write(all.From)}";
+        var last = LogTime.Write(same.Max(report => report.Last));
+        var again = last == LogTime.Write(all.From) ? "" : $", and again until {last}";
+        return all switch
+        {
+            { Until: { } until } when (until - all.From).TotalSeconds < 1 => $"{start}. One was elected at once.",
+            { Until: { } until } =>
+                $"{start}. One was elected {LogFacts.Seconds(until - all.From)} later, at {LogTime.Write(until)}.",
+            { IsOngoing: true } => $"{start}{again}. No election follows, so that seems to be still going on. Writes "
+                + "fail without a leader, which needs a majority of the servers.",
+            _ => $"{start}{again}. No line tells when that ended.",
+        };
+    }
+
+    /// <summary>What one member reports: its first and last sign, and the line that ends it.</summary>
+    private sealed record Report(LogEvent First, TimeSpan Last, TimeSpan? Until, bool IsOngoing);
+}

@@ -1,0 +1,125 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Logs that are cut, rotated, incomplete, doubled or from a wrong clock give no false answer.</summary>
+public sealed class ImperfectLogTests
+{
+    private static readonly Regex Time = new(@"\d\d:\d\d:\d\d(?=\.\d\d\d)");
+
+    [Theory]
+    [InlineData("consul-10", "n1", -8)]
+    [InlineData("consul-10", "n3", -8)]
+    [InlineData("consul-10", "n5", 8)]
+    [InlineData("consul-104", "n2", -8)]
+    [InlineData("consul-3", "n5", 8)]
+    public void A_clock_that_is_some_seconds_off_changes_no_cause(string name, string member, int seconds)
+    {
+        var shifted = Of(name, (author, line) => author != member ? line : Time.Replace(line,
+            time => $"{TimeSpan.Parse(time.Value, CultureInfo.InvariantCulture) + TimeSpan.FromSeconds(seconds)}"));
+
+        Assert.Equal(CausesOf(Of(name, (_, line) => line)), CausesOf(shifted));
+    }
+
+    [Fact]
+    public void A_quiet_member_is_not_down_because_one_that_is_cut_off_says_so() => Assert.Equal(
+        "At the end of the logs, 05:49:41, n5 runs, but is not reached (since 05:48:30).",
+        Between("consul-3", "00:00:00", "05:49:55").State?.Text);
+
+    [Fact]
+    public void The_majority_is_not_down_because_the_logs_end_before_it_names_a_node() =>
+        Assert.Empty(Between("redis-14", "00:00:00", "05:48:50").State!.Absent);
+
+    [Theory]
+    [InlineData("consul-109", "06:20:35", "n4 is still listed as failed (since before ")]
+    [InlineData("consul-104", "06:19:06", "n2 is no longer in the WAN pool")]
+    [InlineData("redis-14", "05:48:53", "Logs without their start cannot show one that failed earlier.")]
+    public void Logs_that_begin_after_a_failure_do_not_say_that_nobody_is_missing(
+        string name, string from, string expected) =>
+        Assert.Contains(expected, Between(name, from, "23:59:59").State?.Text, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_member_that_was_removed_after_its_failure_has_not_left()
+    {
+        var diagnosis = Diagnose(
+            "2026-12-29T06:21:19.883Z [INFO]  agent.server.serf.lan: serf: EventMemberLeave (forced): n2 10.61.0.12");
+
+        Assert.Equal(Absence.Removed, Assert.Single(diagnosis.State!.Absent).Kind);
+    }
+
+    [Fact]
+    public void A_log_that_begins_with_a_restart_does_not_prove_a_crash() => Assert.Equal(
+        "n1 restarted. A log that begins with the restart does not tell whether a crash or a shutdown came before.",
+        Between("redis-13", "05:48:27", "23:59:59").Summary);
+
+    [Theory]
+    [InlineData("redis-102", "06:19:00", FaultKind.FrozenProcess)]
+    [InlineData("consul-106", "06:19:04", FaultKind.SecondPool)]
+    [InlineData("consul-1", "05:47:54", FaultKind.SecondPool)]
+    public void The_end_of_a_fault_is_not_taken_for_another_fault(string name, string from, FaultKind wrong) =>
+        Assert.DoesNotContain(Between(name, from, "23:59:59").Causes, cause => cause.Kind == wrong);
+
+    [Fact]
+    public void A_primary_that_was_replaced_did_not_stand_still_because_its_log_is_empty() => Assert.DoesNotContain(
+        Of("redis-9", (author, line) => author == "n3" ? "" : line).Causes,
+        cause => cause.Kind == FaultKind.FrozenProcess);
+
+    [Fact]
+    public void A_server_that_fails_only_in_the_WAN_pool_is_not_down() => Assert.Contains(
+        "n1 is listed as failed in the WAN pool",
+        Of("consul-5", (author, line) => author == "n1" ? "" : line).State?.Text, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_rotated_log_does_not_merge_two_partitions()
+    {
+        var diagnosis = Of("consul-108", (author, line) =>
+            author == "n4" && string.CompareOrdinal(Time.Match(line).Value, "06:19:49") < 0 ? "" : line);
+
+        Assert.Equal(["BlockedTcp n2", "Partition n1 n2", "Partition n5"], CausesOf(diagnosis));
+    }
+
+    [Theory]
+    [InlineData("n2")]
+    [InlineData("n4")]
+    public void Overlapping_partitions_without_one_log_cut_nobody_off_from_all(string missing) => Assert.DoesNotContain(
+        Diagnose(PartsOf("incidents/overlapping-partitions").Where(part => !IsOf(part, missing))).Causes,
+        cause => cause.Members.Count == 1);
+
+    [Fact]
+    public void Logs_that_are_given_twice_do_not_end_an_incident()
+    {
+        var parts = PartsOf("situations/consul-13");
+        var twice = Diagnose([.. parts, .. parts]);
+
+        Assert.Equal(Diagnose(parts).Causes.Select(one => one.Period), twice.Causes.Select(one => one.Period));
+        Assert.Equal(Diagnose(parts).Causes[0].For[0].Text, twice.Causes[0].For[0].Text);
+    }
+
+    [Fact]
+    public void A_primary_that_has_lost_its_replica_is_not_healthy_without_the_log_of_that_replica() => Assert.NotEqual(
+        DiagnosisVerdict.Healthy,
+        Diagnose(PartsOf("situations/redis-10").Where(part => IsOf(part, "n2") || IsOf(part, "n4"))).Verdict);
+
+    private static bool IsOf(string part, string member) =>
+        part.StartsWith($"==> {member} <==", StringComparison.Ordinal);
+
+    private static string[] CausesOf(ClusterDiagnosis diagnosis) =>
+    [
+        .. diagnosis.Causes.Select(cause => string.Join(
+                ' ', cause.Members.Select(member => diagnosis.Log.Members[member].Name).Prepend($"{cause.Kind}")))
+            .Order(StringComparer.Ordinal),
+    ];
+
+    private static ClusterDiagnosis Between(string name, string from, string to) => Of(name, (_, line) =>
+        Time.Match(line).Value is var time && string.CompareOrdinal(time, from) >= 0
+            && string.CompareOrdinal(time, to) < 0 ? line : "");
+
+    // Changes each line of a situation, given its author.
+    private static ClusterDiagnosis Of(string name, Func<string, string, string> change) => Diagnose(
+        from lines in PartsOf($"situations/{name}").Select(part => part.Split('\n'))
+        let author = lines[0].Split(' ')[1]
+        select string.Join('\n', lines.Skip(1).Select(line => change(author, line)).Prepend(lines[0])) + "\n");
+}

@@ -1,0 +1,54 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>What clients noticed of an incident, in recordings of Redis 8.8.0 and Consul 1.7.3.</summary>
+public sealed class InterruptionTests
+{
+    private const string NoLeader = "[ERROR] agent: Coordinate update error: error=\"No cluster leader\"";
+
+    [Fact]
+    public void Each_outage_between_restarts_is_reported_with_its_times() => Assert.Equal(
+        [
+            "The cluster was unavailable: 7412, 7413, 7414, 7415 and 7416 refused commands for 0.7 s, from 06:59:42 "
+                + "to 06:59:43.",
+            "The cluster was unavailable: 7411, 7414, 7415 and 7416 refused commands for 9.5 s, from 06:59:55 to "
+                + "07:00:05.",
+        ],
+        TextsOf("incidents/redis-restarts-in-turn"));
+
+    [Fact]
+    public void A_node_that_is_cut_off_is_no_outage_of_the_cluster() => Assert.Equal(
+        "n4 refused commands for 21.8 s, from 06:18:59 to 06:19:21.", TextsOf("situations/redis-102")[0]);
+
+    [Fact]
+    public void The_time_of_a_failover_says_from_when_it_counts() => Assert.Contains(
+        Diagnose(Read("situations/redis-102")).Causes.SelectMany(cause => cause.For),
+        evidence => evidence.Text.Contains("0.6 s after the failure was noticed", StringComparison.Ordinal));
+
+    [Fact]
+    public void The_loss_of_a_leader_ends_with_the_next_election() => Assert.Equal(
+        ["n1 and n3 found no leader at 05:47:41. One was elected 9.3 s later, at 05:47:50."],
+        TextsOf("situations/consul-3"));
+
+    [Fact]
+    public void The_first_election_of_a_cluster_is_no_interruption() => Assert.Empty(TextsOf("situations/consul-12"));
+
+    [Theory]
+    [InlineData("07:02:20", true)]
+    [InlineData("07:09:00", false)]
+    public void Without_an_election_a_leader_is_missing_only_while_lines_say_so(string end, bool isOngoing)
+    {
+        var diagnosis = Diagnose(
+            "2026-12-29T07:00:00.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: n2 10.61.0.12\n"
+            + $"2026-12-29T07:01:55.000Z {NoLeader}\n2026-12-29T07:02:15.000Z {NoLeader}\n"
+            + $"2026-12-29T{end}.000Z [INFO]  agent.server.serf.lan: serf: EventMemberJoin: n3 10.61.0.13\n");
+
+        var interruption = Assert.Single(diagnosis.Interruptions);
+        Assert.Equal((null, isOngoing), (interruption.Until, interruption.IsOngoing));
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+    }
+
+    private static string[] TextsOf(string log) => [.. Diagnose(Read(log)).Interruptions.Select(one => one.Text)];
+}
