@@ -69,10 +69,20 @@ internal static class FrozenProcesses
             return false;
         }
 
-        return SilenceAround(member, outage) is { } silence
-            ? outage.IsListening || (!outage.IsUnreachable && silence.To <= outage.End + Settling
-                && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking))
-            : outage is { IsFailed: true, IsListening: true } && !(member.Last > outage.From) && facts.OnlyAuthor < 0;
+        if (SilenceAround(member, outage) is not { } silence)
+        {
+            return outage is { IsFailed: true, IsListening: true } && !(member.Last > outage.From)
+                && facts.OnlyAuthor < 0;
+        }
+
+        // One that writes on and is still missed has another fault. For a moment, every member is silent by chance.
+        if (outage.IsOpen || outage.ReturnedAt is null || outage.End - outage.From < MinFreeze)
+        {
+            return false;
+        }
+
+        return outage.IsListening || (!outage.IsUnreachable && silence.To <= outage.End + Settling
+            && facts.By(outage.Member, silence.To, silence.To + Settling).Any(IsWaking));
     }
 
     private static bool IsWaking(LogEvent found) =>

@@ -94,14 +94,22 @@ internal static class NetworkCauses
                 facts.Cite($"{LogFacts.Count(answers.Count, "time")} a member answered over TCP, but not over UDP.",
                     answers.ToHashSet().Contains),
             ],
-            Against = members.Length == 2 || members.Contains(facts.OnlyAuthor)
-                ? [new LogEvidence("These logs cannot tell which end blocks. The log of a third member can.", [])] : [],
+            Against = DoubtsOfBlock(facts, members),
         };
         return new Explanation(cause, found => IsOfBlock(found) && !found.IsSync) { IsRepeating = true };
 
         bool IsOfBlock(LogEvent found) => !found.IsJoin && (members is [] || members.Any(found.Concerns))
             && found.At >= answers[0].At - margin && found.At <= answers[^1].At + margin;
     }
+
+    private static LogEvidence[] DoubtsOfBlock(LogFacts facts, IReadOnlyList<int> members) => members switch
+    {
+        _ when members.Count == 2 || members.Contains(facts.OnlyAuthor) =>
+            [new("These logs cannot tell which end blocks. The log of a third member can.", [])],
+        [var only] when facts.Log.Members[only].Addresses.Count == 0 =>
+            [new("No line has the address that it announces. A wrong one can cause the same lines.", [])],
+        _ => [],
+    };
 
     /// <summary>Finds two members that cannot reach each other.</summary>
     public static Explanation? FaultyLink(LogFacts facts)

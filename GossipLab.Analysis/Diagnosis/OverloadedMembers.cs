@@ -14,7 +14,8 @@ internal static class OverloadedMembers
 
         // A slow member comes and goes. One that failed only once was frozen, or a proxy accepts in its place.
         var gone = facts.Outages.GroupBy(outage => outage.Member)
-            .Where(own => own.ToList() is [{ IsFailed: true }]).Select(own => own.Key).ToHashSet();
+            .Where(own => own.ToList() is [var only] && (only.IsFailed || HasNotWrittenSince(facts, only)))
+            .Select(own => own.Key).ToHashSet();
 
         // The machine accepts a connection, but the process does not answer. If packets were lost, connections would
         // fail, too.
@@ -40,6 +41,9 @@ internal static class OverloadedMembers
 
         return IsOnlyAuthorLate(facts) ? Describe(facts, [facts.OnlyAuthor]) : null;
     }
+
+    private static bool HasNotWrittenSince(LogFacts facts, LogOutage outage) =>
+        facts.Log.Members[outage.Member].Last < outage.From;
 
     // In a single log, accusations in both directions could also come from a bad connection. A late write cannot.
     private static bool IsOnlyAuthorLate(LogFacts facts) => facts.OnlyAuthor >= 0

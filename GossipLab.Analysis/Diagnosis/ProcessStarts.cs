@@ -47,12 +47,15 @@ internal sealed class ProcessStarts
                 lastLoss = found.At;
             }
 
-            KeepEarlier(ref knownSince[found.Author], found.At);
+            if (!(knownSince[found.Author] <= found.At))
+            {
+                knownSince[found.Author] = found.At;
+            }
+
             if (!found.IsJoin && !LogClocks.AreApart(log.Members[found.Author], log.Members[found.Subject]))
             {
                 // If the clocks differ, the first start of a member seems to follow its join.
-                var since = found.Kind == LogEventKind.Joined ? found.At + MaxSkew : found.At;
-                KeepEarlier(ref knownSince[found.Subject], since);
+                knownSince[found.Subject] ??= found.Kind == LogEventKind.Joined ? found.At + MaxSkew : found.At;
             }
         }
     }
@@ -73,14 +76,6 @@ internal sealed class ProcessStarts
     /// <summary>Returns whether a start is at the beginning of its log, which then cannot show a shutdown.</summary>
     public bool BeginsLog(LogEvent? start) =>
         start is { } found && found.At - _facts.Log.Members[found.Author].First <= StartDuration;
-
-    private static void KeepEarlier(ref TimeSpan? time, TimeSpan other)
-    {
-        if (!(time <= other))
-        {
-            time = other;
-        }
-    }
 
     private void Add(LogEvent restart, LogEvent? stop)
     {

@@ -5,6 +5,7 @@ internal static class ReplicaCauses
 {
     private const int MinAttempts = 2;
     private static readonly TimeSpan Together = MajorityLosses.Together;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
 
     /// <summary>Finds nodes that all restarted, and have not found each other since.</summary>
@@ -160,7 +161,7 @@ internal static class ReplicaCauses
                 + "logs of the other nodes, from some minutes before and after.";
         }
 
-        if (facts.Authors.Where(member => IsLeftWithoutReplica(facts, member)).ToList() is [_, ..] primaries)
+        if (FindWithoutReplica(facts) is [_, ..] primaries)
         {
             return $"{facts.NamesOf(primaries)} lost the connection to a replica, and no line shows that it returned. "
                 + "Add the log of that replica.";
@@ -183,11 +184,21 @@ internal static class ReplicaCauses
         .Where(found => found.Kind == LogEventKind.PrimaryRefused).ToList() is [var last, .., var first]
         && last.At - first.At >= Together / 4;
 
-    private static bool IsLeftWithoutReplica(LogFacts facts, int member) => facts.By(member)
-        .LastOrDefault(found => found.Kind is LogEventKind.ReplicaLost or LogEventKind.ReplicaConnected
-            or LogEventKind.Following) is { Kind: LogEventKind.ReplicaLost } loss
-        && !facts.Log.Events.Any(other => other.Author != member && (other.At - loss.At).Duration() <= Together / 10
-            && other.Kind is LogEventKind.ReplicaLost or LogEventKind.PrimaryLost or LogEventKind.Stopped);
+    // If another log reports the same moment, it tells more.
+    private static List<int> FindWithoutReplica(LogFacts facts)
+    {
+        var ends = new EventIndex(facts.Log, _ => 0, found =>
+            found.Kind is LogEventKind.ReplicaLost or LogEventKind.PrimaryLost or LogEventKind.Stopped);
+        return
+        [
+            .. from member in facts.Authors
+               let last = facts.By(member).LastOrDefault(found =>
+                   found.Kind is LogEventKind.ReplicaLost or LogEventKind.ReplicaConnected or LogEventKind.Following)
+               where last.Kind == LogEventKind.ReplicaLost
+                   && ends.Of(0, last.At - Moment, last.At + Moment).All(other => other.Author == member)
+               select member,
+        ];
+    }
 
     private static string PrimaryOf(LogFacts facts, LogEvent attempt) => facts
         .By(attempt.Author, attempt.At - MaxDetection, attempt.At).Where(found => found.Kind == LogEventKind.Following)

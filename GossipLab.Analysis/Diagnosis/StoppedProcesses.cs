@@ -104,8 +104,10 @@ internal static class StoppedProcesses
             return new LikelyCause(FaultKind.MassRestart, members)
             {
                 Title = $"{members.Length} members {verb} at about the same time: {facts.NamesOf(members)}.",
-                Advice = "Restart members one after the other, and wait until each is listed as alive. Do not let "
-                    + "servers leave for a restart if that removes them from the peers of Raft.",
+                Advice = ends[0].Kind is EndKind.Stopped or EndKind.StoppedOrHung
+                    ? "Look for what they have in common: a machine, a zone, or a deployment at that time."
+                    : "Restart members one after the other, and wait until each is listed as alive. Where servers use "
+                        + "Raft, do not let them leave for a restart if that removes them from its peers.",
             };
         }
 
@@ -189,7 +191,7 @@ internal static class StoppedProcesses
                 var endedAt = lost.FindEndOf(outage);
                 var isRefusing = outage.IsRefusing || endedAt is not null;
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true };
-                var mayHang = !isRefusing && !showsHangs;
+                var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
                 yield return end with { EndedAt = endedAt, IsRefusing = isRefusing, MayHang = mayHang };
             }
         }
@@ -204,6 +206,11 @@ internal static class StoppedProcesses
             };
         }
     }
+
+    // If members share a machine, no line tells whose port accepted a connection and then stayed silent.
+    private static bool IsSomebodyListening(LogFacts facts, LogOutage outage) => outage.Accusers
+        .SelectMany(accuser => facts.By(accuser, outage.From - facts.ProbeInterval, outage.To))
+        .Any(found => found.Kind == LogEventKind.ConnectionSilent && found.Subject >= facts.MemberCount);
 
     private static LogEvent? ShutdownBefore(LogFacts facts, LogOutage outage)
     {
@@ -233,6 +240,7 @@ internal static class StoppedProcesses
         var member = facts.Log.Members[outage.Member];
         var last = member.Last ?? outage.From;
         return outage is { IsOpen: true, IsListening: false } && member.HasFile && last < outage.From + Ending
+            && !(last > outage.From && facts.End - last < Ending)
             && !outage.First.IsSecondPool && IsListedByMost(facts, outage) && !IsListedByMissing(facts, outage)
             && !facts.By(outage.Member, last - Together, TimeSpan.MaxValue).Any(found => IsOfOwnFault(facts, found))
             && !SuspectsItsAccusers(facts, outage)

@@ -8,7 +8,7 @@ namespace GossipLab.Tests.Analysis.Diagnosis;
 /// <summary>Logs that are cut, rotated, incomplete, doubled or from a wrong clock give no false answer.</summary>
 public sealed class ImperfectLogTests
 {
-    private static readonly Regex Time = new(@"\d\d:\d\d:\d\d(?=\.\d\d\d)");
+    private static readonly Regex Time = new(@"\d\d:\d\d:\d\d");
 
     [Theory]
     [InlineData("consul-10", "n1", -8)]
@@ -62,6 +62,28 @@ public sealed class ImperfectLogTests
     public void The_end_of_a_fault_is_not_taken_for_another_fault(string name, string from, FaultKind wrong) =>
         Assert.DoesNotContain(Between(name, from, "23:59:59").Causes, cause => cause.Kind == wrong);
 
+    [Theory]
+    [InlineData("packet-loss", "13:07:29", "23:59:59", FaultKind.FrozenProcess)]
+    [InlineData("isolated-of-12", "00:00:00", "13:31:16", FaultKind.FrozenProcess)]
+    [InlineData("deployments/dskit-debug-wrong-port", "09:08:04", "23:59:59", FaultKind.FrozenProcess)]
+    [InlineData("starved-member", "13:08:25", "23:59:59", FaultKind.StoppedProcess)]
+    [InlineData("nomad-frozen", "00:00:00", "16:36:19", FaultKind.OverloadedMember)]
+    public void A_part_of_a_log_is_not_taken_for_another_fault(string log, string from, string to, FaultKind wrong) =>
+        Assert.DoesNotContain(Changed(log, (_, line) => Within(line, from, to)).Causes, cause => cause.Kind == wrong);
+
+    [Fact]
+    public void A_member_that_shares_its_machine_may_hang_if_a_port_there_stays_silent()
+    {
+        const string Memberlist = "[INFO]  agent.server.memberlist.lan: memberlist:";
+        var diagnosis = Diagnose(
+            $"==> n1 <==\n2026-12-29T07:01:11.672Z {Memberlist} Failed fallback ping: read tcp "
+            + "127.0.0.1:36402->127.0.0.1:7615: i/o timeout\n"
+            + $"2026-12-29T07:01:11.673Z {Memberlist} Suspect n5 has failed, no acks received\n"
+            + $"2026-12-29T07:01:15.675Z {Memberlist} Marking n5 as failed, suspect timeout reached\n==> n5 <==\n");
+
+        Assert.Equal(["StoppedOrHung n5"], CausesOf(diagnosis));
+    }
+
     [Fact]
     public void A_primary_that_was_replaced_did_not_stand_still_because_its_log_is_empty() => Assert.DoesNotContain(
         Of("redis-9", (author, line) => author == "n3" ? "" : line).Causes,
@@ -113,13 +135,18 @@ public sealed class ImperfectLogTests
             .Order(StringComparer.Ordinal),
     ];
 
-    private static ClusterDiagnosis Between(string name, string from, string to) => Of(name, (_, line) =>
-        Time.Match(line).Value is var time && string.CompareOrdinal(time, from) >= 0
-            && string.CompareOrdinal(time, to) < 0 ? line : "");
+    private static ClusterDiagnosis Between(string name, string from, string to) =>
+        Of(name, (_, line) => Within(line, from, to));
 
-    // Changes each line of a situation, given its author.
-    private static ClusterDiagnosis Of(string name, Func<string, string, string> change) => Diagnose(
-        from lines in PartsOf($"situations/{name}").Select(part => part.Split('\n'))
+    private static string Within(string line, string from, string to) => Time.Match(line).Value is var time
+        && string.CompareOrdinal(time, from) >= 0 && string.CompareOrdinal(time, to) < 0 ? line : "";
+
+    private static ClusterDiagnosis Of(string situation, Func<string, string, string> change) =>
+        Changed($"situations/{situation}", change);
+
+    // Changes each line of a recording, given its author.
+    private static ClusterDiagnosis Changed(string log, Func<string, string, string> change) => Diagnose(
+        from lines in PartsOf(log).Select(part => part.Split('\n'))
         let author = lines[0].Split(' ')[1]
         select string.Join('\n', lines.Skip(1).Select(line => change(author, line)).Prepend(lines[0])) + "\n");
 }
