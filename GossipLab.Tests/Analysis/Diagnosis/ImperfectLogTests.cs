@@ -35,19 +35,20 @@ public sealed class ImperfectLogTests
 
     [Theory]
     [InlineData("consul-109", "06:20:35", "n4 is still listed as failed (since before ")]
-    [InlineData("consul-104", "06:19:06", "n2 is no longer in the WAN pool")]
+    [InlineData("consul-104", "06:19:06", "n2 is listed as failed in the WAN pool")]
     [InlineData("redis-14", "05:48:53", "Logs without their start cannot show one that failed earlier.")]
     public void Logs_that_begin_after_a_failure_do_not_say_that_nobody_is_missing(
         string name, string from, string expected) =>
         Assert.Contains(expected, Between(name, from, "23:59:59").State?.Text, StringComparison.Ordinal);
 
-    [Fact]
-    public void A_member_that_was_removed_after_its_failure_has_not_left()
+    [Theory]
+    [InlineData("lan: serf: EventMemberLeave (forced): n2", Absence.Removed)]
+    [InlineData("wan: serf: EventMemberLeave: n2.dc1", Absence.GoneFromSecondPool)]
+    public void A_member_that_may_have_been_removed_has_not_left(string message, Absence expected)
     {
-        var diagnosis = Diagnose(
-            "2026-12-29T06:21:19.883Z [INFO]  agent.server.serf.lan: serf: EventMemberLeave (forced): n2 10.61.0.12");
+        var diagnosis = Diagnose($"2026-12-29T06:21:19.883Z [INFO]  agent.server.serf.{message} 10.61.0.12");
 
-        Assert.Equal(Absence.Removed, Assert.Single(diagnosis.State!.Absent).Kind);
+        Assert.Equal(expected, Assert.Single(diagnosis.State!.Absent).Kind);
     }
 
     [Fact]
