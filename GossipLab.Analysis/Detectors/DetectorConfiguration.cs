@@ -83,9 +83,6 @@ public sealed partial class DetectorConfiguration
     /// <summary>The name of the timeout in the file.</summary>
     public string Key => _format.Key;
 
-    /// <summary>Whether the text sets the timeout. Otherwise it has the default of the program.</summary>
-    public bool IsTimeoutSet => _own.Exists(member => member.Timeout is not null);
-
     /// <summary>The word for the nodes that count.</summary>
     public string Members => _format.Members;
 

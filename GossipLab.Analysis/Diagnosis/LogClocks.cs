@@ -3,7 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Brings logs in different time zones to one clock.</summary>
 internal static class LogClocks
 {
-    private static readonly TimeSpan ZoneStep = TimeSpan.FromMinutes(15);
+    /// <summary>The offset of each time zone is a multiple of this.</summary>
+    public static readonly TimeSpan ZoneStep = TimeSpan.FromMinutes(15);
+
     private static readonly TimeSpan MaxOffset = TimeSpan.FromHours(26);
     private static readonly TimeSpan JoinTolerance = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan FailureTolerance = TimeSpan.FromSeconds(45);

@@ -29,7 +29,7 @@ internal static class MemberCauses
                 facts.Cite($"{LogFacts.Count(conflicts.Count, "message")} about a conflicting address.",
                     found => found.Kind == LogEventKind.AddressConflict && found.Subject == member),
             ],
-        }, found => found.Subject == member || found.Author == member) { IsRepeating = true };
+        }, found => found.Concerns(member)) { IsRepeating = true };
     }
 
     /// <summary>Finds members whose encryption key or label differs.</summary>

@@ -8,7 +8,7 @@ internal static class MissedMembers
 {
     private const int MaxOutages = 200;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan ZoneStep = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan ZoneStep = LogClocks.ZoneStep;
     private static readonly TimeSpan Together = MajorityLosses.Together;
 
     /// <summary>Finds members that lost the majority when the majority declared them failed.</summary>
@@ -26,7 +26,7 @@ internal static class MissedMembers
         return new Explanation(new LikelyCause(FaultKind.Partition, members)
         {
             Title = $"{facts.NamesOf(members)} kept running, cut off from the majority.",
-            Advice = "Look at this time for changes of routes, firewall rules and switches between the two sides.",
+            Advice = Partitions.Advice,
             IsStated = true,
             For =
             [

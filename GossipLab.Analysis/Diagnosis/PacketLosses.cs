@@ -78,10 +78,10 @@ internal static class PacketLosses
                     + "each other.", IsFailedPing),
                 rescued,
             ],
-        }, found => found.Subject == member || found.Author == member) { IsRepeating = true };
+        }, found => found.Concerns(member)) { IsRepeating = true };
 
         bool IsFailedPing(LogEvent found) =>
-            found.Kind == LogEventKind.FailedPing && (found.Subject == member || found.Author == member);
+            found.Kind == LogEventKind.FailedPing && found.Concerns(member);
     }
 
     private static string Advice(string where) => $"Measure the loss {where}, for example with ping -f or iperf3 -u. "

@@ -3,6 +3,9 @@ namespace GossipLab.Analysis.Diagnosis;
 /// <summary>Finds times in which the network was divided into two sides.</summary>
 internal static class Partitions
 {
+    public const string Advice =
+        "Look at this time for changes of routes, firewall rules and switches between the two sides.";
+
     private const int MaxIncidents = 20;
     private const int MaxInTurn = 3;
     private const int MaxFailuresOfPair = 2;
@@ -218,7 +221,7 @@ internal static class Partitions
             Title = smaller.Length == 1 ? $"{facts.NameOf(smaller[0])} was cut off from all others."
                 : $"The network was divided: {facts.NamesOf(smaller)} on one side, {facts.NamesOf(larger)} on the "
                     + "other.",
-            Advice = "Look at this time for changes of routes, firewall rules and switches between the two sides.",
+            Advice = Advice,
 
             // TCP connections show whether a machine can be reached. Without them, only the figures can.
             Rivals = facts.Log.Program.Options.UseStreamPing || facts.Log.Program.SendsOverTcp

@@ -16,7 +16,6 @@ public static class ConsulFolder
     private static readonly string[] Endings = [".hcl", ".json"];
 
     // The settings that GossipConfiguration reads: two blocks, and two keys outside of them.
-    private static readonly string[] Blocks = ["gossip_lan", "gossip_wan"];
     private static readonly string[] Keys = ["reconnect_timeout", "reconnect_timeout_wan"];
 
     /// <summary>
@@ -64,7 +63,8 @@ public static class ConsulFolder
                 settings[(Top, key)] = LiteralOf(entry, text);
             }
 
-            foreach (var inner in Blocks.Contains(key) ? entry.Settings.Where(inner => !inner.IsNull) : [])
+            var isGossip = ConsulFormat.Blocks.Contains(key);
+            foreach (var inner in isGossip ? entry.Settings.Where(inner => !inner.IsNull) : [])
             {
                 settings[(key, inner.Key.ToLowerInvariant())] = LiteralOf(inner, text);
             }

@@ -38,7 +38,8 @@ internal sealed partial class ConsulFormat : GossipFormat
         verify_server_hostname watches xds
         """);
 
-    private static readonly string[] Blocks = ["gossip_lan", "gossip_wan"];
+    /// <summary>The blocks with the settings of the two pools.</summary>
+    public static readonly string[] Blocks = ["gossip_lan", "gossip_wan"];
     private static readonly AgentCommandLine Agent = new("consul");
 
     public static ConsulFormat Instance { get; } = new();
