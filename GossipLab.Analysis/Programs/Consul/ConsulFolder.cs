@@ -15,7 +15,7 @@ public static class ConsulFolder
 
     private static readonly string[] Endings = [".hcl", ".json"];
 
-    // The settings that GossipConfiguration reads: two blocks, and two keys outside of them.
+    // The settings that GossipConfiguration reads outside of the blocks of the pools.
     private static readonly string[] Keys = ["reconnect_timeout", "reconnect_timeout_wan"];
 
     /// <summary>

@@ -40,6 +40,7 @@ internal sealed partial class ConsulFormat : GossipFormat
 
     /// <summary>The blocks with the settings of the two pools.</summary>
     public static readonly string[] Blocks = ["gossip_lan", "gossip_wan"];
+
     private static readonly AgentCommandLine Agent = new("consul");
 
     public static ConsulFormat Instance { get; } = new();
