@@ -90,7 +90,7 @@ public sealed class SpreadEnsemble
 
             events++;
             cluster.Step();
-            informed = Victim is { } victim ? beliefs.BelievingDead(victim) : cluster.Census.Informed;
+            informed = Victim is { } victim ? beliefs.BelievingDead(victim) : cluster.Census.Agreeing;
             if (cluster.Now >= Start)
             {
                 spread.Update(Instant.Zero + (cluster.Now - Start), informed, cluster.Census);

@@ -30,7 +30,10 @@ public enum ObservedBelief : byte
 /// <param name="Subject">The other node.</param>
 /// <param name="Belief">The belief.</param>
 /// <param name="Incarnation">The incarnation of the other node that the observer knows.</param>
-/// <param name="Since">The time since when the observer holds the belief; null if it always held it.</param>
+/// <param name="Since">
+/// The time since when the observer holds the belief; null if that is unknown. For a member that it has forgotten, the
+/// time of the verdict before that.
+/// </param>
 /// <param name="Suspicion">The timeout and the confirmations of a suspicion; null if they are unknown.</param>
 public readonly record struct BeliefRow(
     NodeId Subject, ObservedBelief Belief, uint Incarnation, Instant? Since, SuspicionView? Suspicion = null);

@@ -47,7 +47,7 @@ public sealed class CurveRecorder : IRewindable
             Messages = null;
         }
 
-        var informed = census.Informed;
+        var informed = census.Agreeing;
         if (InformedAt is null && informed > 0 && census.IsConverged)
         {
             InformedAt = cluster.Now;

@@ -1,5 +1,6 @@
 using GossipLab.Analysis.Runs;
 using GossipLab.Core.Dissemination;
+using GossipLab.Core.Membership;
 using GossipLab.Core.Nodes;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -162,8 +163,9 @@ public sealed class LabViewBuilder
         {
             if (member.Id != node.Id)
             {
-                rows.Add(new BeliefRow(
-                    member.Id, ObservedBeliefs.Of(member.State), member.Incarnation.Number, member.Since, suspicion));
+                var belief = ObservedBeliefs.Of(member.State);
+                var since = SinceOf(run, node.Id, member);
+                rows.Add(new BeliefRow(member.Id, belief, member.Incarnation.Number, since, suspicion));
             }
         }
 
@@ -178,6 +180,15 @@ public sealed class LabViewBuilder
 
         return rows;
     }
+
+    // Simulated nodes share equal entries of their tables, and with them times that matter to no rule.
+    private static Instant? SinceOf(LabRun run, NodeId observer, in Member member) => member.State switch
+    {
+        _ when run.Options.Protocol is not null => member.Since,
+        MemberState.Alive => null,
+        MemberState.Suspect => member.Since,
+        _ => run.Beliefs.MissingSince(observer, member.Id),
+    };
 
     private static LabView AddFlights(SimulatedCluster cluster, LabView view)
     {

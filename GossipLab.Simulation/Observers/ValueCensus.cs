@@ -21,6 +21,9 @@ public sealed class ValueCensus
     /// <summary>Number of running nodes that hold a value of the newest generation; 0 while no value was set.</summary>
     public int Informed => Newest == Generation.Zero ? 0 : _holding;
 
+    /// <summary>The same as <see cref="Informed"/>, but of conflicting values only the one that most hold.</summary>
+    public int Agreeing => _newest.Count > 1 ? _newest.Max(static held => held.Holders) : Informed;
+
     /// <summary>Number of running nodes.</summary>
     public int Running { get; private set; }
 

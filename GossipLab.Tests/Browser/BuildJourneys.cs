@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using GossipLab.Analysis.Challenges;
 using GossipLab.Simulation.UserNodes;
 using GossipLab.Tests.TestKit;
@@ -18,7 +17,7 @@ public sealed class BuildJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/");
         await visit.Find("home-build").ClickAsync();
-        await Expect(visit.Page).ToHaveURLAsync(new Regex("/build/echo$")); // It polls, so it misses no navigation.
+        await visit.ReachAsync("/build/echo$");
 
         await TypeAsync(visit, "\n\nwhile (true) {}");
         await visit.Page.Keyboard.PressAsync("Control+Enter");

@@ -197,7 +197,7 @@ public sealed class ClickTests(BrowserFixture browser)
         visit.Page.FrameNavigated += (_, frame) => searches.TryAdd(frame.Url, true);
 
         await visit.Find("tune-submit").EvaluateAsync("button => { button.click(); button.click(); }");
-        await visit.Page.WaitForURLAsync("**/tune?id=*");
+        await visit.ReachAsync("/tune[?]id=");
         await WaitForEffectsAsync(visit);
 
         Assert.Single(searches);

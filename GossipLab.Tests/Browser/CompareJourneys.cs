@@ -99,7 +99,7 @@ public sealed class CompareJourneys(BrowserFixture browser)
         Assert.Empty(await Axe.FindBarriersAsync(visit));
 
         await visit.Find("pause-answer").GetByRole(AriaRole.Link).First.ClickAsync();
-        await visit.Page.WaitForURLAsync(address => address.Contains("&lab=", StringComparison.Ordinal));
+        await visit.ReachAsync("&lab=");
         await visit.Page.GoBackAsync();
         await Expect(visit.Find("pause-nodes")).ToHaveValueAsync("6");
         Faults.AssertNone(visit.Errors);

@@ -18,7 +18,8 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
 
         // Blazor listens to a file field one round trip after it appears, sooner than anybody can choose a file.
         await Expect(visit.Find("diagnose-files")).ToHaveJSPropertyAsync("_blazorInputFileNextFileId", 0);
-        await visit.Find("diagnose-files").SetInputFilesAsync(PathOf("starved-member"));
+        var files = await visit.FindFileFieldAsync("diagnose-files");
+        await files.SetInputFilesAsync(PathOf("starved-member"));
 
         await Expect(visit.Find("diagnose-answer")).ToContainTextAsync("n4 is overloaded");
         await Expect(visit.Find("diagnose-check")).ToHaveAttributeAsync("data-match", "yes");
@@ -86,7 +87,8 @@ public sealed class DiagnoseJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/diagnose");
 
-        await visit.Find("diagnose-files").SetInputFilesAsync(
+        var files = await visit.FindFileFieldAsync("diagnose-files");
+        await files.SetInputFilesAsync(
         [
             Pack("first.zip", LogArchives.Frozen[..2]), Pack("second.tgz", LogArchives.Frozen[2..4]),
             Pack("third.tar.gz", LogArchives.Frozen[4..]),

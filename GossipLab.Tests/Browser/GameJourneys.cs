@@ -106,7 +106,7 @@ public sealed class GameJourneys(BrowserFixture browser)
 
     private async Task<Lab> FindLabAsync(Visit visit)
     {
-        await visit.Page.WaitForURLAsync(url => url.Contains("lab=", StringComparison.Ordinal));
+        await visit.ReachAsync("lab=");
         var id = QueryHelpers.ParseQuery(new Uri(visit.Page.Url).Query)["lab"].ToString();
         return browser.Server.Services.GetRequiredService<LabDirectory>().Find(id)!; // The page has just opened it.
     }

@@ -51,7 +51,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
         await Expect(visit.Find("lesson-again")).ToBeInViewportAsync(new() { Ratio = 1 });
         await visit.Find("lesson-again").TapAsync();
         await Expect(visit.Find("lesson")).ToHaveAttributeAsync("data-phase", "waiting");
-        await visit.Page.WaitForURLAsync(url => url.Contains("seed=", StringComparison.Ordinal));
+        await visit.ReachAsync("seed=");
         var seed = visit.Page.Url.Split("seed=")[1];
         await visit.ReloadAsync();
 
@@ -176,7 +176,7 @@ public sealed class LessonJourneys(BrowserFixture browser)
         await visit.SkipAsync();
 
         await visit.Find("lesson-try-0").ClickAsync();
-        await visit.Page.WaitForURLAsync(address => address.EndsWith("/3?try=1", StringComparison.Ordinal));
+        await visit.ReachAsync("/3[?]try=1$");
         await visit.Page.ReloadAsync();
         await Expect(title).ToContainTextAsync("fan-out 1");
 

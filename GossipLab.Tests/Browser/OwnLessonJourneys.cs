@@ -123,7 +123,8 @@ public sealed class OwnLessonJourneys(BrowserFixture browser)
     private static async Task BringAsync(Visit visit, string text)
     {
         await Expect(visit.Find("own-file")).ToBeEnabledAsync();
-        await visit.Find("own-file").SetInputFilesAsync(new FilePayload
+        var files = await visit.FindFileFieldAsync("own-file");
+        await files.SetInputFilesAsync(new FilePayload
         {
             Name = "mine.yaml",
             MimeType = "application/yaml",

@@ -57,7 +57,8 @@ public sealed class ServerRestartJourneys(BrowserFixture browser)
         await using var visit = await browser.VisitAsync();
         await visit.GoAsync("/tune");
         await visit.Page.Locator("form[data-kept]").WaitForAsync();
-        await visit.Find("tune-file").SetInputFilesAsync(
+        var files = await visit.FindFileFieldAsync("tune-file");
+        await files.SetInputFilesAsync(
             new FilePayload { Name = "a.hcl", MimeType = "text/plain", Buffer = Encoding.UTF8.GetBytes(text) });
         await Expect(visit.Find("tune-text")).Not.ToBeEditableAsync();
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.RegularExpressions;
 using System.Web;
 using Microsoft.Playwright;
 
@@ -56,6 +57,17 @@ internal sealed class Visit : IAsyncDisposable
 
     /// <summary>Finds an element by its test id.</summary>
     public ILocator Find(string testId) => Page.GetByTestId(testId);
+
+    /// <summary>Finds a field for files once it is enabled. Playwright sets files also in one that is not.</summary>
+    public async Task<ILocator> FindFileFieldAsync(string testId)
+    {
+        await Assertions.Expect(Find(testId)).ToBeEnabledAsync();
+        return Find(testId);
+    }
+
+    /// <summary>Waits for an address. It polls, because the event of a quick navigation can be missed.</summary>
+    /// <param name="pattern">A regular expression for a part of the address.</param>
+    public Task ReachAsync(string pattern) => Assertions.Expect(Page).ToHaveURLAsync(new Regex(pattern));
 
     /// <summary>Finds the tab that contains a test id.</summary>
     public ILocator FindTab(string testId) => Page.GetByRole(AriaRole.Tab).Filter(new() { Has = Find(testId) });

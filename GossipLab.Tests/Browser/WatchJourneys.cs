@@ -13,7 +13,7 @@ public sealed class WatchJourneys(BrowserFixture browser)
         await using var owner = await browser.VisitAsync();
         await owner.GoAsync("/lab?s=hello&clock=manual");
         await owner.Find("lab").WaitForAsync();
-        await owner.Page.WaitForURLAsync("**lab=*");
+        await owner.ReachAsync("lab=");
         var lab = new Uri(owner.Page.Url).Query.Split("lab=")[1].Split('&')[0];
         await owner.Find("share").ClickAsync();
         var link = await owner.Find("watch-link").InputValueAsync();

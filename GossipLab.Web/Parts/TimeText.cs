@@ -11,13 +11,11 @@ internal static class TimeText
     /// </summary>
     public static string Of(Instant moment)
     {
-        if (moment.Seconds < 60)
-        {
-            return string.Create(CultureInfo.InvariantCulture, $"{moment.Seconds:0.000} s");
-        }
-
-        var minutes = (long)(moment.Seconds / 60);
-        return string.Create(CultureInfo.InvariantCulture, $"{minutes}:{moment.Seconds - 60 * minutes:00.000}");
+        var (minutes, milliseconds) = Math.DivRem((moment.Microseconds + 500) / 1_000, 60_000);
+        var seconds = milliseconds / 1_000m;
+        return minutes == 0
+            ? string.Create(CultureInfo.InvariantCulture, $"{seconds:0.000} s")
+            : string.Create(CultureInfo.InvariantCulture, $"{minutes}:{seconds:00.000}");
     }
 
     /// <summary>Formats a time span in a suitable unit, for example <c>12 ms</c> or <c>6.4 s</c>.</summary>

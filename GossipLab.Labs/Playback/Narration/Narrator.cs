@@ -422,7 +422,7 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
 
         if (isChange)
         {
-            Trees.OnValue(stamp.Node, what.From, _value.RoundAt(stamp.At));
+            Trees.OnValue(stamp.Node, what.From, _value.RoundAt(stamp.At, what.Value));
         }
 
         if (what.Rule is Rule.ValueTieLost or Rule.ValueTieWon or Rule.ValueSiblingKept)

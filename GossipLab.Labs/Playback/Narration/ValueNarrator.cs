@@ -24,8 +24,8 @@ internal sealed class ValueNarrator(IClusterFacts facts)
 
     private ImmutableList<SetValue> _requested = [];
     private ImmutableList<SetValue> _sets = [];
+    private ImmutableList<Instant> _setTimes = []; // Of _sets.
     private Generation _generation = Generation.Zero;
-    private Instant _setAt;
     private long? _messagesAtSet;
     private (NodeId Node, NodeId From)? _learned;
     private int _round;
@@ -49,8 +49,20 @@ internal sealed class ValueNarrator(IClusterFacts facts)
 
     public ValueNarrator Copy() => (ValueNarrator)MemberwiseClone();
 
-    /// <summary>Returns the round in which a node learns the value now; 0 if it is unknown or a latecomer.</summary>
-    public int RoundAt(Instant at) => IsOpen && !_sets.IsEmpty ? facts.RoundOf(_setAt, at) ?? 0 : 0;
+    /// <summary>
+    /// Returns the round in which a node learns a value now; 0 if it is unknown or a latecomer. Conflicting values each
+    /// count from their own set, and a merged one from the last.
+    /// </summary>
+    public int RoundAt(Instant at, long value)
+    {
+        if (!IsOpen || _setTimes.IsEmpty)
+        {
+            return 0;
+        }
+
+        var place = _sets.FindIndex(set => set.Value == value);
+        return facts.RoundOf(place < 0 ? _setTimes[^1] : _setTimes[place], at) ?? 0;
+    }
 
     public void OnRequested(Instant at, SetValue set, RemarkLog log)
     {
@@ -84,11 +96,11 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         {
             if (_sets.IsEmpty)
             {
-                _setAt = stamp.At;
                 _messagesAtSet = facts.ValueMessages;
             }
 
             _sets = _sets.Add(set);
+            _setTimes = _setTimes.Add(stamp.At);
             _ending = null;
         }
 
@@ -122,7 +134,7 @@ internal sealed class ValueNarrator(IClusterFacts facts)
 
         _learned = what.From.IsValid ? (stamp.Node, what.From) : null;
         _isTieWon |= what.Rule == Rule.ValueTieWon;
-        if (RoundAt(stamp.At) is var round and <= MaxNamedRounds && round > _round)
+        if (RoundAt(stamp.At, what.Value) is var round and <= MaxNamedRounds && round > _round)
         {
             _round = round;
             log.Mark(new Moment(stamp.At, Invariant($"round {round}"), Tone.Value, IsMinor: true));
@@ -328,21 +340,21 @@ internal sealed class ValueNarrator(IClusterFacts facts)
             return Invariant($"It won the tie-break, and {loser.Value} is lost.");
         }
 
-        if (_sets.IsEmpty || at <= _setAt)
+        if (_setTimes is not [var setAt, ..] || at <= setAt)
         {
             return "";
         }
 
-        if (log.FindHealAfter(_setAt) is { } heal)
+        if (log.FindHealAfter(setAt) is { } heal)
         {
             var late = facts.RoundOf(heal, at) is > 0 and var count
                 ? Quantity.Of(count, "round") : Quantity.Of(at - heal);
             return $"That took {late} after the network healed.";
         }
 
-        if (facts.RoundOf(_setAt, at) is not { } rounds || facts.ValueMessages - _messagesAtSet is not { } messages)
+        if (facts.RoundOf(setAt, at) is not { } rounds || facts.ValueMessages - _messagesAtSet is not { } messages)
         {
-            return $"That took {Quantity.Of(at - _setAt)}.";
+            return $"That took {Quantity.Of(at - setAt)}.";
         }
 
         // For a later value, the count would include the messages that still carry an earlier one.
@@ -355,6 +367,7 @@ internal sealed class ValueNarrator(IClusterFacts facts)
     {
         _generation = generation;
         _sets = [];
+        _setTimes = [];
         _learned = null;
         _ending = null;
         _round = 0;

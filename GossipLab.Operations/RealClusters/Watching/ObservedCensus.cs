@@ -19,6 +19,9 @@ public sealed class ObservedCensus
     /// <summary>Number of running nodes that are known to hold a value of the newest generation.</summary>
     public int Informed { get; private set; }
 
+    /// <inheritdoc cref="ValueCensus.Agreeing"/>
+    public int Agreeing => _newest.Count > 1 ? _newest.Max(static held => held.Holders) : Informed;
+
     /// <summary>Number of running processes.</summary>
     public int Running { get; private set; }
 

@@ -232,7 +232,7 @@ public sealed partial class ObservedCluster : IStageSource
     public IReadOnlyList<CurvePoint> Curve(int most)
     {
         var points = _curve.Sample(most - 1);
-        points.Add(new CurvePoint(Now, Census.Informed, Census.Running));
+        points.Add(new CurvePoint(Now, Census.Agreeing, Census.Running));
         return points;
     }
 
@@ -299,9 +299,9 @@ public sealed partial class ObservedCluster : IStageSource
             InformedAt ??= at;
         }
 
-        if (_curve.Last is not { } last || last.Informed != Census.Informed || last.Running != Census.Running)
+        if (_curve.Last is not { } last || last.Informed != Census.Agreeing || last.Running != Census.Running)
         {
-            _curve.Add(new CurvePoint(at, Census.Informed, Census.Running));
+            _curve.Add(new CurvePoint(at, Census.Agreeing, Census.Running));
         }
     }
 }

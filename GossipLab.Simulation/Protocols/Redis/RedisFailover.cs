@@ -91,7 +91,7 @@ internal static class RedisFailover
             Code = CodeOf(DataLines, 4, 5),
         };
 
-    public static Gauge Reports { get; } = new(GaugeKind.Count, "reports", "primaries that accuse {subject}");
+    public static Gauge Reports { get; } = new(GaugeKind.Count, "agree", "primaries that accuse {subject}");
 
     public static Gauge Delay { get; } = new(GaugeKind.Timer, "wait", "a replica waits before it asks for votes");
 

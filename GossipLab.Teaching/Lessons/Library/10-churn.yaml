@@ -130,7 +130,8 @@ steps:
         when: incarnation(n3) > incarnation(n4)
   - title: A surviving disk
     text: >-
-      The same events, but the disk survives. It holds n3's incarnation, and n3 announces the next one when it restarts.
+      The same events, but now n3 stores its incarnation on a disk that survives, and announces the next one when it
+      restarts. By default, as in memberlist, it does not.
     change:
       membership: { keepIncarnation: true }
       commands:

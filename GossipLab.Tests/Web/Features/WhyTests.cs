@@ -73,6 +73,10 @@ public sealed class WhyTests : IDisposable
     }
 
     [Fact]
+    public void A_node_with_the_newest_value_is_not_asked_why_it_lacks_it() =>
+        Assert.Empty(WhyText.RelatedTo(CauseQuestion.OfValue(WhyDead.Node), isInformed: true));
+
+    [Fact]
     public async Task A_change_opens_as_a_branch_and_keeps_the_original_run()
     {
         await using var lab = await LabRig.OpenAtAsync(Stall, Asked);

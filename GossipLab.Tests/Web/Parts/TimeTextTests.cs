@@ -11,6 +11,7 @@ public sealed class TimeTextTests
     [InlineData(4_200_000, "4.200 s")]
     [InlineData(59_999_400, "59.999 s")]
     [InlineData(60_000_000, "1:00.000")]
+    [InlineData(119_999_999, "2:00.000")]
     [InlineData(724_200_000, "12:04.200")]
     public void A_moment_is_exact_to_the_millisecond(long microseconds, string expected) =>
         Assert.Equal(expected, TimeText.Of(new Instant(microseconds)));

@@ -32,8 +32,9 @@ public sealed partial class CurvePanel : IDisposable
     {
         get
         {
+            var informed = View.Curve is [.., var present] ? present.Informed : 0;
             var known = CurveText.Description(
-                TimeText.Of(View.Now), CurveText.Known(Numbers.Of(View.Informed), Numbers.Of(View.Running)));
+                TimeText.Of(View.Now), CurveText.Known(Numbers.Of(informed), Numbers.Of(View.Running)));
             return _drawnBand is { } band ? $"{known} {CurveText.BandAt(band.At(View.Now), band.Runs)}" : known;
         }
     }

@@ -18,6 +18,7 @@ public sealed partial class WhyDialog(VisitorRuns runs) : IDisposable
 {
     private WhyRun _run = null!; // Set before the first render.
     private string? _error;
+    private bool _isInformed;
 
     [Parameter, EditorRequired]
     public Lab Lab { get; set; } = null!;
@@ -57,6 +58,7 @@ public sealed partial class WhyDialog(VisitorRuns runs) : IDisposable
     protected override Task OnInitializedAsync()
     {
         var view = Lab.View;
+        _isInformed = Question.Node.IsValid && WhyQuestion.IsInformed(view, Question.Node);
         return AnswerAsync(new WhyMoment(view.Scenario, view.Timeline.Branch.Id, view.Now, view.Event), Question);
     }
 

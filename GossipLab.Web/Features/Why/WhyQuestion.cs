@@ -28,9 +28,17 @@ internal static class WhyQuestion
             return CauseQuestion.OfBelief(lens, node);
         }
 
-        var isBehind = view.IsWritten && !IsInformed(view, node);
-        return ProblemOf(view, node) ?? (isBehind ? CauseQuestion.OfNotInformed(node) : CauseQuestion.OfValue(node));
+        return ProblemOf(view, node)
+            ?? (IsInformed(view, node) ? CauseQuestion.OfValue(node) : CauseQuestion.OfNotInformed(node));
     }
+
+    /// <summary>Returns false if a node is known to lack a value that was set.</summary>
+    public static bool IsInformed(LabView view, NodeId node) => view switch
+    {
+        { IsWritten: false } => true,
+        { Selected: { } chosen } when chosen.Id == node => chosen.Value?.Generation >= view.Newest,
+        _ => node.Index >= view.NodeRows.Count || view.NodeRows[node.Index].IsInformed,
+    };
 
     // The most useful question about a node is why it does not believe another node alive.
     private static CauseQuestion? ProblemOf(LabView view, NodeId node)
@@ -39,8 +47,4 @@ internal static class WhyQuestion
         return view.Selected?.Id == node && troubled is [var first, ..]
             ? CauseQuestion.OfBelief(node, first.Subject) : null;
     }
-
-    private static bool IsInformed(LabView view, NodeId node) => view.Selected is { } chosen && chosen.Id == node
-        ? chosen.Value?.Generation >= view.Newest
-        : node.Index >= view.NodeRows.Count || view.NodeRows[node.Index].IsInformed;
 }

@@ -98,7 +98,9 @@ internal static class WhyText
     /// <summary>Returns related questions about the same nodes, without those that the answer contradicts.</summary>
     /// <param name="question">The question that was answered.</param>
     /// <param name="belief">What the node believes about the subject; null if that is unknown.</param>
-    public static IReadOnlyList<CauseQuestion> RelatedTo(CauseQuestion question, MemberState? belief = null)
+    /// <param name="isInformed">Whether the node is known to lack no newer value.</param>
+    public static IReadOnlyList<CauseQuestion> RelatedTo(
+        CauseQuestion question, MemberState? belief = null, bool isInformed = false)
     {
         CauseQuestion[] all = question.Kind switch
         {
@@ -108,6 +110,7 @@ internal static class WhyText
                 CauseQuestion.OfNotDead(question.Node, question.Subject),
                 CauseQuestion.OfNotCleared(question.Node, question.Subject),
             ],
+            CauseQuestionKind.Value when isInformed => [],
             CauseQuestionKind.Value or CauseQuestionKind.NotInformed =>
                 [CauseQuestion.OfValue(question.Node), CauseQuestion.OfNotInformed(question.Node)],
             _ => [],
