@@ -1,5 +1,5 @@
+using System.Runtime.CompilerServices;
 using GossipLab.Core.Primitives;
-using GossipLab.Core.Protocol;
 
 namespace GossipLab.Simulation.Protocols.Redis;
 
@@ -34,42 +34,89 @@ internal enum LinkFlags
     Refused = 128,
 }
 
+/// <summary>The exact times of the connection to one member, which few turns need.</summary>
+/// <param name="Opened">When the connection was opened.</param>
+/// <param name="Refused">When it was refused.</param>
+/// <param name="PingSent">When its oldest unanswered ping was sent.</param>
+/// <param name="OwnPong">When the node itself received the last pong.</param>
+internal record struct LinkTimes(Instant Opened, Instant Refused, Instant PingSent, Instant OwnPong);
+
 /// <summary>
-/// All that a tick and a gossip section need to know about a member, in 8 bytes. A large cluster spends most of its
+/// All that a tick and a gossip section need to know about a member, in 4 bytes. A large cluster spends most of its
 /// time reading these at random places, so they must fit into the processor's cache.
 /// </summary>
 internal struct LinkState
 {
     private const int FlagBits = 8;
-    private const long FlagMask = (1 << FlagBits) - 1;
+    private const int FlagMask = (1 << FlagBits) - 1;
+    private const int MaxSecond = int.MaxValue >> FlagBits;
+    private const int LinksPerCacheLine = 16;
 
-    // The time of the last pong in microseconds, above the flags.
-    private long _bits;
+    // The second of the last pong, above the flags.
+    private int _bits;
 
-    /// <summary>Time of the last pong that this node or another one has received.</summary>
-    public Instant PongReceived
+    /// <summary>Second of the last pong that this node or another one has received; negative before the run.</summary>
+    public int PongSecond
     {
-        readonly get => new(_bits >> FlagBits);
-        set => _bits = (value.Microseconds << FlagBits) | (_bits & FlagMask);
+        readonly get => _bits >> FlagBits;
+        set => _bits = (value << FlagBits) | (_bits & FlagMask);
     }
 
-    public readonly bool HasAny(LinkFlags flags) => (_bits & (long)flags) != 0;
+    /// <summary>
+    /// Cuts a time to whole seconds, as on the wire. They end after 97 days; from then on gossip saves no pings.
+    /// </summary>
+    public static int SecondOf(Instant at) => (int)Math.Min(Math.Floor(at.Microseconds / 1e6), MaxSecond);
+
+    /// <summary>Finds the next link that waits, is closed, or has no pong after a second.</summary>
+    /// <returns>Its place; -1 if there is none.</returns>
+    [MethodImpl(MethodImplOptions.NoInlining)] // Alone, the loop keeps all its values in registers.
+    public static int FindDoubtful(LinkState[] links, int start, int second)
+    {
+        for (var place = start; place < links.Length; place++)
+        {
+            if (links[place].HasAny(LinkFlags.Waiting | LinkFlags.Closed) || links[place].PongSecond <= second)
+            {
+                return place;
+            }
+        }
+
+        return -1;
+    }
+
+    /// <summary>
+    /// Reads links in order. In a large cluster they have left the processor's cache since the last turn of their node,
+    /// and this is faster than waiting for each at a random place.
+    /// </summary>
+    /// <returns>A number that only keeps the compiler from dropping the reads.</returns>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public static int Preload(LinkState[] links)
+    {
+        var sum = 0;
+        for (var place = 0; place < links.Length; place += LinksPerCacheLine)
+        {
+            sum ^= links[place]._bits;
+        }
+
+        return sum;
+    }
+
+    public readonly bool HasAny(LinkFlags flags) => (_bits & (int)flags) != 0;
 
     /// <summary>Returns whether the link exists and has none of some flags.</summary>
     public readonly bool ExistsWithout(LinkFlags flags) =>
-        (_bits & (long)(LinkFlags.Exists | flags)) == (long)LinkFlags.Exists;
+        (_bits & (int)(LinkFlags.Exists | flags)) == (int)LinkFlags.Exists;
 
-    public void Set(LinkFlags flags, bool isOn = true) => _bits = isOn ? _bits | (long)flags : _bits & ~(long)flags;
+    public void Set(LinkFlags flags, bool isOn = true) => _bits = isOn ? _bits | (int)flags : _bits & ~(int)flags;
 
-    /// <summary>Takes the time of a pong if it is later than the known one.</summary>
-    public void RaisePong(Instant at)
+    /// <summary>Returns the time of the last pong: the node's own, unless another node told of a later second.</summary>
+    public readonly Instant LastPong(in LinkTimes times) =>
+        new(Math.Max(times.OwnPong.Microseconds, PongSecond * 1_000_000L));
+
+    /// <summary>Takes the second of a pong if it is later than the known one.</summary>
+    public void RaisePong(int second)
     {
-        // Without a branch: the processor cannot predict which time is later.
-        var offered = (at.Microseconds << FlagBits) | (_bits & FlagMask);
-        var gain = offered - _bits;
-        _bits += gain & ~(gain >> 63);
+        // Without a branch: the processor cannot predict which second is later.
+        var gain = second - PongSecond;
+        _bits += (gain & ~(gain >> 31)) << FlagBits;
     }
-
-    public readonly GossipSection ToSection(NodeId member) =>
-        new(member, HasAny(LinkFlags.Suspected | LinkFlags.Failed), PongReceived);
 }

@@ -70,27 +70,14 @@ internal static class RedisMessages
 }
 
 /// <summary>What the sender believes about one member, in 8 bytes.</summary>
-/// <param name="member">The member.</param>
-/// <param name="isFailing">Whether the sender flags it as <c>fail?</c> or <c>fail</c>.</param>
-/// <param name="lastPong">Time of its last pong.</param>
-internal readonly struct GossipSection(NodeId member, bool isFailing, Instant lastPong)
+/// <param name="Place">Number of the member.</param>
+/// <param name="Link">The sender's link to it.</param>
+internal readonly record struct GossipSection(int Place, LinkState Link)
 {
-    private const long MicrosecondsPerSecond = 1_000_000;
+    public NodeId Member => new(Place);
 
-    // The pongs of a formed cluster lie before the run. Counted from this far back, a division rounds them down too.
-    private const long SecondsBeforeRun = 1_000;
-
-    private readonly uint _secondAndFlag = (SecondOf(lastPong) << 1) | (isFailing ? 1u : 0u);
-
-    public NodeId Member { get; } = member;
-
-    public bool IsFailing => (_secondAndFlag & 1) != 0;
-
-    /// <summary>Time of the last pong, cut to whole seconds as on the wire.</summary>
-    public Instant LastPong => new(((_secondAndFlag >> 1) - SecondsBeforeRun) * MicrosecondsPerSecond);
-
-    private static uint SecondOf(Instant at) =>
-        (uint)((ulong)(at.Microseconds + SecondsBeforeRun * MicrosecondsPerSecond) / MicrosecondsPerSecond);
+    /// <summary>Whether the sender flags it as <c>fail?</c> or <c>fail</c>.</summary>
+    public bool IsFailing => Link.HasAny(LinkFlags.Suspected | LinkFlags.Failed);
 }
 
 /// <summary>The content of a ping, a pong or a meet.</summary>

@@ -56,9 +56,8 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
             if (!known.IsEmpty)
             {
                 // A formed cluster has old connections, and its pings are spread over time.
-                ref var link = ref _links[member.Id.Index];
-                link.Set(LinkFlags.Closed, isOn: false);
-                link.PongReceived = turn.Now - TimeSpan.FromTicks(rng.Below(Timeout.Ticks / 2));
+                _links[member.Id.Index].Set(LinkFlags.Closed, isOn: false);
+                SetPong(member.Id.Index, turn.Now - TimeSpan.FromTicks(rng.Below(Timeout.Ticks / 2)));
                 _times[member.Id.Index].Opened = turn.Now - Timeout;
             }
         }
@@ -256,7 +255,7 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
         {
             var place = rng.Below(Members.PlaceCount);
             if (_links[place].ExistsWithout(LinkFlags.Closed | LinkFlags.Waiting) && IsConnected(place, turn.Now)
-                && (!oldest.IsValid || _links[place].PongReceived < _links[oldest.Index].PongReceived))
+                && (!oldest.IsValid || LastPong(place) < LastPong(oldest.Index)))
             {
                 oldest = new NodeId(place);
             }
@@ -271,12 +270,12 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
     private void CheckLinks(in Turn<DriverEffects> turn)
     {
         var pingDueBefore = turn.Now - Timeout / 2;
-        var links = _links;
-        for (var place = 0; place < links.Length; place++)
+        var dueSecond = LinkState.SecondOf(pingDueBefore);
+        var place = LinkState.FindDoubtful(_links, start: 0, dueSecond);
+        for (; place >= 0; place = LinkState.FindDoubtful(_links, place + 1, dueSecond))
         {
-            var link = links[place];
-            if ((link.PongReceived < pingDueBefore || link.HasAny(LinkFlags.Waiting | LinkFlags.Closed))
-                && link.HasAny(LinkFlags.Exists))
+            if (_links[place].HasAny(LinkFlags.Exists)
+                && (_links[place].HasAny(LinkFlags.Waiting | LinkFlags.Closed) || LastPong(place) < pingDueBefore))
             {
                 CheckLink(turn, new NodeId(place));
             }
@@ -345,10 +344,18 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
         turn.Send(to, type.Create(new RedisGossip(sections, isNewLink) { Header = Header }));
     }
 
+    private Instant LastPong(int place) => _links[place].LastPong(_times[place]);
+
+    private void SetPong(int place, Instant at)
+    {
+        _links[place].PongSecond = LinkState.SecondOf(at);
+        _times[place].OwnPong = at;
+    }
+
     private void HandlePong(in Turn<DriverEffects> turn, NodeId from)
     {
+        SetPong(from.Index, turn.Now);
         ref var link = ref _links[from.Index];
-        link.PongReceived = turn.Now;
         link.Set(LinkFlags.Waiting, isOn: false);
         if (!link.HasAny(LinkFlags.Suspected | LinkFlags.Failed) || !TryFind(from, out var member))
         {
@@ -376,20 +383,12 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
 
     private void HandleSections(in Turn<DriverEffects> turn, NodeId from, GossipSection[] sections)
     {
-        foreach (var section in sections)
+        _ = LinkState.Preload(_links);
+        var next = SectionReader.TakeRoutine(_links, sections, start: 0);
+        while (next < sections.Length)
         {
-            // Nearly all sections are about a known member that nobody doubts.
-            var links = _links;
-            var place = section.Member.Index;
-            if (!section.IsFailing && (uint)place < (uint)links.Length
-                && links[place].ExistsWithout(LinkFlags.Reported | LinkFlags.Waiting))
-            {
-                links[place].RaisePong(section.LastPong);
-            }
-            else
-            {
-                HandleSection(turn, from, section);
-            }
+            HandleSection(turn, from, sections[next]);
+            next = SectionReader.TakeRoutine(_links, sections, next + 1);
         }
     }
 
@@ -427,7 +426,7 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
 
         if (!link.HasAny(LinkFlags.Reported | LinkFlags.Waiting))
         {
-            link.RaisePong(section.LastPong);
+            link.RaisePong(section.Link.PongSecond);
         }
     }
 
@@ -493,7 +492,4 @@ internal class RedisNode(NodeContext context) : FailureDetectorNode(context)
         _links[member.Index].Set(LinkFlags.Exists | LinkFlags.Closed, member != Self);
         _times[member.Index].Opened = now;
     }
-
-    // When the connection to a member was opened and refused, and when its oldest unanswered ping was sent.
-    private record struct LinkTimes(Instant Opened, Instant Refused, Instant PingSent);
 }

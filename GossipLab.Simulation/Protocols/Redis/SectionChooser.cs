@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using GossipLab.Core.Membership;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
@@ -9,7 +8,6 @@ namespace GossipLab.Simulation.Protocols.Redis;
 internal static class SectionChooser
 {
     private const int MinSections = 3;
-    private const int LinksPerCacheLine = 8;
 
     /// <summary>Returns random members without <c>fail?</c>, and then all with it.</summary>
     public static GossipSection[] Choose(LinkState[] links, MemberTable members, Rng rng)
@@ -19,7 +17,7 @@ internal static class SectionChooser
         var sections = new GossipSection[wanted + suspects];
         var places = members.PlaceCount;
         var count = 0;
-        _ = Preload(links);
+        _ = LinkState.Preload(links);
         Span<bool> isChosen = stackalloc bool[places];
         for (var draw = 0; draw < 3 * wanted && count < wanted; draw++)
         {
@@ -27,7 +25,7 @@ internal static class SectionChooser
             if (links[place].ExistsWithout(LinkFlags.Suspected) && !isChosen[place])
             {
                 isChosen[place] = true;
-                sections[count++] = links[place].ToSection(new NodeId(place));
+                sections[count++] = new GossipSection(place, links[place]);
             }
         }
 
@@ -36,24 +34,10 @@ internal static class SectionChooser
         {
             if (links[place].HasAny(LinkFlags.Suspected))
             {
-                sections[count++] = links[place].ToSection(new NodeId(place));
+                sections[count++] = new GossipSection(place, links[place]);
             }
         }
 
         return total == sections.Length ? sections : sections[..total];
-    }
-
-    // In a large cluster the links of a node have left the processor's cache since its last turn. Reading them in order
-    // is faster than waiting for each at a random place. The result only keeps the compiler from dropping the reads.
-    [MethodImpl(MethodImplOptions.NoInlining)]
-    private static long Preload(LinkState[] links)
-    {
-        var sum = 0L;
-        for (var place = 0; place < links.Length; place += LinksPerCacheLine)
-        {
-            sum ^= links[place].PongReceived.Microseconds;
-        }
-
-        return sum;
     }
 }
