@@ -24,6 +24,7 @@ internal sealed class LogFacts
 
     private readonly int _total;
     private readonly bool _isLocalCluster; // No log shows a member that announces more than a loopback address.
+    private readonly LogEvent[] _events;
     private readonly EventIndex _written;
     private readonly EventIndex _about;
     private readonly EventIndex _leaves;
@@ -32,6 +33,7 @@ internal sealed class LogFacts
     {
         Log = log;
         MemberCount = log.MemberCount;
+        _events = EventIndex.AsArray(log.Events);
         _written = new EventIndex(log, found => found.Author);
         _about = new EventIndex(log, found => found.Subject);
         _leaves = new EventIndex(log, found => found.Subject, found =>
@@ -66,7 +68,7 @@ internal sealed class LogFacts
     public IReadOnlyList<LogEvent> Restarts => Starts.Restarts;
 
     /// <summary>The problems that no cause has explained yet, in the order of time.</summary>
-    public IReadOnlyList<LogEvent> Problems { get; private set; }
+    public List<LogEvent> Problems { get; private set; }
 
     /// <summary>The attempts to join that never succeeded.</summary>
     public FailedJoins Joins { get; }
@@ -83,6 +85,9 @@ internal sealed class LogFacts
     /// The member whose log is the only one; -1 if there are more. It reports all problems, so it stands out by itself.
     /// </summary>
     public int OnlyAuthor => Authors is [var only] ? only : -1;
+
+    /// <summary>Returns all events of a period.</summary>
+    public IEnumerable<LogEvent> Within(TimeSpan from, TimeSpan to) => EventIndex.Within(_events, from, to);
 
     /// <summary>Returns the events that a member wrote.</summary>
     public IEnumerable<LogEvent> By(int member) => _written.Of(member, TimeSpan.MinValue, TimeSpan.MaxValue);
@@ -165,11 +170,18 @@ internal sealed class LogFacts
     /// <summary>Removes the problems that a cause explains, and returns the cause with their share and time.</summary>
     public LikelyCause Explain(Explanation explanation)
     {
-        var problems = Problems.ToLookup(explanation.Explains);
+        var explained = new List<LogEvent>();
+        var rest = new List<LogEvent>();
+        foreach (var found in Problems)
+        {
+            var list = explanation.Explains(found) ? explained : rest;
+            list.Add(found);
+        }
+
         var outages = Outages.ToLookup(outage => explanation.Explains(outage.FirstFailure ?? outage.First));
-        Problems = [.. problems[false]];
+        Problems = rest;
         Outages = [.. outages[false]];
-        if (problems[true].ToList() is not [_, ..] explained)
+        if (explained.Count == 0)
         {
             return explanation.Cause;
         }
@@ -251,42 +263,70 @@ internal sealed class LogFacts
 /// <summary>The events of a log by member, to find those of a period without reading all.</summary>
 internal sealed class EventIndex
 {
-    private readonly IReadOnlyList<LogEvent> _events;
-    private readonly List<int>?[] _places;
+    private readonly LogEvent[][] _events; // Copies, because those of a member are read together.
 
     public EventIndex(ClusterLog log, Func<LogEvent, int> member, Func<LogEvent, bool>? which = null)
     {
-        _events = log.Events;
-        _places = new List<int>?[log.Members.Count];
-        for (var place = 0; place < _events.Count; place++)
+        var all = which is null ? AsArray(log.Events) : [.. log.Events.Where(which)];
+        var counts = new int[log.Members.Count];
+        foreach (var found in all)
         {
-            if (which?.Invoke(_events[place]) != false)
-            {
-                ref var places = ref _places[member(_events[place])];
-                places ??= [];
-                places.Add(place);
-            }
+            counts[member(found)]++;
+        }
+
+        _events = Array.ConvertAll(counts, count => new LogEvent[count]);
+        Array.Clear(counts);
+        foreach (var found in all)
+        {
+            var owner = member(found);
+            _events[owner][counts[owner]++] = found;
         }
     }
 
+    /// <summary>Returns events as an array, without a copy if they are one.</summary>
+    public static LogEvent[] AsArray(IReadOnlyList<LogEvent> events) => events as LogEvent[] ?? [.. events];
+
+    /// <summary>Returns those of some events in the order of time that lie in a period, with both its ends.</summary>
+    public static IEnumerable<LogEvent> Within(LogEvent[] events, TimeSpan from, TimeSpan to)
+    {
+        var start = CountBefore(events, from);
+        var end = to == TimeSpan.MaxValue ? events.Length : CountBefore(events, to + TimeSpan.FromTicks(1));
+        if (end <= start)
+        {
+            return [];
+        }
+
+        if (end - start == events.Length)
+        {
+            return events;
+        }
+
+        return new ArraySegment<LogEvent>(events, start, end - start);
+    }
+
     /// <summary>Returns whether a member has events.</summary>
-    public bool Has(int member) => _places[member] is not null;
+    public bool Has(int member) => _events[member].Length > 0;
 
     /// <summary>Returns the events of a member from one time to another, both included.</summary>
-    public IEnumerable<LogEvent> Of(int member, TimeSpan from, TimeSpan to)
+    public IEnumerable<LogEvent> Of(int member, TimeSpan from, TimeSpan to) => Within(_events[member], from, to);
+
+    private static int CountBefore(LogEvent[] events, TimeSpan time)
     {
-        var places = _places[member];
         var low = 0;
-        var high = places?.Count ?? 0;
+        var high = events.Length;
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = _events[places![middle]].At < from ? (middle + 1, high) : (low, middle); // It has items.
+            if (events[middle].At < time)
+            {
+                low = middle + 1;
+            }
+            else
+            {
+                high = middle;
+            }
         }
 
-        for (; low < places?.Count && _events[places[low]].At <= to; low++)
-        {
-            yield return _events[places[low]];
-        }
+        return low;
     }
 }

@@ -18,6 +18,11 @@ internal static class LogHealth
     /// <summary>Returns whether the rate of problems is that of a healthy cluster, in every minute.</summary>
     public static bool IsQuiet(LogFacts facts)
     {
+        if (facts.Problems.Exists(found => found.Kind != LogEventKind.FailedPing && !IsOfProbe(found)))
+        {
+            return false; // Most logs with a fault end here, without a look at all their events.
+        }
+
         var pings = facts.Problems.Where(found => found.Kind == LogEventKind.FailedPing).ToList();
         var alarms = facts.Problems.Where(found => found.Kind != LogEventKind.FailedPing)
             .Concat(facts.Log.Events.Where(found => IsSymptom(facts, found) && !facts.IsOfLeave(found)

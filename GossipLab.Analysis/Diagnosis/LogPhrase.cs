@@ -25,6 +25,14 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private static readonly PhraseSearch Refusals =
         new(["operation not permitted", "invalid argument", "no buffer space available"]);
 
+    // Without the data of cultures, Contains is slow if it ignores case.
+    private static readonly PhraseSearch Refused = new(["refused"]);
+    private static readonly PhraseSearch Dialing = new(["dial tcp"]);
+    private static readonly PhraseSearch OtherProtocol = new(["expected pushPullMsg"]);
+    private static readonly PhraseSearch TimedOut = new(["i/o timeout"]);
+    private static readonly PhraseSearch Reading = new(["read tcp"]);
+    private static readonly PhraseSearch Writing = new(["write tcp"]);
+
     /// <summary>How the message names its subject.</summary>
     public SubjectForm Form { get; init; }
 
@@ -155,15 +163,14 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private LogEventKind? FindKindOfError(ReadOnlySpan<char> text) => text switch
     {
         _ when AllKeyErrors.IsIn(text) => LogEventKind.KeyMismatch,
-        _ when text.Contains("refused", AnyCase) => LogEventKind.ConnectionRefused,
-        _ when text.Contains("dial tcp", AnyCase) => LogEventKind.ConnectionTimeout,
+        _ when Refused.IsIn(text) => LogEventKind.ConnectionRefused,
+        _ when Dialing.IsIn(text) => LogEventKind.ConnectionTimeout,
 
         // Another protocol answers.
-        _ when text.Contains("expected pushPullMsg", AnyCase) => LogEventKind.ConnectionSilent,
-        _ when !text.Contains("i/o timeout", AnyCase) => null,
-        _ when Text.Contains("ping", AnyCase) && text.Contains("write tcp", AnyCase) => LogEventKind.LateWrite,
-        _ when text.Contains("read tcp", AnyCase) => LogEventKind.ConnectionSilent,
-        _ when text.Contains("write tcp", AnyCase) => LogEventKind.ConnectionSilent,
+        _ when OtherProtocol.IsIn(text) => LogEventKind.ConnectionSilent,
+        _ when !TimedOut.IsIn(text) => null,
+        _ when Writing.IsIn(text) && Text.Contains("ping", AnyCase) => LogEventKind.LateWrite,
+        _ when Reading.IsIn(text) || Writing.IsIn(text) => LogEventKind.ConnectionSilent,
         _ => null,
     };
 

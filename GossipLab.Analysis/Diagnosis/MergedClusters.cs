@@ -17,13 +17,14 @@ internal static class MergedClusters
     public static Explanation? Find(LogFacts facts)
     {
         var left = facts.Accused();
+        string[] hosts = [.. facts.Log.Addresses.Select(LogAddress.Host)];
         var failedAt = new Dictionary<(int Author, string Host), int>();
         var seen = new HashSet<(int Author, int Subject)>();
         var firstJoins = new List<LogEvent>();
         var reuses = new List<(int Failed, LogEvent Join)>();
         foreach (var found in facts.Log.Events.Where(found => found.IsAnnouncement))
         {
-            var place = (found.Author, LogAddress.Host(facts.AddressOf(found)));
+            var place = (found.Author, hosts[found.Address]);
             var isNew = seen.Add((found.Author, found.Subject));
             if (found.Kind == LogEventKind.Failed && left.Contains(found.Subject))
             {

@@ -64,5 +64,9 @@ public static class MessageGuide
     }
 
     private static bool HasAll(ReadOnlySpan<char> line, ReadOnlySpan<string> parts) => parts.IsEmpty
-        || (line.Contains(parts[0], StringComparison.OrdinalIgnoreCase) && HasAll(line, parts[1..]));
+        || (Has(line, parts[0]) && HasAll(line, parts[1..]));
+
+    // The case is nearly always that of the note, and the exact search is several times faster.
+    private static bool Has(ReadOnlySpan<char> line, string part) =>
+        line.Contains(part, StringComparison.Ordinal) || line.Contains(part, StringComparison.OrdinalIgnoreCase);
 }

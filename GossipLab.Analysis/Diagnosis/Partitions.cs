@@ -51,8 +51,8 @@ internal static class Partitions
     {
         var to = losses[^1].At;
         var from = Since(facts, losses[0].At);
-        var events = facts.Log.Events.Where(IsWithin).ToList();
-        var suspicions = facts.Problems.Where(one => one.Kind == LogEventKind.Suspicion && IsWithin(one)).ToList();
+        var events = facts.Within(from, to).Where(IsWithin).ToList();
+        var suspicions = facts.Problems.FindAll(one => one.Kind == LogEventKind.Suspicion && IsWithin(one));
 
         // A member that returns brings false reports about the others, which these refute within seconds.
         var joins = events.Where(found => found.Kind == LogEventKind.Joined)

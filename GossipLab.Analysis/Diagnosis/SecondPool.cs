@@ -40,6 +40,11 @@ internal static class SecondPool
     public static Explanation? Find(LogFacts facts)
     {
         var problems = facts.Problems.Where(found => found.IsSecondPool).ToList();
+        if (problems.Count == 0)
+        {
+            return null;
+        }
+
         var accusers = problems.Select(found => found.Author).ToHashSet();
         var inFirst = facts.Log.Events.Where(found => !found.IsSecondPool && found.Subject != found.Author)
             .Select(found => found.Subject).ToHashSet();

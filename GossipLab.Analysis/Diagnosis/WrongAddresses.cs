@@ -13,7 +13,7 @@ internal static class WrongAddresses
     /// <summary>Returns the members with the same mistake.</summary>
     public static Explanation? Find(LogFacts facts)
     {
-        var involved = facts.Problems.SelectMany(found => new[] { found.Author, found.Subject }).Distinct()
+        var involved = facts.Problems.Select(found => found.Author).Union(facts.Accused())
             .Where(member => member < facts.MemberCount).Order().ToList();
         return Loopback(facts, involved) ?? Warned(facts) ?? Shared(facts) ?? Unreachable(facts, involved)
             ?? Misdirected(facts) ?? Scattered(facts);
@@ -22,10 +22,15 @@ internal static class WrongAddresses
     /// <summary>Returns whether a member runs while others miss it from the moment of its join.</summary>
     public static bool IsNeverReached(LogFacts facts, int member)
     {
+        if (facts.About(member).Any(found => found.Author != member
+            && found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.ConnectionSilent))
+        {
+            return false;
+        }
+
         var about = facts.About(member).Where(found => found.Author != member).ToList();
         var missed = about.FindIndex(IsMissed);
-        if (missed < 0
-            || about.Exists(found => found.Kind is LogEventKind.OnlyTcpAnswered or LogEventKind.ConnectionSilent))
+        if (missed < 0)
         {
             return false;
         }
@@ -132,6 +137,11 @@ internal static class WrongAddresses
     {
         var unreached = involved.Where(member => IsNeverReached(facts, member) || IsOnlyOutbound(facts, member))
             .ToHashSet();
+        if (unreached.Count == 0)
+        {
+            return null;
+        }
+
         var others = Enumerable.Range(0, facts.MemberCount).Where(member => !unreached.Contains(member))
             .SelectMany(member => facts.Log.Members[member].Addresses).ToList();
         var networks = others.Select(LogAddress.NetworkOf).Distinct().ToList();
