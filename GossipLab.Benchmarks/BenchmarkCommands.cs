@@ -31,7 +31,7 @@ internal static class BenchmarkCommands
             LiveClusterCommands.Verdicts(), LessonBandBenchmark.CreateCommand(), ClassBenchmark.CreateCommand(),
             DetectorBenchmark.CreateCommand(), AkkaCluster.CreateNodeCommand(),
             Challenges.ChallengeBenchmark.CreateCommand(), Challenges.SeedBenchmark.CreateCommand(),
-            PictureBenchmark.CreateCommand(),
+            PictureBenchmark.CreateCommand(), OperatorBenchmark.CreateCommand(),
             StillnessBenchmark.CreateCommand(), Visitors.VisitorBenchmark.CreateCommand(),
         };
         return root.Parse(words).InvokeAsync();

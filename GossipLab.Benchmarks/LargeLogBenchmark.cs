@@ -42,8 +42,8 @@ internal static class LargeLogBenchmark
         return seconds <= MaxSecondsPer100Megabytes && peak <= MaxMemoryMegabytes;
     }
 
-    // The recorded fault returns every day. The agents start only on the first.
-    private static void Fill(FileStream file, long bytes)
+    /// <summary>Writes a log in which a recorded fault returns every day. The agents start only on the first.</summary>
+    public static void Fill(FileStream file, long bytes)
     {
         var text = File.ReadAllText(Path.Combine(RecordedLog.Folder, "starved-member.log"));
         var date = text.Substring(text.IndexOf(" [INFO]", StringComparison.Ordinal) - 19, 10);

@@ -17,9 +17,9 @@ internal sealed class SweepProcess : IDisposable
     private readonly Task<string> _notes;
     private readonly Task _meter;
 
-    private SweepProcess(string[] words)
+    private SweepProcess(string program, string[] words)
     {
-        _process = Process.Start(new ProcessStartInfo("dotnet", [typeof(CommandLine).Assembly.Location, .. words])
+        _process = Process.Start(new ProcessStartInfo("dotnet", [program, .. words])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
@@ -37,7 +37,12 @@ internal sealed class SweepProcess : IDisposable
 
     /// <summary>Starts a command.</summary>
     /// <param name="words">The arguments of <c>gossiplab</c>.</param>
-    public static SweepProcess Start(params string[] words) => new(words);
+    public static SweepProcess Start(params string[] words) => new(typeof(CommandLine).Assembly.Location, words);
+
+    /// <summary>Starts a command of any build.</summary>
+    /// <param name="program">Path of its gossiplab.dll.</param>
+    /// <param name="words">The arguments of <c>gossiplab</c>.</param>
+    public static SweepProcess StartOther(string program, string[] words) => new(program, words);
 
     /// <summary>Waits until the process has ended.</summary>
     /// <returns>The exit code, the results and the messages.</returns>

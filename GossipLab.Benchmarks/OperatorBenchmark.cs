@@ -1,0 +1,106 @@
+using System.CommandLine;
+using GossipLab.Benchmarks.Workers;
+using GossipLab.Cli;
+using static System.FormattableString;
+
+namespace GossipLab.Benchmarks;
+
+/// <summary>Measures whole processes of the command line with large logs and large clusters of Redis.</summary>
+internal static class OperatorBenchmark
+{
+    private const int Members = 2_000;
+    private const int Logs = 6;
+    private const long BytesOfMillionLines = 73_000_000;
+
+    private const string RedisCrash = """
+        { "gossiplab": 1, "nodes": 2000, "seed": 7, "membership": { "kind": "redis" },
+          "commands": [{ "atMs": 10000, "do": "kill-node", "node": 3 }] }
+        """;
+
+    // Each writes its input into a folder, and returns the arguments of gossiplab.
+    private static readonly Dictionary<string, Func<string, string[]>> Cases = new()
+    {
+        ["diagnose: a million lines"] = folder => ["diagnose", WriteMillionLines(folder)],
+        ["diagnose: six logs of 2,000 members"] = folder =>
+            ["diagnose", .. Enumerable.Range(0, Logs).Select(author => WriteBlockedUdp(folder, author))],
+        ["tune: 200 Redis primaries"] = folder =>
+            ["tune", Write(folder, "redis.conf", "cluster-node-timeout 5000\n"), "--nodes", "200", "--pause", "8"],
+        ["simulate: 45 s of 2,000 Redis primaries"] = folder =>
+            ["simulate", Write(folder, "redis.gossiplab.json", RedisCrash), "--until", "45000"],
+    };
+
+    /// <summary>Creates the command.</summary>
+    public static Command CreateCommand()
+    {
+        var only = new Option<string>("--only") { Description = "Text that the name of a case must contain" };
+        var against = new Option<FileInfo>("--against")
+        {
+            Description = "Takes turns with the gossiplab.dll of another build",
+            HelpName = "DLL",
+        }.AcceptExistingOnly();
+        var command = new Command("operators", "Measures processor time and memory of diagnose, tune and simulate "
+            + "with large logs and large clusters of Redis.") { only, against };
+        command.SetAction((given, _) => RunAsync(given.GetValue(only) ?? "", given.GetValue(against)));
+        return command;
+    }
+
+    private static async Task RunAsync(string only, FileInfo? other)
+    {
+        var folder = Directory.CreateTempSubdirectory("gossiplab-operators-");
+        try
+        {
+            Console.WriteLine("| case | build | CPU (s) | peak (MB) | exit code |\n|---|---|--:|--:|--:|");
+            foreach (var name in Cases.Keys.Where(name => name.Contains(only, StringComparison.OrdinalIgnoreCase)))
+            {
+                var words = Cases[name](folder.FullName);
+                await MeasureAsync($"{name} | this", typeof(CommandLine).Assembly.Location, words);
+                if (other is not null)
+                {
+                    await MeasureAsync($"{name} | other", other.FullName, words);
+                }
+            }
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+
+    private static async Task MeasureAsync(string label, string program, string[] words)
+    {
+        using var process = SweepProcess.StartOther(program, words);
+        var (code, _, _) = await process.EndAsync();
+        Console.WriteLine(Invariant(
+            $"| {label} | {process.ProcessorTime.TotalSeconds:0.0} | {process.MaxBytes / 1_000_000} | {code} |"));
+    }
+
+    private static string WriteMillionLines(string folder)
+    {
+        using var file = File.Create(Path.Combine(folder, "million.log"));
+        LargeLogBenchmark.Fill(file, BytesOfMillionLines);
+        return file.Name;
+    }
+
+    // The author lists all members. Then UDP is blocked for the first one, which pings another member each second.
+    private static string WriteBlockedUdp(string folder, int author)
+    {
+        var listed = Enumerable.Range(0, Members).OrderBy(member => member != author).Select(member => Invariant(
+            $"2026/12/24 12:00:00 [INFO] serf: EventMemberJoin: m{member} 10.0.{member / 250}.{member % 250}"));
+        var missed = author == 0
+            ? Enumerable.Range(0, 120).Select(second => OnlyTcpAnswered(second, 1 + 16 * second))
+            : [OnlyTcpAnswered(20 * author, member: 0)];
+        string[] lines = ["2026/12/24 12:00:00 [INFO] agent: Serf agent starting", .. listed, .. missed];
+        return Write(folder, Invariant($"m{author}.log"), string.Join('\n', lines));
+    }
+
+    private static string OnlyTcpAnswered(int second, int member) =>
+        Invariant($"2026/12/24 12:{5 + second / 60:00}:{second % 60:00} [WARN] memberlist: Was able to connect to ")
+        + Invariant($"m{member} but other probes failed, network may be misconfigured");
+
+    private static string Write(string folder, string name, string text)
+    {
+        var path = Path.Combine(folder, name);
+        File.WriteAllText(path, text);
+        return path;
+    }
+}
