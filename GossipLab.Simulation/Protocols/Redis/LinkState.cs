@@ -108,7 +108,7 @@ internal struct LinkState
 
     public void Set(LinkFlags flags, bool isOn = true) => _bits = isOn ? _bits | (int)flags : _bits & ~(int)flags;
 
-    /// <summary>Returns the time of the last pong: the node's own, unless another node told of a later second.</summary>
+    /// <summary>Returns the time of the last pong: the node's own, unless gossip told of a later second.</summary>
     public readonly Instant LastPong(in LinkTimes times) =>
         new(Math.Max(times.OwnPong.Microseconds, PongSecond * 1_000_000L));
 
