@@ -54,8 +54,8 @@ internal static class Partitions
     {
         var to = losses[^1].At;
         var from = Since(facts, losses[0].At);
-        var events = facts.Log.Events.Where(IsWithin).ToList();
-        var suspicions = facts.Problems.Where(one => one.Kind == LogEventKind.Suspicion && IsWithin(one)).ToList();
+        var events = facts.Within(from, to).Where(IsWithin).ToList();
+        var suspicions = facts.Problems.FindAll(one => one.Kind == LogEventKind.Suspicion && IsWithin(one));
 
         // The second pool has its own port, and so faults of its own.
         if (suspicions.Exists(found => !found.IsSecondPool))
