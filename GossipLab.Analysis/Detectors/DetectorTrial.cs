@@ -17,8 +17,8 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
 {
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(1);
 
-    // Suspicions that are under way when the node resumes can still end in a death.
-    private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(8);
+    // After the end of a pause, a cluster needs this time to show all its reactions.
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan MaxTime = TimeSpan.FromHours(1);
 
     private static readonly LatencyOptions Local =
@@ -56,16 +56,22 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
 
     private ClusterCommand Fault => Pause is null ? new KillNode(Victim) : new PauseNode(Victim, Pause);
 
+    private TimeSpan Aftermath =>
+        (Node.MembershipKind as ProtocolDefinition)?.Aftermath ?? ProtocolDefinition.UsualAftermath;
+
     /// <summary>Returns <see cref="DetectorOutcome.FirstDeath"/>, and plays the run only that far.</summary>
     public TimeSpan? FindFirstDeath() => Play(IsDecided).FirstDeath;
 
     /// <summary>Kills the node in place of the pause, and plays until it is believed dead and replaced.</summary>
-    public DetectorOutcome Kill() => (this with { Pause = null }).Play(
-        (watch, _) => watch.Outcome.FirstDeath is not null && IsReplaced(watch));
+    public DetectorOutcome Kill()
+    {
+        var kill = this with { Pause = null };
+        return kill.Play(kill.IsDecided);
+    }
 
     /// <summary>Plays the warm-up once, for many runs that differ only in their pause.</summary>
-    /// <returns>A function that returns <see cref="FindFirstDeath"/> for a pause; null is a kill.</returns>
-    public Func<TimeSpan?, TimeSpan?> Prepare()
+    /// <returns>A function that plays a pause up to the first death, and null as <see cref="Kill"/> does.</returns>
+    public Func<TimeSpan?, DetectorOutcome> Prepare()
     {
         var watch = new Watch(this);
         var cluster = new SimulatedCluster(Scenario with { Commands = [] }, watch);
@@ -77,7 +83,7 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
             watch.Reset();
             cluster.Restore(calm);
             cluster.Post(trial.Fault);
-            return Play(cluster, watch, trial.IsDecided).FirstDeath;
+            return Play(cluster, watch, trial.IsDecided);
         };
     }
 
@@ -90,7 +96,7 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
             return watch.IsUnanimous(removes ? MemberState.Left : MemberState.Dead) && IsReplaced(watch);
         }
 
-        return now > FaultAt + pause + Aftermath && !watch.IsRefusingWrites
+        return now > FaultAt + pause + Settling && !watch.IsRefusingWrites
             && (watch.IsUnanimous(MemberState.Alive) || watch.IsUnanimous(MemberState.Left));
     });
 
@@ -107,8 +113,9 @@ public sealed record DetectorTrial(GossipNodeOptions Node, TimeSpan? Pause)
 
     private bool IsReplaced(Watch watch) => Replicas == 0 || watch.Outcome.Failover is not null;
 
-    private bool IsDecided(Watch watch, Instant now) =>
-        watch.Outcome.FirstDeath is not null || now > FaultAt + Pause + Aftermath;
+    private bool IsDecided(Watch watch, Instant now) => Pause is { } pause
+        ? watch.Outcome.FirstDeath is not null || now > FaultAt + pause + Aftermath
+        : watch.Outcome.FirstDeath is not null && IsReplaced(watch);
 
     private DetectorOutcome Play(Func<Watch, Instant, bool> isOver)
     {

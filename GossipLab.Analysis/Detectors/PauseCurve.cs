@@ -35,15 +35,14 @@ public sealed record PauseCurve(IReadOnlyList<PauseRuns> BySeed)
     public static PauseRuns Measure(ComparedDetector detector, ulong seed)
     {
         var trial = new DetectorTrial(detector.Node, Pause: null) { Seed = seed };
-        var findDeath = trial.Prepare();
+        var play = trial.Prepare();
 
         // Runs with the same seed are identical until the node resumes, so the longest pause tells of all long ones.
-        var death = findDeath(TimeSpan.FromSeconds(Lengths[^1]));
-        return new([.. Lengths.Select(TimeSpan.FromSeconds).Select(pause => pause > death || findDeath(pause) is { })],
-            findDeath(null) ?? TimeSpan.MaxValue)
-        {
-            Failover = ReplicaModel.CountOf(detector.Node) > 0 ? trial.Kill().Failover : null,
-        };
+        var death = play(TimeSpan.FromSeconds(Lengths[^1])).FirstDeath;
+        var deaths = Lengths.Select(TimeSpan.FromSeconds)
+            .Select(pause => pause > death || play(pause).FirstDeath is not null).ToList();
+        var kill = play(null);
+        return new([.. deaths], kill.FirstDeath ?? TimeSpan.MaxValue) { Failover = kill.Failover };
     }
 
     /// <summary>Returns the number of runs that ended in a death.</summary>

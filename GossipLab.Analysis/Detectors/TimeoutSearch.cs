@@ -178,15 +178,20 @@ public sealed class TimeoutSearch
         for (var seed = 1; seed <= Runs; seed++)
         {
             var trial = TrialOf(node, seed);
+            var hasKill = seed % 2 == 1;
+
+            // A pause and a kill count for different figures, so they can share their warm-up.
+            var play = hasKill && !isSurvived ? trial.Prepare() : null;
             if (!isSurvived)
             {
-                deaths.AddRange(trial.FindFirstDeath() is null ? [] : [trial]);
+                var death = play is null ? trial.FindFirstDeath() : play(trial.Pause).FirstDeath;
+                deaths.AddRange(death is null ? [] : [trial]);
                 yield return seed;
             }
 
-            if (seed % 2 == 1)
+            if (hasKill)
             {
-                kills.Add(trial.Kill());
+                kills.Add(play?.Invoke(null) ?? trial.Kill());
                 yield return seed;
             }
         }

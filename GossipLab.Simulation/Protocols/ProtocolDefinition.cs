@@ -19,11 +19,17 @@ public class ProtocolDefinition(string name, string label, Func<NodeContext, INo
     /// <summary>The default of <see cref="WarmUp"/>, which holds for SWIM too.</summary>
     public static TimeSpan UsualWarmUp { get; } = TimeSpan.FromSeconds(20);
 
+    /// <summary>The default of <see cref="Aftermath"/>, which holds for SWIM too.</summary>
+    public static TimeSpan UsualAftermath { get; } = TimeSpan.FromSeconds(8);
+
     /// <summary>Maximum number of nodes of a run. Default 1,000.</summary>
     public int MaxNodes { get; init; } = 1_000;
 
     /// <summary>The age at which a cluster detects failures as an old one does. Default 20 s.</summary>
     public TimeSpan WarmUp { get; init; } = UsualWarmUp;
+
+    /// <summary>How long after its end a pause on a local network can still lead to a death. Default 8 s.</summary>
+    public TimeSpan Aftermath { get; init; } = UsualAftermath;
 
     /// <summary>The rule by which a dead member is removed for good; null (default) if it stays listed.</summary>
     public ProtocolRule? Downs { get; init; }

@@ -126,6 +126,7 @@ public static class RedisProtocol
         {
             Outage = (ClusterDown, ClusterOk),
             MaxNodes = 2_000,
+            Aftermath = TimeSpan.FromSeconds(1), // The waiting pings are answered at once, which ends each "fail?".
             ClosesConnections = true,
             Replicas = new(Replicas, RedisFailover.Promoted),
             Settings = [NodeTimeout, RequiresFullCoverage, Replicas, AsValkey],

@@ -20,6 +20,30 @@ public sealed class DetectorTests
         where figure.Agrees == false
         select $"{figure}");
 
+    /// <summary>The pauses are about as long as the timeout, so that some end in a death and some do not.</summary>
+    [Fact]
+    public void A_shared_warm_up_and_an_early_end_change_no_verdict_of_Redis()
+    {
+        var redis = ComparedDetector.All.Single(one => one.Key == "redis33").Node;
+        var verdicts = new List<bool>();
+        foreach (var seed in Enumerable.Range(1, 12))
+        {
+            var trial = new DetectorTrial(redis, Pause: null) { Seed = (ulong)seed };
+            var play = trial.Prepare();
+            foreach (var pause in Enumerable.Range(0, 12).Select(step => TimeSpan.FromSeconds(15 + 0.5 * step)))
+            {
+                var death = (trial with { Pause = pause }).Run().FirstDeath;
+
+                Assert.Equal(death, play(pause).FirstDeath);
+                verdicts.Add(death is null);
+            }
+
+            Assert.Equal(trial.Kill(), play(null));
+        }
+
+        Assert.Equal(2, verdicts.Distinct().Count());
+    }
+
     [Fact]
     public void The_dots_of_the_chart_are_the_recorded_pauses()
     {
