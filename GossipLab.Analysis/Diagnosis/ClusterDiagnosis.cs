@@ -98,6 +98,7 @@ public sealed record ClusterDiagnosis
         // What is harmless must not stand for the answer while something else is open.
         var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
         causes.AddRange(isExplained ? harmless : []);
+        causes = causes.ConvertAll(cause => OwnLines.Amend(facts, cause));
         var state = EndState.Of(facts, causes);
         return new ClusterDiagnosis
         {

@@ -109,7 +109,7 @@ internal sealed class ClusterLogBuilder
             UntimedEvents = _untimed,
         };
         log = WithElectionsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
-        return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(log)));
+        return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(OwnLines.WithoutFailedStarts(log))));
     }
 
     private static ClusterLog WithElectionsApart(ClusterLog log)

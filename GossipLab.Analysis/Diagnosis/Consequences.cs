@@ -47,12 +47,17 @@ internal static class Consequences
         var restarts = facts.Restarts.Where(one => members.Contains(one.Author) && one.At >= from && one.At <= to);
         return restarts.SelectMany(restart => facts.Authors.Except(members)
                 .SelectMany(other => facts.By(other, restart.At, restart.At + Reload)))
-            .Where(found => found.Kind == LogEventKind.LoadedNothing && facts
-                .By(found.Author, found.At - 2 * Reload, found.At).Any(one => one.Kind == LogEventKind.PrimaryLost))
+            .Where(found => found.Kind == LogEventKind.LoadedNothing && IsFromPrimary(facts, found))
             .Cast<LogEvent?>().FirstOrDefault();
     }
 
     /// <summary>Returns the sentence for the result of <see cref="FindEmptied"/>.</summary>
     public static string LossOf(LogFacts facts, LogEvent emptied) =>
         $"The replica {facts.NameOf(emptied.Author)} then flushed its data and loaded 0 keys.";
+
+    // A process that starts writes the same line about its disk, and has no data that it could lose.
+    private static bool IsFromPrimary(LogFacts facts, LogEvent load) => facts
+        .By(load.Author, load.At - 2 * Reload, load.At)
+        .LastOrDefault(found => found.Kind is LogEventKind.PrimaryLost or LogEventKind.Started)
+        .Kind == LogEventKind.PrimaryLost;
 }

@@ -29,6 +29,9 @@ public enum Absence
 
     /// <summary>It has left the pool between data centers, or was removed from it. The lines are the same.</summary>
     GoneFromSecondPool,
+
+    /// <summary>It takes part again under a new id. No line tells whether its old id was removed.</summary>
+    Replaced,
 }
 
 /// <summary>A member that takes no part at the end of the logs.</summary>
@@ -44,6 +47,7 @@ public sealed record AbsentMember(int Member, Absence Kind, TimeSpan Since);
 public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, string Text)
 {
     private const int ProbesOfSuspicion = 15;
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxAgeOfAttempt = TimeSpan.FromMinutes(10);
 
     internal static EndState Of(LogFacts facts, IReadOnlyList<LikelyCause> causes)
@@ -70,10 +74,11 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             .Select(same => Describe(facts, [.. same])).DefaultIfEmpty(DescribeNobody(facts));
         int[] refusing =
         [
-            .. facts.Authors.Except(absent.Select(one => one.Member))
+            .. facts.Authors.Except(absent.Where(one => one.Kind != Absence.Replaced).Select(one => one.Member))
                 .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue)),
         ];
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
+        text = string.Join(' ', DescribeSilence(facts, absent).Prepend(text));
         var refusal = $"refuse{(refusing.Length == 1 ? "s" : "")} commands";
         return new EndState(
             facts.End, absent, refusing.Length == 0 ? text : $"{text} {facts.NamesOf(refusing)} {refusal}.");
@@ -88,6 +93,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     {
         var member = facts.Log.Members[outage.Member];
         var isUnanswered = !outage.IsFailed && outage.ReturnedAt is null;
+        var shutdown = OwnLines.FindFinalShutdown(facts, outage.Member);
+        var back = FindReturnUnderNewId(facts, outage);
         Absence? kind = cause switch
         {
             _ when !outage.IsOpen && !isUnanswered => null,
@@ -95,6 +102,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
             // The smaller side of a partition lists the larger one as failed.
             not null when cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) => null,
+            _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
+            _ when back is not null => Absence.Replaced,
             { Period.Until: not null } when HasNewId(facts, outage) => Absence.ListedAsFailed,
             { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart or FaultKind.Shutdown, Period.Until: not null } =>
                 null,
@@ -103,12 +112,51 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             _ when outage.First.IsSecondPool => outage.IsOpen ? Absence.FailedInSecondPool : null,
             _ when isUnanswered => facts.End - outage.To <= ProbesOfSuspicion * facts.ProbeInterval
                 && !(member.Last >= outage.From - facts.ProbeInterval * 2) ? Absence.Suspected : null,
+            { Kind: FaultKind.Partition, Period.Until: not null } when HasRestarted(facts, outage) =>
+                Absence.ListedAsFailed,
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
         var isOnlyEnd = cause is { Kind: FaultKind.StoppedProcess or FaultKind.Shutdown, Outages.Count: 1 };
         var since = isOnlyEnd && cause?.Members.Count == 1 ? cause.Period.From : outage.From;
-        return kind is { } absence ? new AbsentMember(outage.Member, absence, since) : null;
+        if (kind == Absence.Down && shutdown?.At > since)
+        {
+            since = shutdown.Value.At;
+        }
+
+        return kind is { } absence ? new AbsentMember(outage.Member, absence, back?.At ?? since) : null;
+    }
+
+    private static bool HasRestarted(LogFacts facts, LogOutage outage) =>
+        facts.Next(outage.Member, LogEventKind.Started, outage.From) is not null;
+
+    // A node serves requests only as a member of a cluster. What happens to it later is in the same outage.
+    private static LogEvent? FindReturnUnderNewId(LogFacts facts, LogOutage outage)
+    {
+        if (!HasNewId(facts, outage) || OwnLines.FindFinalShutdown(facts, outage.Member) is not null)
+        {
+            return null;
+        }
+
+        var start = facts.By(outage.Member).Last(found => found.Kind == LogEventKind.Identified);
+        var back = facts.Next(outage.Member, LogEventKind.Available, start.At);
+        return back?.At > outage.To ? back : null;
+    }
+
+    // A member that is cut off can end without a line.
+    private static IEnumerable<string> DescribeSilence(LogFacts facts, List<AbsentMember> absent)
+    {
+        int[] silent =
+        [
+            .. absent.Where(one => one.Kind == Absence.Unreached).Select(one => one.Member)
+                .Where(member => facts.End - facts.Log.Members[member].Last > MaxSilence),
+        ];
+        if (silent.Length > 0)
+        {
+            var last = silent.Max(member => facts.Log.Members[member].Last.GetValueOrDefault());
+            var names = facts.NamesOf(silent);
+            yield return $"{names} wrote nothing after {LogTime.Write(last)}, and may have ended since.";
+        }
     }
 
     private static AbsentMember? FindLeave(LogFacts facts, int member)
@@ -122,7 +170,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             var own when own.TrueForAll(found => found.IsForced) => Absence.Removed,
             _ => Absence.Left,
         };
-        return leaves is [.., var first] ? new AbsentMember(member, kind, first.At) : null;
+        if (leaves is [.., var first])
+        {
+            return new AbsentMember(member, kind, first.At);
+        }
+
+        // Others can list it as alive again while it shuts down.
+        return OwnLines.FindFinalShutdown(facts, member) is { } stop
+            ? new AbsentMember(member, Absence.Left, stop.At) : null;
     }
 
     // A member that is cut off tries all others, so its attempts alone do not count.
@@ -175,6 +230,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             Absence.Down => ("is down", "are down"),
             Absence.Unreached => ("runs, but is not reached", "run, but are not reached"),
             Absence.ListedAsFailed => ($"is {word}", $"are {word}"),
+            Absence.Replaced => ("is back under a new id", "are back under new ids"),
             Absence.Suspected => ("is suspected", "are suspected"),
             Absence.Removed => ("was taken for failed and removed", "were taken for failed and removed"),
             Absence.FailedEarlier => ($"is still {word}", $"are still {word}"),

@@ -61,7 +61,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         return facts.AllOutages.Where(outage => outage.IsFailed && !explained.Contains(outage))
             .GroupBy(outage => outage.Member).OrderByDescending(outages => outages.Any(outage => outage.IsOpen))
             .SelectMany(outages => outages.Count() <= MaxListedOutages ? outages.Chunk(1) : [[.. outages]])
-            .Take(MaxUnexplained).Select(Describe);
+            .Take(MaxUnexplained).Select(outages => OwnLines.Amend(facts, Describe(outages)));
     }
 
     /// <summary>Returns what the reader has to know about the causes.</summary>
@@ -78,7 +78,8 @@ internal sealed class IncidentSearch(LogFacts facts)
         if (replaced.Length > 0)
         {
             yield return $"{facts.NamesOf(replaced)} started without the saved state of the cluster, under a new id. "
-                + "The old id stays failed until it is removed, and the new one is no member until it is added.";
+                + "The old id stays failed until it is removed (CLUSTER FORGET), which no line reports. The new one is "
+                + "a member only after it was added.";
         }
 
         int[] inferred = [.. Enumerable.Range(0, facts.MemberCount).Where(one => facts.Log.Members[one].IsInferred)];

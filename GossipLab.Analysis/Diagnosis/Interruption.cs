@@ -20,6 +20,7 @@ internal static class InterruptionSearch
     // Members notice the same thing within these times.
     private static readonly TimeSpan SameStart = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan SameEnd = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
     // An agent without a leader says so again within this time.
     private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(45);
@@ -34,15 +35,17 @@ internal static class InterruptionSearch
             .ToHashSet();
         var refusals = facts.Authors.SelectMany(member => RefusalsOf(facts, member));
         var leaderless = facts.Log.Elections.GroupBy(found => found.Author).SelectMany(own => GapsOf(facts, own));
-        var all = Together(refusals).Select(same => Summarize(same) with { Text = DescribeRefusal(facts, same) })
-            .Concat(Together(leaderless).Select(same => Summarize(same) with { Text = DescribeGap(facts, same) }));
+        var outages = Longest(Join(facts, Group(refusals.Where(IsTelling), IsSame)));
+        var gaps = Longest(Group(leaderless.Where(IsTelling), IsSameGap));
+        var all = outages.Select(same => Summarize(same) with { Text = DescribeRefusal(facts, same) })
+            .Concat(gaps.Select(same => Summarize(same) with { Text = DescribeGap(facts, same) }));
         return [.. all.OrderBy(one => one.From)];
 
         // A process that has ended reports no end, so its last state tells nothing.
-        IEnumerable<List<Report>> Together(IEnumerable<Report> reports) =>
-            Group(reports.Where(report => report.Until is not null || !ended.Contains(report.First.Author)))
-                .OrderByDescending(same => (same[0].IsOngoing, (same[0].Until ?? same[0].Last) - same[0].First.At))
-                .Take(MaxListed);
+        bool IsTelling(Report report) => report.Until is not null || !ended.Contains(report.First.Author);
+
+        static IEnumerable<List<Report>> Longest(List<List<Report>> groups) => groups
+            .OrderByDescending(same => (Summarize(same).IsOngoing, EndOf(same) - same[0].First.At)).Take(MaxListed);
     }
 
     /// <summary>Returns whether a member was without a leader for longer than an election takes.</summary>
@@ -110,12 +113,12 @@ internal static class InterruptionSearch
         .By(gap.First.Author, (gap.Until ?? gap.Last) - MaxElection, gap.First.At)
         .Any(found => found.Kind == LogEventKind.Started);
 
-    private static List<List<Report>> Group(IEnumerable<Report> reports)
+    private static List<List<Report>> Group(IEnumerable<Report> reports, Func<Report, Report, bool> isSame)
     {
         var groups = new List<List<Report>>();
         foreach (var report in reports.OrderBy(one => one.First.At))
         {
-            if (groups.TakeLast(MaxListed).LastOrDefault(same => IsSame(same[0], report)) is { } group)
+            if (groups.TakeLast(MaxListed).LastOrDefault(same => isSame(same[0], report)) is { } group)
             {
                 group.Add(report);
             }
@@ -132,9 +135,63 @@ internal static class InterruptionSearch
         && later.IsOngoing == first.IsOngoing
         && (later.Until == first.Until || (later.Until - first.Until)?.Duration() <= SameEnd);
 
-    private static Interruption Summarize(List<Report> same) => new(
-        [.. same.Select(report => report.First.Author).Distinct().Order()], same[0].First.At,
-        same.Max(report => report.Until), same[0].IsOngoing);
+    // A member notices that there is no leader only when it needs one, but one election ends that for all.
+    private static bool IsSameGap(Report first, Report later) => IsSame(first, later)
+        || (first.IsOngoing && later.IsOngoing)
+        || (later.First.At <= first.Until && (later.Until - first.Until)?.Duration() <= SameEnd);
+
+    // Nodes regain the majority at different times, and a failover that had to wait for it follows at once.
+    private static List<List<Report>> Join(LogFacts facts, List<List<Report>> groups)
+    {
+        var joined = new List<List<Report>>();
+        foreach (var group in groups)
+        {
+            if (joined.TakeLast(MaxListed).LastOrDefault(earlier => Continues(facts, earlier, group)) is { } outage)
+            {
+                outage.AddRange(group);
+            }
+            else
+            {
+                joined.Add(group);
+            }
+        }
+
+        return joined;
+    }
+
+    private static bool Continues(LogFacts facts, List<Report> earlier, List<Report> later)
+    {
+        var start = later[0].First.At;
+        if (start > EndOf(earlier) + Moment || EndOf(later) < EndOf(earlier) - 2 * SameEnd)
+        {
+            return false;
+        }
+
+        var isTogether = start - earlier[0].First.At <= SameStart && EndOf(later) <= EndOf(earlier) + 2 * SameEnd
+            && earlier[0].IsOngoing == later[0].IsOngoing && !earlier.Concat(later).Any(IsForAll);
+        return isTogether ? IsWide(facts, [.. earlier, .. later]) : IsWide(facts, earlier) && IsWide(facts, later);
+    }
+
+    // A node that has just learned of a failure refuses commands for a reason that holds for all.
+    private static bool IsForAll(Report report) => report.First.Kind == LogEventKind.Unavailable;
+
+    // Nodes that are declared failed meanwhile are on the side without the majority.
+    private static bool IsWide(LogFacts facts, List<Report> same)
+    {
+        var members = same.Select(report => report.First.Author).ToHashSet();
+        return same.Exists(IsForAll) || (members.Count >= MinWitnesses && 2 * members.Count >= facts.Authors.Count
+            && !facts.Within(same[0].First.At - SameStart, same[0].First.At + SameStart).Any(found =>
+                found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed && members.Contains(found.Subject)));
+    }
+
+    private static TimeSpan EndOf(List<Report> same) => same.Max(report => report.Until ?? report.Last);
+
+    private static Interruption Summarize(List<Report> same)
+    {
+        var isOngoing = same.Exists(report => report.IsOngoing);
+        return new Interruption([.. same.Select(report => report.First.Author).Distinct().Order()], same[0].First.At,
+            isOngoing ? null : same.Max(report => report.Until), isOngoing);
+    }
 
     private static string DescribeRefusal(LogFacts facts, List<Report> same)
     {
@@ -142,25 +199,33 @@ internal static class InterruptionSearch
         var names = facts.NamesOf(all.Members);
         var from = LogTime.Write(all.From);
 
-        // A node that has just learned of a failure refuses commands for a reason that holds for all.
-        var isWhole = same.Exists(report => report.First.Kind == LogEventKind.Unavailable)
-            || (all.Members.Count >= MinWitnesses && 2 * all.Members.Count > facts.Authors.Count);
+        // No line tells how many nodes there are, so those without a majority may be a small part.
+        var isCertain = same.Exists(report => IsForAll(report) && report.First.At - all.From <= SameEnd);
+        var condition = isCertain ? "" : ", unless nodes whose logs are missing had a majority";
+        var tense = all.IsOngoing ? "is" : "was";
+        var whole = IsWide(facts, same) ? $"The cluster {tense} unavailable{condition}: " : "";
+        var part = same.TrueForAll(report => IsSame(same[0], report)) ? "" : " Not each of them did so all the time.";
+        if (same.Exists(report => facts.By(report.First.Author, report.First.At, report.Last)
+            .Any(found => found.Kind == LogEventKind.Started)))
+        {
+            part += " That includes the time of a restart.";
+        }
+
         if (all.Until is not { } until)
         {
             var have = all.Members.Count == 1 ? "has" : "have";
-            return $"{(isWhole ? "The cluster is unavailable: " : "")}{names} {have} refused commands since {from}, "
-                + "still going on.";
+            return $"{whole}{names} {have} refused commands since {from}, still going on.{part}";
         }
 
         var when = LogTime.Write(until) == from ? $"at {from}" : $"from {from} to {LogTime.Write(until)}";
-        return $"{(isWhole ? "The cluster was unavailable: " : "")}{names} refused commands for "
-            + $"{LogFacts.Seconds(until - all.From)}, {when}.";
+        return $"{whole}{names} refused commands for {LogFacts.Seconds(until - all.From)}, {when}.{part}";
     }
 
     private static string DescribeGap(LogFacts facts, List<Report> same)
     {
         var all = Summarize(same);
-        var start = $"{facts.NamesOf(all.Members)} found no leader at {LogTime.Write(all.From)}";
+        var first = same[^1].First.At - all.From > SameStart ? ", the first" : "";
+        var start = $"{facts.NamesOf(all.Members)} found no leader{first} at {LogTime.Write(all.From)}";
         var last = LogTime.Write(same.Max(report => report.Last));
         var again = last == LogTime.Write(all.From) ? "" : $", and again until {last}";
         return all switch

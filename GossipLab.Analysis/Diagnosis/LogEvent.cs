@@ -92,6 +92,9 @@ public enum LogEventKind
     /// <summary>The author's process ends on purpose.</summary>
     Stopped,
 
+    /// <summary>A process of the author gives up while it starts.</summary>
+    StartFailed,
+
     /// <summary>Two addresses claim the name of the subject.</summary>
     AddressConflict,
 

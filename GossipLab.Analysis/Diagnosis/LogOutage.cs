@@ -98,6 +98,8 @@ public sealed class LogOutage
                     connections[place] = found;
                     latest[place]?.AddConnection(found);
                     break;
+                case LogEventKind.Joined when found.Author == found.Subject && latest[place] is { IsOpen: true }:
+                    break; // A process that starts lists itself, also if it reaches nobody.
                 case LogEventKind.Joined or LogEventKind.OnlyTcpAnswered:
                     latest[place]?.Return(found.At);
                     break;

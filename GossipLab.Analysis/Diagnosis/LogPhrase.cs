@@ -23,7 +23,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
     private static readonly PhraseSearch AllKeyErrors = new([.. KeyErrors, "Encryption is configured but remote"]);
 
     private static readonly PhraseSearch Refusals =
-        new(["operation not permitted", "invalid argument", "no buffer space available"]);
+        new(["operation not permitted", "invalid argument", "no buffer space available", "network is unreachable"]);
 
     // Without the data of cultures, Contains is slow if it ignores case.
     private static readonly PhraseSearch Refused = new(["refused"]);

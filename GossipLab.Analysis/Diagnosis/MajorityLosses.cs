@@ -92,10 +92,14 @@ internal static class MajorityLosses
             }
         }
 
+        // A failure that a node learns of after the majority is back is no sign that it ran before.
+        IEnumerable<LogEvent> Written(int member, TimeSpan from, TimeSpan to) => written.Of(member, from, to)
+            .Where(found => found.Kind != LogEventKind.Unavailable || found.At < until);
+
         bool IsSilent(int member, TimeSpan at) => log.Members[member].HasFile
             && !outages[member].Any(outage => outage.Contains(at))
-            && !WasUnavailable(written.Of(member, TimeSpan.MinValue, at + Together), at + Together)
-            && !written.Of(member, at - Together / 2, at + Together).Any(IsRefusal)
+            && !WasUnavailable(Written(member, TimeSpan.MinValue, at + Together), at + Together)
+            && !Written(member, at - Together / 2, at + Together).Any(IsRefusal)
             && !written.Of(member, at, TimeSpan.MaxValue).Take(2).Any(found => found.Kind == LogEventKind.Identified);
     }
 }

@@ -164,7 +164,7 @@ internal static class MemberCauses
             Advice = "The end of the line has the reason. \"Operation not permitted\": a local firewall rule, a full "
                 + "conntrack table, or a bind address on the wrong interface. \"Invalid argument\" or \"no buffer "
                 + "space\": a full neighbor table (raise net.ipv4.neigh.default.gc_thresh3), or a loopback bind "
-                    + "address.",
+                + "address. \"Network is unreachable\": an interface that is down, or a missing route.",
             For =
             [
                 facts.Cite($"{LogFacts.Count(refusals.Count, "packet")} did not leave the machine.",

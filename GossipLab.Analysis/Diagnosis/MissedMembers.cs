@@ -74,10 +74,11 @@ internal static class MissedMembers
         var outages = all.FindAll(outage => outage.Member == member);
         var times = outages.Count > 1 ? $" {outages.Count} times" : "";
         var isSilent = !(facts.Log.Members[member].Last >= outages[^1].From);
+        var rest = ", and continued" + (isSilent ? ", if its log is complete: it has no line since then." : ".");
+        var isShutDown = WakesToShutDown(facts, outages[^1]);
         return new Explanation(new LikelyCause(FaultKind.FrozenProcess, [member])
         {
-            Title = $"{facts.NameOf(member)} stood still{times}, and continued"
-                + (isSilent ? ", if its log is complete: it has no line since then." : "."),
+            Title = $"{facts.NameOf(member)} stood still{times}{(isShutDown ? "." : rest)}",
             Advice = FrozenProcesses.Advice,
             For =
             [
@@ -111,15 +112,22 @@ internal static class MissedMembers
     private static bool IsFrozen(LogFacts facts, LogOutage outage)
     {
         var member = facts.Log.Members[outage.Member];
-        return !outage.IsOpen && member.HasFile && !(member.First > outage.End + Moment)
+        var hasContinued = !outage.IsOpen
+            && !facts.By(outage.Member, outage.From - Moment, outage.End + Moment).Any(IsStartOrStop);
+        return (hasContinued || WakesToShutDown(facts, outage)) && member.HasFile
+            && !(member.First > outage.End + Moment)
             && facts.Log.Events.Any(found => found.Kind is LogEventKind.Available or LogEventKind.Unavailable
                 or LogEventKind.DeclaredFailed)
-            && !facts.By(outage.Member, outage.From - Moment, outage.End + Moment).Any(IsStartOrStop)
             && !IsStartOrStop(facts.By(outage.Member, outage.From - 6 * Together, outage.From)
                 .LastOrDefault(found => IsStartOrStop(found) || found.Kind == LogEventKind.Available))
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From)
             && !HasLostItsStart(facts, outage) && !MayBeShifted(facts, outage);
     }
+
+    // A member that is cut off would have noticed that by then.
+    private static bool WakesToShutDown(LogFacts facts, LogOutage outage) =>
+        OwnLines.FindLateShutdown(facts, outage) is { } stop && stop.At - outage.From >= Moment
+        && !facts.By(outage.Member, outage.From - Moment, stop.At - Moment / 2).Any();
 
     // A log that begins with the end of a refusal lacks its start. So does an empty one beside logs that have theirs.
     // And a primary that was replaced says so when it wakes up.

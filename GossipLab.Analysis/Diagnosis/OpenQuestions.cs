@@ -91,6 +91,11 @@ internal static class OpenQuestions
         if (!facts.Log.Program.ReportsProbes)
         {
             var node = LogName.IsNodeId(name) ? $"Node {name}" : name;
+            if (facts.Log.Members[member].HasLog)
+            {
+                return $"{node} was {facts.Log.Program.FailedWord}, and its own log does not show why. ";
+            }
+
             return $"{node} was {facts.Log.Program.FailedWord}, but only its own log tells whether it crashed, stood "
                 + "still or was cut off. ";
         }

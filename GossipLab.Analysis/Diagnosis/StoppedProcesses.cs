@@ -44,18 +44,38 @@ internal static class StoppedProcesses
                 ends.Exists(end => end.Until is null) ? null : ends.Max(end => end.Until)),
             Downtimes = [.. ends.DistinctBy(end => end.Member).Select(end => (end.Member, end.From, end.Restart?.At))],
             Rivals = isStated ? [] : [FaultKind.Partition],
-            Against = isStated ? [] :
-            [
-                new LogEvidence("No refused connection can be tied to it. If its log was copied before that time or "
-                    + "rotated after it, or if the process hangs, it did not stop.", []),
-            ],
+            Against = isStated ? [.. FindEarlierHang(facts, ends)] : [DescribeDoubt(facts, ends)],
         };
         return new Explanation(cause, new ProcessEnds(ends, notice).Explain);
     }
 
+    private static LogEvidence DescribeDoubt(LogFacts facts, List<ProcessEnd> ends)
+    {
+        var refusals = facts.Within(ends[0].From, ends.Max(end => end.To))
+            .Where(found => found.Kind == LogEventKind.PrimaryRefused).ToHashSet();
+        return refusals.Count == 0
+            ? new LogEvidence("No refused connection can be tied to it. If its log was copied before that time or "
+                + "rotated after it, or if the process hangs, it did not stop.", [])
+            : facts.Cite("A replica is refused by its primary, so that process has ended. The line does not say which "
+                + "one it is. A member that no line is about may hang, or its log may be incomplete.", refusals.Contains);
+    }
+
+    // A restart shows that the process ended, but not when.
+    private static IEnumerable<LogEvidence> FindEarlierHang(LogFacts facts, List<ProcessEnd> ends) =>
+        from end in ends.Where(end => end is { Kind: EndKind.Restarted, Outage: not null }).Take(MaxCitedEnds)
+        where !facts.Log.Program.ReportsProbes && !facts.Within(end.From - InTurn, end.From).Any(OwnLines.IsClosed)
+        select new LogEvidence($"No line shows that {facts.NameOf(end.Member)} had ended when it was first missed. It "
+            + "may have hung, or its machine may have been away.", []);
+
+    // Without a majority, a member is declared failed and replaced only later.
+    private static TimeSpan DeclaredAt(LogFacts facts, ProcessEnd end) => end.Outage?.First.Kind != LogEventKind.Unheard
+        ? end.From : facts.About(end.Member, end.From, end.To)
+            .Where(found => found.Kind is LogEventKind.DeclaredFailed or LogEventKind.Failed)
+            .Select(found => found.At).FirstOrDefault(end.From);
+
     private static IEnumerable<LogEvidence> ConsequencesOf(LogFacts facts, List<ProcessEnd> ends) => ends
         .DistinctBy(end => end.Member).Take(MaxCitedEnds)
-        .SelectMany(end => Consequences.Of(facts, [end.Member], end.From))
+        .SelectMany(end => Consequences.Of(facts, [end.Member], DeclaredAt(facts, end)))
         .DistinctBy(evidence => evidence.Lines is [var line, ..] ? line : evidence.Text);
 
     // Few survivors do not probe every member before it is back.
@@ -101,13 +121,14 @@ internal static class StoppedProcesses
         var together = AtOnce(ends);
         if (together.Length >= ManyMembers && 2 * together.Length > members.Length)
         {
+            var raft = !facts.Log.Program.ReportsProbes ? ""
+                : " Where servers use Raft, do not let them leave for a restart if that removes them from its peers.";
             return new LikelyCause(FaultKind.MassRestart, members)
             {
                 Title = $"{members.Length} members {verb} at about the same time: {facts.NamesOf(members)}.",
                 Advice = ends[0].Kind is EndKind.Stopped or EndKind.StoppedOrHung
                     ? "Look for what they have in common: a machine, a zone, or a deployment at that time."
-                    : "Restart members one after the other, and wait until each is listed as alive. Where servers use "
-                        + "Raft, do not let them leave for a restart if that removes them from its peers.",
+                    : $"Restart members one after the other, and wait until each is listed as alive.{raft}",
             };
         }
 
@@ -117,8 +138,13 @@ internal static class StoppedProcesses
             EndKind.StoppedOrHung => "; these logs cannot tell which.",
             EndKind.Restarted when ends.Exists(end => facts.Starts.BeginsLog(end.Restart)) =>
                 ". A log that begins with the restart does not tell whether a crash or a shutdown came before.",
+            EndKind.Restarted when members.Length == 1
+                && ends.Exists(end => end.Outage is { IsListening: true, IsFailed: true }) =>
+                " after a hang, with no shutdown in the logs: a crash or a kill.",
             EndKind.Restarted => ", with no shutdown in the logs: a crash or a kill.",
             EndKind.Stopped => ", so the others were right to suspect a failure.",
+            _ when ends.Exists(end => end.Outage?.From < end.Shutdown?.At) =>
+                ", but had been missed before that. Either the clocks differ, or another fault came first.",
             _ => ", and the others took that for a failure.",
         };
         return new LikelyCause(kind, members)
@@ -168,8 +194,16 @@ internal static class StoppedProcesses
 
         // With probes, a member that wakes up writes at once. So a later start tells only that the clocks differ.
         var late = facts.Log.Program.ReportsProbes ? 3 * Ending : Ending;
+        var lateShutdowns = new HashSet<LogEvent?>();
         foreach (var outage in facts.Outages)
         {
+            // A cause does not begin after what it explains.
+            if (OwnLines.FindLateShutdown(facts, outage) is { } lateShutdown)
+            {
+                lateShutdowns.Add(lateShutdown);
+                continue;
+            }
+
             var until = outage.ReturnedAt is null ? TimeSpan.MaxValue : outage.End;
             var since = outage.From - (facts.Log.Members[outage.Member].IsRenamed ? notice : Ending);
             var restart = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + late)
@@ -197,7 +231,8 @@ internal static class StoppedProcesses
         }
 
         // A quick restart costs only some pings.
-        foreach (var restart in facts.Restarts)
+        var others = facts.Restarts.Where(one => !lateShutdowns.Contains(facts.Starts.ShutdownBefore(one)));
+        foreach (var restart in others)
         {
             yield return new ProcessEnd(restart.Author, restart.At, restart.At + Ending)
             {
@@ -304,11 +339,11 @@ internal static class StoppedProcesses
         }
 
         var ended = ends.FindAll(end => end is { Restart: null, Outage: { } outage } && IsEndOfLog(facts, outage));
-        foreach (var member in ended.Take(MaxCitedEnds).Select(end => end.Member))
+        foreach (var (member, from, _) in ended.Take(MaxCitedEnds))
         {
             var end = facts.Log.Members[member].Last is { } last ? $"ends at {LogTime.Write(last)}" : "is empty";
             yield return facts.Cite($"The log of {facts.NameOf(member)} {end}; others continue.",
-                found => found.Subject == member && found.IsFailure);
+                found => found.Subject == member && found.IsFailure && found.At >= from);
         }
 
         if (ended.Count > MaxCitedEnds)

@@ -35,6 +35,7 @@ internal static class ConsulLog
             OfAddress("unrecognized RPC byte: ", LogEventKind.HttpRequest),
             OfAuthor("Join cluster completed", LogEventKind.JoinSucceeded),
             OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
+            OfAuthor("Error starting agent", LogEventKind.StartFailed),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
             OfAuthor("failed to contact quorum of nodes", LogEventKind.LeaderMissing),
             OfAuthor("reached, starting election", LogEventKind.LeaderMissing),

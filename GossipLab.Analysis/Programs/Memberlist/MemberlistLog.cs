@@ -57,6 +57,9 @@ internal static class MemberlistLog
         new(Source, "sendto: invalid argument", ActOnIt,
             "The machine of this member refuses to send. Its neighbor (ARP) table is full, or the member is bound "
             + "to a loopback address. Look for \"neighbour table overflow\" in dmesg."),
+        new(Source, "sendto: network is unreachable", ActOnIt,
+            "The machine of this member has no route to that address. Its interface is down, or has lost its "
+            + "address or route."),
         new(Source, "sendto: no buffer space available", ActOnIt,
             "The machine of this member has no room for the packet. In large networks the neighbor (ARP) table is "
             + "full: raise net.ipv4.neigh.default.gc_thresh3."),

@@ -62,6 +62,9 @@ internal static class RedisLog
         [
             OfAuthor(" is starting oO0O", LogEventKind.Started),
             OfAuthor("User requested shutdown", LogEventKind.Stopped),
+            OfAuthor("Failed listening on port", LogEventKind.StartFailed),
+            OfAuthor("corrupted cluster config file", LogEventKind.StartFailed),
+            OfAuthor("is already used by a different", LogEventKind.StartFailed),
             OfAuthor("configuration found, I'm ", LogEventKind.Identified) with { Read = ReadOwnId },
             OfAuthor("configuration loaded, I'm ", LogEventKind.Resumed) with { Read = ReadOwnId },
             OfId(" as failing (quorum", LogEventKind.DeclaredFailed),

@@ -1,3 +1,4 @@
+using GossipLab.Core.Hosting;
 using GossipLab.Core.Primitives;
 using GossipLab.Labs.Clusters;
 using GossipLab.Operations.RealClusters.Verdicts;
@@ -44,6 +45,9 @@ internal sealed class MemberAssessor(PolledCluster cluster)
             Outage = answers.Select(answer => answer.Outage).FirstOrDefault(outage => outage is not null),
             Doubt = FindDoubt(answers, tallies),
             Outsider = IsContactForgotten(observers) ? Contact : null,
+            StaleIds = answers.Exists(answer => answer.RemovesOnlyByCommand)
+                ? [.. all.Where(member => IsStale(member, tallies[member])).Select(member => members[member].Name)]
+                : [],
             Unlinked =
             [
                 .. observers.Where(member => cluster.AnswerOf(member) is { IsLinkDown: true })
@@ -53,6 +57,10 @@ internal sealed class MemberAssessor(PolledCluster cluster)
     }
 
     private static bool IsRemoved(Tally tally) => tally is { Answers: false, Alive: 0, Suspect: 0, Dead: 0 };
+
+    // Redis drops the address of an id when another id answers there. Slots must get a new owner first.
+    private bool IsStale(int member, Tally tally) => tally is { Answers: false, Alive: 0, Dead: > 0 }
+        && cluster.Member(member) is { HasSlots: false, Address: var address } && !AddressBook.IsAddress(address);
 
     private void Remember(int member)
     {

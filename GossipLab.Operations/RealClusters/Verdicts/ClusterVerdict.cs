@@ -75,6 +75,8 @@ public sealed record ClusterVerdict(VerdictKind Kind, string Headline)
                     MissingNote(facts, missing), facts.Outage, facts.Doubt,
                     facts.Outsider is null ? null : $"No other member lists {facts.Outsider}.",
                     Sentence("Replicas whose link to their primary is down:", facts.Unlinked),
+                    Sentence("If these ids were replaced, run CLUSTER FORGET with the whole id on every node:",
+                        facts.StaleIds),
                 }.OfType<string>(),
             ],
         };

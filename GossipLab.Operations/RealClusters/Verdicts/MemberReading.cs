@@ -67,6 +67,9 @@ public sealed record ClusterFacts
     /// <summary>The names of the replicas that have no link to their primary.</summary>
     public IReadOnlyList<string> Unlinked { get; init; } = [];
 
+    /// <summary>The ids that Redis still lists as failed, although it no longer has an address for them.</summary>
+    public IReadOnlyList<string> StaleIds { get; init; } = [];
+
     /// <summary>The name of the member that was entered, if the others have forgotten it; otherwise null.</summary>
     public string? Outsider { get; init; }
 

@@ -124,6 +124,17 @@ public sealed class ClusterVerdictTests
     }
 
     [Fact]
+    public void A_failed_id_of_Redis_without_an_address_gets_the_command_that_removes_it()
+    {
+        _answer = _answer with { RemovesOnlyByCommand = true, RemembersFailures = true };
+
+        Assert.DoesNotContain("FORGET", TextOf(Round([Dead])));
+        Assert.EndsWith(
+            "run CLUSTER FORGET with the whole id on every node: old.",
+            TextOf(Round([Dead with { Name = "old", Address = ":0" }])));
+    }
+
+    [Fact]
     public void Replicas_without_a_link_are_named()
     {
         _answer = _answer with { IsLinkDown = true };

@@ -1,0 +1,171 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// What a member writes of its own shutdown and start outranks what others believe of it. Every incident is compared
+/// with these lines, because a second thing can happen to a member while it is missed.
+/// </summary>
+internal static class OwnLines
+{
+    private const int MaxTold = 3;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxShutdown = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(20);
+
+    /// <summary>Returns the log without the starts that failed. An earlier process may still run.</summary>
+    public static ClusterLog WithoutFailedStarts(ClusterLog log)
+    {
+        if (!log.Events.Any(found => found.Kind == LogEventKind.StartFailed))
+        {
+            return log;
+        }
+
+        var failures = new EventIndex(log, found => found.Author, found => found.Kind == LogEventKind.StartFailed);
+        return log with { Events = log.Events.Where(found => !IsOfFailedStart(found)).ToArray() };
+
+        bool IsOfFailedStart(LogEvent found) =>
+            found.Kind is LogEventKind.Started or LogEventKind.Resumed or LogEventKind.Identified
+            && failures.Of(found.Author, found.At, found.At + Moment).Any();
+    }
+
+    /// <summary>Returns the shutdown with which the log of a member ends; null if there is none.</summary>
+    public static LogEvent? FindFinalShutdown(LogFacts facts, int member)
+    {
+        if (!facts.HasLeft(member))
+        {
+            return null;
+        }
+
+        var last = facts.By(member).LastOf(found => found.Kind != LogEventKind.StartFailed);
+        var since = last?.At - MaxShutdown ?? TimeSpan.MaxValue;
+        var stop = facts.By(member, since, TimeSpan.MaxValue).LastOf(IsStartOrStop);
+        return stop?.Kind == LogEventKind.Stopped ? stop : null;
+    }
+
+    /// <summary>Returns a shutdown that came when the member was already missed, so that it is not the cause.</summary>
+    public static LogEvent? FindLateShutdown(LogFacts facts, LogOutage outage)
+    {
+        if (!facts.HasLeft(outage.Member))
+        {
+            return null;
+        }
+
+        var until = outage.IsOpen ? TimeSpan.MaxValue : outage.End;
+        var first = facts.By(outage.Member, outage.From - MaxShutdown, until)
+            .Where(found => found.Kind == LogEventKind.Stopped || (IsStartOrStop(found) && found.At > outage.From))
+            .Cast<LogEvent?>().FirstOrDefault();
+        if (first is not { Kind: LogEventKind.Stopped } stop || stop.At <= outage.From)
+        {
+            return null;
+        }
+
+        if (facts.Log.Program.ReportsProbes)
+        {
+            return outage.IsListening || stop.At - outage.From > Ending ? stop : null;
+        }
+
+        // Its clock may be ahead. Then its replica or primary has seen the connection close before it was missed.
+        var hasWitness = facts.Within(outage.From, stop.At + Moment)
+            .Any(found => found.Kind is LogEventKind.Promoted or LogEventKind.ReplicaLost);
+        var isLate = stop.At - outage.From > MaxSkew
+            || (hasWitness && !facts.Within(stop.At - MaxSkew, outage.From).Any(IsClosed));
+        return isLate ? stop : null;
+    }
+
+    /// <summary>Returns whether a line reports that the process at the other end of a replication has ended.</summary>
+    public static bool IsClosed(LogEvent found) =>
+        found.Kind is LogEventKind.PrimaryRefused or LogEventKind.ReplicaLost;
+
+    /// <summary>Adds what its members did during an incident, and ends it unless lines show that it lasts.</summary>
+    public static LikelyCause Amend(LogFacts facts, LikelyCause cause)
+    {
+        if (cause.Kind is not (FaultKind.Partition or FaultKind.FrozenProcess or FaultKind.Unknown
+            or FaultKind.SendRefused or FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown))
+        {
+            return cause;
+        }
+
+        var isEnd = cause.Kind is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown;
+        var turns = cause.Members.Select(member => TurnsOf(facts, member, cause.Period))
+            .Select(own => own.FindAll(found => !isEnd || found.Kind == LogEventKind.StartFailed))
+            .Where(own => own.Count > 0).ToList();
+        if (turns.Count == 0)
+        {
+            return WithAge(facts, cause);
+        }
+
+        var told = turns.Take(MaxTold).ToList();
+        var amended = cause with
+        {
+            Title = string.Join(' ', told.Select(own => Describe(facts, own, isEnd)).Prepend(cause.Title)),
+            For = [.. cause.For, facts.Cite("Its own log tells what followed.", told.SelectMany(own => own).Contains)],
+        };
+        var ends = turns.Where(own => !IsStillMissing(facts, own[0].Author))
+            .Select(own => own.LastOf(IsStartOrStop)).OfType<LogEvent>().ToList();
+        if (cause.Period.Until is not null || ends.Count < cause.Members.Count)
+        {
+            return amended;
+        }
+
+        return amended with
+        {
+            Period = cause.Period with { Until = ends.Max(end => end.At) },
+            Against = cause.Kind == FaultKind.FrozenProcess ? cause.Against :
+            [
+                .. cause.Against,
+                new LogEvidence("It counts as over because that process has ended. A network fault can last.", []),
+            ],
+        };
+    }
+
+    private static LogEvent? LastOf(this IEnumerable<LogEvent> events, Func<LogEvent, bool> which) =>
+        events.Where(which).Cast<LogEvent?>().LastOrDefault();
+
+    private static bool IsStartOrStop(LogEvent found) => found.Kind is LogEventKind.Started or LogEventKind.Stopped;
+
+    // The last of each kind, in the order of time.
+    private static List<LogEvent> TurnsOf(LogFacts facts, int member, IncidentPeriod period) =>
+    [
+        .. facts.By(member, period.From, period.Until ?? TimeSpan.MaxValue)
+            .Where(found => found.Kind is LogEventKind.Stopped or LogEventKind.StartFailed
+                || (found.Kind == LogEventKind.Started && facts.Restarts.Contains(found)))
+            .Reverse().DistinctBy(found => found.Kind).Reverse(),
+    ];
+
+    // Only what the running process writes shows that the fault has outlasted a restart.
+    private static bool IsStillMissing(LogFacts facts, int member)
+    {
+        if (FindFinalShutdown(facts, member) is not null)
+        {
+            return false;
+        }
+
+        if (facts.By(member).LastOf(IsStartOrStop) is not { Kind: LogEventKind.Started } start)
+        {
+            return true;
+        }
+
+        var since = facts.By(member, start.At, TimeSpan.MaxValue);
+        return MajorityLosses.WasUnavailable(since, TimeSpan.MaxValue) || since.Any(found => found.IsConnectionError
+            || found.Kind is LogEventKind.Suspicion or LogEventKind.SendRefused or LogEventKind.PrimaryUnreachable);
+    }
+
+    // Nobody probes a member that is listed as failed, so its end would leave no line.
+    private static LikelyCause WithAge(LogFacts facts, LikelyCause cause) =>
+        cause is { Kind: FaultKind.FrozenProcess, Period.Until: null } && facts.End - cause.To > MaxAge
+            ? cause with { Title = $"{cause.Title} That was so at {LogTime.Write(cause.To)}; it may have ended since." }
+            : cause;
+
+    private static string Describe(LogFacts facts, List<LogEvent> turns, bool isMeanwhile)
+    {
+        var steps = turns.Select(found => found.Kind switch
+        {
+            LogEventKind.Stopped => $"was shut down at {LogTime.Write(found.At)}",
+            LogEventKind.Started => $"was started again at {LogTime.Write(found.At)}",
+            _ => $"failed to start at {LogTime.Write(found.At)}",
+        });
+        var when = isMeanwhile ? "Meanwhile" : "Then";
+        return $"{when} {facts.NameOf(turns[0].Author)} {LogFacts.List([.. steps])}.";
+    }
+}

@@ -1,0 +1,90 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>One fault after another, in shortened recordings of Redis 8.8.0, Valkey 9.1.0 and Consul 1.7.3.</summary>
+public sealed class SequenceOfFaultsTests
+{
+    [Theory]
+    [InlineData("redis-frozen-then-shutdown", "r1 stood still. Then r1 was shut down at 09:14:50 and was started")]
+    [InlineData("valkey-frozen-then-shutdown", "r3 stood still. Then r3 was shut down at 09:13:14.")]
+    public void A_shutdown_does_not_explain_a_failure_that_came_before_it(string log, string title)
+    {
+        var incidents = Of(log).Incidents;
+
+        Assert.StartsWith(title, incidents[^1].Title);
+        Assert.DoesNotContain(incidents, one => one.Kind == FaultKind.Shutdown);
+    }
+
+    [Theory]
+    [InlineData("redis-cut-off-then-shutdown", "r1 is down (since 09:14:45).")]
+    [InlineData("consul-cut-off-then-shutdown", "c3 is down (since 09:14:51).")]
+    [InlineData("redis-cut-off-then-replaced", "r1 is back under a new id (since 09:12:44).")]
+    [InlineData("consul-frozen-then-shutdown", "c3 has left or was shut down (since 09:23:30).")]
+    public void The_last_lines_of_a_member_outrank_what_others_believe(string log, string state)
+    {
+        var diagnosis = Of(log);
+
+        Assert.EndsWith(state, diagnosis.State?.Text);
+        Assert.All(diagnosis.Incidents, one => Assert.True(one.Period.Until >= one.Period.From));
+        Assert.DoesNotContain(diagnosis.Interruptions, one => one.IsOngoing);
+    }
+
+    [Fact]
+    public void A_member_that_lists_itself_after_a_restart_has_not_returned() =>
+        Assert.Contains("c4 is listed as failed", Of("consul-restart-while-cut-off").State?.Text);
+
+    [Fact]
+    public void A_second_process_that_finds_its_port_in_use_is_no_restart() =>
+        Assert.Empty(Of("redis-second-process").Incidents);
+
+    [Fact]
+    public void A_start_that_fails_does_not_end_an_incident()
+    {
+        var last = Of("redis-start-fails").Incidents[^1];
+
+        Assert.EndsWith("r1 failed to start at 09:23:20.", last.Title);
+        Assert.Null(last.Period.Until);
+    }
+
+    [Fact]
+    public void A_node_that_reads_its_own_disk_has_not_flushed_its_data()
+    {
+        var restart = Assert.Single(Of("redis-all-killed").Causes, one => one.Kind == FaultKind.MassRestart);
+
+        Assert.DoesNotContain(restart.For, one => one.Text.Contains("flushed", StringComparison.Ordinal));
+        Assert.DoesNotContain("Raft", restart.Advice);
+    }
+
+    [Fact]
+    public void A_failover_that_waits_for_the_majority_is_part_of_the_same_outage()
+    {
+        var diagnosis = Of("redis-killed-and-frozen");
+
+        var outage = Assert.Single(diagnosis.Interruptions).Text;
+        Assert.Contains("for 20.9 s", outage);
+        Assert.Contains("unless nodes whose logs are missing had a majority", outage);
+        Assert.Equal([FaultKind.StoppedProcess, FaultKind.FrozenProcess], diagnosis.Incidents.Select(one => one.Kind));
+        Assert.Contains(diagnosis.Incidents[0].For, one => one.Text.Contains("r5 took over", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Evidence_is_not_taken_from_an_earlier_incident()
+    {
+        var last = Of("redis-three-killed").Incidents[^1];
+
+        Assert.All(last.For.SelectMany(one => one.Lines), line => Assert.Contains("09:10:54", line));
+        Assert.StartsWith("A replica is refused", Assert.Single(last.Against).Text);
+    }
+
+    [Fact]
+    public void A_member_without_a_route_says_so_itself() =>
+        Assert.Equal(FaultKind.SendRefused, Of("consul-link-down").Incidents[^1].Kind);
+
+    [Fact]
+    public void One_election_ends_one_interruption() => Assert.StartsWith(
+        "c1 and c5 found no leader, the first at 09:12:41.", Assert.Single(Of("consul-no-leader").Interruptions).Text);
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
+}
