@@ -5,6 +5,8 @@ namespace GossipLab.Analysis.Runs;
 /// <summary>Spread of a value over time, in several runs of a scenario that differ only in their seeds.</summary>
 public sealed record SpreadBand
 {
+    private const int MaxPoints = 960;
+
     private readonly IReadOnlyList<SpreadRun> _runs;
 
     private SpreadBand(IReadOnlyList<SpreadRun> runs) => _runs = runs;
@@ -13,24 +15,13 @@ public sealed record SpreadBand
     public int Runs => _runs.Count;
 
     /// <summary>
-    /// Evenly spaced points in time, from the start of the run until the last run was finished; at most 960.
+    /// Evenly spaced points in time, from the start of the run until the last change in any run; at most 960.
     /// </summary>
     public required IReadOnlyList<SpreadBandPoint> Points { get; init; }
 
-    /// <summary>
-    /// Returns the band at a time. The band is a step function; its last step holds for all later times.
-    /// </summary>
+    /// <summary>Returns the band at any time, also between its points and after the last one.</summary>
     /// <param name="at">Simulated time.</param>
-    public SpreadBandPoint At(Instant at)
-    {
-        var place = Points.Count - 1;
-        while (place > 0 && Points[place].At > at)
-        {
-            place--;
-        }
-
-        return Points[place];
-    }
+    public SpreadBandPoint At(Instant at) => PointOf(_runs, at);
 
     /// <summary>
     /// Returns the rank of a run by the time until all running nodes had a value: the share of runs that were faster,
@@ -86,23 +77,24 @@ public sealed record SpreadBand
             return null;
         }
 
-        var stride = runs.Max(run => run.Stride);
-        var moments = runs.Max(run => run.Count * run.Stride / stride + 1);
-        var points = new SpreadBandPoint[moments];
-        var counts = new int[runs.Count];
-        for (var moment = 0; moment < moments; moment++)
+        var span = runs.Max(run => run.LastChange) - Instant.Zero;
+        var distance = runs[0].Unit;
+        while (span > distance * (MaxPoints - 2))
         {
-            for (var run = 0; run < counts.Length; run++)
-            {
-                counts[run] = runs[run].At(moment * stride);
-            }
-
-            Array.Sort(counts);
-            var at = Instant.Zero + runs[0].Unit * ((long)moment * stride);
-            points[moment] = new SpreadBandPoint(at, Rank(counts, 5), Rank(counts, 50), Rank(counts, 95));
+            distance *= 2;
         }
 
-        return new SpreadBand(runs) { Points = points };
+        var count = (int)(span / distance) + 2;
+        return new SpreadBand(runs)
+        {
+            Points = [.. Enumerable.Range(0, count).Select(place => PointOf(runs, Instant.Zero + distance * place))],
+        };
+    }
+
+    private static SpreadBandPoint PointOf(IReadOnlyList<SpreadRun> runs, Instant at)
+    {
+        int[] counts = [.. runs.Select(run => run.At(at)).Order()];
+        return new SpreadBandPoint(at, Rank(counts, 5), Rank(counts, 50), Rank(counts, 95));
     }
 
     private static int Rank(int[] ascending, int percent) => ascending[(ascending.Length * percent + 99) / 100 - 1];

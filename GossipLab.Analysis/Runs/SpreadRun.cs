@@ -5,34 +5,35 @@ using GossipLab.Simulation.Observers;
 namespace GossipLab.Analysis.Runs;
 
 /// <summary>
-/// History of one run: the number of informed nodes at evenly spaced times, and when all nodes were informed. The
-/// memory is bounded: when there are too many points, every second one is removed.
+/// History of one run: the changes of the number of informed nodes, and when all nodes were informed. The memory is
+/// bounded: when there are too many changes, those that are close in time are joined.
 /// </summary>
 public sealed class SpreadRun
 {
-    private const int MaxMoments = 960;
+    private const int MaxChanges = 480;
     private const int MaxWrites = 64;
 
     private readonly List<(Instant Written, Instant? Reached)> _writes = [];
-    private List<int> _counts = [];
+    private readonly List<Instant> _times = [];
+    private readonly List<int> _counts = [];
     private Generation _newest = Generation.Zero;
-    private int _informed;
+    private long _slotMicroseconds = 1; // Of the changes within one slot of time, only the last is kept.
 
     internal SpreadRun(TimeSpan unit) => Unit = unit;
 
-    /// <summary>Smallest distance between two points in time.</summary>
+    /// <summary>Smallest distance between two points of a band.</summary>
     internal TimeSpan Unit { get; }
 
-    /// <summary>Distance between two points of this run in units; a power of two.</summary>
-    internal int Stride { get; private set; } = 1;
+    /// <summary>The time from which the number no longer changes.</summary>
+    internal Instant LastChange => _times.Count == 0 ? Instant.Zero : _times[^1];
 
-    internal int Count => _counts.Count;
-
-    /// <summary>
-    /// Returns the number of informed nodes after a number of units. The last count holds for all later times.
-    /// </summary>
-    internal int At(int units) =>
-        units / Stride is var place && place < _counts.Count ? _counts[place] : _informed;
+    /// <summary>Returns the number of informed nodes after all events of a moment.</summary>
+    internal int At(Instant at)
+    {
+        var found = _times.BinarySearch(at);
+        var place = found >= 0 ? found : ~found - 1;
+        return place < 0 ? 0 : _counts[place];
+    }
 
     internal bool Wrote(Instant written) => _writes.Exists(write => write.Written == written);
 
@@ -40,8 +41,16 @@ public sealed class SpreadRun
 
     internal void Update(Instant now, int informed, ValueCensus census)
     {
-        Fill(now);
-        _informed = informed;
+        if (informed != (_counts.Count == 0 ? 0 : _counts[^1]))
+        {
+            Add(now, informed);
+        }
+
+        while (_times.Count > MaxChanges)
+        {
+            WidenSlots();
+        }
+
         if (census.Newest != _newest)
         {
             _newest = census.Newest;
@@ -52,23 +61,34 @@ public sealed class SpreadRun
             }
         }
 
-        if (_informed > 0 && census.IsConverged && _writes is [.., { Reached: null } last])
+        if (informed > 0 && census.IsConverged && _writes is [.., { Reached: null } last])
         {
             _writes[^1] = (last.Written, now);
         }
     }
 
-    // The count has not changed since the last event.
-    private void Fill(Instant now)
+    private void Add(Instant at, int count)
     {
-        while (Instant.Zero + Unit * ((long)_counts.Count * Stride) < now)
+        if (_times is [.., var last] && last.Microseconds / _slotMicroseconds == at.Microseconds / _slotMicroseconds)
         {
-            _counts.Add(_informed);
-            if (_counts.Count == MaxMoments)
-            {
-                _counts = [.. _counts.Where((_, place) => place % 2 == 0)];
-                Stride *= 2;
-            }
+            _times[^1] = at;
+            _counts[^1] = count;
+            return;
+        }
+
+        _times.Add(at);
+        _counts.Add(count);
+    }
+
+    private void WidenSlots()
+    {
+        var changes = _times.Zip(_counts).ToList();
+        _slotMicroseconds *= 2;
+        _times.Clear();
+        _counts.Clear();
+        foreach (var (at, count) in changes)
+        {
+            Add(at, count);
         }
     }
 }

@@ -48,7 +48,10 @@ public sealed record MembershipView
     /// <summary>Number of pings that the node has sent for other members and that are still open.</summary>
     public int Relays { get; init; }
 
-    /// <summary>Time of the next probe, or of the next round of another failure detector.</summary>
+    /// <summary>
+    /// Time of the next tick for probes, or of the next round of another failure detector. A tick starts no probe while
+    /// one is running.
+    /// </summary>
     public Instant NextProbe { get; init; }
 
     /// <summary>Time of the next gossip tick; null while there are no updates to send.</summary>

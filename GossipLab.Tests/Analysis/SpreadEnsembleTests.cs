@@ -44,7 +44,7 @@ public sealed class SpreadEnsembleTests
         Assert.Equal(0, band.Points[0].High);
         Assert.All(band.Points, point => Assert.True(point.Low <= point.Middle && point.Middle <= point.High));
         Assert.Equal(64, band.Points[^1].Low);
-        Assert.Equal(new SpreadBandPoint(band.Points[^1].At, 64, 64, 64), band.At(new Instant(1_000_000_000)));
+        Assert.Equal(new SpreadBandPoint(new Instant(1_000_000_000), 64, 64, 64), band.At(new Instant(1_000_000_000)));
 
         var times = band.SecondsToAll(Set).Order().ToArray();
         var reached = Instant.Zero + TimeSpan.FromSeconds(times[^1]) + (Set - Instant.Zero);
@@ -144,6 +144,19 @@ public sealed class SpreadEnsembleTests
         Assert.Null(Play(Spreading(1), bounds));
         Assert.Contains(
             why, new SpreadEnsemble(Spreading(1), bounds).UnavailableReason, StringComparison.Ordinal);
+    }
+
+    /// <summary>In the first scenario, the messages of the second round arrive between 4.02 s and 4.03 s.</summary>
+    [Fact]
+    public void The_band_does_not_lag_behind_the_runs_between_its_points()
+    {
+        var hello = ScenarioLibrary.Find("hello")!.Scenario; // It exists.
+        var cutOff = new TimedCommand(Instant.FromMilliseconds(12_000), new CreatePartition("wall", [new NodeId(3)]));
+
+        var band = Play(hello with { Commands = [.. hello.Commands, cutOff] }, new EnsembleBounds { Runs = 20 })!;
+
+        Assert.Equal(1, band.At(Instant.FromMilliseconds(400)).Low);
+        Assert.InRange(band.At(Instant.FromMilliseconds(4_031)).Middle, 6, 9);
     }
 
     [Fact]

@@ -291,8 +291,12 @@ public sealed class Narrator(IClusterFacts facts, MemberWords words)
     private static Pseudocode? CodeOf(in TraceStamp stamp, Rule rule) =>
         stamp.Protocol?.FindRule(rule) is { } own ? own.Code : BuiltInCode.Find(rule);
 
-    private bool IsOld(Remark remark) =>
-        remark is { Rank: RemarkRank.Notable, Member: not null, Sentence.At: null } && Now - remark.At > MaxEventAge;
+    private bool IsOld(Remark remark) => remark switch
+    {
+        { Rank: RemarkRank.Notable, Member: not null, Sentence.At: null } => Now - remark.At > MaxEventAge,
+        { Topic: ValueNarrator.EndingTopic } => _member is not null && Now > remark.At, // The stage shows a member.
+        _ => false,
+    };
 
     private bool IsOnStage(Remark remark)
     {

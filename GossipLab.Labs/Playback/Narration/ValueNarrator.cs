@@ -12,6 +12,9 @@ namespace GossipLab.Labs.Playback.Narration;
 /// <summary>Tells how the newest generation of the value spreads.</summary>
 internal sealed class ValueNarrator(IClusterFacts facts)
 {
+    /// <summary>The topic of the remark that a value has spread.</summary>
+    public const string EndingTopic = "spread";
+
     private const string SetTopic = "set";
     private const int MaxNamed = 3;
     private const int MaxNamedRounds = 12;
@@ -180,7 +183,7 @@ internal sealed class ValueNarrator(IClusterFacts facts)
         _ending = values.Count > 1
             ? new StageSentence(NameCamps(values), "The generations are equal, so this stays until the next set.")
             : new(All(running, values[0].Value), ToneOf(values[0].Slot), CostOf(at, values[0].Value, log));
-        log.Add(new Remark(at, RemarkRank.Essential, _ending, Stays(facts)),
+        log.Add(new Remark(at, RemarkRank.Essential, _ending, Stays(facts)) { Topic = EndingTopic },
             values.Count > 1 ? "split" : Invariant($"all have {values[0].Value}"));
     }
 

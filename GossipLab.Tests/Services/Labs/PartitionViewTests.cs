@@ -5,6 +5,7 @@ using GossipLab.Labs.Clusters;
 using GossipLab.Labs.Playback;
 using GossipLab.Simulation.Scenarios;
 using GossipLab.Tests.TestKit;
+using GossipLab.Web.Features.Nodes;
 
 namespace GossipLab.Tests.Services.Labs;
 
@@ -50,6 +51,19 @@ public sealed class PartitionViewTests
         var otherHalf = lab.View.SelectedBeliefs.Where(row => row.Subject.Index >= 8).ToList();
         Assert.All(otherHalf, row => Assert.Equal(ObservedBelief.Alive, row.Belief));
         Assert.DoesNotContain(otherHalf, row => row.Since < At(60));
+    }
+
+    /// <summary>Alone, n5 gets no answers, so Lifeguard lets each of its probes last for 8 intervals.</summary>
+    [Fact]
+    public void The_next_tick_is_not_called_the_next_probe_while_a_long_one_runs()
+    {
+        var run = new LabRun(FaultyVisits.OneCutOff);
+        run.RunWhile(At(30), static () => true);
+        var membership = run.Cluster.View(new NodeId(5)).Membership!; // It runs SWIM.
+
+        var facts = MembershipText.Facts(membership, At(30), isUp: true, isSwim: true);
+
+        Assert.Contains(("Next probe", "after this one"), facts);
     }
 
     private static Instant At(int seconds) => Instant.FromMilliseconds(1_000 * seconds);

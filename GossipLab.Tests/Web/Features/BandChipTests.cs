@@ -24,7 +24,8 @@ public sealed class BandChipTests : MudContext
         var curve = Show(lab, service);
 
         curve.WaitForAssertion(
-            () => Assert.Equal("90 % of 20 other random runs", Find(curve, "curve-band-word").TextContent.Trim()));
+            () => Assert.Equal(
+                "90 % of 20 other random runs, with median", Find(curve, "curve-band-word").TextContent.Trim()));
         curve.WaitForAssertion(() =>
             Assert.StartsWith("M0 100H", curve.Find(".band-area").GetAttribute("d"), StringComparison.Ordinal));
         Assert.Empty(curve.FindAll("[data-testid=percentile]"));

@@ -36,7 +36,7 @@ internal static class CurveText
 
     public static string BandRuns(string done, string wanted) => $"{done} of {wanted} runs";
 
-    public static string BandMeasured(string runs) => $"90 % of {runs} other random runs";
+    public static string BandMeasured(string runs) => $"90 % of {runs} other random runs, with median";
 
     public static string BandSource(string runs) =>
         $"Measured over {runs} runs that differ only in the seed. Messages that you dropped, held, delivered or "
@@ -68,7 +68,7 @@ internal static class CurveText
 
     public static string Description(string time, string known) => $"At {time}: {known}.";
 
-    public static string Disagreement(string share) => $"disagreement about members: {share}";
+    public static string Disagreement(string share) => $"disagreement about members: {share} (top: 100 %)";
 }
 
 /// <summary>The texts of the simulated baseline of a real cluster.</summary>

@@ -54,6 +54,7 @@ internal static class InspectorText
     public const string Forgotten = "forgotten";
 
     public const string NextProbe = "Next probe";
+    public const string AfterProbe = "after this one";
     public const string NextRound = "Next round";
     public const string NextGossip = "Next gossip";
     public const string NextSync = "Next full sync";

@@ -32,7 +32,9 @@ internal static class MembershipText
 
         facts.Add((InspectorText.Health, InspectorText.HealthOf(view.Health, view.WorstHealth)));
         facts.Add((InspectorText.Probe, ProbeOf(view, now)));
-        facts.Add((InspectorText.NextProbe, In(view.NextProbe, now)));
+
+        // A node with bad health waits for several intervals, and never has two probes at once.
+        facts.Add((InspectorText.NextProbe, view.Probe is null ? In(view.NextProbe, now) : InspectorText.AfterProbe));
         Add(facts, InspectorText.NextGossip, view.NextGossip, now);
         Add(facts, InspectorText.NextSync, view.NextSync, now);
         if (view.Failed > 0)

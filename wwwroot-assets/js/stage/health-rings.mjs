@@ -24,7 +24,7 @@ export const ringRadius = r => r + Math.max(2.5, Math.min(6, r * 0.16));
  *   ringShown 0..1: progress of the ring's animation; share 0..1: share of the other nodes with this belief, default 1
  */
 export function drawHealthRing(ctx, palette, disc) {
-  const color = palette.rings[disc.ring] ?? 'none';
+  const color = disc.ring === Ring.Unknown ? 'text2' : palette.rings[disc.ring] ?? 'none';
   const base = ctx.globalAlpha;
   ctx.globalAlpha = base * Math.min(1, disc.ringShown);
   ctx.strokeStyle = palette.css(color);
@@ -33,7 +33,7 @@ export function drawHealthRing(ctx, palette, disc) {
   if (disc.ring === Ring.Suspect && !disc.hasArc) line(ctx, disc, wide + 0.5, [5, 3.5]);
   if (disc.ring === Ring.Dead) drawDead(ctx, disc, wide);
   if (disc.ring === Ring.Left) line(ctx, disc, wide, [0.1, wide * 2.2]);
-  if (disc.ring === Ring.Unknown && !isUnseen(disc.fill, disc.ring)) line(ctx, disc, wide * 0.7, [0.1, wide * 3]);
+  if (disc.ring === Ring.Unknown && !isUnseen(disc.fill, disc.ring)) line(ctx, disc, wide * 1.5, [0.1, wide * 4]);
   if (disc.ring === Ring.Joining) line(ctx, disc, wide, [0.1, wide * 2.2], disc.ringShown);
   ctx.globalAlpha = base;
 }

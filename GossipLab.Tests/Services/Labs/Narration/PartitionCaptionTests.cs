@@ -78,6 +78,21 @@ public sealed class PartitionCaptionTests
         Assert.Contains("2 of 6 nodes have 7. Only one primary and its replicas store it.", said);
     }
 
+    [Fact]
+    public async Task The_end_of_a_spread_does_not_stay_the_caption_of_a_stage_about_a_member()
+    {
+        var hello = ScenarioLibrary.Find("hello")!.Scenario; // It exists.
+        var kill = new TimedCommand(Instant.FromMilliseconds(500), new KillNode(new NodeId(9)));
+        var slow = hello.Node.Dissemination with { Interval = TimeSpan.FromSeconds(4) };
+        var node = hello.Node with { Dissemination = slow };
+        var scenario = hello with { Node = node, Commands = [.. hello.Commands, kill] };
+
+        await using var lab = await LabRig.OpenAtAsync(scenario, Instant.FromMilliseconds(32_000));
+
+        Assert.Equal(lab.View.Running, lab.View.Informed);
+        Assert.Contains("n9 is dead", lab.View.Sentence.Text, StringComparison.Ordinal);
+    }
+
     // The remarks of a run, and its captions if it is paused every 50 ms. Each of these must be true.
     private static HashSet<string> SaidBetween(Scenario scenario, int fromSecond, int untilSecond)
     {
