@@ -133,7 +133,7 @@ internal static class OwnLines
             .Reverse().DistinctBy(found => found.Kind).Reverse(),
     ];
 
-    // Only what the running process writes shows that the fault has outlasted a restart.
+    // Only what follows the last start shows that the fault has outlasted it.
     private static bool IsStillMissing(LogFacts facts, int member)
     {
         if (FindFinalShutdown(facts, member) is not null)
@@ -147,6 +147,13 @@ internal static class OwnLines
         }
 
         var since = facts.By(member, start.At, TimeSpan.MaxValue);
+
+        // The others would have reported its return by now, unless it has another id.
+        if (facts.End - start.At > Ending && !since.Any(found => found.Kind == LogEventKind.Identified))
+        {
+            return true;
+        }
+
         return MajorityLosses.WasUnavailable(since, TimeSpan.MaxValue) || since.Any(found => found.IsConnectionError
             || found.Kind is LogEventKind.Suspicion or LogEventKind.SendRefused or LogEventKind.PrimaryUnreachable);
     }

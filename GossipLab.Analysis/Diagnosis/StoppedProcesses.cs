@@ -56,8 +56,8 @@ internal static class StoppedProcesses
         return refusals.Count == 0
             ? new LogEvidence("No refused connection can be tied to it. If its log was copied before that time or "
                 + "rotated after it, or if the process hangs, it did not stop.", [])
-            : facts.Cite("A replica is refused by its primary, so that process has ended. The line does not say which "
-                + "one it is. A member that no line is about may hang, or its log may be incomplete.", refusals.Contains);
+            : facts.Cite("A replica is refused by its primary, so that process has ended. The line does not "
+                + "say which one it is. Any other may hang, or its log may be incomplete.", refusals.Contains);
     }
 
     // A restart shows that the process ended, but not when.

@@ -32,8 +32,13 @@ public sealed class SequenceOfFaultsTests
     }
 
     [Fact]
-    public void A_member_that_lists_itself_after_a_restart_has_not_returned() =>
-        Assert.Contains("c4 is listed as failed", Of("consul-restart-while-cut-off").State?.Text);
+    public void A_member_that_lists_itself_after_a_restart_has_not_returned()
+    {
+        var diagnosis = Of("consul-restart-while-cut-off");
+
+        Assert.Contains("c4 is listed as failed", diagnosis.State?.Text);
+        Assert.Null(diagnosis.Incidents[0].Period.Until);
+    }
 
     [Fact]
     public void A_second_process_that_finds_its_port_in_use_is_no_restart() =>
