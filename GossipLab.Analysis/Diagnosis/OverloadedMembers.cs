@@ -14,8 +14,7 @@ internal static class OverloadedMembers
 
         // A slow member comes and goes. One that failed only once was frozen, or a proxy accepts in its place.
         var gone = facts.Outages.GroupBy(outage => outage.Member)
-            .Where(own => own.ToList() is [var only] && (only.IsFailed || HasNotWrittenSince(facts, only)))
-            .Select(own => own.Key).ToHashSet();
+            .Where(own => HasFailedOnce(facts, [.. own])).Select(own => own.Key).ToHashSet();
 
         // The machine accepts a connection, but the process does not answer. If packets were lost, connections would
         // fail, too.
@@ -41,6 +40,14 @@ internal static class OverloadedMembers
 
         return IsOnlyAuthorLate(facts) ? Describe(facts, [facts.OnlyAuthor]) : null;
     }
+
+    // A frozen member that wakes up only to shut down fails twice. Without its log, nothing shows that shutdown.
+    private static bool HasFailedOnce(LogFacts facts, List<LogOutage> outages) => outages switch
+    {
+        [var only] => only.IsFailed || HasNotWrittenSince(facts, only),
+        [{ IsFailed: true } first, { ReturnedAt: null }] => !facts.Log.Members[first.Member].HasLog,
+        _ => false,
+    };
 
     private static bool HasNotWrittenSince(LogFacts facts, LogOutage outage) =>
         facts.Log.Members[outage.Member].Last < outage.From;

@@ -91,5 +91,14 @@ public sealed class SequenceOfFaultsTests
     public void One_election_ends_one_interruption() => Assert.StartsWith(
         "c1 and c5 found no leader, the first at 09:12:41.", Assert.Single(Of("consul-no-leader").Interruptions).Text);
 
+    [Fact]
+    public void A_member_without_a_log_that_froze_and_then_ended_is_not_called_overloaded()
+    {
+        var others = PartsOf("sequences/consul-frozen-then-shutdown")
+            .Where(part => !part.StartsWith("==> c3 <==", StringComparison.Ordinal));
+
+        Assert.DoesNotContain(Diagnose(others).Causes, cause => cause.Kind == FaultKind.OverloadedMember);
+    }
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }
