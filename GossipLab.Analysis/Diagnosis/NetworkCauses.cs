@@ -102,9 +102,9 @@ internal static class NetworkCauses
             && found.At >= answers[0].At - margin && found.At <= answers[^1].At + margin;
     }
 
-    private static LogEvidence[] DoubtsOfBlock(LogFacts facts, IReadOnlyList<int> members) => members switch
+    private static LogEvidence[] DoubtsOfBlock(LogFacts facts, int[] members) => members switch
     {
-        _ when members.Count == 2 || members.Contains(facts.OnlyAuthor) =>
+        _ when members.Length == 2 || members.Contains(facts.OnlyAuthor) =>
             [new("These logs cannot tell which end blocks. The log of a third member can.", [])],
         [var only] when facts.Log.Members[only].Addresses.Count == 0 =>
             [new("No line has the address that it announces. A wrong one can cause the same lines.", [])],

@@ -351,6 +351,7 @@ public sealed class CaptionJudge
         Add("The others have not heard yet", _ => Dissenters.Any() && Dissenters.All(IsOutdated));
         Add("A partition keeps that from some nodes",
             _ => Cluster.Network.Partitions.Count > 0 && Dissenters.Any() && Dissenters.All(IsOutdated));
+        Add("A paused node hears nothing", _ => Dissenters.Any() && Dissenters.All(node => Process(node).IsPaused));
         Add("The others do not list it",
             _ => Dissenters.Any() && Dissenters.All(node => Belief(node, _member) is null));
         Add("Some do not list it", _ => Dissenters.Any(node => Belief(node, _member) is null));

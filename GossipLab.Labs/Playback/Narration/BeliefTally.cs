@@ -87,6 +87,7 @@ internal sealed class BeliefTally
             (MemberState.Alive, ProcessState.Ended) when dissent.IsBehind => $"But {_member} is not running.",
             (MemberState.Suspect, _) when this[MemberState.Dead] > 0 =>
                 $"And {Quantity.Of(this[MemberState.Dead])} {words.Dead.Verb(this[MemberState.Dead], "it")}.",
+            _ when dissent is { IsBehind: true, IsPaused: true } => "A paused node hears nothing.",
             _ when dissent is { IsBehind: true, IsCutOff: true } => "A partition keeps that from some nodes.",
 
             // Those that list it as alive include those that the accusation has yet to reach, so the count can fall.

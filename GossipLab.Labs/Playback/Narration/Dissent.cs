@@ -45,6 +45,10 @@ internal sealed class Dissent
         }
     }
 
+    /// <summary>Whether there are such nodes, and each of them is paused.</summary>
+    public bool IsPaused => _others.Count > 0
+        && _others.TrueForAll(other => _facts.ProcessOf(new NodeId(other.Node)) == ProcessState.Paused);
+
     /// <summary>Whether a partition separates one of these nodes from all that hold the belief.</summary>
     public bool IsCutOff
     {

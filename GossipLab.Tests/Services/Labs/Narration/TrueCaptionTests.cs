@@ -97,6 +97,18 @@ public sealed partial class TrueCaptionTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_paused_node_is_named_as_the_reason_why_not_all_know_of_a_crash()
+    {
+        var hello = ScenarioLibrary.Find("hello")!.Scenario; // It exists.
+        var at = Instant.FromMilliseconds(3_000);
+        TimedCommand[] faults = [new(at, new PauseNode(new(3), Duration: null)), new(at, new KillNode(new(8)))];
+
+        await using var lab = await LabRig.OpenAtAsync(hello with { Commands = [.. faults] }, at + Tick * 130);
+
+        Assert.Equal("14 of 15 believe that n8 is dead. A paused node hears nothing.", lab.View.Sentence.Text);
+    }
+
+    [Fact]
     public async Task An_answered_probe_is_not_the_caption_until_the_next_one()
     {
         var cutLink = Catalog.Find("ask-a-friend")!.Steps[3].Scenario; // From the catalog.
