@@ -22,7 +22,8 @@ internal static class DiagnoseCommand
         };
         var json = new Option<bool>("--json") { Description = "Prints the result as JSON" };
         var command = new Command(
-            "diagnose", "Reads logs of a cluster and names the likely cause of suspected and failed members.")
+            "diagnose", "Reads logs of a cluster and names the likely cause of suspected and failed members. It knows "
+                + "Redis Cluster, Valkey, Cassandra, and programs with memberlist such as Consul.")
         {
             files, json,
         };

@@ -11,10 +11,10 @@ public enum DiagnosisVerdict
     /// <summary>Members saw each other, and logs that would show a fault show none.</summary>
     Healthy,
 
-    /// <summary>The logs do not tell: no cause explains their problems, or they could not show one.</summary>
+    /// <summary>The logs do not tell: no cause is found, or the causes leave the state at the end open.</summary>
     Unclear,
 
-    /// <summary>At least one incident has a cause.</summary>
+    /// <summary>At least one incident has a cause, and the state at the end is accounted for.</summary>
     Explained,
 }
 
@@ -98,19 +98,23 @@ public sealed record ClusterDiagnosis
         // What is harmless must not stand for the answer while something else is open.
         var isExplained = causes.Count > 0 || harmless.Exists(one => question is null || one.Share > 0);
         causes.AddRange(isExplained ? harmless : []);
-        causes = causes.ConvertAll(cause => OwnLines.Amend(facts, cause));
+        causes = Consistency.WithoutContradictions(causes.ConvertAll(cause => OwnLines.Amend(facts, cause)));
         var state = EndState.Of(facts, causes);
+        var gap = Consistency.FindGap(facts, state, causes);
+        var summary = isExplained ? SummaryOf(causes) : question ?? gap ?? LogHealth.Describe(facts);
+        string[] open = gap is null || gap == summary ? [] : [gap];
         return new ClusterDiagnosis
         {
             Log = causes.Exists(cause => cause.Kind == FaultKind.SingleInstance) ? AsSingleInstance(log) : log,
             Verdict = (isExplained, question) switch
             {
+                _ when gap is not null => DiagnosisVerdict.Unclear,
                 (true, _) => DiagnosisVerdict.Explained,
                 (_, null) => DiagnosisVerdict.Healthy,
                 _ => DiagnosisVerdict.Unclear,
             },
-            Summary = isExplained ? SummaryOf(causes) : question ?? LogHealth.Describe(facts),
-            Notes = [.. search.Notes(causes), .. DiagnosisNotes.Of(log)],
+            Summary = summary,
+            Notes = [.. open, .. search.Notes(causes), .. DiagnosisNotes.Of(log)],
             Causes = [.. causes.Select(cause => DiagnosisNotes.WithConfiguration(cause, log))],
             Others = [.. search.FindUnexplained(causes), .. isExplained ? [] : harmless],
             State = state,

@@ -4,14 +4,16 @@ namespace GossipLab.Analysis.Diagnosis;
 internal static class CrashLoops
 {
     private const int MinCrashes = 2;
+    private const int ManyMembers = 3;
     private const int ProbesToNotice = 10;
+    private static readonly TimeSpan Together = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(6); // Kubernetes waits for up to 5 minutes.
 
     /// <summary>Returns the first member with such starts.</summary>
     public static Explanation? Find(LogFacts facts)
     {
         var loop = facts.Problems.Where(found => found.Kind == LogEventKind.Started).GroupBy(found => found.Author)
-            .SelectMany(starts => LogFacts.Split([.. starts], MaxPause)).Where(starts => starts.Count >= MinCrashes)
+            .SelectMany(starts => LogFacts.Split([.. starts], MaxPause)).Where(starts => IsLoop(facts, starts))
             .MinBy(starts => starts[0].At);
         if (loop is not [var first, .., var last])
         {
@@ -43,4 +45,9 @@ internal static class CrashLoops
         }, found => found.Subject == member && found.At >= from - notice && found.At <= last.At + notice
             && found.Kind != LogEventKind.OnlyTcpAnswered);
     }
+
+    // A start together with several other members belongs to an incident of all of them.
+    private static bool IsLoop(LogFacts facts, List<LogEvent> starts) => starts.Count > MinCrashes
+        || (starts.Count == MinCrashes && !starts.Exists(start =>
+            facts.Restarts.Count(other => (other.At - start.At).Duration() <= Together) >= ManyMembers));
 }

@@ -32,6 +32,9 @@ public enum Absence
 
     /// <summary>It takes part again under a new id. No line tells whether its old id was removed.</summary>
     Replaced,
+
+    /// <summary>Nobody reports it as failed, but its log lacks lines that a running member writes.</summary>
+    Silent,
 }
 
 /// <summary>A member that takes no part at the end of the logs.</summary>
@@ -70,6 +73,7 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             from member in cause.Members.Except(absent.Select(one => one.Member)).ToList()
             select new AbsentMember(member, Absence.Down, cause.Period.From));
         absent.AddRange(FindEarlier(facts, [.. absent.Select(one => one.Member)]));
+        absent.AddRange(SilentMembers.Find(facts, [.. absent.Select(one => one.Member)]));
         var sentences = absent.GroupBy(one => one.Kind).OrderBy(same => same.Key)
             .Select(same => Describe(facts, [.. same])).DefaultIfEmpty(DescribeNobody(facts));
         int[] refusing =
@@ -80,8 +84,14 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
         var text = $"At the end of the logs, {LogTime.Write(facts.End)}, {string.Join("; ", sentences)}.";
         text = string.Join(' ', DescribeSilence(facts, absent).Prepend(text));
         var refusal = $"refuse{(refusing.Length == 1 ? "s" : "")} commands";
-        return new EndState(
-            facts.End, absent, refusing.Length == 0 ? text : $"{text} {facts.NamesOf(refusing)} {refusal}.");
+        if (refusing.Length == 0)
+        {
+            return new EndState(facts.End, absent, text);
+        }
+
+        // Without a majority nobody is declared failed, and a node that refuses commands does not report its loss.
+        const string Limit = "More nodes may be down: in this state, a further failure can leave no line.";
+        return new EndState(facts.End, absent, $"{text} {facts.NamesOf(refusing)} {refusal}. {Limit}");
     }
 
     /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
@@ -105,6 +115,8 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
             _ when back is not null => Absence.Replaced,
             { Period.Until: not null } when HasNewId(facts, outage) => Absence.ListedAsFailed,
+            { Period.Until: { } until } when outage is { IsOpen: true, First.IsSecondPool: false }
+                && outage.From > until && !member.IsRenamed => Absence.ListedAsFailed,
             { Kind: FaultKind.StoppedProcess or FaultKind.MassRestart or FaultKind.Shutdown, Period.Until: not null } =>
                 null,
             { Kind: FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.MassRestart or FaultKind.Shutdown
@@ -224,6 +236,13 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
     private static string Describe(LogFacts facts, List<AbsentMember> same)
     {
         var isOne = same.Count == 1;
+        var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
+        if (same[0].Kind == Absence.Silent)
+        {
+            var last = LogTime.Write(same.Max(absent => absent.Since));
+            return $"{names} {(isOne ? "has" : "have")} written nothing since {last}, and may be down";
+        }
+
         var word = facts.Log.Program.FailedWord;
         var (one, several) = same[0].Kind switch
         {
@@ -239,7 +258,6 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             Absence.GoneFromSecondPool => ("is no longer in the WAN pool", "are no longer in the WAN pool"),
             _ => ("has left or was shut down", "have left or were shut down"),
         };
-        var names = facts.NamesOf([.. same.Select(absent => absent.Member)]);
         var when = same[0].Kind == Absence.FailedEarlier ? "since before" : "since";
         return isOne ? $"{names} {one} ({when} {LogTime.Write(same[0].Since)})" : $"{names} {several}";
     }

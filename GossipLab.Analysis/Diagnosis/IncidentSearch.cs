@@ -116,6 +116,7 @@ internal sealed class IncidentSearch(LogFacts facts)
         var extent = outages switch
         {
             [_, _, ..] => $" {outages.Length} times",
+            [{ IsOpen: false } only] when only.First.Kind == LogEventKind.Unheard => " while there was no majority",
             [{ IsOpen: false } only] => $" for {LogFacts.Seconds(only.End - only.From)}",
             _ => "",
         };

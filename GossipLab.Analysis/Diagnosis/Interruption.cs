@@ -201,7 +201,7 @@ internal static class InterruptionSearch
 
         // No line tells how many nodes there are, so those without a majority may be a small part.
         var isCertain = same.Exists(report => IsForAll(report) && report.First.At - all.From <= SameEnd);
-        var condition = isCertain ? "" : ", unless nodes whose logs are missing had a majority";
+        var condition = isCertain ? "" : ", if these are the logs of all nodes";
         var tense = all.IsOngoing ? "is" : "was";
         var whole = IsWide(facts, same) ? $"The cluster {tense} unavailable{condition}: " : "";
         var part = same.TrueForAll(report => IsSame(same[0], report)) ? "" : " Not each of them did so all the time.";

@@ -218,7 +218,8 @@ internal sealed class LogFacts
     }
 
     /// <summary>Returns a duration in seconds, with its unit.</summary>
-    public static string Seconds(TimeSpan span) => span.TotalSeconds.ToString("0.# s", CultureInfo.InvariantCulture);
+    public static string Seconds(TimeSpan span) => span.TotalSeconds is >= 0 and < 0.05
+        ? "less than 0.1 s" : span.TotalSeconds.ToString("0.# s", CultureInfo.InvariantCulture);
 
     /// <summary>Returns a number and a noun in singular or plural.</summary>
     public static string Count(int count, string noun) =>

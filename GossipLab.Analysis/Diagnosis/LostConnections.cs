@@ -18,13 +18,21 @@ internal sealed class LostConnections(LogFacts facts)
     public TimeSpan? FindEndOf(LogOutage outage)
     {
         var last = facts.Log.Members[outage.Member].Last;
-        var losses = Losses.FindAll(loss => IsBefore(loss, outage) && !(last > loss.At));
+        var losses = Losses.FindAll(loss => IsBefore(loss, outage) && !(last > loss.At)
+            && loss.Author != outage.Member);
         var outages = facts.AllOutages.Count(other => other.IsOpen && losses.Exists(loss => IsBefore(loss, other)));
-        return losses.Count > 0 && losses.Count >= outages ? losses[^1].At : null;
+        var restarts = facts.Restarts.Count(restart =>
+            restart.Author != outage.Member && losses.Exists(loss => MayHaveCaused(restart, loss)));
+        return losses.Count > 0 && losses.Count >= outages + restarts ? losses[^1].At : null;
     }
 
     private static bool IsBefore(LogEvent loss, LogOutage outage) =>
         outage.From - loss.At > Moment && outage.From - loss.At <= MaxDetection;
+
+    // The process that was started again may be the one that ended then.
+    private bool MayHaveCaused(LogEvent restart, LogEvent loss) => restart.At >= loss.At
+        && restart.Author != loss.Author
+        && facts.By(restart.Author, loss.At + Moment, restart.At).All(found => found.At == restart.At);
 
     private IEnumerable<LogEvent> FindLosses()
     {

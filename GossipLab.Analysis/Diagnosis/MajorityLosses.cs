@@ -30,7 +30,8 @@ internal static class MajorityLosses
         .Where(found => found.At < at && (found.Kind == LogEventKind.Available || IsRefusal(found)))
         .Select(IsRefusal).LastOrDefault();
 
-    private static bool IsRefusal(LogEvent found) =>
+    /// <summary>Returns whether the author of a line begins to refuse requests.</summary>
+    public static bool IsRefusal(LogEvent found) =>
         found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority;
 
     // A node that refuses requests without having just learned of a failure has lost the majority.
@@ -63,8 +64,7 @@ internal static class MajorityLosses
         var until = TimeSpan.MinValue;
         foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
         {
-            // If somebody is declared failed, there is a majority on another side.
-            if (loss.At <= until || failures.Of(0, loss.At - Together / 2, loss.At + Together / 2).Any()
+            if (loss.At <= until || HasMajorityElsewhere(loss)
                 || outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
             {
                 continue;
@@ -84,12 +84,34 @@ internal static class MajorityLosses
             foreach (var member in silent)
             {
                 yield return loss with { Kind = LogEventKind.Unheard, Subject = member };
-                if (end is { } back
-                    && !outages[member].Any(outage => outage.From > loss.At && outage.Contains(back.At)))
+                if (end is { } back && FindReturn(member, loss.At, back) is { } join)
                 {
-                    yield return back with { Kind = LogEventKind.Joined, Subject = member };
+                    yield return join with { Kind = LogEventKind.Joined, Subject = member };
                 }
             }
+        }
+
+        // A verdict that this node does not learn of was reached on another side.
+        bool HasMajorityElsewhere(LogEvent loss)
+        {
+            var from = loss.At - Together / 2;
+            var known = written.Of(loss.Author, from - Moment, loss.At + Together / 2 + Moment)
+                .Where(found => found.IsFailure).Select(found => found.Subject).ToHashSet();
+            return failures.Of(0, from, loss.At + Together / 2).Any(found => !known.Contains(found.Subject));
+        }
+
+        // The majority can be back without this node. Then it is declared failed, or it starts again.
+        LogEvent? FindReturn(int member, TimeSpan lostAt, LogEvent back)
+        {
+            var next = written.Of(member, lostAt, back.At + Together).Cast<LogEvent?>().FirstOrDefault();
+            var isDeclared = outages[member].Any(outage => outage.From > lostAt && (outage.Contains(back.At)
+                || (outage.From > back.At && outage.From - back.At < Together && !(next?.At < outage.From))));
+            if (isDeclared)
+            {
+                return null;
+            }
+
+            return next is { Kind: LogEventKind.Started } start && start.At > back.At ? start : back;
         }
 
         // A failure that a node learns of after the majority is back is no sign that it ran before.
@@ -99,7 +121,8 @@ internal static class MajorityLosses
         bool IsSilent(int member, TimeSpan at) => log.Members[member].HasFile
             && !outages[member].Any(outage => outage.Contains(at))
             && !WasUnavailable(Written(member, TimeSpan.MinValue, at + Together), at + Together)
-            && !Written(member, at - Together / 2, at + Together).Any(IsRefusal)
+            && !WasUnavailable(Written(member, TimeSpan.MinValue, at), at - Moment)
+            && !Written(member, at - Moment, at + Together).Any(IsRefusal)
             && !written.Of(member, at, TimeSpan.MaxValue).Take(2).Any(found => found.Kind == LogEventKind.Identified);
     }
 }

@@ -113,7 +113,8 @@ internal static class MissedMembers
     {
         var member = facts.Log.Members[outage.Member];
         var hasContinued = !outage.IsOpen
-            && !facts.By(outage.Member, outage.From - Moment, outage.End + Moment).Any(IsStartOrStop);
+            && !facts.By(outage.Member, outage.From - Moment, outage.End + Moment).Any(IsStartOrStop)
+            && (outage.First.Kind != LogEventKind.Unheard || WritesOn(facts, outage));
         return (hasContinued || WakesToShutDown(facts, outage)) && member.HasFile
             && !(member.First > outage.End + Moment)
             && facts.Log.Events.Any(found => found.Kind is LogEventKind.Available or LogEventKind.Unavailable
@@ -123,6 +124,11 @@ internal static class MissedMembers
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From)
             && !HasLostItsStart(facts, outage) && !MayBeShifted(facts, outage);
     }
+
+    // Nobody says that a member is back whom nobody has named. So only a line of the same process shows it.
+    private static bool WritesOn(LogFacts facts, LogOutage outage) =>
+        facts.By(outage.Member, outage.From, TimeSpan.MaxValue).Take(1).Any(found => found.Kind != LogEventKind.Started)
+        || (facts.End - outage.End >= Together && !facts.By(outage.Member, outage.From, TimeSpan.MaxValue).Any());
 
     // A member that is cut off would have noticed that by then.
     private static bool WakesToShutDown(LogFacts facts, LogOutage outage) =>

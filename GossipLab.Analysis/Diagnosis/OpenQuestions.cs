@@ -74,6 +74,16 @@ internal static class OpenQuestions
                 + "primaries. If these are the logs of all primaries, the network was divided. ";
         }
 
+        int[] replicas =
+        [
+            .. facts.Problems.Where(found => found.Kind == LogEventKind.PrimaryUnreachable)
+                .Select(found => found.Author).Distinct().Order(),
+        ];
+        if (replicas.Length > 0)
+        {
+            return $"{facts.NamesOf(replicas)} got no connection to the primary: check the way to its client port. ";
+        }
+
         if (facts.Joins.All is not [var first, ..])
         {
             return OfFormerMember(facts);

@@ -146,16 +146,17 @@ internal static class OwnLines
             return true;
         }
 
-        var since = facts.By(member, start.At, TimeSpan.MaxValue);
+        var since = facts.By(member, start.At, TimeSpan.MaxValue).ToList();
 
         // The others would have reported its return by now, unless it has another id.
-        if (facts.End - start.At > Ending && !since.Any(found => found.Kind == LogEventKind.Identified))
+        if (facts.End - start.At > Ending && !since.Exists(found => found.Kind == LogEventKind.Identified))
         {
             return true;
         }
 
-        return MajorityLosses.WasUnavailable(since, TimeSpan.MaxValue) || since.Any(found => found.IsConnectionError
-            || found.Kind is LogEventKind.Suspicion or LogEventKind.SendRefused or LogEventKind.PrimaryUnreachable);
+        return MajorityLosses.WasUnavailable(since, TimeSpan.MaxValue)
+            || since.Exists(found => found.IsConnectionError || found.Kind
+                is LogEventKind.Suspicion or LogEventKind.SendRefused or LogEventKind.PrimaryUnreachable);
     }
 
     // Nobody probes a member that is listed as failed, so its end would leave no line.

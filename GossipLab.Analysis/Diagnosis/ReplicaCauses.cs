@@ -82,9 +82,18 @@ internal static class ReplicaCauses
         var reason = own[^1].Kind == LogEventKind.ElectionLost ? "it got too few votes"
             : "it had been without a connection to its primary for too long";
         var end = facts.Next(member, LogEventKind.Available, own[^1].At);
+        var name = facts.NameOf(member);
+        var title = $"{name} did not take over from its primary: {reason}.";
+        if (facts.Next(member, LogEventKind.Promoted, own[^1].At) is { } won && !(won.At > end?.At + Moment))
+        {
+            var isEmptied = facts.By(member, own[^1].At, won.At).Any(one => one.Kind == LogEventKind.LoadedNothing);
+            var loss = isEmptied ? ", after it had flushed its data and loaded 0 keys" : "";
+            title = $"At first, {title} It took over at {LogTime.Write(won.At)}{loss}.";
+        }
+
         return new Explanation(new LikelyCause(FaultKind.FailoverBlocked, [member])
         {
-            Title = $"{facts.NameOf(member)} did not take over from its primary: {reason}.",
+            Title = title,
             Advice = "Bring the primary back, or force the failover.",
             IsStated = true,
             Period = new IncidentPeriod(own[0].At, end?.At),

@@ -8,6 +8,7 @@ internal static class StoppedProcesses
 
     private const int ManyMembers = 3;
     private const int MaxCitedEnds = 8;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2.5);
     private static readonly TimeSpan Together = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan InTurn = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan MaxDetection = TimeSpan.FromMinutes(2);
@@ -15,15 +16,6 @@ internal static class StoppedProcesses
     // A process writes its last lines while it ends, and the others notice its end and its return some probes later.
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
     private const int ProbesToNotice = 10;
-
-    private enum EndKind
-    {
-        Stopped,
-        StoppedOrHung,
-        Restarted,
-        ShutDown,
-        ShutDownAndRestarted,
-    }
 
     /// <summary>Returns the first processes that ended in the same way, together or one after the other.</summary>
     public static Explanation? Find(LogFacts facts)
@@ -40,7 +32,7 @@ internal static class StoppedProcesses
         {
             For = [.. Evidence(facts, ends), .. ConsequencesOf(facts, ends)],
             IsStated = isStated,
-            Period = new IncidentPeriod(ends.Min(end => end.Shutdown?.At ?? end.EndedAt ?? end.From),
+            Period = new IncidentPeriod(ends.Min(end => end.Start),
                 ends.Exists(end => end.Until is null) ? null : ends.Max(end => end.Until)),
             Downtimes = [.. ends.DistinctBy(end => end.Member).Select(end => (end.Member, end.From, end.Restart?.At))],
             Rivals = isStated ? [] : [FaultKind.Partition],
@@ -56,8 +48,8 @@ internal static class StoppedProcesses
         return refusals.Count == 0
             ? new LogEvidence("No refused connection can be tied to it. If its log was copied before that time or "
                 + "rotated after it, or if the process hangs, it did not stop.", [])
-            : facts.Cite("A replica is refused by its primary, so that process has ended. The line does not "
-                + "say which one it is. Any other may hang, or its log may be incomplete.", refusals.Contains);
+            : facts.Cite("A replica is refused by its primary, so some process has ended. The line does not "
+                + "name it, and it is not certain that it belongs to this incident.", refusals.Contains);
     }
 
     // A restart shows that the process ended, but not when.
@@ -75,7 +67,7 @@ internal static class StoppedProcesses
 
     private static IEnumerable<LogEvidence> ConsequencesOf(LogFacts facts, List<ProcessEnd> ends) => ends
         .DistinctBy(end => end.Member).Take(MaxCitedEnds)
-        .SelectMany(end => Consequences.Of(facts, [end.Member], DeclaredAt(facts, end)))
+        .SelectMany(end => Consequences.Of(facts, [.. ends.Select(one => one.Member)], DeclaredAt(facts, end)))
         .DistinctBy(evidence => evidence.Lines is [var line, ..] ? line : evidence.Text);
 
     // Few survivors do not probe every member before it is back.
@@ -96,11 +88,16 @@ internal static class StoppedProcesses
         {
             var isOpen = problems.Of(end.Member, end.From - notice, end.To).Any(ProcessEnds.CanExplain);
             var distance = end.Restart is null ? 2 * Together : InTurn;
-            if (group.Count == 0 ? isOpen : end.Kind == group[0].Kind && end.From - group[^1].From <= distance)
+            var isTold = end is { Outage: null, Restart: { } start } && facts.Starts.IsAfterCrash(start)
+                && !problems.Of(end.Member, start.At, start.At).Contains(start);
+            if (group.Count == 0 ? isOpen
+                : !isTold && end.Kind == group[0].Kind && end.From - group[^1].From <= distance)
             {
                 group.Add(end);
             }
         }
+
+        group = EndGroups.Narrow(facts, group);
 
         // The start of a member that was missed for long is in the list twice.
         var restarts = group.Select(end => end.Restart).OfType<LogEvent>().ToHashSet();
@@ -118,7 +115,7 @@ internal static class StoppedProcesses
             EndKind.ShutDown => (FaultKind.Shutdown, $"{was} shut down"),
             _ => (FaultKind.Shutdown, $"{was} shut down and restarted"),
         };
-        var together = AtOnce(ends);
+        var together = EndGroups.AreInTurn(facts, ends) ? [members[0]] : AtOnce(ends);
         if (together.Length >= ManyMembers && 2 * together.Length > members.Length)
         {
             var raft = !facts.Log.Program.ReportsProbes ? ""
@@ -206,6 +203,11 @@ internal static class StoppedProcesses
 
             var until = outage.ReturnedAt is null ? TimeSpan.MaxValue : outage.End;
             var since = outage.From - (facts.Log.Members[outage.Member].IsRenamed ? notice : Ending);
+            if (outage.IsOpen && IsExact(facts, outage.Member))
+            {
+                since = outage.From;
+            }
+
             var restart = restarts.Of(outage.Member, since, outage.ReturnedAt is null ? until : until + late)
                 .Cast<LogEvent?>().FirstOrDefault();
             var end = new ProcessEnd(outage.Member, outage.From, until) { Outage = outage };
@@ -213,7 +215,8 @@ internal static class StoppedProcesses
             // A member that was cut off writes on until somebody restarts it.
             if (restart is { } start && !facts.By(outage.Member, outage.From + Ending, start.At - Ending).Any())
             {
-                var back = start.At + notice > outage.To ? start.At + notice : outage.To;
+                var settled = BeforeNextOutage(facts, start, start.At + notice);
+                var back = settled > outage.To ? settled : outage.To;
                 yield return end with { To = back, Restart = start, Shutdown = facts.Starts.ShutdownBefore(start) };
             }
             else if (restart is null && ShutdownBefore(facts, outage) is { } shutdown)
@@ -234,13 +237,23 @@ internal static class StoppedProcesses
         var others = facts.Restarts.Where(one => !lateShutdowns.Contains(facts.Starts.ShutdownBefore(one)));
         foreach (var restart in others)
         {
-            yield return new ProcessEnd(restart.Author, restart.At, restart.At + Ending)
+            var settled = BeforeNextOutage(facts, restart, restart.At + Ending);
+            yield return new ProcessEnd(restart.Author, restart.At, settled)
             {
                 Restart = restart,
                 Shutdown = facts.Starts.ShutdownBefore(restart),
             };
         }
     }
+
+    // A node that is back under its id is reached at once. So a verdict after its start is about another failure.
+    private static bool IsExact(LogFacts facts, int member) => !facts.Log.Program.ReportsProbes
+        && !facts.Log.Members[member].IsRenamed && facts.By(member).Any(found => found.Kind == LogEventKind.Resumed);
+
+    private static TimeSpan BeforeNextOutage(LogFacts facts, LogEvent start, TimeSpan latest) => facts.AllOutages
+        .Where(outage => outage.Member == start.Author && outage.From > start.At + Moment && outage.From <= latest
+            && IsExact(facts, start.Author))
+        .Select(outage => outage.From - TimeSpan.FromTicks(1)).FirstOrDefault(latest);
 
     // If members share a machine, no line tells whose port accepted a connection and then stayed silent.
     private static bool IsSomebodyListening(LogFacts facts, LogOutage outage) => outage.Accusers
@@ -363,35 +376,6 @@ internal static class StoppedProcesses
             found.Kind == LogEventKind.UnexpectedPing && found.Subject != found.Author && periods.Explain(found);
 
         bool IsRefused(LogEvent found) => found.Kind == LogEventKind.ConnectionRefused && periods.Explain(found);
-    }
-
-    /// <summary>The time in which a member was missed because its process had ended.</summary>
-    private sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
-    {
-        public LogEvent? Restart { get; init; }
-
-        public LogEvent? Shutdown { get; init; }
-
-        public LogOutage? Outage { get; init; }
-
-        // When its connections were closed, if a line tells.
-        public TimeSpan? EndedAt { get; init; }
-
-        public bool IsRefusing { get; init; }
-
-        // The program writes the same lines about a process that hangs.
-        public bool MayHang { get; init; }
-
-        public TimeSpan? Until => Restart?.At ?? (Outage is { IsOpen: false, ReturnedAt: { } back } ? back : null);
-
-        public EndKind Kind => this switch
-        {
-            { Shutdown: not null, Restart: null } => EndKind.ShutDown,
-            { Shutdown: not null } => EndKind.ShutDownAndRestarted,
-            { Restart: not null } => EndKind.Restarted,
-            { MayHang: true } => EndKind.StoppedOrHung,
-            _ => EndKind.Stopped,
-        };
     }
 
     // Tells whether a problem is in the time of an end, with one search in the ends of its subject.

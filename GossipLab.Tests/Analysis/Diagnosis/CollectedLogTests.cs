@@ -58,7 +58,7 @@ public sealed class CollectedLogTests
             reader.Append(Wrap("app stdout LINE", log));
         }
 
-        Assert.Contains("lime was frozen for about 37 s", ClusterDiagnosis.Of(reader.Finish()).Summary);
+        Assert.Contains("lime was frozen for at least 37 s", ClusterDiagnosis.Of(reader.Finish()).Summary);
     }
 
     [Fact]
@@ -68,7 +68,7 @@ public sealed class CollectedLogTests
 
         var diagnosis = Diagnose(Wrap("AUTHOR app LINE", noise.Concat(LogSamples.LinesOf(Frozen))));
 
-        Assert.Contains("lime was frozen for about 37 s", diagnosis.Summary);
+        Assert.Contains("lime was frozen for at least 37 s", diagnosis.Summary);
     }
 
     [Fact]

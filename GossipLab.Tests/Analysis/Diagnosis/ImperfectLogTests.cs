@@ -30,8 +30,13 @@ public sealed class ImperfectLogTests
         Between("consul-3", "00:00:00", "05:49:55").State?.Text);
 
     [Fact]
-    public void The_majority_is_not_down_because_the_logs_end_before_it_names_a_node() =>
-        Assert.Empty(Between("redis-14", "00:00:00", "05:48:50").State!.Absent);
+    public void The_majority_is_not_down_because_the_logs_end_before_it_names_a_node()
+    {
+        var diagnosis = Between("redis-14", "00:00:00", "05:48:50");
+
+        Assert.All(diagnosis.State!.Absent, one => Assert.Equal(Absence.Silent, one.Kind));
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+    }
 
     [Theory]
     [InlineData("consul-109", "06:20:35", "n4 is still listed as failed (since before ")]

@@ -69,7 +69,7 @@ public sealed class SequenceOfFaultsTests
 
         var outage = Assert.Single(diagnosis.Interruptions).Text;
         Assert.Contains("for 20.9 s", outage);
-        Assert.Contains("unless nodes whose logs are missing had a majority", outage);
+        Assert.Contains("if these are the logs of all nodes", outage);
         Assert.Equal([FaultKind.StoppedProcess, FaultKind.FrozenProcess], diagnosis.Incidents.Select(one => one.Kind));
         Assert.Contains(diagnosis.Incidents[0].For, one => one.Text.Contains("r5 took over", StringComparison.Ordinal));
     }

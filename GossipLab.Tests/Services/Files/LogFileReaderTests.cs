@@ -106,7 +106,7 @@ public sealed class LogFileReaderTests
     private static void AssertFrozen(LogFileReader reader)
     {
         var diagnosis = ClusterDiagnosis.Of(reader.Log.Finish());
-        Assert.Equal("The process of lime was frozen for about 37 seconds.", diagnosis.Summary);
+        Assert.Equal("The process of lime was frozen for at least 37 seconds.", diagnosis.Summary);
         Assert.Equal(["fir", "lime", "oak", "pine", "yew"], diagnosis.Log.Members.Select(member => member.Name));
         Assert.Equal(59, diagnosis.Log.Lines);
     }

@@ -1,0 +1,43 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Compares what the finders claim, and weakens the answer where that conflicts or leaves a gap.</summary>
+internal static class Consistency
+{
+    private const int MinMissingOfMajority = 2;
+
+    /// <summary>Returns the causes without the freezes of processes that had ended at that time.</summary>
+    public static List<LikelyCause> WithoutContradictions(List<LikelyCause> causes) =>
+        causes.FindAll(cause => !causes.Exists(other => Contradicts(other, cause)));
+
+    /// <summary>Returns what the causes leave open about the end of the logs; null if there is nothing.</summary>
+    public static string? FindGap(LogFacts facts, EndState state, List<LikelyCause> causes)
+    {
+        int[] silent = [.. state.Absent.Where(one => one.Kind == Absence.Silent).Select(one => one.Member)];
+        if (silent.Length > 0)
+        {
+            return $"The logs do not tell what became of {facts.NamesOf(silent)}. Look at the processes, and whether "
+                + "their logs are complete.";
+        }
+
+        var lasting = causes.Where(cause => cause.Period.Until is null);
+        if (lasting.Any(cause => !IsEnd(cause) && cause.Kind != FaultKind.FrozenProcess))
+        {
+            return null;
+        }
+
+        var refusals = facts.Authors.Except(state.Absent.Select(one => one.Member))
+            .Where(member => MajorityLosses.WasUnavailable(facts.By(member), TimeSpan.MaxValue))
+            .Select(member => facts.By(member).Last(MajorityLosses.IsRefusal).Kind).ToList();
+        var needed = refusals.Contains(LogEventKind.Unavailable) ? 1 : MinMissingOfMajority;
+        return refusals.Count > 0 && state.Absent.Count < needed
+            ? "Nodes still refuse commands, and the members that are known to be missing do not explain that." : null;
+    }
+
+    private static bool IsEnd(LikelyCause cause) => cause.Kind
+        is FaultKind.StoppedProcess or FaultKind.StoppedOrHung or FaultKind.Shutdown or FaultKind.MassRestart;
+
+    private static bool Contradicts(LikelyCause end, LikelyCause freeze) => IsEnd(end)
+        && freeze is { Kind: FaultKind.FrozenProcess, Members: [var member], Period.Until: { } until }
+        && end.Downtimes.Any(down =>
+            down.Member == member && down.From <= freeze.Period.From && !(down.Restart < until));
+}

@@ -1,0 +1,70 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>Decides which ends of processes are one incident. Its heading must hold for each member.</summary>
+internal static class EndGroups
+{
+    private const int ManyMembers = 3;
+    private const int MaxCompared = 8;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2.5);
+
+    /// <summary>Returns the first end, and those that came together with it or in turn after it.</summary>
+    public static List<ProcessEnd> Narrow(LogFacts facts, List<ProcessEnd> group)
+    {
+        // In a large cluster, it takes long until all are missed.
+        var ends = Distinct(group);
+        if (ends.Count < 2 || (facts.Log.Program.ReportsProbes && ends.Count > MaxCompared))
+        {
+            return group;
+        }
+
+        var missed = ends.FindAll(end => AreTogether(facts, ends[0], end));
+        var together = ends.FindAll(end => missed.Contains(end)
+            || (IsQuick(end) && missed.Exists(one => !IsQuick(one) && AreTogether(facts, one, end))));
+        if (together.Count > 1)
+        {
+            return together;
+        }
+
+        var turns = ends.TakeWhile((end, place) => end.Restart is not null
+            && ends.Count(other => AreTogether(facts, end, other)) == 1 && IsSequence(ends[..(place + 1)])).ToList();
+        return turns.Count >= ManyMembers ? turns : together;
+    }
+
+    /// <summary>Returns whether each process was back before the next one ended.</summary>
+    public static bool AreInTurn(LogFacts facts, List<ProcessEnd> group)
+    {
+        var ends = Distinct(group);
+        return IsSequence(ends) && !AreTogether(facts, ends[0], ends[^1]);
+    }
+
+    private static List<ProcessEnd> Distinct(List<ProcessEnd> ends) =>
+        [.. ends.DistinctBy(end => (end.Member, end.Restart?.At ?? end.From))];
+
+    private static bool AreTogether(LogFacts facts, ProcessEnd one, ProcessEnd other)
+    {
+        if (one.Start > other.Until + Moment || other.Start > one.Until + Moment)
+        {
+            return false;
+        }
+
+        if ((one.Shutdown?.At - other.Shutdown?.At)?.Duration() is { } apart)
+        {
+            return apart <= 2 * Moment;
+        }
+
+        var distance = (one.From - other.From).Duration();
+        if (!facts.Log.Program.ReportsProbes)
+        {
+            return distance <= Moment;
+        }
+
+        // With probes, it is chance when a member is first missed, and whether it is missed before its restart.
+        var isBackTogether = (one.Restart?.At - other.Restart?.At)?.Duration() <= Moment;
+        return distance <= 2 * Moment || (isBackTogether && (distance <= 4 * Moment || IsQuick(one) || IsQuick(other)));
+    }
+
+    private static bool IsQuick(ProcessEnd end) => end.Restart?.At - end.From <= Moment;
+
+    private static bool IsSequence(List<ProcessEnd> ends) => ends.DistinctBy(end => end.Member).Count() == ends.Count
+        && ends.Zip(ends.Skip(1)).All(pair => pair.Second.Start > pair.First.Until);
+}

@@ -1,0 +1,42 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>How a process ended, and whether it was started again.</summary>
+internal enum EndKind
+{
+    Stopped,
+    StoppedOrHung,
+    Restarted,
+    ShutDown,
+    ShutDownAndRestarted,
+}
+
+/// <summary>The time in which a member was missed because its process had ended.</summary>
+internal sealed record ProcessEnd(int Member, TimeSpan From, TimeSpan To)
+{
+    public LogEvent? Restart { get; init; }
+
+    public LogEvent? Shutdown { get; init; }
+
+    public LogOutage? Outage { get; init; }
+
+    // When its connections were closed, if a line tells.
+    public TimeSpan? EndedAt { get; init; }
+
+    public bool IsRefusing { get; init; }
+
+    // The program writes the same lines about a process that hangs.
+    public bool MayHang { get; init; }
+
+    public TimeSpan Start => Shutdown?.At ?? EndedAt ?? From;
+
+    public TimeSpan? Until => Restart?.At ?? (Outage is { IsOpen: false, ReturnedAt: { } back } ? back : null);
+
+    public EndKind Kind => this switch
+    {
+        { Shutdown: not null, Restart: null } => EndKind.ShutDown,
+        { Shutdown: not null } => EndKind.ShutDownAndRestarted,
+        { Restart: not null } => EndKind.Restarted,
+        { MayHang: true } => EndKind.StoppedOrHung,
+        _ => EndKind.Stopped,
+    };
+}

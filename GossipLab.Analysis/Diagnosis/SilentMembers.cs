@@ -1,0 +1,95 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// Finds the members that nobody reports as failed, but whose logs lack a line that a running member writes.
+/// </summary>
+internal static class SilentMembers
+{
+    private const int MaxCompared = 500;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns these members, each with the time of its last line.</summary>
+    /// <param name="facts">The log.</param>
+    /// <param name="absent">The members that are known to take no part.</param>
+    public static List<AbsentMember> Find(LogFacts facts, HashSet<int> absent) =>
+    [
+        .. from member in facts.Authors
+           let last = facts.Log.Members[member].Last.GetValueOrDefault()
+           where !absent.Contains(member) && facts.End - last > Moment && IsSilent(facts, member, last)
+           select new AbsentMember(member, Absence.Silent, last),
+    ];
+
+    private static bool IsSilent(LogFacts facts, int member, TimeSpan last)
+    {
+        if (facts.Log.Program.ReportsProbes)
+        {
+            return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last);
+        }
+
+        return HasStoppedTrying(facts, member, last) || IsStillUnheard(facts, member, last)
+            || facts.Within(last + Moment, facts.End).TakeLast(MaxCompared)
+                .Any(found => IsOwed(facts, member, found) && !WasSeenSince(facts, member, found.At));
+    }
+
+    // A process that starts lists only those that it reaches, so it never reports the others as failed.
+    private static bool IsForgotten(LogFacts facts, int member, TimeSpan last)
+    {
+        var restarts = facts.Restarts.Where(one => one.At > last && facts.End - one.At > Settling).ToList();
+        if (restarts is not [var first, ..] || WasSeenSince(facts, member, first.At))
+        {
+            return false;
+        }
+
+        var restarted = restarts.Select(one => one.Author).ToHashSet();
+        return facts.Authors.All(other => restarted.Contains(other) || !(facts.Log.Members[other].Last > first.At));
+    }
+
+    private static bool HasMissedElection(LogFacts facts, int member, TimeSpan last)
+    {
+        var elections = facts.Log.Elections.Where(found => found.Kind == LogEventKind.LeaderElected).ToList();
+        return elections is [.., var latest] && latest.At > last + 2 * Settling
+            && elections.Exists(found => found.Author == member) && !WasSeenSince(facts, member, latest.At)
+            && facts.Log.Members[member].IsVerbose == facts.Log.Members[latest.Author].IsVerbose;
+    }
+
+    // A replica that is refused tries again every second.
+    private static bool HasStoppedTrying(LogFacts facts, int member, TimeSpan last) => facts.End - last > Settling
+        && facts.By(member, last, last).Any(found => found.Kind == LogEventKind.PrimaryRefused);
+
+    // A majority can be back without this member, and needs a timeout to say so.
+    private static bool IsStillUnheard(LogFacts facts, int member, TimeSpan last) => facts.AllOutages.Any(outage =>
+        outage.Member == member && outage.First.Kind == LogEventKind.Unheard && last < outage.From
+        && facts.End - outage.End < MajorityLosses.Together
+        && !facts.About(member, outage.From, facts.End).Any(found => found.Kind == LogEventKind.Failed));
+
+    // Every node reports a verdict that is new to it, the end of one that it knows, and the loss of the majority.
+    private static bool IsOwed(LogFacts facts, int member, LogEvent found) => found.Kind switch
+    {
+        LogEventKind.Failed or LogEventKind.DeclaredFailed when found.Subject != member =>
+            facts.Log.Events.Any(one => one.Kind == LogEventKind.Available)
+            && !ListsAsFailed(facts, member, found.Subject) && !IsMissed(facts, found.Author, found.At),
+        LogEventKind.Joined when found.Subject != member && IsReported(facts, found) =>
+            facts.End - found.At > Moment && ListsAsFailed(facts, member, found.Subject),
+        LogEventKind.LostMajority => !MajorityLosses.WasUnavailable(facts.By(member), found.At)
+            && facts.Next(found.Author, LogEventKind.Available, found.At) is null
+            && !facts.About(found.Author, found.At - MajorityLosses.Together, facts.End).Any(one => one.IsFailure),
+        _ => false,
+    };
+
+    // A return that is only inferred has the line with which its author serves again.
+    private static bool IsReported(LogFacts facts, LogEvent join) =>
+        !facts.By(join.Author, join.At, join.At).Any(found =>
+            found.Line == join.Line && found.Kind is LogEventKind.Available or LogEventKind.Started);
+
+    private static bool IsMissed(LogFacts facts, int member, TimeSpan at) =>
+        facts.AllOutages.Any(outage => outage.Member == member && outage.Contains(at));
+
+    private static bool ListsAsFailed(LogFacts facts, int member, int subject) => facts.By(member)
+        .Where(found => found.Kind == LogEventKind.Started || (found.Subject == subject
+            && found.Kind is LogEventKind.Failed or LogEventKind.DeclaredFailed or LogEventKind.Joined))
+        .Select(found => found.IsFailure).LastOrDefault();
+
+    private static bool WasSeenSince(LogFacts facts, int member, TimeSpan from) =>
+        facts.About(member, from, facts.End).Any(found => found.Kind == LogEventKind.Joined);
+}

@@ -1,0 +1,50 @@
+using GossipLab.Analysis.Diagnosis;
+using static GossipLab.Tests.Analysis.Diagnosis.LogSamples;
+
+namespace GossipLab.Tests.Analysis.Diagnosis;
+
+/// <summary>Faults of several members, in shortened recordings of Redis 8.8.0, Valkey 9.1.0 and Consul 1.7.3.</summary>
+public sealed class ConsistencyTests
+{
+    [Theory]
+    [InlineData("redis-replica-then-majority", "r1, r2, r4 and r5 are down")]
+    [InlineData("redis-restarted-then-frozen", "r5 is down")]
+    public void An_earlier_failure_does_not_hide_a_later_one(string log, string state) =>
+        Assert.Contains(state, Of(log).State?.Text);
+
+    [Theory]
+    [InlineData("consul-all-killed-three-back", "c3 and c5")]
+    [InlineData("redis-failover-then-two-frozen", "r2 and r3")]
+    public void Members_that_owe_a_line_may_be_down(string log, string names)
+    {
+        var diagnosis = Of(log);
+
+        Assert.Contains($"{names} have written nothing since", diagnosis.State?.Text);
+        Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
+    }
+
+    [Fact]
+    public void A_majority_that_is_back_does_not_show_that_a_killed_node_has_continued() =>
+        Assert.DoesNotContain(Of("redis-majority-back-without-one").Causes, one => one.Kind == FaultKind.FrozenProcess);
+
+    [Fact]
+    public void A_failover_is_no_consequence_of_the_death_of_a_replica()
+    {
+        var incidents = Of("valkey-cut-off-and-replica-killed").Incidents;
+
+        var withFailover = Assert.Single(
+            incidents, one => one.For.Any(line => line.Text.StartsWith("Failover", StringComparison.Ordinal)));
+        Assert.Equal(FaultKind.Partition, withFailover.Kind);
+    }
+
+    [Fact]
+    public void Restarts_in_turn_and_restarts_at_once_are_different_incidents()
+    {
+        var incidents = Of("redis-in-turn-then-all").Incidents;
+
+        Assert.StartsWith("r1, r2, r3, r4 and r5 restarted one after the other", incidents[0].Title);
+        Assert.Equal("4 members restarted at about the same time: r1, r2, r4 and r5.", incidents[1].Title);
+    }
+
+    private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
+}
