@@ -200,6 +200,10 @@ internal sealed class ClusterLogBuilder
         {
             source.AddOwnName(first);
         }
+        else if (found.Kind is LogEventKind.Identified or LogEventKind.Resumed)
+        {
+            source.StartingSince = null; // It has said who it is, and lists only others.
+        }
         else if (found.Kind == LogEventKind.Joined)
         {
             var name = _names.Names[found.Subject];

@@ -96,8 +96,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
     /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
     internal static bool HasNewId(LogFacts facts, LogOutage outage) => outage.IsOpen
-        && facts.By(outage.Member, outage.From, TimeSpan.MaxValue).Any(found => found.Kind == LogEventKind.Identified)
-        && facts.Log.Members[outage.Member].IsRenamed;
+        && facts.Log.Members[outage.Member].IsRenamed
+        && facts.By(outage.Member, outage.From - MajorityLosses.Together, TimeSpan.MaxValue).Any(found =>
+            found.Kind == LogEventKind.Identified && (found.At >= outage.From || !facts.Starts.BeginsLog(found)));
 
     private static AbsentMember? AbsenceOf(LogFacts facts, LogOutage outage, LikelyCause? cause)
     {

@@ -20,14 +20,23 @@ internal sealed class LostConnections(LogFacts facts)
         var last = facts.Log.Members[outage.Member].Last;
         var losses = Losses.FindAll(loss => IsBefore(loss, outage) && !(last > loss.At)
             && loss.Author != outage.Member);
-        var outages = facts.AllOutages.Count(other => other.IsOpen && losses.Exists(loss => IsBefore(loss, other)));
+        var outages = facts.AllOutages.Count(other => other.IsOpen
+            && losses.Exists(loss => IsBefore(loss, other) || MayHaveEndedAt(other, loss)));
         var restarts = facts.Restarts.Count(restart =>
             restart.Author != outage.Member && losses.Exists(loss => MayHaveCaused(restart, loss)));
-        return losses.Count > 0 && losses.Count >= outages + restarts ? losses[^1].At : null;
+
+        // A process may also have ended so late that nobody has missed it yet.
+        var silent = facts.Authors.Except(facts.AllOutages.Where(other => other.IsOpen).Select(other => other.Member))
+            .Count(other => losses.Exists(loss => facts.Log.Members[other].Last < loss.At));
+        return losses.Count > 0 && losses.Count >= outages + restarts + silent ? losses[^1].At : null;
     }
 
     private static bool IsBefore(LogEvent loss, LogOutage outage) =>
         outage.From - loss.At > Moment && outage.From - loss.At <= MaxDetection;
+
+    // A process that hung may have been killed later.
+    private bool MayHaveEndedAt(LogOutage outage, LogEvent loss) => outage.From <= loss.At + Moment
+        && !facts.HasLeft(outage.Member) && !Losses.Exists(earlier => IsBefore(earlier, outage));
 
     // The process that was started again may be the one that ended then.
     private bool MayHaveCaused(LogEvent restart, LogEvent loss) => restart.At >= loss.At

@@ -30,6 +30,11 @@ internal static class MajorityLosses
         .Where(found => found.At < at && (found.Kind == LogEventKind.Available || IsRefusal(found)))
         .Select(IsRefusal).LastOrDefault();
 
+    /// <summary>Returns whether a node has started under a new id, and has not been added to the cluster.</summary>
+    public static bool IsOutside(LogMember member, IEnumerable<LogEvent> written) => member.IsRenamed && written
+        .LastOrDefault(found => found.Kind is LogEventKind.Identified or LogEventKind.Available).Kind
+        == LogEventKind.Identified;
+
     /// <summary>Returns whether the author of a line begins to refuse requests.</summary>
     public static bool IsRefusal(LogEvent found) =>
         found.Kind is LogEventKind.Unavailable or LogEventKind.LostMajority;
@@ -121,6 +126,7 @@ internal static class MajorityLosses
         bool IsSilent(int member, TimeSpan at) => log.Members[member].HasFile
             && !outages[member].Any(outage => outage.Contains(at))
             && !WasUnavailable(Written(member, TimeSpan.MinValue, at + Together), at + Together)
+            && !IsOutside(log.Members[member], written.Of(member, TimeSpan.MinValue, at))
             && !WasUnavailable(Written(member, TimeSpan.MinValue, at), at - Moment)
             && !Written(member, at - Moment, at + Together).Any(IsRefusal)
             && !written.Of(member, at, TimeSpan.MaxValue).Take(2).Any(found => found.Kind == LogEventKind.Identified);

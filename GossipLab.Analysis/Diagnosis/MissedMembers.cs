@@ -83,7 +83,7 @@ internal static class MissedMembers
             For =
             [
                 Verdict(facts, first),
-                new("Its own log has no start, no shutdown and no loss of the majority at that time.", []),
+                new("Its own log has no start, no shutdown and no loss of the majority before its return.", []),
                 .. Consequences.Of(facts, [member], first.From),
             ],
             Against =
@@ -106,7 +106,23 @@ internal static class MissedMembers
         .TakeWhile(found => found.At <= outage.From
             || (found.Kind != LogEventKind.Started && outage.Contains(found.At)))
         .Where(found => found.Kind == LogEventKind.LostMajority && outage.First.Kind != LogEventKind.Unheard)
+        .Where(loss => !IsAtReturn(loss, outage) && !IsOfEarlierOutage(facts, loss, outage))
+        .Where(loss => !IsShared(facts, loss, outage))
         .Cast<LogEvent?>().FirstOrDefault();
+
+    // If those that declare it failed had lost the majority too, the loss does not show that it ran on.
+    private static bool IsShared(LogFacts facts, LogEvent loss, LogOutage outage) => outage.From - loss.At > Moment
+        && facts.By(outage.First.Author, loss.At - Together / 4, loss.At + Together / 4)
+            .Any(found => found.Kind == LogEventKind.LostMajority);
+
+    // A node that wakes up misses the majority until the first answers arrive.
+    private static bool IsAtReturn(LogEvent loss, LogOutage outage) =>
+        !outage.IsOpen && (outage.End - loss.At).Duration() < Moment / 2 && loss.At - outage.From > Moment;
+
+    private static bool IsOfEarlierOutage(LogFacts facts, LogEvent loss, LogOutage outage) => loss.At < outage.From
+        && facts.AllOutages.Any(other => other.Member == outage.Member && other.From < outage.From
+            && loss.At >= other.From - Moment && loss.At <= other.End + Moment / 2)
+        && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From);
 
     // Only a program that reports the loss of the majority would have reported a partition.
     private static bool IsFrozen(LogFacts facts, LogOutage outage)

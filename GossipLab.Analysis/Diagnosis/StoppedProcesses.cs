@@ -229,7 +229,10 @@ internal static class StoppedProcesses
                 var isRefusing = outage.IsRefusing || endedAt is not null;
                 var showsHangs = facts.Log.Program is { ReportsProbes: true, Options.UseStreamPing: true };
                 var mayHang = !isRefusing && (!showsHangs || IsSomebodyListening(facts, outage));
-                yield return end with { EndedAt = endedAt, IsRefusing = isRefusing, MayHang = mayHang };
+                if (isRefusing || !MayRunInSilence(facts, outage))
+                {
+                    yield return end with { EndedAt = endedAt, IsRefusing = isRefusing, MayHang = mayHang };
+                }
             }
         }
 
@@ -245,6 +248,12 @@ internal static class StoppedProcesses
             };
         }
     }
+
+    // A node that has already lost the majority writes nothing when it is cut off. Nor does one that was never added.
+    private static bool MayRunInSilence(LogFacts facts, LogOutage outage) =>
+        MajorityLosses.IsOutside(facts.Log.Members[outage.Member], facts.By(outage.Member))
+        || facts.By(outage.Member).LastOrDefault(found =>
+            found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found)).Kind == LogEventKind.LostMajority;
 
     // A node that is back under its id is reached at once. So a verdict after its start is about another failure.
     private static bool IsExact(LogFacts facts, int member) => !facts.Log.Program.ReportsProbes

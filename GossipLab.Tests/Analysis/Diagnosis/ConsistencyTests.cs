@@ -46,5 +46,23 @@ public sealed class ConsistencyTests
         Assert.Equal("4 members restarted at about the same time: r1, r2, r4 and r5.", incidents[1].Title);
     }
 
+    [Fact]
+    public void A_node_that_starts_does_not_take_the_id_of_one_that_returns() =>
+        Assert.Equal(6, Of("redis-restart-while-another-returns").Log.MemberCount);
+
+    [Fact]
+    public void A_node_that_misses_the_majority_as_it_wakes_up_was_not_cut_off() =>
+        Assert.DoesNotContain(Of("valkey-frozen-then-killed").Incidents, one => one.Kind == FaultKind.Partition);
+
+    [Fact]
+    public void An_old_id_stays_failed_if_the_node_was_emptied_before_the_verdict() =>
+        Assert.Contains("r2 is flagged as failed", Of("valkey-emptied-before-the-verdict").State?.Text);
+
+    [Theory]
+    [InlineData("redis-no-majority-then-killed", FaultKind.Partition)]
+    [InlineData("redis-frozen-replica-killed", FaultKind.StoppedProcess)]
+    public void A_line_that_has_another_reason_is_no_evidence(string log, FaultKind wrong) =>
+        Assert.DoesNotContain(Of(log).Incidents, one => one.Kind == wrong);
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }
