@@ -138,8 +138,15 @@ internal static class MissedMembers
             && !IsStartOrStop(facts.By(outage.Member, outage.From - 6 * Together, outage.From)
                 .LastOrDefault(found => IsStartOrStop(found) || found.Kind == LogEventKind.Available))
             && !MajorityLosses.WasUnavailable(facts.By(outage.Member), outage.From)
-            && !HasLostItsStart(facts, outage) && !MayBeShifted(facts, outage);
+            && !HasLostItsStart(facts, outage) && !MayBeShifted(facts, outage) && !IsStale(facts, outage);
     }
+
+    // A node that wakes up reads old messages, and can report a failure that is long over.
+    private static bool IsStale(LogFacts facts, LogOutage outage) =>
+        facts.About(outage.Member, outage.From, outage.From + Moment)
+            .Where(found => found.Kind == LogEventKind.DeclaredFailed).DefaultIfEmpty(outage.First)
+            .All(verdict => facts.AllOutages.Any(other => other.Member == verdict.Author && other.From < outage.From
+                && other.End > other.From + Moment && (other.End - outage.From).Duration() < Moment));
 
     // Nobody says that a member is back whom nobody has named. So only a line of the same process shows it.
     private static bool WritesOn(LogFacts facts, LogOutage outage) =>

@@ -64,5 +64,9 @@ public sealed class ConsistencyTests
     public void A_line_that_has_another_reason_is_no_evidence(string log, FaultKind wrong) =>
         Assert.DoesNotContain(Of(log).Incidents, one => one.Kind == wrong);
 
+    [Fact]
+    public void An_old_verdict_of_a_node_that_wakes_up_is_no_freeze_of_another() => Assert.StartsWith("r4 stood still",
+        Assert.Single(Of("valkey-old-verdict-after-waking").Causes, one => one.Kind == FaultKind.FrozenProcess).Title);
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }
