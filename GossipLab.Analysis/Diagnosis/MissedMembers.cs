@@ -8,6 +8,7 @@ internal static class MissedMembers
 {
     private const int MaxOutages = 200;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MinCutOff = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan ZoneStep = LogClocks.ZoneStep;
     private static readonly TimeSpan Together = MajorityLosses.Together;
 
@@ -107,8 +108,14 @@ internal static class MissedMembers
             || (found.Kind != LogEventKind.Started && outage.Contains(found.At)))
         .Where(found => found.Kind == LogEventKind.LostMajority && outage.First.Kind != LogEventKind.Unheard)
         .Where(loss => !IsAtReturn(loss, outage) && !IsOfEarlierOutage(facts, loss, outage))
-        .Where(loss => !IsShared(facts, loss, outage))
+        .Where(loss => !IsShared(facts, loss, outage) && !IsOverTooSoon(facts, loss, outage))
         .Cast<LogEvent?>().FirstOrDefault();
+
+    // A node that is cut off refuses commands until it is reached again. During a failover all do so for a moment.
+    private static bool IsOverTooSoon(LogFacts facts, LogEvent loss, LogOutage outage) => facts
+        .By(loss.Author, loss.At, outage.IsOpen ? outage.From + Together : loss.At + MinCutOff)
+        .TakeWhile(found => found.Kind != LogEventKind.Started)
+        .Any(found => found.Kind == LogEventKind.Available && found.At >= loss.At);
 
     // If those that declare it failed had lost the majority too, the loss does not show that it ran on.
     private static bool IsShared(LogFacts facts, LogEvent loss, LogOutage outage) => outage.From - loss.At > Moment

@@ -24,6 +24,16 @@ public sealed class ImperfectLogTests
         Assert.Equal(CausesOf(Of(name, (_, line) => line)), CausesOf(shifted));
     }
 
+    [Theory]
+    [InlineData("valkey-emptied-before-the-verdict", "09:52:15")]
+    [InlineData("valkey-frozen-then-killed", "09:52:22")]
+    public void A_node_that_refused_commands_for_a_moment_was_not_cut_off(string log, string from)
+    {
+        var diagnosis = Changed($"sequences/{log}", (_, line) => Within(line, from, "23:59:59"));
+
+        Assert.DoesNotContain(diagnosis.Causes, cause => cause.Kind == FaultKind.Partition);
+    }
+
     [Fact]
     public void A_quiet_member_is_not_down_because_one_that_is_cut_off_says_so() => Assert.Equal(
         "At the end of the logs, 05:49:41, n5 runs, but is not reached (since 05:48:30).",
