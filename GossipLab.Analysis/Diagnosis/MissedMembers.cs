@@ -24,6 +24,8 @@ internal static class MissedMembers
         var outages = all.FindAll(outage => outage.From - first.From < Together / 2);
         int[] members = [.. outages.Select(outage => outage.Member).Distinct().Order()];
         var losses = outages.Select(outage => LossOf(facts, outage)).ToHashSet();
+        var isAlone = !facts.AllOutages.Any(
+            other => !members.Contains(other.Member) && (other.From - first.From).Duration() < Together);
         return new Explanation(new LikelyCause(FaultKind.Partition, members)
         {
             Title = $"{facts.NamesOf(members)} kept running, cut off from the majority.",
@@ -34,6 +36,11 @@ internal static class MissedMembers
                 Verdict(facts, first),
                 facts.Cite("At the same time it missed the majority itself.", found => losses.Contains(found)),
                 .. Consequences.Of(facts, members, first.From),
+            ],
+            Against = isAlone ? [] :
+            [
+                new LogEvidence("Another node failed at about that time. If the clocks differ by some seconds, that "
+                    + "failure may have taken the majority, and not the network.", []),
             ],
         }, found => outages.Exists(outage => IsOf(found, outage)));
     }
