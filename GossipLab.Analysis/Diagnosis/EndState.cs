@@ -111,7 +111,10 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             _ when !outage.IsOpen && !isUnanswered => null,
             { Kind: FaultKind.SecondPool } => null,
 
-            // The smaller side of a partition lists the larger one as failed.
+            // The smaller side of a partition lists the larger one as failed. That counts only if its own side agrees.
+            { Kind: FaultKind.Partition, Period.Until: null } when !cause.Members.Contains(outage.Member)
+                && outage is { IsOpen: true, First.IsSecondPool: false } && !(member.Last > outage.To)
+                && outage.Listers.Except(cause.Members).Any() => Absence.ListedAsFailed,
             not null when cause.Members.Count > 0 && !cause.Members.Contains(outage.Member) => null,
             _ when outage is { IsOpen: true, First.IsSecondPool: false } && shutdown is not null => Absence.Down,
             _ when back is not null => Absence.Replaced,

@@ -91,9 +91,16 @@ internal static class Partitions
                     found => found.At >= from && !found.IsJoin && found.Concerns(only ?? found.Author)
                         && (!found.IsSecondPool || side.Contains(found.Author) != side.Contains(found.Subject))
                         && found.Kind is not (LogEventKind.OnlyTcpAnswered or LogEventKind.Started)
+                        && !IsOfOwnSide(found)
                         && (found.At <= to + Aftermath / 3 || (found.At <= to + Aftermath && IsOfEnd(found))));
 
         bool IsWithin(LogEvent found) => found.At >= from && found.At <= to && found.Concerns(only ?? found.Author);
+
+        // A partition does not explain that a member fails for good in the eyes of its own side.
+        bool IsOfOwnSide(LogEvent found) => side.Contains(found.Author) == side.Contains(found.Subject)
+            && facts.AllOutages.Any(outage => outage.Member == found.Subject && outage.Contains(found.At)
+                && outage is { IsOpen: true, First.IsSecondPool: false, Accusers.Count: > 0 }
+                && outage.Accusers.All(accuser => side.Contains(accuser) == side.Contains(outage.Member)));
 
         // Reports from the other side arrive for a while, but later suspicions within a side are another incident.
         bool IsOfEnd(LogEvent found) => side.Contains(found.Author) != side.Contains(found.Subject)
