@@ -24,6 +24,15 @@ public sealed class ConsistencyTests
     }
 
     [Fact]
+    public void A_partition_does_not_hide_a_member_that_its_own_side_lists_as_failed()
+    {
+        var diagnosis = Of("consul-crash-within-a-side");
+
+        Assert.Contains("n5 is listed as failed (since 10:09:05)", diagnosis.State?.Text);
+        Assert.StartsWith("n5 was listed as failed.", diagnosis.Incidents[^1].Title);
+    }
+
+    [Fact]
     public void A_majority_that_is_back_does_not_show_that_a_killed_node_has_continued() =>
         Assert.DoesNotContain(Of("redis-majority-back-without-one").Causes, one => one.Kind == FaultKind.FrozenProcess);
 
