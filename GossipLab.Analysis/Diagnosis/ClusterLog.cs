@@ -16,6 +16,9 @@ public sealed record ClusterLog
     /// <summary>The lines about the leader of the servers. They are no events of the gossip.</summary>
     internal IReadOnlyList<LogEvent> Elections { get; init; } = [];
 
+    /// <summary>The refused connections to the port of Raft. They are not among the events.</summary>
+    internal IReadOnlyList<LogEvent> RaftRefusals { get; init; } = [];
+
     /// <summary>Texts of lines. Events refer to them by index.</summary>
     public IReadOnlyList<string> Texts { get; init; } = [];
 

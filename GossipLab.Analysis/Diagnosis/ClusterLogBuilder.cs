@@ -108,18 +108,22 @@ internal sealed class ClusterLogBuilder
             SkippedEvents = _skipped,
             UntimedEvents = _untimed,
         };
-        log = WithElectionsApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
+        log = WithRaftApart(LogClocks.Align(log with { Members = [.. log.Members.Select(WithLabel)] }));
         return SecondPool.WithoutEchoes(MajorityLosses.Infer(Removals.Classify(OwnLines.WithoutFailedStarts(log))));
     }
 
-    private static ClusterLog WithElectionsApart(ClusterLog log)
+    private static ClusterLog WithRaftApart(ClusterLog log)
     {
-        LogEvent[] elections = [.. log.Events.Where(IsOfLeader)];
-        return elections.Length == 0 ? log
-            : log with { Elections = elections, Events = [.. log.Events.Where(found => !IsOfLeader(found))] };
+        LogEvent[] raft = [.. log.Events.Where(IsOfRaft)];
+        return raft.Length == 0 ? log : log with
+        {
+            Elections = [.. raft.Where(found => found.Kind != LogEventKind.RaftRefused)],
+            RaftRefusals = [.. raft.Where(found => found.Kind == LogEventKind.RaftRefused)],
+            Events = [.. log.Events.Where(found => !IsOfRaft(found))],
+        };
 
-        static bool IsOfLeader(LogEvent found) =>
-            found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected;
+        static bool IsOfRaft(LogEvent found) =>
+            found.Kind is LogEventKind.LeaderMissing or LogEventKind.LeaderElected or LogEventKind.RaftRefused;
     }
 
     // An id alone does not tell the reader where to look.

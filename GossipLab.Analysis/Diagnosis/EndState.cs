@@ -49,6 +49,7 @@ public sealed record AbsentMember(int Member, Absence Kind, TimeSpan Since);
 /// <param name="Text">The same as sentences.</param>
 public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, string Text)
 {
+    private const int MaxRemarks = 3;
     private const int ProbesOfSuspicion = 15;
     private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxAgeOfAttempt = TimeSpan.FromMinutes(10);
@@ -91,7 +92,15 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         // Without a majority nobody is declared failed, and a node that refuses commands does not report its loss.
         const string Limit = "More nodes may be down: in this state, a further failure can leave no line.";
-        return new EndState(facts.End, absent, $"{text} {facts.NamesOf(refusing)} {refusal}. {Limit}");
+        var lone = refusing.Select(member => LoneRefusals.FindLasting(facts, member)).OfType<LogEvent>().ToList();
+        var remarks = lone.Take(MaxRemarks).Select(loss => LoneRefusals.Describe(facts, loss)).ToList();
+        if (lone.Count < refusing.Length)
+        {
+            remarks.Add(Limit);
+        }
+
+        text = $"{text} {facts.NamesOf(refusing)} {refusal}. {string.Join(' ', remarks)}";
+        return new EndState(facts.End, absent, text);
     }
 
     /// <summary>Returns whether a failed member has started as another node, so that its old id stays failed.</summary>
@@ -133,6 +142,12 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
             { Kind: FaultKind.Partition or FaultKind.WrongAddress } => Absence.Unreached,
             _ => Absence.ListedAsFailed,
         };
+        if (kind == Absence.ListedAsFailed && IsOnlyInferred(facts, outage))
+        {
+            return member.Last > outage.From ? null
+                : new AbsentMember(outage.Member, Absence.Silent, member.Last ?? outage.From);
+        }
+
         var isOnlyEnd = cause is { Kind: FaultKind.StoppedProcess or FaultKind.Shutdown, Outages.Count: 1 };
         var since = isOnlyEnd && cause?.Members.Count == 1 ? cause.Period.From : outage.From;
         if (kind == Absence.Down && shutdown?.At > since)
@@ -142,6 +157,9 @@ public sealed record EndState(TimeSpan At, IReadOnlyList<AbsentMember> Absent, s
 
         return kind is { } absence ? new AbsentMember(outage.Member, absence, back?.At ?? since) : null;
     }
+
+    private static bool IsOnlyInferred(LogFacts facts, LogOutage outage) => facts
+        .About(outage.Member, outage.From, outage.To).All(one => !one.IsFailure || one.Kind == LogEventKind.Unheard);
 
     private static bool HasRestarted(LogFacts facts, LogOutage outage) =>
         facts.Next(outage.Member, LogEventKind.Started, outage.From) is not null;

@@ -32,6 +32,9 @@ public readonly record struct LogEvent(TimeSpan At, LogEventKind Kind, int Autho
     /// <summary>Whether the line is the leave of a member that the author had listed as failed.</summary>
     internal bool IsForced { get; init; }
 
+    /// <summary>Whether the line is a loss of the majority that no other log confirms.</summary>
+    internal bool IsUnconfirmed { get; init; }
+
     /// <summary>Whether the address is the one that the subject announces.</summary>
     internal bool IsAnnouncement => Address >= 0 && Kind is LogEventKind.Joined or LogEventKind.Failed
         or LogEventKind.Left or LogEventKind.Removed or LogEventKind.Reconnecting or LogEventKind.ReconnectFailed;
@@ -241,4 +244,10 @@ public enum LogEventKind
 
     /// <summary>The author has learned of a new leader, or has become it.</summary>
     LeaderElected,
+
+    /// <summary>The machine of the subject refuses connections to the port of Raft.</summary>
+    RaftRefused,
+
+    /// <summary>The author was told to forget its cluster.</summary>
+    Reset,
 }

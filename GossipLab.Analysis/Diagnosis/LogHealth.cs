@@ -148,10 +148,13 @@ internal static class LogHealth
                 + "notice, nor whether its own process ended after the last line.";
         }
 
+        var needsMajority = facts.Log.Events.Any(found => found.Kind == LogEventKind.Available);
+        var link = needsMajority ? " A cut link between just two nodes can leave no line at all." : "";
+
         // Without probes, the lines do not even tell how many nodes there are.
         return facts.Authors.Count == facts.MemberCount && facts.Log.Program.ReportsProbes ? ""
             : $" That holds for the {LogFacts.Count(facts.Authors.Count, "log")} that were read: some faults appear "
-                + "only in the log of one member.";
+                + $"only in the log of one member.{link}";
     }
 
     // Without probes, a node writes nothing while all is well, so each must have said that it serves.

@@ -151,6 +151,7 @@ internal sealed record LogPhrase(string Text, LogEventKind Kind, string After = 
         LogEventKind.FailedPing when Form == SubjectForm.Address && Refusals.IsIn(text) =>
             LogEventKind.SendRefused,
         LogEventKind.SendRefused => Refusals.IsIn(text) ? Kind : null,
+        LogEventKind.RaftRefused => Refused.IsIn(text) ? Kind : null,
         LogEventKind.HttpRequest => IsHttpMethod(text) ? Kind : null,
         _ => Kind,
     };

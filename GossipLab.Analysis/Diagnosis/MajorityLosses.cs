@@ -21,7 +21,7 @@ internal static class MajorityLosses
             return log;
         }
 
-        var classified = log with { Events = Classify(log) };
+        var classified = new LoneRefusals(log with { Events = Classify(log) }).Mark();
         return classified with { Events = LogClocks.InOrder([.. classified.Events, .. FindUnheard(classified)]) };
     }
 
@@ -69,7 +69,7 @@ internal static class MajorityLosses
         var until = TimeSpan.MinValue;
         foreach (var loss in log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses))
         {
-            if (loss.At <= until || HasMajorityElsewhere(loss)
+            if (loss.IsUnconfirmed || loss.At <= until || HasMajorityElsewhere(loss)
                 || outages[loss.Author].Any(outage => outage.Contains(loss.At) || outage.Contains(loss.At + Together)))
             {
                 continue;

@@ -8,6 +8,7 @@ internal static class MissedMembers
 {
     private const int MaxOutages = 200;
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2.5);
     private static readonly TimeSpan MinCutOff = TimeSpan.FromSeconds(0.5);
     private static readonly TimeSpan ZoneStep = LogClocks.ZoneStep;
     private static readonly TimeSpan Together = MajorityLosses.Together;
@@ -26,15 +27,22 @@ internal static class MissedMembers
         var losses = outages.Select(outage => LossOf(facts, outage)).ToHashSet();
         var isAlone = !facts.AllOutages.Any(
             other => !members.Contains(other.Member) && (other.From - first.From).Duration() < Together);
+        var noticedAt = losses.Min(loss => loss?.At) ?? first.From;
+        var isLate = noticedAt - first.From > MaxDelay;
+        var names = facts.NamesOf(members);
+        var late = $"{names} ran cut off from the majority at {LogTime.Write(noticedAt)}, but had been missed "
+            + $"{LogFacts.Seconds(noticedAt - first.From)} before. Either a freeze came first, or the clocks or the "
+            + "timeouts differ.";
+        var when = isLate ? "Later" : "At the same time";
         return new Explanation(new LikelyCause(FaultKind.Partition, members)
         {
-            Title = $"{facts.NamesOf(members)} kept running, cut off from the majority.",
+            Title = isLate ? late : $"{names} kept running, cut off from the majority.",
             Advice = Partitions.Advice,
             IsStated = true,
             For =
             [
                 Verdict(facts, first),
-                facts.Cite("At the same time it missed the majority itself.", found => losses.Contains(found)),
+                facts.Cite($"{when} it missed the majority itself.", found => losses.Contains(found)),
                 .. Consequences.Of(facts, members, first.From),
             ],
             Against = isAlone ? [] :
@@ -107,6 +115,7 @@ internal static class MissedMembers
 
     private static bool IsOf(LogEvent found, LogOutage outage) => found.Subject == outage.Member
         && found.Kind != LogEventKind.Started && found.At >= outage.From - Together
+        && (found.At >= outage.From || !found.IsFailure) // An earlier verdict had been cleared.
         && (outage.IsOpen || found.At <= outage.End + Moment);
 
     private static LogEvent? LossOf(LogFacts facts, LogOutage outage) => facts

@@ -68,7 +68,15 @@ internal static class OpenQuestions
 
     private static string OfJoins(LogFacts facts)
     {
-        if (facts.Problems.Any(found => found.Kind == LogEventKind.LostMajority))
+        var losses = facts.Problems.Where(found => found.Kind == LogEventKind.LostMajority).ToList();
+        if (losses is [.., var last] && losses.TrueForAll(found => found.IsUnconfirmed))
+        {
+            var isTold = LoneRefusals.FindLasting(facts, last.Author) is not null; // With the state at the end.
+            return $"{facts.NameOf(last.Author)} refused commands, but named no failed node. "
+                + (isTold ? "" : $"{LoneRefusals.Describe(facts, last)} ");
+        }
+
+        if (losses.Count > 0)
         {
             return "Nodes refused commands, but named no failed node. So they could not reach a majority of the "
                 + "primaries. If these are the logs of all primaries, the network was divided. ";

@@ -11,7 +11,6 @@ internal static class OwnLines
     private static readonly TimeSpan Ending = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MaxSkew = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan MaxShutdown = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(20);
 
     /// <summary>Returns the log without the starts that failed. An earlier process may still run.</summary>
     public static ClusterLog WithoutFailedStarts(ClusterLog log)
@@ -160,10 +159,41 @@ internal static class OwnLines
     }
 
     // Nobody probes a member that is listed as failed, so its end would leave no line.
-    private static LikelyCause WithAge(LogFacts facts, LikelyCause cause) =>
-        cause is { Kind: FaultKind.FrozenProcess, Period.Until: null } && facts.End - cause.To > MaxAge
-            ? cause with { Title = $"{cause.Title} That was so at {LogTime.Write(cause.To)}; it may have ended since." }
-            : cause;
+    private static LikelyCause WithAge(LogFacts facts, LikelyCause cause)
+    {
+        if (cause is not { Kind: FaultKind.FrozenProcess, Period.Until: null, Members: [var member] })
+        {
+            return cause;
+        }
+
+        var accepted = facts.About(member, cause.From, facts.End)
+            .LastOf(found => found.Kind == LogEventKind.ConnectionSilent)?.At ?? cause.To;
+        var refused = RefusalsOf(facts, member).Where(found => found.At > accepted).ToList();
+        if (refused is not [var first, ..])
+        {
+            var at = LogTime.Write(accepted);
+            return cause with { Title = $"{cause.Title} That was so at {at}; it may have ended since." };
+        }
+
+        var lines = refused.Where(found => found.Line >= 0).Take(1).Select(found => facts.Log.Texts[found.Line]);
+        var name = facts.NameOf(member);
+        return cause with
+        {
+            Title = $"The process of {name} was frozen or hung, and had ended by {LogTime.Write(first.At)}.",
+            For = [.. cause.For, new LogEvidence("Then its machine refused connections.", [.. lines])],
+        };
+    }
+
+    // Raft has its own port, which tells the member only if no other one has that host.
+    private static IEnumerable<LogEvent> RefusalsOf(LogFacts facts, int member)
+    {
+        var others = Enumerable.Range(0, facts.MemberCount).Where(other => other != member).SelectMany(HostsOf);
+        var own = HostsOf(member).Except(others).ToHashSet();
+        return facts.Log.RaftRefusals.Where(found =>
+            found.Subject == member || own.Contains(LogAddress.Host(facts.AddressOf(found))));
+
+        IEnumerable<string> HostsOf(int one) => facts.Log.Members[one].Addresses.Select(LogAddress.Host);
+    }
 
     private static string Describe(LogFacts facts, List<LogEvent> turns, bool isMeanwhile)
     {

@@ -27,6 +27,12 @@ internal static class SilentMembers
             return IsForgotten(facts, member, last) || HasMissedElection(facts, member, last);
         }
 
+        // A node that was removed hears of nothing.
+        if (LoneRefusals.FindLasting(facts, member) is not null)
+        {
+            return false;
+        }
+
         return HasStoppedTrying(facts, member, last) || IsStillUnheard(facts, member, last)
             || facts.Within(last + Moment, facts.End).TakeLast(MaxCompared)
                 .Any(found => IsOwed(facts, member, found) && !WasSeenSince(facts, member, found.At));
@@ -71,7 +77,8 @@ internal static class SilentMembers
             && !ListsAsFailed(facts, member, found.Subject) && !IsMissed(facts, found.Author, found.At),
         LogEventKind.Joined when found.Subject != member && IsReported(facts, found) =>
             facts.End - found.At > Moment && ListsAsFailed(facts, member, found.Subject),
-        LogEventKind.LostMajority => !MajorityLosses.WasUnavailable(facts.By(member), found.At)
+        LogEventKind.LostMajority => !found.IsUnconfirmed
+            && !MajorityLosses.WasUnavailable(facts.By(member), found.At)
             && facts.Next(found.Author, LogEventKind.Available, found.At) is null
             && !facts.About(found.Author, found.At - MajorityLosses.Together, facts.End).Any(one => one.IsFailure),
         _ => false,

@@ -142,6 +142,9 @@ internal static class StoppedProcesses
             EndKind.Stopped => ", so the others were right to suspect a failure.",
             _ when ends.Exists(end => end.Outage?.From < end.Shutdown?.At) =>
                 ", but had been missed before that. Either the clocks differ, or another fault came first.",
+            _ when ends is [{ Outage: { } outage, Shutdown: { } stop }, ..] && members.Length == 1
+                && SawLeave(facts, outage, stop) =>
+                $". Others saw it leave; {facts.NamesOf([.. outage.Listers.Order()])} took that for a failure.",
             _ => ", and the others took that for a failure.",
         };
         return new LikelyCause(kind, members)
@@ -156,6 +159,10 @@ internal static class StoppedProcesses
             },
         };
     }
+
+    private static bool SawLeave(LogFacts facts, LogOutage outage, LogEvent stop) => outage.IsFailed
+        && facts.About(outage.Member, stop.At - Ending, outage.From).Any(found => found.Author != outage.Member
+            && found is { Kind: LogEventKind.Left, IsForced: false, IsSecondPool: false });
 
     private static long? Period(LogEvent? restart) => restart?.At.Ticks / TimeSpan.TicksPerSecond / 2;
 

@@ -36,6 +36,7 @@ internal static class ConsulLog
             OfAuthor("Join cluster completed", LogEventKind.JoinSucceeded),
             OfAuthor("Join LAN completed", LogEventKind.JoinSucceeded),
             OfAuthor("Error starting agent", LogEventKind.StartFailed),
+            OfAddress("failed to appendEntries to", LogEventKind.RaftRefused),
             OfAuthor("No cluster leader", LogEventKind.LeaderMissing),
             OfAuthor("failed to contact quorum of nodes", LogEventKind.LeaderMissing),
             OfAuthor("reached, starting election", LogEventKind.LeaderMissing),

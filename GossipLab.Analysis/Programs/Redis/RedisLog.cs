@@ -76,6 +76,8 @@ internal static class RedisLog
             new("Address updated for node", LogEventKind.AddressChanged) { Read = ReadNewAddress },
             OfAuthor("Cluster state changed: fail", LogEventKind.Unavailable),
             OfAuthor("Cluster state changed: ok", LogEventKind.Available),
+            OfAuthor("via CLUSTER RESET", LogEventKind.Reset),
+            OfAuthor("Cluster reset (user request", LogEventKind.Reset),
             OfAuthor("failover user request accepted", LogEventKind.FailoverRequested),
             OfAuthor("Failover election won", LogEventKind.Promoted),
             OfAuthor("unable to failover: Disconnected from", LogEventKind.TooOldToTakeOver),

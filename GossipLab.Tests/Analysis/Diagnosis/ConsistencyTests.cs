@@ -77,5 +77,38 @@ public sealed class ConsistencyTests
     public void An_old_verdict_of_a_node_that_wakes_up_is_no_freeze_of_another() => Assert.StartsWith("r4 stood still",
         Assert.Single(Of("valkey-old-verdict-after-waking").Causes, one => one.Kind == FaultKind.FrozenProcess).Title);
 
+    [Fact]
+    public void The_refusal_of_a_removed_node_says_nothing_about_the_others()
+    {
+        var diagnosis = Of("redis-removed");
+
+        Assert.Empty(diagnosis.State!.Absent);
+        Assert.Contains("it may have been removed or reset", diagnosis.State.Text);
+        Assert.DoesNotContain("divided", diagnosis.Summary);
+    }
+
+    [Theory]
+    [InlineData("redis-removed-then-crash", "n1 is down (since 10:19:39). n6 refuses commands.")]
+    [InlineData("redis-reset-then-crash", "n1 is down (since 10:17:04).")]
+    [InlineData("redis-reset-then-crash", "n6 was taken out of the cluster at 10:16:52 (CLUSTER RESET).")]
+    public void A_removal_does_not_date_a_later_crash(string log, string state) =>
+        Assert.Contains(state, Of(log).State?.Text);
+
+    [Fact]
+    public void A_node_that_no_line_flags_is_not_called_flagged() =>
+        Assert.Contains(", r5 is flagged as failed", Of("redis-no-majority-then-killed").State?.Text);
+
+    [Fact]
+    public void A_partition_does_not_explain_a_verdict_that_was_cleared_before() => Assert.Equal(
+        [FaultKind.FrozenProcess, FaultKind.Partition],
+        Of("redis-frozen-then-cut-off").Incidents.Select(one => one.Kind));
+
+    [Theory]
+    [InlineData("redis-wakes-up-cut-off", "had been missed 5.7 s before. Either a freeze came first")]
+    [InlineData("consul-frozen-then-killed", "n2 was frozen or hung, and had ended by 10:18:4")]
+    [InlineData("consul-leave-missed-by-one", "Others saw it leave; n4 took that for a failure.")]
+    public void A_title_claims_only_what_the_lines_show(string log, string title) =>
+        Assert.Contains(Of(log).Incidents, one => one.Title.Contains(title, StringComparison.Ordinal));
+
     private static ClusterDiagnosis Of(string log) => Diagnose(Read($"sequences/{log}"));
 }

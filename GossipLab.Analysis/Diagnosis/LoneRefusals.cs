@@ -1,0 +1,106 @@
+namespace GossipLab.Analysis.Diagnosis;
+
+/// <summary>
+/// A node that is removed from its cluster writes the same line as one that has lost the majority. Unless other lines
+/// confirm the loss, it is evidence only about that node.
+/// </summary>
+internal sealed class LoneRefusals(ClusterLog log)
+{
+    private const int MaxLosses = 200;
+    private const int MinCluster = 3;
+    private const int MinRestarts = 2;
+    private static readonly TimeSpan Together = MajorityLosses.Together;
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan SameCommand = TimeSpan.FromMilliseconds(20);
+
+    private readonly EventIndex _written = new(log, found => found.Author);
+    private readonly EventIndex _verdicts = new(log, _ => 0, found => found.IsFailure);
+    private readonly IReadOnlyList<LogOutage> _outages = LogOutage.Find(log);
+    private readonly HashSet<LogEvent> _lone = [];
+
+    /// <summary>Returns the refusal that a member is in at the end, if no other log confirms it.</summary>
+    public static LogEvent? FindLasting(LogFacts facts, int member) => facts.By(member).LastOrDefault(found =>
+        found.Kind == LogEventKind.Available || MajorityLosses.IsRefusal(found)) is { IsUnconfirmed: true } loss
+        ? loss : null;
+
+    /// <summary>Returns what such a refusal can mean.</summary>
+    public static string Describe(LogFacts facts, LogEvent loss)
+    {
+        var name = facts.NameOf(loss.Author);
+        var at = LogTime.Write(loss.At);
+        if (facts.By(loss.Author, loss.At - Moment, loss.At + Moment).Any(found => found.Kind == LogEventKind.Reset))
+        {
+            return $"{name} was taken out of the cluster at {at} (CLUSTER RESET).";
+        }
+
+        var haveWritten = facts.Authors.Any(
+            other => other != loss.Author && facts.Log.Members[other].Last > loss.At + Moment);
+        return $"No other log confirms what {name} lost at {at}: it may have been removed or reset (del-node, CLUSTER "
+            + "RESET), or cut off." + (haveWritten ? "" : " If it was not, check whether the others still run.");
+    }
+
+    /// <summary>Returns the log in which such losses are marked.</summary>
+    public ClusterLog Mark()
+    {
+        var losses = log.Events.Where(found => found.Kind == LogEventKind.LostMajority).TakeLast(MaxLosses);
+        foreach (var loss in losses.Where(IsLone))
+        {
+            _lone.Add(loss);
+        }
+
+        return _lone.Count == 0 ? log : log with { Events = [.. log.Events.Select(Marked)] };
+
+        LogEvent Marked(LogEvent found) => _lone.Contains(found) ? found with { IsUnconfirmed = true } : found;
+    }
+
+    private bool IsLone(LogEvent loss)
+    {
+        if (Writes(loss.Author, LogEventKind.Reset, loss.At - Moment, loss.At + Moment))
+        {
+            return true;
+        }
+
+        if (_outages.Any(outage => outage.Member == loss.Author
+            && outage.From <= loss.At + Together && (outage.IsOpen || outage.End >= loss.At - Together / 4)))
+        {
+            return false;
+        }
+
+        int[] others =
+        [
+            .. Enumerable.Range(0, log.MemberCount).Where(one => one != loss.Author && log.Members[one].HasFile
+                && !_outages.Any(outage => outage.Member == one && outage.Contains(loss.At))),
+        ];
+
+        // A replica that is reset drops its primary in the same step. A timeout would lie between the two otherwise.
+        return Writes(loss.Author, LogEventKind.PrimaryLost, loss.At - SameCommand, loss.At) || OthersRunOn(loss)
+            || (others.Length >= MinCluster && !IsConfirmed(loss, others));
+    }
+
+    private bool IsConfirmed(LogEvent loss, int[] others) => others.Any(other => Shares(other, loss.At))
+        || others.Append(loss.Author)
+            .Any(member => Writes(member, LogEventKind.PrimaryRefused, loss.At - 2 * Together, loss.At))
+        || others.Count(other => _written.Of(other, loss.At, TimeSpan.MaxValue).Take(1)
+            .Any(found => found.Kind == LogEventKind.Started)) >= MinRestarts;
+
+    private bool Shares(int member, TimeSpan at)
+    {
+        var own = _written.Of(member, TimeSpan.MinValue, at + Together).Where(found => !_lone.Contains(found)).ToList();
+        return MajorityLosses.WasUnavailable(own, at + Moment)
+            || own.Exists(found => found.Kind == LogEventKind.LostMajority && found.At >= at - Together / 2);
+    }
+
+    // A verdict needs a majority, and reaches every member. This one came while the node still refused commands.
+    private bool OthersRunOn(LogEvent loss)
+    {
+        var until = _written.Of(loss.Author, loss.At, TimeSpan.MaxValue)
+            .Where(found => found.IsFailure || found.Kind is LogEventKind.Available or LogEventKind.Started)
+            .Select(found => found.At - Together / 2).FirstOrDefault(TimeSpan.MaxValue);
+        var failed = _verdicts.Of(0, loss.At, until).Take(MaxLosses).Select(found => found.Subject).ToHashSet();
+        return !failed.Contains(loss.Author) && _verdicts.Of(0, loss.At, until).Take(MaxLosses).Any(verdict =>
+            !Writes(verdict.Author, LogEventKind.Started, loss.At, verdict.At) && !Shares(verdict.Author, loss.At));
+    }
+
+    private bool Writes(int member, LogEventKind kind, TimeSpan from, TimeSpan to) =>
+        _written.Of(member, from, to).Any(found => found.Kind == kind);
+}
