@@ -68,8 +68,8 @@ internal sealed class LoneRefusals(ClusterLog log)
 
         int[] others =
         [
-            .. Enumerable.Range(0, log.MemberCount).Where(one => one != loss.Author && log.Members[one].HasFile
-                && !_outages.Any(outage => outage.Member == one && outage.Contains(loss.At))),
+            .. Enumerable.Range(0, log.MemberCount)
+                .Where(one => one != loss.Author && log.Members[one].HasFile && !IsMissed(one, loss.At)),
         ];
 
         // A replica that is reset drops its primary in the same step. A timeout would lie between the two otherwise.
@@ -90,7 +90,7 @@ internal sealed class LoneRefusals(ClusterLog log)
             || own.Exists(found => found.Kind == LogEventKind.LostMajority && found.At >= at - Together / 2);
     }
 
-    // A verdict needs a majority, and reaches every member. This one came while the node still refused commands.
+    // A new verdict needs a majority, and reaches every member. This one came while the node still refused commands.
     private bool OthersRunOn(LogEvent loss)
     {
         var until = _written.Of(loss.Author, loss.At, TimeSpan.MaxValue)
@@ -98,8 +98,12 @@ internal sealed class LoneRefusals(ClusterLog log)
             .Select(found => found.At - Together / 2).FirstOrDefault(TimeSpan.MaxValue);
         var failed = _verdicts.Of(0, loss.At, until).Take(MaxLosses).Select(found => found.Subject).ToHashSet();
         return !failed.Contains(loss.Author) && _verdicts.Of(0, loss.At, until).Take(MaxLosses).Any(verdict =>
-            !Writes(verdict.Author, LogEventKind.Started, loss.At, verdict.At) && !Shares(verdict.Author, loss.At));
+            !IsMissed(verdict.Subject, loss.At) && !Shares(verdict.Author, loss.At)
+            && !Writes(verdict.Author, LogEventKind.Started, loss.At, verdict.At));
     }
+
+    private bool IsMissed(int member, TimeSpan at) =>
+        _outages.Any(outage => outage.Member == member && outage.Contains(at));
 
     private bool Writes(int member, LogEventKind kind, TimeSpan from, TimeSpan to) =>
         _written.Of(member, from, to).Any(found => found.Kind == kind);
