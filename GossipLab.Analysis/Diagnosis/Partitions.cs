@@ -38,6 +38,7 @@ internal static class Partitions
         foreach (var part in LogFacts.Split(losses, Detection / 2).Take(MaxIncidents))
         {
             var isHealed = !facts.Outages.Any(outage => outage.IsFailed && outage.From <= parts.LastOrDefault()?[^1].At
+                && (!outage.First.IsSecondPool || part[0].IsSecondPool)
                 && (outage.IsOpen || outage.End >= part[0].At - Detection / 3));
             if (isHealed)
             {

@@ -58,10 +58,10 @@ internal sealed class Visit : IAsyncDisposable
     /// <summary>Finds an element by its test id.</summary>
     public ILocator Find(string testId) => Page.GetByTestId(testId);
 
-    /// <summary>Finds a field for files once it is enabled. Playwright sets files also in one that is not.</summary>
+    /// <summary>Finds a field for files once it listens. Playwright can set files earlier than a person.</summary>
     public async Task<ILocator> FindFileFieldAsync(string testId)
     {
-        await Assertions.Expect(Find(testId)).ToBeEnabledAsync();
+        await Assertions.Expect(Find(testId).And(Page.Locator("[data-listening]"))).ToBeEnabledAsync();
         return Find(testId);
     }
 

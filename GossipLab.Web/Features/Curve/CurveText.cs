@@ -68,7 +68,7 @@ internal static class CurveText
 
     public static string Description(string time, string known) => $"At {time}: {known}.";
 
-    public static string Disagreement(string share) => $"disagreement about members: {share} (top: 100 %)";
+    public static string Disagreement(string share) => $"disagreement about members (top is 100 %): {share}";
 }
 
 /// <summary>The texts of the simulated baseline of a real cluster.</summary>
