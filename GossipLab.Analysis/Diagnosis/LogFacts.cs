@@ -254,6 +254,14 @@ internal sealed class LogFacts
         var outages = cause.Outages
             .Where(outage => members.Count == 0 || members.Contains(outage.Member) || outage.First.IsSecondPool)
             .ToList();
+
+        // A member that has shut down stays failed, also when the network works again.
+        if (cause.Kind == FaultKind.Partition
+            && outages.FindAll(outage => OwnLines.FindFinalShutdown(this, outage.Member) is null) is [_, ..] running)
+        {
+            outages = running;
+        }
+
         var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
         var minPause = cause.Problems[^1].IsSync ? MinSyncPause : MinPause;
         var isRecent = End - cause.To <= minPause || End - cause.To <= 3 * usualPause;

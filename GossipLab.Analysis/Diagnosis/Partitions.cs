@@ -38,7 +38,6 @@ internal static class Partitions
         foreach (var part in LogFacts.Split(losses, Detection / 2).Take(MaxIncidents))
         {
             var isHealed = !facts.Outages.Any(outage => outage.IsFailed && outage.From <= parts.LastOrDefault()?[^1].At
-                && (!outage.First.IsSecondPool || part[0].IsSecondPool)
                 && (outage.IsOpen || outage.End >= part[0].At - Detection / 3));
             if (isHealed)
             {
@@ -103,10 +102,11 @@ internal static class Partitions
                 && outage is { IsOpen: true, First.IsSecondPool: false, Accusers.Count: > 0 }
                 && outage.Accusers.All(accuser => side.Contains(accuser) == side.Contains(outage.Member)));
 
-        // Reports from the other side arrive for a while, but later suspicions within a side are another incident.
-        bool IsOfEnd(LogEvent found) => side.Contains(found.Author) != side.Contains(found.Subject)
-            || !facts.AllOutages.Any(outage => outage.Member == found.Subject && outage.Contains(found.At)
-                && (outage.IsOpen || outage.End - outage.From > Detection / 2));
+        // Reports from the other side arrive for a while. A lasting outage that begins later, or within a side, is
+        // another incident.
+        bool IsOfEnd(LogEvent found) => !facts.AllOutages.Any(outage => outage.Member == found.Subject
+            && outage.Contains(found.At) && (outage.IsOpen || outage.End - outage.From > Detection / 2)
+            && (outage.From > to || side.Contains(found.Author) == side.Contains(found.Subject)));
     }
 
     // The suspicions that lead to a failure, but not those of a partition that had healed before.
