@@ -255,11 +255,12 @@ internal sealed class LogFacts
             .Where(outage => members.Count == 0 || members.Contains(outage.Member) || outage.First.IsSecondPool)
             .ToList();
 
-        // A member that has shut down stays failed, also when the network works again.
-        if (cause.Kind == FaultKind.Partition
-            && outages.FindAll(outage => OwnLines.FindFinalShutdown(this, outage.Member) is null) is [_, ..] running)
+        // A member that has shut down stays failed, so only the others can show that the network works again.
+        var ended = cause.Kind == FaultKind.Partition
+            ? members.Where(member => OwnLines.FindFinalShutdown(this, member) is not null).ToList() : [];
+        if (ended.Count > 0 && ended.Count < members.Count)
         {
-            outages = running;
+            outages = [.. cause.Outages.Where(outage => !ended.Contains(outage.Member))];
         }
 
         var usualPause = (cause.To - cause.From) / Math.Max(1, cause.Problems.Count - 1);
