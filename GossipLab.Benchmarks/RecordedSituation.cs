@@ -95,7 +95,7 @@ public sealed record RecordedSituation(string Path)
         public bool IsOtherSideOf(LikelyCause cause)
         {
             var names = string.Join(" and ", Members.Order(StringComparer.Ordinal));
-            return Is(cause.Kind) && cause.Title.EndsWith($"side, {names} on the other.", StringComparison.Ordinal);
+            return Is(cause.Kind) && cause.Title.Contains($"side, {names} on the other.", StringComparison.Ordinal);
         }
     }
 }

@@ -23,6 +23,16 @@ public sealed class ConsistencyTests
         Assert.Equal(DiagnosisVerdict.Unclear, diagnosis.Verdict);
     }
 
+    [Theory]
+    [InlineData("consul-cut-off-then-partition", "n1 was cut off from all others.", "10:16:41")]
+    [InlineData("consul-leave-within-a-partition", "The network was divided: n1 and n4 on one side", "10:16:57")]
+    public void A_partition_that_has_healed_is_over_whatever_else_happens(string log, string title, string until)
+    {
+        var healed = Assert.Single(Of(log).Incidents, one => one.Title.StartsWith(title, StringComparison.Ordinal));
+
+        Assert.EndsWith(until, IncidentPeriod.Write(healed.Period.Until.GetValueOrDefault()), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_partition_does_not_hide_a_member_that_its_own_side_lists_as_failed()
     {
