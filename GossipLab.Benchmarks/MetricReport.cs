@@ -182,7 +182,7 @@ public static class MetricReport
 
         try
         {
-            return [("lessons", new Evaluator().GetValue(expression!, run.Observations).Number)];
+            return [("lessons", expression!.ValueIn(run.Observations).Number)];
         }
         catch (ExpressionException)
         {

@@ -1,27 +1,24 @@
 using Acornima;
-using Acornima.Ast;
 using GossipLab.Core.Primitives;
-using Jint;
 
 namespace GossipLab.Labs.Expressions;
 
 /// <summary>A validated expression over the observations of a run.</summary>
 public sealed class Expression
 {
-    internal Expression(string text, ExpressionType type, Prepared<Script> script)
+    private readonly Term _term;
+
+    private Expression(string text, Term term)
     {
         Text = text;
-        Type = type;
-        Script = script;
+        _term = term;
     }
 
     /// <summary>The text of the expression.</summary>
     public string Text { get; }
 
     /// <summary>The type of the result.</summary>
-    public ExpressionType Type { get; }
-
-    internal Prepared<Script> Script { get; }
+    public ExpressionType Type => _term.Type;
 
     /// <summary>Parses and validates an expression.</summary>
     /// <param name="text">The text of the expression.</param>
@@ -44,6 +41,22 @@ public sealed class Expression
         return error is null ? read.Error : new ExpressionError(1, error);
     }
 
+    /// <summary>Returns the value in a run: a number, a node index, 1 or 0 for a condition, or a text.</summary>
+    /// <exception cref="ExpressionException">The expression cannot be evaluated in this run.</exception>
+    public ExpressionValue ValueIn(RunObservations run)
+    {
+        var value = _term.Evaluate(new Evaluation(run, Calls: null));
+        return double.IsFinite(value.Number) ? value
+            : throw new ExpressionException("the result is not a finite number (division by 0, or too large)");
+    }
+
+    /// <summary>Returns whether a condition holds in a run.</summary>
+    /// <exception cref="ExpressionException">The condition cannot be evaluated in this run.</exception>
+    public bool HoldsIn(RunObservations run) => _term.Holds(new Evaluation(run, Calls: null));
+
+    /// <summary>Returns whether a condition holds, and adds the calls that it made to a list.</summary>
+    internal bool HoldsIn(RunObservations run, List<FunctionCall> calls) => _term.Holds(new Evaluation(run, calls));
+
     private static (Expression? Expression, ExpressionError? Error) Check(string text, ExpressionType? type)
     {
         if (ExpressionSyntax.Read(text, out var root) is { } unreadable)
@@ -53,15 +66,14 @@ public sealed class Expression
 
         try
         {
-            var translation = new ExpressionTranslation(text);
-            var gives = translation.Translate(root!);
-            if (type is { } wanted && wanted != gives)
+            var term = new ExpressionTranslation(text).Translate(root!);
+            if (type is { } wanted && wanted != term.Type)
             {
                 return (null,
-                    new ExpressionError(1, $"this is {TypeText.Of(gives)}, but {TypeText.Of(wanted)} is needed"));
+                    new ExpressionError(1, $"this is {TypeText.Of(term.Type)}, but {TypeText.Of(wanted)} is needed"));
             }
 
-            return (new Expression(text, gives, Engine.PrepareScript(translation.Script, strict: true)), null);
+            return (new Expression(text, term), null);
         }
         catch (ExpressionTranslation.ExpressionErrorException refused)
         {
@@ -71,10 +83,10 @@ public sealed class Expression
 }
 
 /// <summary>
-/// Limits for the cost of one expression. The language has no loops and no function definitions, so valid expressions
-/// stay far below them. The limits are a second line of defense.
+/// Limits for the size of one expression. The language has no loops and no function definitions, so they also limit the
+/// cost of an evaluation.
 /// </summary>
-public sealed record ExpressionLimits
+public static class ExpressionLimits
 {
     /// <summary>Maximum number of characters.</summary>
     public const int MaxCharacters = 500;
@@ -84,18 +96,6 @@ public sealed record ExpressionLimits
 
     /// <summary>Maximum nesting depth of the parts.</summary>
     public const int MaxDepth = 24;
-
-    /// <summary>Maximum duration of one evaluation. Default 250 ms.</summary>
-    public TimeSpan Time { get; init; } = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>Maximum memory of one evaluation, in bytes. Default 2 MB.</summary>
-    public long MemoryBytes { get; init; } = 2_000_000;
-
-    /// <summary>Maximum number of statements in one evaluation. Default 64.</summary>
-    public int Statements { get; init; } = 64;
-
-    /// <summary>Maximum nesting depth of calls. Default 32.</summary>
-    public int Recursion { get; init; } = 32;
 }
 
 /// <summary>Parses text to a syntax tree, or returns the position of the syntax error.</summary>

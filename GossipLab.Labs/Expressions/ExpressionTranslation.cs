@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.Text;
-using System.Text.Json;
 using Acornima;
 using Acornima.Ast;
 using Syntax = Acornima.Ast.Node;
@@ -8,23 +6,18 @@ using Syntax = Acornima.Ast.Node;
 namespace GossipLab.Labs.Expressions;
 
 /// <summary>
-/// Translates a syntax tree to the script that is executed. Only the constructs listed here are allowed, and the script
-/// contains only text that this class has written. Other constructs of the script language therefore cannot be
-/// executed.
+/// Translates a syntax tree of JavaScript to terms. Only the constructs listed here are allowed, and nothing is run as
+/// a script.
 /// </summary>
 /// <param name="text">The text of the expression.</param>
 internal sealed class ExpressionTranslation(string text)
 {
-    private readonly StringBuilder _script = new();
     private int _parts;
     private int _depth;
 
-    /// <summary>The translated script.</summary>
-    public string Script => _script.ToString();
-
-    /// <summary>Translates a part of the expression and returns the type of its result.</summary>
+    /// <summary>Translates a part of the expression.</summary>
     /// <exception cref="ExpressionErrorException">The part is not allowed.</exception>
-    public ExpressionType Translate(Syntax part)
+    public Term Translate(Syntax part)
     {
         if (++_parts > ExpressionLimits.MaxParts)
         {
@@ -36,11 +29,11 @@ internal sealed class ExpressionTranslation(string text)
             throw ErrorAt(part, $"parts can be nested at most {ExpressionLimits.MaxDepth} levels deep");
         }
 
-        var type = part switch
+        var term = part switch
         {
-            NumericLiteral literal => Write(Number(literal), ExpressionType.Number),
-            BooleanLiteral literal => Write(literal.Value ? "true" : "false", ExpressionType.Truth),
-            StringLiteral literal => Write(JsonSerializer.Serialize(literal.Value), ExpressionType.Text),
+            NumericLiteral literal => Term.Constant(ExpressionType.Number, new(literal.Value)),
+            BooleanLiteral literal => Term.Constant(ExpressionType.Truth, ExpressionValue.Of(literal.Value)),
+            StringLiteral literal => Term.Constant(ExpressionType.Text, ExpressionValue.Of(literal.Value)),
             Identifier name => Named(name),
             CallExpression { Optional: false, Callee: Identifier name } call => Call(name, call.Arguments, call),
             UnaryExpression unary => Unary(unary),
@@ -50,10 +43,8 @@ internal sealed class ExpressionTranslation(string text)
             _ => throw ErrorAt(part, ReasonFor(part)),
         };
         _depth--;
-        return type;
+        return term;
     }
-
-    private static string Number(NumericLiteral literal) => literal.Value.ToString("R", CultureInfo.InvariantCulture);
 
     private static string ReasonFor(Syntax part) => part switch
     {
@@ -70,17 +61,11 @@ internal sealed class ExpressionTranslation(string text)
     private ExpressionErrorException ErrorAt(Syntax part, string reason) =>
         new(new ExpressionError(Math.Min(part.Start, text.Length) + 1, reason));
 
-    private ExpressionType Write(string script, ExpressionType type)
-    {
-        _script.Append(script);
-        return type;
-    }
-
-    private ExpressionType Named(Identifier name)
+    private Term Named(Identifier name)
     {
         if (NodeIn(name.Name) is { } node)
         {
-            return Write(node.ToString(CultureInfo.InvariantCulture), ExpressionType.Node);
+            return Term.Constant(ExpressionType.Node, new(node));
         }
 
         return Call(name, default, name);
@@ -90,7 +75,7 @@ internal sealed class ExpressionTranslation(string text)
         name.Length is > 1 and < 9 && name[0] == 'n' && int.TryParse(name.AsSpan(1), NumberStyles.None,
             CultureInfo.InvariantCulture, out var number) ? number : null;
 
-    private ExpressionType Call(Identifier name, in NodeList<Acornima.Ast.Expression> given, Syntax place)
+    private Term Call(Identifier name, in NodeList<Acornima.Ast.Expression> given, Syntax place)
     {
         if (ExpressionFunctions.Find(name.Name) is not { } function)
         {
@@ -105,11 +90,10 @@ internal sealed class ExpressionTranslation(string text)
                 : $"write {function.Signature}: argument count is {function.Parameters.Count}, not {given.Count}");
         }
 
-        _script.Append('_').Append(function.Name).Append('(');
+        var arguments = new Term[given.Count];
         for (var index = 0; index < given.Count; index++)
         {
-            _script.Append(index == 0 ? "" : ",");
-            TranslateArgument(function.Parameters[index], given[index]);
+            arguments[index] = TranslateArgument(function.Parameters[index], given[index]);
             if (FindConstant(given[index]) is { } number
                 && function.Parameters[index].FindError(function, number) is { } error)
             {
@@ -117,10 +101,10 @@ internal sealed class ExpressionTranslation(string text)
             }
         }
 
-        return Write(")", function.ResultType);
+        return Term.OfCall(function, arguments);
     }
 
-    private void TranslateArgument(FunctionParameter parameter, Syntax given)
+    private Term TranslateArgument(FunctionParameter parameter, Syntax given)
     {
         if (parameter.Choices.Count > 0
             && (given is not StringLiteral text || !parameter.Choices.Contains(text.Value, StringComparer.Ordinal)))
@@ -129,7 +113,7 @@ internal sealed class ExpressionTranslation(string text)
             throw ErrorAt(given, $"{parameter.Name} must be one of {choices}");
         }
 
-        Expect(parameter.Type, given);
+        return Expect(parameter.Type, given);
     }
 
     // An argument that does not depend on the run is checked at once, the others in each evaluation.
@@ -139,110 +123,110 @@ internal sealed class ExpressionTranslation(string text)
         UnaryExpression { Operator: Operator.UnaryNegation } unary => -FindConstant(unary.Argument),
         UnaryExpression { Operator: Operator.UnaryPlus } unary => FindConstant(unary.Argument),
         BinaryExpression binary when (FindConstant(binary.Left), FindConstant(binary.Right)) is ({ } x, { } y) =>
-            binary.Operator switch
-            {
-                Operator.Addition => x + y,
-                Operator.Subtraction => x - y,
-                Operator.Multiplication => x * y,
-                Operator.Division => x / y,
-                Operator.Remainder => x % y,
-                Operator.Exponentiation => Math.Pow(x, y),
-                _ => null,
-            },
+            FindArithmetic(binary.Operator)?.Invoke(x, y),
         _ => null,
     };
 
     private static string Quote(string choice) => $"'{choice}'";
 
-    private void Expect(ExpressionType wanted, Syntax part)
+    private static Func<double, double, double>? FindArithmetic(Operator sign) => sign switch
     {
-        if (Translate(part) is var type && type != wanted)
-        {
-            throw ErrorAt(part, $"this is {TypeText.Of(type)}, but {TypeText.Of(wanted)} is needed");
-        }
-    }
-
-    private ExpressionType Unary(UnaryExpression unary)
-    {
-        var (sign, type) = unary.Operator switch
-        {
-            Operator.LogicalNot => ("!", ExpressionType.Truth),
-            Operator.UnaryNegation => ("-", ExpressionType.Number),
-            Operator.UnaryPlus => ("+", ExpressionType.Number),
-            _ => throw ErrorAt(unary, ReasonFor(unary)),
-        };
-        _script.Append('(').Append(sign).Append(' ');
-        Expect(type, unary.Argument);
-        return Write(")", type);
-    }
-
-    private ExpressionType Logical(LogicalExpression logical)
-    {
-        var sign = logical.Operator switch
-        {
-            Operator.LogicalAnd => "&&",
-            Operator.LogicalOr => "||",
-            _ => throw ErrorAt(logical, ReasonFor(logical)),
-        };
-        Pair(logical.Left, sign, logical.Right, ExpressionType.Truth);
-        return ExpressionType.Truth;
-    }
-
-    private ExpressionType Binary(BinaryExpression binary)
-    {
-        if (Comparison(binary.Operator) is { } same)
-        {
-            _script.Append('(');
-            var left = Translate(binary.Left);
-            _script.Append(same);
-            Expect(left, binary.Right);
-            return Write(")", ExpressionType.Truth);
-        }
-
-        var (sign, gives) = binary.Operator switch
-        {
-            Operator.Addition => ("+", ExpressionType.Number),
-            Operator.Subtraction => ("-", ExpressionType.Number),
-            Operator.Multiplication => ("*", ExpressionType.Number),
-            Operator.Division => ("/", ExpressionType.Number),
-            Operator.Remainder => ("%", ExpressionType.Number),
-            Operator.Exponentiation => ("**", ExpressionType.Number),
-            Operator.LessThan => ("<", ExpressionType.Truth),
-            Operator.LessThanOrEqual => ("<=", ExpressionType.Truth),
-            Operator.GreaterThan => (">", ExpressionType.Truth),
-            Operator.GreaterThanOrEqual => (">=", ExpressionType.Truth),
-            _ => throw ErrorAt(binary, ReasonFor(binary)),
-        };
-        Pair(binary.Left, sign, binary.Right, ExpressionType.Number);
-        return gives;
-    }
-
-    private static string? Comparison(Operator sign) => sign switch
-    {
-        Operator.Equality or Operator.StrictEquality => "===",
-        Operator.Inequality or Operator.StrictInequality => "!==",
+        Operator.Addition => (x, y) => x + y,
+        Operator.Subtraction => (x, y) => x - y,
+        Operator.Multiplication => (x, y) => x * y,
+        Operator.Division => (x, y) => x / y,
+        Operator.Remainder => (x, y) => x % y,
+        Operator.Exponentiation => Math.Pow,
         _ => null,
     };
 
-    // The spaces prevent two adjacent operators from merging into one.
-    private void Pair(Syntax left, string sign, Syntax right, ExpressionType of)
+    private static Func<double, double, bool>? FindOrder(Operator sign) => sign switch
     {
-        _script.Append('(');
-        Expect(of, left);
-        _script.Append(' ').Append(sign).Append(' ');
-        Expect(of, right);
-        _script.Append(')');
+        Operator.LessThan => (x, y) => x < y,
+        Operator.LessThanOrEqual => (x, y) => x <= y,
+        Operator.GreaterThan => (x, y) => x > y,
+        Operator.GreaterThanOrEqual => (x, y) => x >= y,
+        _ => null,
+    };
+
+    // Unlike Equals, the operator takes 0 / 0 for different from itself, as JavaScript does.
+    private static bool AreEqual(ExpressionValue left, ExpressionValue right) =>
+        left.Number == right.Number && left.Text == right.Text;
+
+    private Term Expect(ExpressionType wanted, Syntax part)
+    {
+        var term = Translate(part);
+        return term.Type == wanted ? term
+            : throw ErrorAt(part, $"this is {TypeText.Of(term.Type)}, but {TypeText.Of(wanted)} is needed");
     }
 
-    private ExpressionType Choose(ConditionalExpression choice)
+    private Term Unary(UnaryExpression unary)
     {
-        _script.Append('(');
-        Expect(ExpressionType.Truth, choice.Test);
-        _script.Append('?');
-        var type = Translate(choice.Consequent);
-        _script.Append(':');
-        Expect(type, choice.Alternate);
-        return Write(")", type);
+        switch (unary.Operator)
+        {
+            case Operator.LogicalNot:
+                var condition = Expect(ExpressionType.Truth, unary.Argument);
+                return Term.OfTruth(evaluation => !condition.Holds(evaluation));
+            case Operator.UnaryNegation:
+                var number = Expect(ExpressionType.Number, unary.Argument);
+                return Term.OfNumber(evaluation => -number.NumberIn(evaluation));
+            case Operator.UnaryPlus:
+                return Expect(ExpressionType.Number, unary.Argument);
+            default:
+                throw ErrorAt(unary, ReasonFor(unary));
+        }
+    }
+
+    private Term Logical(LogicalExpression logical)
+    {
+        if (logical.Operator is not (Operator.LogicalAnd or Operator.LogicalOr))
+        {
+            throw ErrorAt(logical, ReasonFor(logical));
+        }
+
+        var left = Expect(ExpressionType.Truth, logical.Left);
+        var right = Expect(ExpressionType.Truth, logical.Right);
+        return logical.Operator == Operator.LogicalAnd
+            ? Term.OfTruth(evaluation => left.Holds(evaluation) && right.Holds(evaluation))
+            : Term.OfTruth(evaluation => left.Holds(evaluation) || right.Holds(evaluation));
+    }
+
+    private Term Binary(BinaryExpression binary)
+    {
+        switch (binary.Operator)
+        {
+            case Operator.Equality or Operator.StrictEquality:
+                return Equality(binary, isWanted: true);
+            case Operator.Inequality or Operator.StrictInequality:
+                return Equality(binary, isWanted: false);
+            case var sign when FindArithmetic(sign) is { } compute:
+                var (left, right) = NumbersOf(binary);
+                return Term.OfNumber(evaluation => compute(left.NumberIn(evaluation), right.NumberIn(evaluation)));
+            case var sign when FindOrder(sign) is { } decide:
+                var (first, second) = NumbersOf(binary);
+                return Term.OfTruth(evaluation => decide(first.NumberIn(evaluation), second.NumberIn(evaluation)));
+            default:
+                throw ErrorAt(binary, ReasonFor(binary));
+        }
+    }
+
+    private (Term Left, Term Right) NumbersOf(BinaryExpression binary) =>
+        (Expect(ExpressionType.Number, binary.Left), Expect(ExpressionType.Number, binary.Right));
+
+    private Term Equality(BinaryExpression binary, bool isWanted)
+    {
+        var left = Translate(binary.Left);
+        var right = Expect(left.Type, binary.Right);
+        return Term.OfTruth(evaluation => AreEqual(left.Evaluate(evaluation), right.Evaluate(evaluation)) == isWanted);
+    }
+
+    private Term Choose(ConditionalExpression choice)
+    {
+        var test = Expect(ExpressionType.Truth, choice.Test);
+        var consequent = Translate(choice.Consequent);
+        var alternate = Expect(consequent.Type, choice.Alternate);
+        return new Term(consequent.Type,
+            evaluation => test.Holds(evaluation) ? consequent.Evaluate(evaluation) : alternate.Evaluate(evaluation));
     }
 
     /// <summary>Carries an error out of the recursive translation. It is always caught inside this namespace.</summary>

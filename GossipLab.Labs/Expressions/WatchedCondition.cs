@@ -5,17 +5,16 @@ namespace GossipLab.Labs.Expressions;
 
 /// <summary>
 /// A condition that is checked at every moment of one run. An expression depends only on the results of the functions
-/// that it calls. These are read again without the script engine, which runs only if one of them has changed.
+/// that it calls. These are read again first, and the expression is evaluated only if one has changed.
 /// </summary>
 /// <param name="condition">The condition.</param>
-/// <param name="evaluator">The evaluator.</param>
 /// <param name="run">The observations of the run.</param>
-internal sealed class WatchedCondition(Expression condition, Evaluator evaluator, RunObservations run)
+internal sealed class WatchedCondition(Expression condition, RunObservations run)
 {
     private readonly List<FunctionCall> _calls = [];
     private bool? _last;
 
-    /// <summary>Number of times that the script engine was needed.</summary>
+    /// <summary>Number of times that the expression was evaluated.</summary>
     public int Evaluations { get; private set; }
 
     /// <summary>Returns whether the condition holds now. One that cannot be evaluated yet counts as false.</summary>
@@ -29,7 +28,7 @@ internal sealed class WatchedCondition(Expression condition, Evaluator evaluator
                 _last = null;
                 _calls.Clear();
                 Evaluations++;
-                _last = evaluator.IsTrue(condition, run, _calls);
+                _last = condition.HoldsIn(run, _calls);
             }
 
             return _last.Value;

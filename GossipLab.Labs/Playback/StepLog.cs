@@ -92,8 +92,7 @@ internal sealed class StepLog(LabRun run)
     /// <summary>Returns the run until a condition holds.</summary>
     public Stepping Until(Expression condition)
     {
-        var evaluator = new Evaluator();
-        return Search(new(StepGoal.Condition, MaxStepLength), () => !Holds(evaluator, condition)) with { IsRun = true };
+        return Search(new(StepGoal.Condition, MaxStepLength), () => !Holds(condition)) with { IsRun = true };
     }
 
     // Returns a step that may not reach its goal, and notes that when it gives up.
@@ -110,11 +109,11 @@ internal sealed class StepLog(LabRun run)
         });
     }
 
-    private bool Holds(Evaluator evaluator, Expression condition)
+    private bool Holds(Expression condition)
     {
         try
         {
-            return evaluator.IsTrue(condition, run.Observations);
+            return condition.HoldsIn(run.Observations);
         }
         catch (ExpressionException)
         {

@@ -19,7 +19,6 @@ public sealed class CoursePlayer
     private readonly Lock _gate = new();
     private readonly Course _course;
     private readonly CourseCursor _cursor;
-    private Evaluator? _evaluator; // Used only by the pump of the lab.
     private volatile Slide _slide;
     private volatile bool _hasShownScene; // Until then the lab has the run with which it was opened.
     private string? _delayedAction;
@@ -151,10 +150,9 @@ public sealed class CoursePlayer
 
     private string Measure(LessonCounter counter, LabRun run)
     {
-        _evaluator ??= new Evaluator();
         try
         {
-            return Phrase.FormatNumber(_evaluator.GetValue(counter.Number, run.Observations).Number);
+            return Phrase.FormatNumber(counter.Number.ValueIn(run.Observations).Number);
         }
         catch (ExpressionException)
         {

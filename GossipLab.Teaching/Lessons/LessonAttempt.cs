@@ -13,7 +13,6 @@ public sealed class LessonAttempt
     private const double SecondsToWatch = 9;
     private const double SecondsPerScene = 3;
 
-    private readonly Evaluator _evaluator = new();
     private readonly Scene?[] _scenes;
     private bool? _claimsHold;
 
@@ -24,7 +23,7 @@ public sealed class LessonAttempt
     {
         Step = step;
         Scenario = scenario;
-        Start = LessonRun.AtStart(step, scenario, _evaluator);
+        Start = LessonRun.AtStart(step, scenario);
         var options = step.Question.Options;
         SceneNames = options.Any(option => option.Change is not null)
             ? [.. options.Select(option => option.Label ?? Start.FormatOrDash(option.Text))] : [""];
@@ -153,12 +152,12 @@ public sealed class LessonAttempt
     {
         { Explanation: { } own } => OwnRun.FormatOrDash(own),
         _ when ClaimsHold => OwnRun.FormatOrDash(Step.Explanation),
-        _ => LessonText.OfOriginalRun(LessonRun.Play(Step, Step.Scenario, _evaluator).FormatOrDash(Step.Explanation)),
+        _ => LessonText.OfOriginalRun(LessonRun.Play(Step, Step.Scenario).FormatOrDash(Step.Explanation)),
     };
 
-    private LessonRun OriginalStart => LessonRun.AtStart(Step, Step.Scenario, _evaluator);
+    private LessonRun OriginalStart => LessonRun.AtStart(Step, Step.Scenario);
 
-    private LessonRun OwnRun => field ??= LessonRun.Play(Step, Scenario, _evaluator);
+    private LessonRun OwnRun => field ??= LessonRun.Play(Step, Scenario);
 
     /// <summary>Returns a run that the stage shows. It is played outside of any lab at the first call.</summary>
     /// <param name="index">The index of the run in <see cref="SceneNames"/>.</param>
@@ -223,8 +222,8 @@ public sealed class LessonAttempt
     private Scene SceneOf(Scenario scenario, bool isOneOfSeveral)
     {
         var isOwn = ReferenceEquals(scenario, Scenario);
-        var start = (isOwn ? Start : LessonRun.AtStart(Step, scenario, _evaluator)).EndedAt;
-        var end = (isOwn ? OwnRun : LessonRun.Play(Step, scenario, _evaluator)).EndedAt;
+        var start = (isOwn ? Start : LessonRun.AtStart(Step, scenario)).EndedAt;
+        var end = (isOwn ? OwnRun : LessonRun.Play(Step, scenario)).EndedAt;
         return new Scene(scenario)
         {
             Start = start > Instant.Zero ? start : null,

@@ -46,7 +46,6 @@ public sealed record LessonBand(IReadOnlyList<LessonAnswer> Answers, int Planned
     public static RunSeries<LessonAnswer, LessonBand> RunsOf(LessonStep step, Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        var evaluator = new Evaluator();
         var seeds = Seeds;
         return new(Seeds, Measure, runs => Summarize(runs, seeds));
 
@@ -58,7 +57,7 @@ public sealed record LessonBand(IReadOnlyList<LessonAnswer> Answers, int Planned
             }
 
             var other = scenario with { Seed = scenario.Seed + (ulong)index + 1 };
-            var run = LessonRun.Play(step, other, evaluator, () => !isCancelled());
+            var run = LessonRun.Play(step, other, () => !isCancelled());
             var answer = (run.IsReached ? step.Question.FindAnswer(run) : null) ?? NoAnswer;
             if (index == 0)
             {

@@ -30,14 +30,13 @@ public sealed class LessonRun
     private readonly SimulatedCluster _cluster;
     private readonly RunStatistics _statistics = new();
     private readonly ICheck[] _checks;
-    private readonly Evaluator _evaluator;
     private readonly Dictionary<LessonOption, ExpressionValue> _optionAnswers = new(ReferenceEqualityComparer.Instance);
     private Func<ScenarioChange, LessonRun>? _playOption;
     private int _inputs;
     private long _optionEvents;
     private long _conditionWork;
 
-    private LessonRun(Scenario scenario, Evaluator evaluator, IReadOnlyList<string> invariants)
+    private LessonRun(Scenario scenario, IReadOnlyList<string> invariants)
     {
         SimulatedCluster? made = null;
         _checks = invariants.Count == 0 ? [] : [.. CheckedCluster.ExpectedToBreak().Concat(CheckedCluster.All(scenario))
@@ -45,7 +44,6 @@ public sealed class LessonRun
         var beliefs = new BeliefCensus(id => made!.Condition(id).IsUp);
         made = new SimulatedCluster(scenario, [.. _checks, beliefs, _statistics]);
         _cluster = made;
-        _evaluator = evaluator;
         Array.ForEach(_checks, check => check.OnStarted(_cluster));
         Observations = new RunObservations(() => _cluster, beliefs, _statistics)
         {
@@ -76,10 +74,10 @@ public sealed class LessonRun
     public bool IsReached { get; private set; }
 
     /// <summary>Returns the run of a step at the start of the step, for the texts before the question.</summary>
-    public static LessonRun AtStart(LessonStep step, Scenario scenario, Evaluator evaluator)
+    public static LessonRun AtStart(LessonStep step, Scenario scenario)
     {
         ArgumentNullException.ThrowIfNull(step);
-        var run = new LessonRun(scenario, evaluator, []) { IsReached = step.From is null };
+        var run = new LessonRun(scenario, []) { IsReached = step.From is null };
         if (step.From is { } from)
         {
             run.PlayTo(from, Instant.Zero + step.MaxDuration, goesOn: null);
@@ -91,15 +89,14 @@ public sealed class LessonRun
     /// <summary>Plays the run of a step to its end, with any seed.</summary>
     /// <param name="step">The step.</param>
     /// <param name="scenario">The scenario of the step, or of a variation.</param>
-    /// <param name="evaluator">The evaluator for the condition and for queries.</param>
     /// <param name="goesOn">Returns whether there is time left; null for no time limit.</param>
     /// <param name="playBeside">Plays the runs of single options; null to play each one separately.</param>
-    public static LessonRun Play(LessonStep step, Scenario scenario, Evaluator evaluator, Func<bool>? goesOn = null,
+    public static LessonRun Play(LessonStep step, Scenario scenario, Func<bool>? goesOn = null,
         Func<Scenario, LessonRun>? playBeside = null)
     {
         ArgumentNullException.ThrowIfNull(step);
-        playBeside ??= other => Play(step, other, evaluator, goesOn);
-        var run = new LessonRun(scenario, evaluator, step.Invariants)
+        playBeside ??= other => Play(step, other, goesOn);
+        var run = new LessonRun(scenario, step.Invariants)
         {
             _playOption = change => playBeside(change.ApplyTo(scenario)),
         };
@@ -109,7 +106,7 @@ public sealed class LessonRun
 
     /// <summary>Evaluates an expression at the end of the run.</summary>
     /// <exception cref="ExpressionException">The expression cannot be evaluated.</exception>
-    public ExpressionValue Answer(Expression expression) => _evaluator.GetValue(expression, Observations);
+    public ExpressionValue Answer(Expression expression) => expression.ValueIn(Observations);
 
     /// <summary>Evaluates an expression at the end of the run; null if that is not possible.</summary>
     public double? Find(Expression expression)
@@ -131,7 +128,7 @@ public sealed class LessonRun
     public string FormatOrDash(Phrase phrase)
     {
         ArgumentNullException.ThrowIfNull(phrase);
-        return phrase.Format(_evaluator, Observations, "–");
+        return phrase.Format(Observations, "–");
     }
 
     /// <summary>
@@ -164,15 +161,15 @@ public sealed class LessonRun
     public string Format(Phrase phrase)
     {
         ArgumentNullException.ThrowIfNull(phrase);
-        return phrase.Format(_evaluator, Observations);
+        return phrase.Format(Observations);
     }
 
     private void PlayTo(Expression until, Instant end, Func<bool>? goesOn)
     {
         var (earliest, rest) = EarliestEnd.Of(until, Answer);
         var asksTime = EarliestEnd.AsksTime(until);
-        var condition = new WatchedCondition(until, _evaluator, Observations);
-        var needed = rest is null ? null : new WatchedCondition(rest, _evaluator, Observations);
+        var condition = new WatchedCondition(until, Observations);
+        var needed = rest is null ? null : new WatchedCondition(rest, Observations);
         if (!TrySkipTo(earliest < end ? earliest : end, goesOn))
         {
             return;

@@ -35,12 +35,11 @@ public static class LessonTestRun
 
     private static List<LessonError> Play(Lesson lesson, Func<bool> goesOn)
     {
-        var evaluator = new Evaluator();
         var errors = new List<LessonError>();
         foreach (var (index, step) in lesson.Steps.Index())
         {
             string? found = null;
-            if ((ParserGuard.FindError(() => found = ErrorOf(step, evaluator, goesOn)) ?? found) is { } reason)
+            if ((ParserGuard.FindError(() => found = ErrorOf(step, goesOn)) ?? found) is { } reason)
             {
                 errors.Add(new LessonError(step.Line, FormattableString.Invariant($"step {index + 1}: {reason}")));
             }
@@ -71,11 +70,11 @@ public static class LessonTestRun
     private static string TooCostly(Expression condition) =>
         $"\"{condition.Text}\" has not become true, and the run takes too long: use fewer nodes or another condition";
 
-    private static string? ErrorOf(LessonStep step, Evaluator evaluator, Func<bool> goesOn)
+    private static string? ErrorOf(LessonStep step, Func<bool> goesOn)
     {
         try
         {
-            var start = LessonRun.AtStart(step, step.Scenario, evaluator);
+            var start = LessonRun.AtStart(step, step.Scenario);
             if (start.IsTooCostly)
             {
                 return TooCostly(step.From!); // Otherwise nothing was played.
@@ -92,7 +91,7 @@ public static class LessonTestRun
                 return error;
             }
 
-            var run = LessonRun.Play(step, step.Scenario, evaluator, goesOn);
+            var run = LessonRun.Play(step, step.Scenario, goesOn);
             if (run.IsTooCostly)
             {
                 return TooCostly(step.Until);

@@ -218,7 +218,6 @@ internal sealed class SeedTally(int line, double share = 1)
 internal sealed class SharedRuns
 {
     // A busy machine must not make a claim fail.
-    private readonly Evaluator _evaluator = new(new ExpressionLimits { Time = TimeSpan.FromMinutes(1) });
     private readonly Dictionary<string, LessonRun> _runs = new(StringComparer.Ordinal);
 
     /// <summary>Number of events of all runs that were played to their end.</summary>
@@ -234,7 +233,7 @@ internal sealed class SharedRuns
             [ScenarioJson.Write(scenario), step.Until.Text, $"{step.MaxDuration}", .. step.Invariants]);
         if (!_runs.TryGetValue(key, out var run))
         {
-            run = LessonRun.Play(step, scenario, _evaluator, playBeside: other => Play(step, other));
+            run = LessonRun.Play(step, scenario, playBeside: other => Play(step, other));
             _runs.Add(key, run);
         }
 
@@ -243,5 +242,5 @@ internal sealed class SharedRuns
 
     /// <summary>Returns the run of a step at the start of the step.</summary>
     public LessonRun PlayToStart(LessonStep step, Scenario scenario) =>
-        LessonRun.AtStart(step, scenario, _evaluator);
+        LessonRun.AtStart(step, scenario);
 }

@@ -63,7 +63,6 @@ public sealed class Phrase
     }
 
     /// <summary>Returns the text with the values of its expressions.</summary>
-    /// <param name="evaluator">The evaluator for the expressions.</param>
     /// <param name="run">The run.</param>
     /// <param name="otherwise">
     /// The replacement for expressions that cannot be evaluated; null to throw an exception instead.
@@ -71,16 +70,15 @@ public sealed class Phrase
     /// <exception cref="ExpressionException">
     /// An expression cannot be evaluated, and there is no replacement.
     /// </exception>
-    public string Format(Evaluator evaluator, RunObservations run, string? otherwise = null)
+    public string Format(RunObservations run, string? otherwise = null)
     {
-        ArgumentNullException.ThrowIfNull(evaluator);
         return Fill(Told);
 
         string Told(Expression asks)
         {
             try
             {
-                return FormatValue(evaluator.GetValue(asks, run), asks.Type);
+                return FormatValue(asks.ValueIn(run), asks.Type);
             }
             catch (ExpressionException) when (otherwise is not null)
             {

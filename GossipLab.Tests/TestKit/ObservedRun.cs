@@ -6,10 +6,9 @@ using GossipLab.Simulation.Scenarios;
 
 namespace GossipLab.Tests.TestKit;
 
-/// <summary>A run with an evaluator for expressions.</summary>
+/// <summary>A run in which expressions are evaluated.</summary>
 internal sealed class ObservedRun
 {
-    private readonly Evaluator _evaluator = new();
     private readonly RunStatistics _chronicle = new();
     private readonly RunObservations _observations;
 
@@ -42,9 +41,9 @@ internal sealed class ObservedRun
         Cluster.RunUntil(end);
     }
 
-    public ExpressionValue Answer(string text) => _evaluator.GetValue(Parse(text), _observations);
+    public ExpressionValue Answer(string text) => Parse(text).ValueIn(_observations);
 
     public double Number(string text) => Answer(text).Number;
 
-    public bool IsTrue(string text) => _evaluator.IsTrue(Parse(text), _observations);
+    public bool IsTrue(string text) => Parse(text).HoldsIn(_observations);
 }

@@ -1,9 +1,10 @@
 using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Serialization;
+using System.Text.Json.Nodes;
 using GossipLab.Core.Dissemination;
 using GossipLab.Core.Primitives;
 using GossipLab.Core.Protocol;
+using GossipLab.Labs.Clusters;
+using GossipLab.Labs.Playback.Narration;
 using GossipLab.Simulation.Network;
 using GossipLab.Simulation.Protocols;
 using GossipLab.Simulation.UserNodes;
@@ -18,65 +19,86 @@ public static class SceneText
 {
     private const byte SceneKind = 2;
 
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    /// <summary>Formats a scene as JSON.</summary>
+    /// <remarks>It uses no reflection, which the trimmed engine of the static site does not have.</remarks>
+    public static string Of(StageScene scene) => new JsonObject
     {
-        DefaultIgnoreCondition = JsonIgnoreCondition.Never,
+        ["n"] = scene.Nodes,
+        ["mode"] = FrameBuilder.ModeFor(scene.Nodes),
+        ["names"] = scene.Names.Labels.Count > 0 ? ListOf(scene.Names.Labels) : null,
+        ["fullNames"] = scene.Names.Full.Count > 0 ? ListOf(scene.Names.Full) : null,
+        ["zones"] = scene.Zones is null ? null : ListOf(scene.Zones),
+        ["zoneNames"] = ListOf(scene.Network.ZoneNames),
+        ["zoneLinks"] = ListOf(LinkLabel.Of(scene.Network), LinkOf),
+        ["links"] = ListOf(LinkLabel.Of(scene.Links), LinkOf),
+        ["drawing"] = DrawingOf(scene),
+        ["edges"] = ListOf(scene.Nodes <= FrameBuilder.MaxLabelled ? EdgesOf(scene) : [], ListOf),
+        ["walls"] = ListOf(
+            scene.Partitions, wall => new JsonObject { ["name"] = wall.Name, ["side"] = ListOf(wall.Side) }),
+        ["cuts"] = ListOf(scene.Cuts, cut => new JsonArray(cut.From, cut.To)),
+        ["lens"] = scene.Lens?.Index,
+        ["values"] = ListOf(scene.Values, held => new JsonObject
+        {
+            ["slot"] = held.Slot,
+            ["text"] = held.Value.ToString(CultureInfo.InvariantCulture),
+        }),
+        ["marks"] = ListOf(scene.Protocol?.Messages ?? [], MarkOf),
+        ["gauges"] = ListOf(
+            scene.Protocol?.Gauges ?? [], one => new JsonObject { ["kind"] = (int)one.Kind, ["name"] = one.Name }),
+        ["generation"] = scene.Generation,
+        ["hasGenerations"] = scene.HasGenerations,
+        ["hasInitialValue"] = scene.Protocol is null,
+        ["member"] = scene.Subject.Member?.Index,
+        ["words"] = ListOf(
+            Enum.GetValues<MemberState>(), state => (scene.Protocol?.Words ?? MemberWords.Default).Of(state).Label),
+        ["pastMessages"] = ListOf(scene.PastMessages, message => PastOf(message, scene.Names)),
+        ["types"] = ListOf(scene.MessageTypes),
+        ["states"] = ListOf(scene.States),
+        ["cue"] = scene.Cue,
+        ["epoch"] = scene.Epoch,
+    }.ToJsonString();
+
+    private static JsonArray ListOf<T>(IEnumerable<T> items, Func<T, JsonNode?> write) => new([.. items.Select(write)]);
+
+    private static JsonArray ListOf(IEnumerable<int> numbers) => ListOf(numbers, number => number);
+
+    private static JsonArray ListOf(IEnumerable<string?> texts) => ListOf(texts, text => text);
+
+    private static JsonObject LinkOf(LinkLabel link) =>
+        new() { ["from"] = link.From, ["to"] = link.To, ["isBothWays"] = link.IsBothWays, ["text"] = link.Text };
+
+    private static JsonObject PastOf(PastMessage message, MemberNames names) => new()
+    {
+        ["from"] = message.From,
+        ["to"] = message.To,
+        ["text"] = names.In(message.Text),
+        ["isDirect"] = message.IsDirect,
+        ["isLost"] = message.IsLost,
     };
 
-    /// <summary>Formats a scene as JSON.</summary>
-    public static string Of(StageScene scene) => JsonSerializer.Serialize(new
+    private static JsonObject MarkOf(MessageType type) => new()
     {
-        n = scene.Nodes,
-        mode = FrameBuilder.ModeFor(scene.Nodes),
-        names = scene.Names.Labels.Count > 0 ? scene.Names.Labels : null,
-        fullNames = scene.Names.Full.Count > 0 ? scene.Names.Full : null,
-        zones = scene.Zones,
-        zoneNames = scene.Network.ZoneNames,
-        zoneLinks = LinkLabel.Of(scene.Network),
-        links = LinkLabel.Of(scene.Links),
-        drawing = DrawingOf(scene),
-        edges = scene.Nodes <= FrameBuilder.MaxLabelled ? EdgesOf(scene) : [],
-        walls = scene.Partitions.Select(partition => new { name = partition.Name, side = partition.Side }),
-        cuts = scene.Cuts.Select(cut => new[] { cut.From, cut.To }),
-        lens = scene.Lens?.Index,
-        values = scene.Values.Select(
-            held => new { slot = held.Slot, text = held.Value.ToString(CultureInfo.InvariantCulture) }),
-        marks = (scene.Protocol?.Messages ?? []).Select(type => new
-        {
-            kind = (int)type.Kind,
-            name = type.Name,
-            points = type.Mark.Points.Select(point => new[] { point.X, point.Y }),
-            letter = type.Mark.Letter,
-            isHollow = type.Mark.IsHollow,
-            isUpright = type.Mark.IsUpright,
-        }),
-        gauges = (scene.Protocol?.Gauges ?? []).Select(gauge => new { kind = (int)gauge.Kind, name = gauge.Name }),
-        generation = scene.Generation,
-        hasGenerations = scene.HasGenerations,
-        hasInitialValue = scene.Protocol is null,
-        member = scene.Subject.Member?.Index,
-        words = Enum.GetValues<MemberState>()
-            .Select(state => (scene.Protocol?.Words ?? MemberWords.Default).Of(state).Label),
-        pastMessages = scene.PastMessages.Select(message => message with { Text = scene.Names.In(message.Text) }),
-        types = scene.MessageTypes,
-        states = scene.States,
-        cue = scene.Cue,
-        epoch = scene.Epoch,
-    }, Json);
+        ["kind"] = (int)type.Kind,
+        ["name"] = type.Name,
+        ["points"] = ListOf(type.Mark.Points, point => new JsonArray(point.X, point.Y)),
+        ["letter"] = type.Mark.Letter,
+        ["isHollow"] = type.Mark.IsHollow,
+        ["isUpright"] = type.Mark.IsUpright,
+    };
 
     // A heat grid has no room for positions.
-    private static object? DrawingOf(StageScene scene)
+    private static JsonObject? DrawingOf(StageScene scene)
     {
         if (scene.Nodes > FrameBuilder.MaxWithFlights)
         {
             return null;
         }
 
-        return new
+        var zones = scene.Layout.Zones.Count == scene.Network.Zones ? scene.Layout.Zones : [];
+        return new JsonObject
         {
-            nodes = scene.Layout.Nodes.Take(scene.Nodes).Select(node => new[] { node.X, node.Y }),
-            zones = scene.Layout.Zones.Count != scene.Network.Zones ? []
-                : scene.Layout.Zones.Select(zone => new[] { zone.X, zone.Y, zone.Width, zone.Height }),
+            ["nodes"] = ListOf(scene.Layout.Nodes.Take(scene.Nodes), node => new JsonArray(node.X, node.Y)),
+            ["zones"] = ListOf(zones, zone => new JsonArray(zone.X, zone.Y, zone.Width, zone.Height)),
         };
     }
 

@@ -25,7 +25,6 @@ public sealed class RuleWatch(Scenario scenario, Func<RunHistory?> history) : IR
 
     private readonly RuleBreaks _breaks = new();
     private readonly List<CustomRule> _custom = [];
-    private readonly Evaluator _evaluator = new();
     private ICheck[] _checks = scenario.Nodes > MaxNodes ? []
         : [.. CheckedCluster.ExpectedToBreak(), .. CheckedCluster.All(scenario)];
     private int _numbered;
@@ -190,7 +189,7 @@ public sealed class RuleWatch(Scenario scenario, Func<RunHistory?> history) : IR
     {
         foreach (var rule in _custom)
         {
-            if (Observations is { } run && rule.IsBroken(_evaluator, run))
+            if (Observations is { } run && rule.IsBroken(run))
             {
                 Note(rule.Name, run.Cluster.Now, $"{rule.Condition.Text} was no longer true");
             }
@@ -220,12 +219,12 @@ internal sealed record CustomRule(string Name, Expression Condition)
     /// <summary>
     /// Returns whether the rule is violated now. A condition that cannot be evaluated is not violated.
     /// </summary>
-    public bool IsBroken(Evaluator evaluator, RunObservations run)
+    public bool IsBroken(RunObservations run)
     {
         try
         {
             SkipReason = null;
-            return !evaluator.IsTrue(Condition, run);
+            return !Condition.HoldsIn(run);
         }
         catch (ExpressionException noAnswer)
         {

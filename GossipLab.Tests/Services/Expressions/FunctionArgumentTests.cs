@@ -34,11 +34,10 @@ public sealed class FunctionArgumentTests
     public void Every_function_answers_or_refuses_any_arguments(string slug)
     {
         var step = new LessonCatalog().Find(slug)!.Steps[0];
-        var evaluator = new Evaluator(new ExpressionLimits { Time = TimeSpan.FromMinutes(1) });
         LessonRun[] runs =
         [
-            LessonRun.AtStart(step with { From = null }, step.Scenario, evaluator),
-            LessonRun.Play(step, step.Scenario, evaluator),
+            LessonRun.AtStart(step with { From = null }, step.Scenario),
+            LessonRun.Play(step, step.Scenario),
         ];
 
         Faults.AssertNone(

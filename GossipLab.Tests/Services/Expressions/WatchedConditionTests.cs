@@ -20,15 +20,14 @@ public sealed class WatchedConditionTests
         var (statistics, beliefs) = (new RunStatistics(), new BeliefCensus(_ => true));
         var cluster = new SimulatedCluster(ScenarioLibrary.Find("hello")!.Scenario with { Nodes = 16 }, statistics);
         var run = new RunObservations(() => cluster, beliefs, statistics);
-        var evaluator = new Evaluator(new ExpressionLimits { Time = TimeSpan.FromMinutes(1) });
-        var watched = new WatchedCondition(condition!, evaluator, run);
+        var watched = new WatchedCondition(condition!, run);
         var answers = new HashSet<bool>();
 
         while (cluster.Now < Instant.FromMilliseconds(30_000) && cluster.Step())
         {
             statistics.OnStep(cluster);
             answers.Add(watched.Holds());
-            Assert.Equal(new WatchedCondition(condition!, evaluator, run).Holds(), watched.Holds());
+            Assert.Equal(new WatchedCondition(condition!, run).Holds(), watched.Holds());
         }
 
         Assert.Equal(2, answers.Count);

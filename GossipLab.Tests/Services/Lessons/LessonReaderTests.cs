@@ -136,7 +136,7 @@ public sealed class LessonReaderTests
         Assert.Empty(LessonCatalog.Check(Sound.Replace("share == 1", until, StringComparison.Ordinal), out var lesson));
         var step = lesson!.Steps[0];
 
-        var run = LessonRun.Play(step, step.Scenario, new GossipLab.Labs.Expressions.Evaluator());
+        var run = LessonRun.Play(step, step.Scenario);
 
         Assert.InRange(run.EndedAt.Seconds, seconds, seconds + 1);
     }
@@ -241,8 +241,7 @@ public sealed class LessonReaderTests
     }
 
     private static double? AnswerOf(Lesson lesson) => lesson.Steps[0].Question.FindAnswer(
-        LessonRun.Play(lesson.Steps[0], lesson.Steps[0].Scenario,
-            new GossipLab.Labs.Expressions.Evaluator()))?.Value;
+        LessonRun.Play(lesson.Steps[0], lesson.Steps[0].Scenario))?.Value;
 
     [Fact]
     public void Any_exception_of_the_parser_is_an_error_at_the_present_line()

@@ -96,7 +96,7 @@ public sealed partial class LibraryLessonTests
 
         Assert.All(step.Variations, change =>
         {
-            var run = LessonRun.Play(step, change.Scenario, new Evaluator());
+            var run = LessonRun.Play(step, change.Scenario);
             Assert.True(run.IsReached, change.Text);
             Assert.NotNull(step.Question.FindAnswer(run));
             Assert.NotEmpty(run.Format(change.Explanation ?? step.Explanation));
